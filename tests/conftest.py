@@ -10,6 +10,7 @@ from pathlib import Path
 
 import command_fixtures
 import pytest
+import seconds
 import shared_imports
 import skips
 import tiers
@@ -53,7 +54,12 @@ def audits_ignore_the_clock(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("spectrace.core.checking.auditing.budget.OVERRUN_SECONDS", 60.0)
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--store-seconds", action="store_true", help="update tests/seconds.json")
+
+
 def pytest_configure(config: pytest.Config) -> None:
+    config.pluginmanager.register(seconds)
     config.pluginmanager.register(skips)
     config.pluginmanager.register(tiers)
     config.pluginmanager.register(shared_imports)
@@ -67,9 +73,6 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if "long" not in config.option.markexpr:
         config.hook.pytest_deselected(items=[x for x in items if x.get_closest_marker("long")])
         items[:] = [x for x in items if not x.get_closest_marker("long")]
-    if share := os.environ.get("SPECTRACE_SHARE"):
-        number, count = map(int, share.split("/"))
-        items[:] = items[number - 1 :: count]
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:

@@ -1,53 +1,53 @@
-"""Writes costly.toml, from the times of a run of one tier.
+"""Writes costly.toml, from the stored seconds of each case.
 
-    python -m pytest -m slow --durations=0 > times.txt
-    python tests/generate_costly.py slow times.txt
+    python -m pytest -m slow -n 3 --store-seconds
+    python tests/generate_costly.py
 
-A costly case moves to the next tier, and a listed one that has become cheap moves back. Between
-the two limits a case stays where it is, so that a busy machine changes little. Without arguments,
-the file is only formatted.
+A default case that is costly becomes slow. Of the slow ones, CI keeps all that are protected, and
+then the cheapest, as far as SLOW_SECONDS allows. A case that was never measured stays where it is.
 """
 
-import argparse
 import json
-import re
+import sys
 import textwrap
 import tomllib
 from collections import defaultdict
 from functools import cache
 from pathlib import Path
 
+import pytest
+
 import spectrace
 
+sys.path.append(str(Path(__file__).with_name("support")))
+
+from seconds import join_case, name_case, read_seconds, split_case, write_seconds
+
 FILE = Path(__file__).with_name("costly.toml")
-NEXT_TIER = {"default": "slow", "slow": "long"}
-ENTERS_ABOVE = {"slow": 1.0, "long": 3.0}  # seconds on a 2 GHz Xeon, as CI runs them
-LEAVES_BELOW = {"slow": 0.25, "long": 1.0}
-DURATION = re.compile(r"^([\d.]+)s call +tests/(.+)$", re.MULTILINE)
+# All are seconds on a 2 GHz Xeon with two cores, as CI runs the cases.
+SLOW_ABOVE = 1.0
+DEFAULT_BELOW = 0.25  # between the two, a case stays, so that a busy machine changes little
+SLOW_SECONDS = 7200  # of three workers together
 WIDTH = 120
 
 MAIN_PROTOCOLS = ("raft", "paxos", "multi_paxos", "zab")
 PROMISED = (
     "cli/test_guides.py::",
+    "cli/test_kinds_of_spec.py::",
     "library/test_page.py::",
+    "proofs/test_counting_lemmas.py::test_each_kind_of_condition_is_found",
+    "proofs/test_lemma_kinds.py::",
+    "proofs/test_message_lemmas.py::test_each_kind_of_lemma_is_found",
     "proofs/test_proved_specs.py::test_a_known_bug_breaks_the_proof",
     "proofs/test_proved_specs.py::test_the_proof_goes_through",
     "protocols/test_traces.py::test_rejected",  # its snapshots must all be in one tier
     "test_docs.py::",
 )
-# Tests of these names look for a wrong verdict. Their cases leave CI only if they are listed by hand.
-SOUNDNESS = re.compile(
-    r"brute_force|oracle|audit|false_proofs|not_proved|nothing_is_proved|no_failing_variant"
-    r"|proved_exactly|random_bindings|test_rows|one_answer|fresh_build|test_tlc_|as_expected"
-    r"|about_all_numbers|agree_with|check_is_needed|from_its_records|is_rejected|no_write_is_lost"
-    r"|misses_no_choice|unoptimised|values_of_the_reference|large_constants|order_of_silent_steps"
-    r"|do_not_prove"
-)
 RANDOM_RELEASED = ("test_last_release.py", "test_a_rewritten_spec_has_the_released_steps")
 COMMENTS = {
     "slow": "CI runs these after the default tests. The id of a test without parameters is empty.",
-    "long": "CI leaves these out.",
-    "seconds": "What the listed cases took when they were last measured. The others are listed by estimate.",
+    "long": "CI leaves these out. None has the marker `verdict`.",
+    "further": "Further seeds and instances of tests with that marker. This table may only shrink.",
 }
 
 
@@ -67,50 +67,61 @@ def is_promised(case):
     return is_stored or case.startswith(PROMISED) or case in list_known_bugs()
 
 
-def split_case(case):
-    function, _, rest = case.partition("[")
-    return function, rest[:-1]
-
-
 def read_listing(text):
-    """Returns the cases of each tier, and their seconds."""
-    tables = tomllib.loads(text)
-    listed = {
-        tier: {f"{name}[{x}]" if x else name for name, ids in tables[tier].items() for x in ids}
-        for tier in NEXT_TIER.values()
+    """Returns the cases of each table."""
+    return {
+        title: {join_case(function, x) for function, ids in table.items() for x in ids}
+        for title, table in tomllib.loads(text).items()
     }
-    return listed, tables.get("seconds", {})
 
 
-def read_times(output):
-    return {case.strip(): float(seconds) for seconds, case in DURATION.findall(output)}
+def collect_markers():
+    """Returns the names of the markers of each case."""
+    markers = {}
+
+    class Collector:
+        def pytest_collection_finish(self, session):
+            for item in session.items:
+                markers[name_case(item.nodeid)] = {marker.name for marker in item.iter_markers()}
+
+    arguments = [str(FILE.parent), "--collect-only", "-qqq", "-n0", "-m", "long or not long"]
+    if pytest.main(arguments, [Collector()]) != pytest.ExitCode.OK:
+        raise SystemExit("the tests cannot be collected")
+    return markers
 
 
-def move_cases(listed, tier, times):
-    """Changes `listed` by the times of a run of this tier."""
-    if tier in listed:
-        listed[tier] -= {case for case in times if times[case] < LEAVES_BELOW[tier]}
-    if later := NEXT_TIER.get(tier):
-        costly = {case for case in times if times[case] > ENTERS_ABOVE[later]}
-        if later == "long":  # CI keeps the cheapest case of each function
-            by_cost = sorted(times, key=times.get, reverse=True)
-            costly -= set({split_case(case)[0]: case for case in by_cost}.values())
-            costly -= set(filter(is_promised, costly))
-            costly -= set(filter(SOUNDNESS.search, costly))
-        listed[later] |= costly
+def choose_slow(listed, markers, seconds):
+    """Returns the cases that cost too much for the default tier."""
+    default = {x for x in seconds if not markers[x] & {"slow", "long"}}
+    costly = {x for x in default if seconds[x] > SLOW_ABOVE}
+    return costly | {x for x in listed["slow"] if seconds.get(x, SLOW_ABOVE) >= DEFAULT_BELOW}
 
 
-def format_listing(listed, seconds):
+def choose_long(listed, markers, seconds):
+    """Returns the cases that do not fit into the time of the slow tier."""
+    slow = {x for x in seconds if "slow" in markers[x] and "long" not in markers[x]}
+    candidates = slow | (listed["long"] & seconds.keys())
+    dearest_first = sorted(candidates, key=lambda x: (seconds[x], x), reverse=True)
+    cheapest = set({split_case(x)[0]: x for x in dearest_first}.values())  # of each function
+    excess = sum(seconds[x] for x in candidates) - SLOW_SECONDS
+    chosen = listed["long"] - candidates
+    for case in dearest_first:
+        if excess > 0 and not ("verdict" in markers[case] or is_promised(case) or case in cheapest):
+            chosen.add(case)
+            excess -= seconds[case]
+    if excess > 0:
+        raise SystemExit(f"the protected cases take {excess:.0f} s too long; make some faster")
+    return chosen
+
+
+def format_listing(listed):
     lines = ["# The cases that cost too much for their tier. generate_costly.py writes this file."]
-    for tier, cases in listed.items():
-        lines += ["", f"# {COMMENTS[tier]}", f"[{tier}]"]
+    for title, cases in listed.items():
+        lines += ["", f"# {COMMENTS[title]}", f"[{title}]"]
         by_function = defaultdict(list)
         for function, name in sorted(map(split_case, cases)):
             by_function[function].append(name)
         lines += [format_entry(function, ids) for function, ids in by_function.items()]
-    lines += ["", f"# {COMMENTS['seconds']}", "[seconds]"]
-    measured = sorted(seconds.keys() & set().union(*listed.values()))
-    lines += [f"{json.dumps(case)} = {seconds[case]}" for case in measured]
     return "\n".join(lines) + "\n"
 
 
@@ -125,18 +136,13 @@ def format_entry(function, ids):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("tier", nargs="?", choices=["default", "slow", "long"])
-    parser.add_argument("output", nargs="?", type=Path, help="of pytest --durations=0")
-    arguments = parser.parse_args()
-    listed, seconds = read_listing(FILE.read_text("utf-8"))
-    if arguments.tier:
-        times = arguments.output and read_times(arguments.output.read_text("utf-8", "replace"))
-        if not times:
-            parser.error("name a file with the output of pytest --durations=0")
-        move_cases(listed, arguments.tier, times)
-        seconds |= times
-    FILE.write_text(format_listing(listed, seconds), "utf-8")
+    markers = collect_markers()
+    seconds = {case: x for case, x in read_seconds().items() if case in markers}
+    write_seconds(seconds)  # without the cases that are gone
+    listed = read_listing(FILE.read_text("utf-8"))
+    listed["slow"] = choose_slow(listed, markers, seconds)
+    listed["long"] = choose_long(listed, markers, seconds)
+    FILE.write_text(format_listing(listed), "utf-8")
 
 
 if __name__ == "__main__":

@@ -9,8 +9,11 @@ from pathlib import Path
 
 import generate_costly
 import pytest
+import run_touched
+import seconds
 import tiers
 
+MAX_FURTHER = 714
 TEST = """import pytest
 @pytest.mark.slow
 @pytest.mark.{}
@@ -21,40 +24,78 @@ def test_it(name): pass
 
 def test_the_list_of_costly_cases_names_existing_tests():
     """Their ids are checked as they are collected."""
-    for name in (*tiers.COSTLY["slow"], *tiers.COSTLY["long"]):
+    for name in (name for table in tiers.COSTLY.values() for name in table):
         file, *_, function = name.split("::")
         assert re.search(rf"\b{function}\b", (tiers.TESTS / file).read_text("utf-8")), name
 
 
 def test_the_script_has_written_that_list_and_it_keeps_the_promises():
     text = generate_costly.FILE.read_text("utf-8")
-    listed, seconds = generate_costly.read_listing(text)
-    assert generate_costly.format_listing(listed, seconds) == text, "run generate_costly.py"
-    assert not any(map(generate_costly.is_promised, listed["long"]))
+    listed = generate_costly.read_listing(text)
+    assert generate_costly.format_listing(listed) == text, "run generate_costly.py"
+    assert not any(map(generate_costly.is_promised, listed["long"] | listed["further"]))
+    assert len(listed["further"]) <= MAX_FURTHER
 
 
-TIMES = """=== slowest durations ===
-90.00s call     tests/test_docs.py::test_page[a]
-80.00s call     tests/test_docs.py::test_page[b]
-70.00s setup    tests/x.py::test_it[fixture]
-65.00s call     tests/x.py::test_it[brute_force]
-60.00s call     tests/x.py::test_it[a [b] c]
-50.00s call     tests/x.py::test_all[dear]
-40.00s call     tests/x.py::test_all[cheapest]
-3.00s call     tests/x.py::test_it[middle]
-0.10s call     tests/x.py::test_it[fixture]
-0.05s call     tests/x.py::test_quick
-"""
+CASES = {  # their seconds and markers
+    "test_docs.py::test_page[a]": (90, "slow"),
+    "test_docs.py::test_page[b]": (80, "slow"),
+    "x.py::test_oracle[1]": (70, "slow verdict"),
+    "x.py::test_oracle[2]": (65, "slow verdict"),
+    "x.py::test_oracle[3]": (500, "slow long verdict"),
+    "x.py::test_it[a [b] c]": (60, "slow"),
+    "x.py::test_all[dear]": (50, "slow"),
+    "x.py::test_all[cheapest]": (40, "slow"),
+    "x.py::test_it[returns]": (4, "slow long"),
+    "x.py::test_it[middle]": (0.5, "slow"),
+    "x.py::test_quick": (0.05, "slow"),
+    "x.py::test_grown": (2, ""),
+}
 
 
-def test_cases_move_by_their_times():
-    listed = {"slow": {"x.py::test_quick", "x.py::test_it[middle]"}, "long": {"y.py::test_it[1]"}}
-    times = generate_costly.read_times(TIMES)
-    generate_costly.move_cases(listed, "slow", times)
-    costly = {"x.py::test_it[a [b] c]": 60, "x.py::test_all[dear]": 50}
-    assert listed == {"slow": {"x.py::test_it[middle]"}, "long": {"y.py::test_it[1]", *costly}}
-    written = generate_costly.format_listing(listed, times)
-    assert generate_costly.read_listing(written) == (listed, costly | {"x.py::test_it[middle]": 3})
+def test_cases_move_by_their_seconds(monkeypatch):
+    times = {case: CASES[case][0] for case in CASES}
+    markers = {case: set(CASES[case][1].split()) for case in CASES}
+    listed = {
+        "slow": {"x.py::test_quick", "x.py::test_it[middle]", "y.py::test_unmeasured"},
+        "long": {"x.py::test_it[returns]", "y.py::test_unmeasured"},
+    }
+    slow = generate_costly.choose_slow(listed, markers, times)
+    assert slow == {"x.py::test_it[middle]", "x.py::test_grown", "y.py::test_unmeasured"}
+    monkeypatch.setattr(generate_costly, "SLOW_SECONDS", 350)
+    long = generate_costly.choose_long(listed, markers, times)
+    assert long == {"x.py::test_it[a [b] c]", "x.py::test_all[dear]", "y.py::test_unmeasured"}
+    assert (
+        generate_costly.read_listing(generate_costly.format_listing({"long": long}))["long"] == long
+    )
+    monkeypatch.setattr(generate_costly, "SLOW_SECONDS", 300)
+    with pytest.raises(SystemExit, match="the protected cases take 46 s too long"):
+        generate_costly.choose_long(listed, markers, times)
+
+
+def test_jobs_get_equal_work_and_each_case_once():
+    groups = [["a1", "a2"], ["b"], ["c"], ["d"], ["new"]]
+    jobs = seconds.deal(groups, {"a1": 3, "a2": 2, "b": 4, "c": 2, "d": 2}, 2)
+    assert jobs == [{"a1", "a2", "d"}, {"b", "c", "new"}]
+
+
+@pytest.mark.parametrize(
+    ("file", "expected"),
+    [
+        ("checker/spectrace/races/scheduler.py", "races"),
+        ("checker/spectrace/drivers/runner.py", "drivers races"),
+        ("checker/spectrace/logs/files/times.py", "histories impl logs"),
+        ("impl/spectrace_impl/runtime/core.py", "impl"),
+        ("tests/logs/helper.py", "logs"),
+        ("tests/test_tiers.py", "test_tiers.py"),
+        ("checker/spectrace/core/base/limits.py", "tests"),
+        ("checker/spectrace/cli.py", "tests"),
+        ("tests/support/tiers.py", "tests"),
+        ("specs/raft/raft.spec", "tests"),
+    ],
+)
+def test_a_change_selects_its_part_and_those_that_import_it(file, expected):
+    assert sorted(Path(x).name for x in run_touched.select_tests(file)) == expected.split()
 
 
 def test_only_long_cases_get_new_seeds(monkeypatch):
@@ -86,6 +127,8 @@ def test_no_range_of_seeds_becomes_empty_when_its_chunk_moves():
         ("slow", "raft zab", "CI runs no case of test_it"),
         ("slow", "zab", "1 deselected"),
         ("slow", "raft", "1 passed"),
+        ("verdict", "zab", "test_it[zab] guards a verdict, so it must not leave CI"),
+        ("verdict\n@pytest.mark.long(reason='sizes')", "", "test_it, which guards a verdict"),
         ("slow", "paxos", "costly.toml lists ['paxos']"),
     ],
 )

@@ -10,12 +10,16 @@ permissions:
   contents: read
 
 jobs:
-  everything:
+  linux:  # together, these are .ci/run
+    strategy:
+      fail-fast: false
+      matrix:
+        job: [readme, systems, 1/4, 2/4, 3/4, 4/4]
     runs-on: ubuntu-latest
     container:
       image: python:3.11-bookworm  # .ci/run installs Debian's packages as root
       options: --init --shm-size 2g
-    timeout-minutes: 90
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
         with:
@@ -27,7 +31,7 @@ jobs:
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.job }}
 
   platforms:  # what .ci/windows and .ci/arm run under emulation
     strategy:

@@ -75,6 +75,7 @@ def test_states_are_counted_without_symmetry_and_orbits_with_it(cli, tmp_path):
     assert "expected orbits 313, got 314" in cli("test", spec).out
 
 
+@pytest.mark.verdict
 def test_why_an_instance_has_no_verdict(cli, tmp_path):
     spec = tmp_path / "s.spec"
     text = (

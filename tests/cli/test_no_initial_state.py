@@ -25,6 +25,7 @@ def spec(tmp_path):
     return path
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "command",
     [

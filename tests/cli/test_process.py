@@ -66,6 +66,7 @@ def rest(terminal: int) -> bytes:
     return seen
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_interrupt_gives_a_partial_verdict():
     code, out, err = interrupt(*BIG, "--json")

@@ -53,6 +53,7 @@ def test_text(cli, snapshot, name, monkeypatch):
     assert f"{outcome.text}--- stderr\n{outcome.err}--- exit {outcome.code}\n" == snapshot
 
 
+@pytest.mark.verdict
 def test_a_verdict_always_has_its_scope(cli):
     """A verdict is always printed with what was explored."""
     exhaustive = cli("check", "lock.spec").out

@@ -194,6 +194,7 @@ def test_steps_are_named_when_next_is_a_conjunction() -> None:
     assert "2  Add for k = 4" in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("engine", ENGINES)
 def test_an_excluded_initial_state_limits_the_verdict(engine: str) -> None:
     definitions = "I == x \\in 0..1\nN == x' = x\nC == x = 0"
@@ -243,6 +244,7 @@ def test_the_reference_search_takes_over_what_cannot_be_compiled() -> None:
     assert "without machine code" in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize(
     "limit",
@@ -295,11 +297,13 @@ def test_strings_stay_text_in_a_page(cli: Command) -> None:
 # ── the audit ──
 
 
+@pytest.mark.verdict
 def test_a_native_holds_is_audited() -> None:
     audit = spectrace.check("Lock.tla", engine="compiled").audit
     assert audit.complete and audit.states == 7
 
 
+@pytest.mark.verdict
 def test_the_audit_notices_a_missing_state(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(TlaMemorySearch, "contains", lambda self, rows: np.arange(len(rows)) < 2)
     outcome = cli("check", "Lock.tla", "--engine", "compiled")
@@ -307,6 +311,7 @@ def test_the_audit_notices_a_missing_state(cli: Command, monkeypatch: pytest.Mon
     assert "has not explored" in outcome.err and "spectrace check Lock.tla" in outcome.err
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("sampled", [False, True])
 def test_the_audit_notices_a_missed_violation(
@@ -327,6 +332,7 @@ def test_the_audit_notices_a_missed_violation(
     assert outcome.code == 71 and "Exclusive is false" in outcome.err
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("merging", "cause"),
@@ -492,6 +498,7 @@ def test_correct_code_takes_every_transition() -> None:
     assert json.dumps(result.data()) and result.html()
 
 
+@pytest.mark.verdict
 def test_wrong_code_is_rejected() -> None:
     result = spectrace.drive(make_driver(forgets_second_release=True), steps=50, saved=False)
     assert result.verdict == "reject" and "`phase` differs" in str(result)
@@ -573,6 +580,7 @@ def test_a_trace_spec_accepts_only_a_possible_log(
         assert spectrace.check("Replay.tla", engine=engine).exit == expected, log
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(("bound", "exit_code"), [(9, 0), (2, 75)])
 def test_a_set_that_only_machine_code_can_build_is_no_disagreement(monkeypatch, bound, exit_code):
     monkeypatch.setattr("spectrace.core.tla.semantics.values.MAX_SET_SIZE", 20)

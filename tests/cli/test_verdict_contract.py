@@ -9,6 +9,7 @@ from called import Command
 
 from spectrace.core.base.not_checked import Unchecked
 
+pytestmark = pytest.mark.verdict
 LAMP = """protocol lamp
 single process Lamp
     var lit: bool = false

@@ -69,6 +69,7 @@ def test_a_terminal_has_colour_unless_it_is_unwanted(cli, monkeypatch) -> None:
     assert green not in cli("check", "lock.spec").out
 
 
+@pytest.mark.verdict
 def test_a_long_title_leaves_the_verdict_in_the_second_line(cli, monkeypatch) -> None:
     monkeypatch.setenv("COLUMNS", "30")
     lines = cli("check", "two_phase_commit", "--engine", "python").out.splitlines()

@@ -30,6 +30,7 @@ def construct(cls, args, keywords):
         return None
 
 
+@pytest.mark.verdict
 def test_constructors_agree():
     rng = random.Random(0)
     standard = make_class(dataclasses.dataclass)

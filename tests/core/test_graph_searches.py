@@ -4,7 +4,11 @@ from itertools import pairwise, product
 from math import inf
 from random import Random
 
+import pytest
+
 from spectrace.core.base.graphs import find_components, find_path, reachable_from
+
+pytestmark = pytest.mark.verdict
 
 
 def test_random_graphs():

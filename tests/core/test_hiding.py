@@ -50,6 +50,7 @@ def test_the_states_are_projections():
     assert len(less) == 3 * 3 * 2 < len(whole)
 
 
+@pytest.mark.verdict
 def test_the_verdict_names_the_hidden_ghosts():
     report = str(spectrace.check(MODEL, "less"))
     assert "checked: Small;" in report and "without order, place, starts" in report

@@ -35,6 +35,7 @@ def written(tmp_path, text):
     return path
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("ghost", "fairness", "claim", "engine", "verdict"),
@@ -75,6 +76,7 @@ instance i: hide ticks
     assert (result.verdict, result.distinct_states) == ("holds", 3)
 
 
+@pytest.mark.verdict
 def test_the_verdict_is_unknown_if_the_ghost_matters_and_has_no_bound(tmp_path):
     text = RETRY.format(kind="int = 0", update="attempts + 1", fairness="fair", claim=EVENTUALLY)
     result = spectrace.check(written(tmp_path, text), "hiding", max_states=500)

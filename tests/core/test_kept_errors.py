@@ -25,6 +25,7 @@ from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate, successors
 from spectrace.core.spec.typed import ir
 
+pytestmark = pytest.mark.verdict
 DECLARATIONS = """
 var x: 0..1 in {0, 1}
 var no_set: set[0..9] = {}

@@ -16,6 +16,7 @@ from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.values import MIN_TRACKED_KEYS, Id, Map
 
 
+@pytest.mark.verdict
 def test_new_items_agree_with_a_full_comparison() -> None:
     """For random pairs from a random tree of derived maps."""
     rng = Random(1)

@@ -72,6 +72,7 @@ def counts(instance: spectrace.Instance, engine: str = "python") -> tuple[int, i
     return result.distinct_states, result.transitions
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("family", FAMILIES)
 def test_counting_agrees_with_listing(family: str, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -6,6 +6,8 @@ from __future__ import annotations
 
 from random import Random
 
+import pytest
+
 from spectrace.core.spec.typed import sequences, types
 from spectrace.core.spec.typed.sequences import common_prefix_length, record_prefix
 
@@ -16,6 +18,7 @@ def common_by_comparison(a: tuple[int, ...], b: tuple[int, ...]) -> int:
     )
 
 
+@pytest.mark.verdict
 def test_common_agrees_with_a_full_comparison() -> None:
     rng = Random(1)
     known: list[tuple[int, ...]] = [tuple(range(100)), tuple(range(40))]

@@ -45,6 +45,7 @@ def instance_and_encoder() -> tuple[Instance, Encode]:
 PAIRS = st.dictionaries(st.integers(0, 30), st.none() | st.integers(0, 9), max_size=30)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @settings(deadline=None)
 @given(PAIRS, st.none() | st.integers(0, 9), st.integers(0, 30), st.none() | st.integers(0, 9))
@@ -67,6 +68,7 @@ def test_operations_agree_with_a_dense_map(
         assert old.among(dict(a.new(old))) == a
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @settings(deadline=None)
 @given(PAIRS, st.none() | st.integers(0, 9))
@@ -170,6 +172,7 @@ def test_sparse_and_dense_maps_reach_the_same_states(all_sparse: Any, compiled: 
     assert sparse == reachable_states()
 
 
+@pytest.mark.verdict
 def test_derived_maps_agree_with_a_dict() -> None:
     """Random chains of `set`, long enough that the upper dict is merged into the lower one."""
     rng = Random(2)

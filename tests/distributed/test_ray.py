@@ -115,6 +115,7 @@ def test_calls_that_crash_or_hang(monkeypatch: pytest.MonkeyPatch) -> None:
     assert replies["c"].late and len(ray.ended) == 1
 
 
+@pytest.mark.verdict
 def test_socket_paths_of_ray_fit_with_a_long_tmpdir(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -18,6 +18,7 @@ from spectrace.distributed.cluster import connect
 from spectrace.distributed.search import DistributedSearch
 from spectrace.distributed.worker import Workers
 
+pytestmark = pytest.mark.verdict
 KILL_LEVEL = 5  # level in which a worker is killed
 COUNTERS = r"""---- MODULE Counters ----
 EXTENDS Naturals, TLC

@@ -191,6 +191,7 @@ def test_everything_that_ends_a_search(tmp_path: Path) -> None:
             search.close()
 
 
+@pytest.mark.verdict
 def test_rows_are_split_evenly() -> None:
     for words in (1, 3):
         rows = np.zeros((10_000, words), np.uint64)

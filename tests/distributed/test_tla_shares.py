@@ -120,11 +120,13 @@ def compare(module, config, rng, folder):
     return True
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_shares_agree_on_new_strings_and_numbers(tmp_path):
     assert compare(NEW_ATOMS, BARE, random.Random(5), tmp_path)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(18))
 def test_random_configurations_and_specs(chunk, tmp_path):
@@ -135,6 +137,7 @@ def test_random_configurations_and_specs(chunk, tmp_path):
         compare(module, config + "CHECK_DEADLOCK FALSE", rng, tmp_path)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(6, 10, in_ci=5), ids=str)
 def test_flat_code_in_shares(seeds, tmp_path, monkeypatch):
@@ -185,6 +188,7 @@ def test_a_saved_search_resumes_on_any_number_of_machines(tmp_path):
         run(threads=3, resume=saved)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_the_audit_finds_the_orbits_of_a_symmetry_without_a_view(tmp_path):
     module = module_text(r"""

@@ -150,6 +150,7 @@ def test_a_partition_heals_if_the_protocol_needs_all_processes(lead):
     assert min(delivered) > 15
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("has_heartbeat", [False, True])
 @pytest.mark.parametrize(
@@ -431,6 +432,7 @@ def test_another_raft_under_the_shipped_properties(bug):
     assert result.violation if bug else result.exit == 0, result
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_a_crash_comes_between_the_requests_of_rivals(tmp_path, monkeypatch, seed):

@@ -149,6 +149,7 @@ def test_a_stock_that_is_not_used_up_excuses_no_missing_reply(lead):
     assert lead(REQUEST, {"_repeats": False}, BELL.replace("    action Come\n", come)).stalls
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_a_bound_that_may_hide_a_stall_is_no_pass(lead):
     wave = "    var waves: int = 0\n    action Wave\n        require waves < few\n"
@@ -169,6 +170,7 @@ def test_a_bound_that_may_hide_a_stall_is_no_pass(lead):
     assert lead(OPERATION, members, text, sizes={"few": 9}).exit == 20
 
 
+@pytest.mark.verdict
 def test_a_mistake_in_the_settings_is_no_pass(lead):
     result = lead(OPERATION.replace("not waits", "not wiats"), steps=10)
     assert result.exit == 20 and "wiats" in str(result), result

@@ -61,6 +61,7 @@ def test_pysyncobj_follows_its_spec() -> None:
     assert {"Elect", "Append", "Work", "on NextIndex"}.isdisjoint(result.never_taken)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_pysyncobj_is_rejected_if_it_forgets_its_vote() -> None:
     with mock.patch("pysyncobj.journal.FileJournal.getVotedForNodeId", return_value=None):

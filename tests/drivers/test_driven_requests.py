@@ -320,6 +320,7 @@ def test_a_replay_lists_a_history_that_is_not_decided(monkeypatch):
     assert list_subjects(spectrace.drive(Served, replay=steps)) == {"Linearizable"}
 
 
+@pytest.mark.verdict
 def test_a_driver_without_requests_keeps_its_verdict(tmp_path):
     result = spectrace.drive(vary(Plain, bug="early_reply"), strict=True, **FAST)
     assert (result.verdict, result.exit) == ("accept", 20)

@@ -196,6 +196,7 @@ def test_guided_walks_replace_the_tour_of_a_large_graph(counter):
     assert not result.exhaustive and "too large for a tour" in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("seed", range(3))
 def test_guided_walks_find_what_random_walks_do_not(specs, seed):
@@ -259,6 +260,7 @@ def test_a_failure_that_does_not_repeat_is_still_one(counter):
     assert result.verdict == "reject" and "did not fail again" in result.warnings[0]
 
 
+@pytest.mark.verdict
 def test_no_step_is_no_pass(counter):
     class Idle(counter):
         skip = ("Add", "Clear")

@@ -13,6 +13,7 @@ import spectrace
 from spectrace.pytest_fixture import Checker
 from spectrace.testing import Driver, DriverError, DriveWarning, action
 
+pytestmark = pytest.mark.verdict
 LANGUAGES = pytest.mark.parametrize("language", ["spec", "tla"])
 
 

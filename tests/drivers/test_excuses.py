@@ -9,6 +9,7 @@ import pytest
 import spectrace
 from spectrace.testing import Driver, DriverError, action
 
+pytestmark = pytest.mark.verdict
 SEATS = """protocol seats
 var taken: 0..2 = 0
 action Book(result: 0..2)

@@ -12,6 +12,7 @@ from tiers import chunks
 
 from spectrace.testing import Driver, action
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol scripts
 network tcp
 var left: map 0..1 -> 0..9 = {side: 0 for side in 0..1}

@@ -10,6 +10,7 @@ import pytest
 import spectrace
 from spectrace.testing import Driver, DriverError, action, on
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol orders
 network tcp
 single process Buyer

@@ -13,6 +13,8 @@ from tiers import for_seeds
 import spectrace
 from spectrace.testing import Driver, action
 
+pytestmark = pytest.mark.verdict
+
 
 class Counters:
     """For each name: a variable, an action that counts it round, and an invariant."""

@@ -20,6 +20,7 @@ from spectrace.drivers.leading.guards import read_as
 from spectrace.drivers.models.opening import open_driven, open_observed
 from spectrace.testing import Driver
 
+pytestmark = pytest.mark.verdict
 FORMS = [
     ("not {0}", "~{0}"),
     ("{0} and {1}", r"{0} /\ {1}"),

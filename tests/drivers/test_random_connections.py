@@ -15,6 +15,7 @@ from spectrace.core.spec.semantics.interpreter import EvaluationError
 from spectrace.drivers.models.spec import list_signatures
 from spectrace.testing import Driver, action, on
 
+pytestmark = pytest.mark.verdict
 FAST = {"saved": False, "steps": 100}
 
 

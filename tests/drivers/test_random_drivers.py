@@ -19,6 +19,7 @@ from spectrace.core.spec.semantics.initial import NoInitialValue
 from spectrace.core.spec.semantics.interpreter import EvaluationError
 from spectrace.testing import DriverError
 
+pytestmark = pytest.mark.verdict
 MAX_TRANSITIONS = 600
 FAST = {"saved": False, "steps": 100}
 

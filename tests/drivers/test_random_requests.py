@@ -17,6 +17,8 @@ from spectrace.core.spec.semantics.interpreter import EvaluationError
 from spectrace.core.spec.typed.ir import base_name
 from spectrace.testing import request
 
+pytestmark = pytest.mark.verdict
+
 
 def check_tour(reference, transitions, path, folder):
     """The files have exactly the pairs of states between which the reference has a step."""

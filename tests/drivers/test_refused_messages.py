@@ -58,6 +58,7 @@ def drive(driver, **options):
     )
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("network", NETWORKS)
 @pytest.mark.parametrize("protocol", CHECKS)

@@ -11,6 +11,7 @@ import spectrace
 from spectrace.drivers.leading.guards import Guards
 from spectrace.testing import Driver
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol shelves
 sort Node
 record Box(size: 0..3)

@@ -88,6 +88,7 @@ async def random_program(seed: int) -> list[tuple[object, ...]]:
     return log
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_random_programs_run_as_on_the_standard_loop(code: AsyncControls) -> None:
     for seed in range(60):
@@ -271,6 +272,7 @@ def test_patched_time(code: AsyncControls) -> None:
     assert time.monotonic is real
 
 
+@pytest.mark.verdict
 def test_threads_and_sockets(runtime: Runtime) -> None:
     assert runtime.evaluate(asyncio.to_thread, threading.get_ident) == threading.get_ident()
     with pytest.raises(DriverError, match="uses a socket"):

@@ -1,7 +1,11 @@
 """What a driver has left untested is listed, or makes the verdict inconclusive."""
 
+import pytest
+
 import spectrace
 from spectrace.drivers import runner
+
+pytestmark = pytest.mark.verdict
 
 
 def test_a_setting_for_threads_is_listed_without_threads(drive_shelf):

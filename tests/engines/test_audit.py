@@ -23,6 +23,8 @@ from spectrace.core.engines.native.searching.sampling import sample_rows
 from spectrace.core.engines.native.searching.states import StateStore
 from spectrace.core.engines.reduction import effects, graph
 
+pytestmark = pytest.mark.verdict
+
 
 @pytest.fixture
 def write(tmp_path):

@@ -11,6 +11,7 @@ import spectrace
 from spectrace.core.checking.auditing.search import SearchAudit
 from spectrace.core.checking.spec.audit import SpecEngine
 
+pytestmark = pytest.mark.verdict
 DIAL = """
 var x: 0..4 = 0
 action Up

@@ -8,6 +8,7 @@ from spectrace.core.engines.native.codegen import compile as compiler
 from spectrace.core.engines.native.codegen import counting, expressions, repeats
 from spectrace.core.engines.native.codegen.canonical import moves
 
+pytestmark = pytest.mark.verdict
 SPEC = """
 sort Node
 record Note(by: Node, n: 0..999)

@@ -269,6 +269,7 @@ def test_the_forecast_allows_for_code_that_is_about_to_be_optimised(seconds, sta
     assert walks.model.pack.called == starts
 
 
+@pytest.mark.verdict
 def test_they_do_not_start_once_a_rival_has_given_the_verdict():
     walks = make_walks(Mock(spec=[], pack=pytest.fail))
     walks.scheduler.is_decided = True
@@ -331,6 +332,7 @@ def test_their_hang_is_shown_at_once(rivals, monkeypatch):
     assert len(announced) == (rivals == "announce")
 
 
+@pytest.mark.verdict
 @SLOW
 @pytest.mark.usefixtures("patient_search")
 @pytest.mark.parametrize("seed", chunks(30))

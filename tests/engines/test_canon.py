@@ -186,6 +186,7 @@ def test_graphs_with_equal_colourings_have_different_forms() -> None:
     assert form(prism) != form(bipartite)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("sorts", [(5,), (6,), (3, 3), (2, 2, 2), (1, 4, 1), (9,), (4, 5)])
 def test_random_graphs_have_one_form_under_any_names(sorts: tuple[int, ...]) -> None:
     n = sum(sorts)
@@ -201,6 +202,7 @@ def test_random_graphs_have_one_form_under_any_names(sorts: tuple[int, ...]) -> 
             )
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("sorts", [(5,), (3, 3), (2, 1, 3)])
 def test_random_graphs_share_a_form_only_within_an_orbit(sorts: tuple[int, ...]) -> None:
     n = sum(sorts)

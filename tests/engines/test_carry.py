@@ -133,6 +133,7 @@ instance i: Node = {rng.choice([2, 3])}
 """
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "seeds",
     [range(1), pytest.param(range(1, 4), marks=pytest.mark.slow), long(range(4, 9))],
@@ -230,6 +231,7 @@ def on_disk(carried: list[int], monkeypatch: pytest.MonkeyPatch) -> list[int]:
     return levels
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", [0, *(pytest.param(n, marks=pytest.mark.slow) for n in (1, 2, 3))])
 def test_random_specs_on_disk(request: pytest.FixtureRequest, tmp_path: Path, seed: int) -> None:
     text = random_spec(seed)

@@ -253,6 +253,7 @@ def test_resuming_a_search_that_spilled_to_disk(
     assert outcome(spectrace.check(**LARGE, resume=folder)) == outcome(whole)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_a_folder_is_removed_with_a_verdict(tmp_path: Path, whole: spectrace.Result) -> None:
     result = spectrace.check(**LARGE, max_memory=LITTLE_MEMORY, disk=tmp_path / "levels")

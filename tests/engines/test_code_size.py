@@ -49,6 +49,7 @@ instance i: Node = 3
 """
 
 
+@pytest.mark.verdict
 def test_optimised_and_unoptimised_code_agree() -> None:
     """Only optimised code unrolls loops, but fault sites must have the same numbers in both."""
     unoptimised = Exploration(bind(load_model(Source("faulty.spec", FAULTY))))

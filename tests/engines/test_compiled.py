@@ -200,6 +200,7 @@ def test_nodes_of_shipped_specs(name: str) -> None:
     assert local_agree(instance, reach_states(instance, 20))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=12, derandomize=True, phases=[Phase.generate])
 @given(specs())
@@ -207,6 +208,7 @@ def test_random_specs(text: str) -> None:
     check(text, 30)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(4))  # the test's id is its seed
 @settings(COMMON, max_examples=20, phases=[Phase.generate])
@@ -263,6 +265,7 @@ def test_the_blocking_guard_is_named() -> None:
     )
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=8, derandomize=True, phases=[Phase.generate])
 @given(specs())
@@ -270,6 +273,7 @@ def test_nodes_of_random_specs(text: str) -> None:
     check_nodes(text)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(4))
 @settings(COMMON, max_examples=20, phases=[Phase.generate])

@@ -14,6 +14,7 @@ from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import TlaOptions
 
+pytestmark = pytest.mark.verdict
 GRID = """protocol grid
 var x: 0..40 = 0
 var y: 0..40 = 0

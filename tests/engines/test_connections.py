@@ -339,6 +339,7 @@ PLAIN = SHOP.replace("    on disconnect(Server)\n        pass\n", "").replace("c
 PLAIN += "invariant Few: len(got) < 5\n"
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("network", "is_said"), [("fifo", True), ("bag", True), ("tcp", False)], ids=str
 )

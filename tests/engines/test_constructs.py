@@ -10,6 +10,8 @@ import pytest
 from agreement import agree
 from construct_specs import SPECS
 
+pytestmark = pytest.mark.verdict
+
 
 @pytest.mark.parametrize("name", SPECS)
 @pytest.mark.mostly_slow(every=12)

@@ -70,6 +70,7 @@ def test_counts_have_the_values_of_their_quantifiers(monkeypatch):
     compare(range(2), monkeypatch)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("chunk", chunks(2))
 def test_more_counts_have_the_values_of_their_quantifiers(chunk, monkeypatch):

@@ -373,6 +373,7 @@ def test_a_new_record_that_does_not_fit_gets_a_hint(tmp_path):
     assert "widen that type" in str(spectrace.check(path))
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_random_walks_check_cut_steps(tmp_path: Path, engine: str) -> None:
     text = """

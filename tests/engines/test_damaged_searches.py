@@ -11,6 +11,7 @@ from spectrace.core.engines.native.searching.blockfile import BlockFile
 from spectrace.core.engines.native.searching.checksums import CheckpointError
 from spectrace.core.engines.native.searching.external import DiskSearch
 
+pytestmark = pytest.mark.verdict
 REQUEST = {"spec": "two_phase_commit", "sizes": {"RM": 6}, "symmetry": False}
 SAVES = {
     "memory": ({"max_depth": 4}, ["checkpoint.json", "parents", "states"]),

@@ -51,6 +51,7 @@ instance two: Name = 2
 """
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("swarm", [False, True])
 @pytest.mark.parametrize(

@@ -260,6 +260,7 @@ def compare_many(examples: int, seen: list[Any]) -> None:
     run()
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_filters_agree_with_the_interpreter(extracts: None) -> None:
     seen: list[Any] = []
@@ -267,6 +268,7 @@ def test_filters_agree_with_the_interpreter(extracts: None) -> None:
     assert any(filters for filters, _ in seen)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [5, long(30)])
 def test_many_filters_agree_with_the_interpreter(extracts: None, count: int) -> None:

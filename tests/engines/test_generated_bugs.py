@@ -1,6 +1,10 @@
 """Bugs that the generator in tests/fuzz/ has found, each as a small spec."""
 
+import pytest
+
 import spectrace
+
+pytestmark = pytest.mark.verdict
 
 
 def write(folder, text):

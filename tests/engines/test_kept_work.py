@@ -142,6 +142,7 @@ def test_a_crash_after_the_search(write, monkeypatch, target, deadlock, missing)
     assert f"{missing}, because of a bug in spectrace: TypeError: planted" in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(("cause", "code"), [(crash, 70), (interrupt, 130)])
 def test_a_test_that_is_not_audited_does_not_pass(write, monkeypatch, cause, code):
     monkeypatch.setattr("spectrace.core.checking.auditing.search.SearchAudit.run", cause)
@@ -231,6 +232,7 @@ def test_ctrl_c_is_not_taken_for_a_time_out_of_the_solver():
         timeouts.check(solver, 60)
 
 
+@pytest.mark.verdict
 def test_a_crash_in_the_audit_of_tla(tmp_path, monkeypatch):
     module = tmp_path / "Flip.tla"
     module.write_text(

@@ -164,6 +164,7 @@ def test_interrupted_linking_is_finished_with_the_next_kernel(monkeypatch) -> No
     assert kernels._linked == {"search", callee, "close_blocks"}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.stem)
 def test_generated_kernels_match_a_fresh_build(source: Path) -> None:

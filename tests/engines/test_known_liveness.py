@@ -14,6 +14,7 @@ from spectrace.core.base.spec_files import read
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 
+pytestmark = pytest.mark.verdict
 LOCK = """protocol lock
 sort Client
 var want: set[Client] = {}

@@ -239,6 +239,7 @@ def compare_rows(seed: int, conditions: int = 12) -> None:
     compare_text("\n".join(lines), seed)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_rows_as_long_as_a_word() -> None:
     for seed in range(4):
@@ -284,12 +285,14 @@ def compare_many(examples: int) -> None:
     run()
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_lanes_agree_with_the_interpreter(extracts: None, lane_results: list[object]) -> None:
     compare_many(4)
     assert sum(bit is not None for bit in lane_results) > 10  # lanes were used
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [15, long(40)])
 def test_many_lanes_agree_with_the_interpreter(extracts: None, count: int) -> None:

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from written import write
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 SWITCH = """
 var lit: bool = false
 action Flip

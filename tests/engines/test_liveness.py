@@ -39,6 +39,8 @@ from spectrace.core.spec.semantics.liveness import (
     build_graph,
 )
 
+pytestmark = pytest.mark.verdict
+
 
 @pytest.fixture(autouse=True)
 def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:

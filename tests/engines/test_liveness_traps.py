@@ -15,6 +15,7 @@ from spectrace.core.base.source import Source
 from spectrace.core.engines.native.liveness import chunks, lassos
 from spectrace.core.spec.language.load import load_model
 
+pytestmark = pytest.mark.verdict
 CLIMB = (
     "var x: 0..9 = 0\n{}action Up\n    require x < 9\n    x += 1\nliveness L: eventually x == 9\n"
     "instance main:\n    bound x < 5"

@@ -15,7 +15,10 @@ from spectrace.core.engines.reduction.independence import Independence
 from spectrace.core.spec.typed.operators.table import FALSE
 
 # ctypes only prints an exception in a changed kernel.
-pytestmark = pytest.mark.filterwarnings("error::pytest.PytestUnraisableExceptionWarning")
+pytestmark = [
+    pytest.mark.filterwarnings("error::pytest.PytestUnraisableExceptionWarning"),
+    pytest.mark.verdict,
+]
 
 Fault = Callable[[pytest.MonkeyPatch], None]
 

@@ -65,6 +65,7 @@ def count(result: spectrace.Result) -> tuple:
     return result.distinct_states, result.transitions, result.depth, result.fired
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("chunk", chunks(50))
 def test_random_protocols(chunk: int) -> None:

@@ -3,6 +3,8 @@
 import ctypes
 import random
 
+import pytest
+
 from spectrace.core.engines.native.codegen.llvm.emit import FunctionBuilder
 from spectrace.core.engines.native.codegen.llvm.module import Emitter, ModuleBuilder
 from spectrace.core.engines.native.codegen.values.conversions import convert, fits_type
@@ -12,6 +14,8 @@ from spectrace.core.engines.native.jit import machine
 from spectrace.core.spec.lower.packing import pack
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.values import Map
+
+pytestmark = pytest.mark.verdict
 
 
 def test_random_ranges(extracts: None) -> None:

@@ -186,6 +186,7 @@ SHAPES = {  # the kinds of sets in filters.py; a long one has two messages in a 
 }
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("shape", SHAPES)
 @pytest.mark.parametrize("addressed", [True, False])
@@ -211,6 +212,7 @@ def test_optimised_filters_give_the_results_of_unoptimised_ones(small_tables, sh
             exploration.compiled.optimise()
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("examples", [4, long(40)])
 def test_random_filters(eager, examples):
@@ -223,6 +225,7 @@ def test_random_filters(eager, examples):
     run()
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", chunks(30))
 def test_random_specs(eager, seed):

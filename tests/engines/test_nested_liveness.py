@@ -46,6 +46,7 @@ def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(product, "PRODUCT_KERNELS", TypedKernels("liveness/product"))
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "numbers", [range(2), pytest.param(range(2, 16), marks=pytest.mark.slow)], ids=str
 )
@@ -59,6 +60,7 @@ def test_engines_agree_on_random_formulas(numbers: range) -> None:
     assert verdicts == {True, False}
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "numbers", [range(1), pytest.param(range(1, 12), marks=pytest.mark.slow)], ids=str
 )
@@ -78,6 +80,7 @@ def test_simple_forms_agree_with_the_tableau(numbers: range) -> None:
     assert compared
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("formula", "holds"),
@@ -97,6 +100,7 @@ def test_known_verdicts(formula: str, holds: bool, tmp_path: Path) -> None:
         assert result.lines()
 
 
+@pytest.mark.verdict
 def test_a_bound_leaves_the_verdict_unknown(tmp_path: Path) -> None:
     file = tmp_path / "lock.spec"
     text = LOCK.replace("FORMULA", "always (holder == none or eventually holder != none)")

@@ -68,6 +68,7 @@ def summarise(text: str, file: Path, engine: str) -> tuple[object, ...]:
     return result.verdict, len(result.trace.steps)
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=15)
 @pytest.mark.parametrize("seed", range(45))
 def test_a_definition_of_a_process_equals_a_global_one(seed: int, tmp_path: Path) -> None:

@@ -116,6 +116,7 @@ instance main:
 }
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("name", CASES)
 def test_engines_agree_on_large_numbers(name: str) -> None:
     text, verdict, states = CASES[name]

@@ -157,6 +157,7 @@ def test_a_view_gives_the_result_of_ample_memory(tmp_path: Path, bound: int) -> 
     assert summarise(paged) == summarise(expected)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_the_audit_of_a_paged_search_does_not_fork(tmp_path: Path) -> None:
     with (

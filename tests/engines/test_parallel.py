@@ -97,12 +97,14 @@ def compare_tla(seed, folder):
             assert [state[0] for state in outcome.states] == [x for x, _, _ in path], seed
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.slow(drafts=True)
 def test_tla_has_the_order_of_a_plain_search(seed, tmp_path):
     compare_tla(seed, tmp_path)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(120))
 def test_more_tla_models(chunk, tmp_path):
@@ -126,6 +128,7 @@ instance main: Node = 3
 """
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("seed", range(4))
 def test_a_view_does_not_depend_on_threads(seed, tmp_path):

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.verdict
 CAMPAIGN = Path(__file__).parent / "planted" / "campaign.py"
 
 

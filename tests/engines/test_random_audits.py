@@ -23,7 +23,7 @@ SEEDS = range(*map(int, os.environ.get("SPECTRACE_AUDIT_SEEDS", "0:10").split(":
 # With `every`, the search is repeated without the false properties, until the others hold.
 OPTIONS = {"every": True, "deadlock": False, "max_states": 3000, "threads": 3, "audit": "20ms"}
 
-pytestmark = pytest.mark.slow(drafts=True)
+pytestmark = [pytest.mark.slow(drafts=True), pytest.mark.verdict]
 
 
 @pytest.fixture(params=[{}, thresholds.DIVIDED_AUDIT], ids=["whole", "divided"])

@@ -20,6 +20,7 @@ from tiers import chunks
 from spectrace.core.base.errors import BindError
 from spectrace.core.engines.native.jit import compiled
 
+pytestmark = pytest.mark.verdict
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 
 

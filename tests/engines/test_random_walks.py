@@ -25,6 +25,7 @@ from spectrace.core.report.named_values import strip_names
 from spectrace.core.spec.semantics.interpreter import successors
 from spectrace.core.spec.typed.ir import ErrorKind
 
+pytestmark = pytest.mark.verdict
 COMMON = settings(
     deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate]
 )

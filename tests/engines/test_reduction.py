@@ -99,11 +99,13 @@ def check_reductions(seeds: Iterable[int]) -> int:
     return merged
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_random_specs() -> None:
     assert check_reductions([0, 7, 11, 14, 26, 44]) >= 9
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(4))
 def test_many_random_specs(chunk: int) -> None:
@@ -111,6 +113,7 @@ def test_many_random_specs(chunk: int) -> None:
     check_reductions(range(first, first + SPECS))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(20))
 def test_thousands_of_small_protocols(chunk: int) -> None:

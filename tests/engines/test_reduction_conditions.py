@@ -18,6 +18,7 @@ from spectrace.core.engines.reduction.classes import BisimulationClasses
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import TRUE
 
+pytestmark = pytest.mark.verdict
 HEAD = "protocol one\nnetwork set\n"
 END = "terminal: true\ninstance one:"
 

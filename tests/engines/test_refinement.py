@@ -63,6 +63,7 @@ def compare(folder: Path, numbers: range, fair: bool = False, **options: bool) -
     assert len(numbers) / 5 < wrong < len(numbers) * 4 / 5
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_random_pairs(tmp_path: Path) -> None:
     compare(tmp_path, range(20))

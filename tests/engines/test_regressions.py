@@ -9,6 +9,8 @@ from agreement import agree, instance_of
 
 from spectrace.core.base.errors import BindError
 
+pytestmark = pytest.mark.verdict
+
 # name: (spec, verdict, distinct states)
 CASES: dict[str, tuple[str, str, int]] = {
     "sequences of small sets, of which the shorter ones have no place in the table of sets": (

@@ -66,6 +66,7 @@ def test_the_diagrams_follow_the_rules_of_the_reduced_search(more, wins):
     assert compare_winners(DIALS.format(more), reduce=True) == wins
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("chunk", chunks(40))
 def test_any_method_may_win_on_a_random_spec(chunk, tmp_path):
     wins = 0
@@ -214,6 +215,7 @@ def test_states_that_could_never_be_stored_end_the_search(monkeypatch):
     assert (result.verdict, result.distinct_states) == ("holds", 3**30)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("flags", "is_terminal", "has_won"),
     [
@@ -293,6 +295,7 @@ def test_the_forecast_starts_the_rivals(more, levels, is_due, monkeypatch):
     assert bool(race.rivals) == is_due
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("step", "stop", "code"),
     [("", "time", 0), ("impossible ", "time", 12), ("", "interrupt", 0)],
@@ -319,6 +322,7 @@ def test_scenarios_that_have_passed_are_not_checked_again(monkeypatch):
     assert (result.exit, result.is_from_rival) == (0, False)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("counts", "states"), [("", 9), ("\n    depth 4", 9), ("\n    states 8", 0)]
 )

@@ -81,6 +81,7 @@ def test_all_goes_on_from_safety_to_liveness(tmp_path: Path) -> None:
     assert [each.property for each in (result, *result.others)] == ["Busy", "Ends"]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_a_refinement_is_refuted_although_safety_meets_a_limit(tmp_path: Path) -> None:
     text = f"{DIALS}step Grows: bits subset bits'\n{REFINEMENT}"

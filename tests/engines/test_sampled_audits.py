@@ -11,6 +11,7 @@ import spectrace
 from spectrace.core.checking.auditing.search import ReferenceSearch, SearchAudit
 from spectrace.core.checking.spec import audit
 
+pytestmark = pytest.mark.verdict
 DIAL = """
 var x: 1..4 = 1
 action Up

@@ -9,6 +9,8 @@ import pytest
 import spectrace
 from spectrace.core.models.spec import scenarios
 
+pytestmark = pytest.mark.verdict
+
 
 def write(folder: Path, text: str) -> Path:
     path = folder / "story.spec"

@@ -154,6 +154,7 @@ def test_other_orders() -> None:
     assert len(set(verdicts)) == 2
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_the_native_engine_agrees(monkeypatch: pytest.MonkeyPatch) -> None:
     spec = "two_phase_commit"

@@ -508,6 +508,7 @@ def test_a_search_is_that_of_one_thread(threads: int) -> None:
         assert np.array_equal(rows, others)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_threads_agree_on_events(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(native, "PARALLEL_LEVEL", 2)

@@ -100,11 +100,13 @@ def compare_random(seeds: range, each_alone: bool) -> None:
             compare(write(Dice(random.Random(seed).randint)), each_alone)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_random_specs_without_shortcuts() -> None:
     compare_random(range(4), each_alone=False)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(4))
 def test_many_random_specs_without_each_shortcut(chunk: int) -> None:

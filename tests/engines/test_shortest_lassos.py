@@ -66,6 +66,7 @@ def has_counterexample(instance, length: int) -> bool:
     return False
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
     ("engine", "seeds"), [("python", range(60)), ("native", range(3, 25, 5))], ids=str

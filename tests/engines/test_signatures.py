@@ -221,6 +221,7 @@ def check_forms(seed, rng, sorts, variables, draw_value=random_value):
     return checksum
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(10, 50, 16), ids=str)
 def test_random_types_with_a_memo_of_few_entries(seeds, monkeypatch):

@@ -52,6 +52,7 @@ def compare_engines(file, **options):
     return result.engine
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("addition", "options", "engine"),
@@ -108,6 +109,7 @@ def test_the_command_keeps_to_the_engine_that_is_named(flags, is_tried, tmp_path
     assert bool(tried) == is_tried
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(40, 20, in_ci=7), ids=str)
 def test_random_specs(seeds, tmp_path, monkeypatch):

@@ -5,6 +5,7 @@ from socket_model import CRASH, HUNG_UP, PUSH, Sizes, explore, rename
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 HISTORIES = """protocol histories
 network tcp
 message Request(n: 1..3)

@@ -32,6 +32,7 @@ from spectrace.core.report.failures import failure_from
 from spectrace.core.sizing.widening import explore_with_widening
 from spectrace.core.spec.typed.ir import ErrorKind
 
+pytestmark = pytest.mark.verdict
 DIAL = """
 var x: 0..9 = 0
 action Up

@@ -169,6 +169,7 @@ def compare(text: str) -> None:
         assert len(walks.traces[0]) <= walks.result.depth, text
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_random_specs() -> None:
     settings(COMMON, max_examples=3)(seed(2)(given(specs())(compare)))()

@@ -92,6 +92,7 @@ def test_each_kind_of_result_is_that_of_the_reference(network, more, item, verdi
         assert compare_diagrams(desk(network, more, item), seed) == verdict
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(20))
 def test_random_protocols_agree_with_the_reference(chunk, tmp_path):
@@ -246,6 +247,7 @@ BUGS = {
 }
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("guests", [2, 9])
 @pytest.mark.parametrize("bug", BUGS)
@@ -266,6 +268,7 @@ def test_the_audit_finds_a_wrong_step(bug, guests, monkeypatch):
     assert error.value.exit == 71
 
 
+@pytest.mark.verdict
 def test_the_audit_finds_a_missed_violation(monkeypatch):
     select = Conditions.select
     monkeypatch.setattr(Conditions, "select", lambda *x: select(*x) if x[4] is True else 0)

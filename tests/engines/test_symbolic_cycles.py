@@ -246,6 +246,7 @@ def draw_machine(random: Random) -> tuple[str, str]:
     return ", ".join(steps), random.choice(FORMULAS[3:8]).format(*conditions)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(20))
 def test_tangled_cycles_have_the_verdict_of_the_plain_graph(chunk):
@@ -268,6 +269,7 @@ instance many: Hand = 9
 """
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("hands", [2, 9])
 @pytest.mark.parametrize(

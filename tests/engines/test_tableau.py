@@ -151,6 +151,7 @@ def compare(seed):
     return None if lasso is None else len(lasso.cycle)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize(
     "seeds",

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from written import write
 
 import spectrace
@@ -19,6 +20,7 @@ terminal: true
 """
 
 
+@pytest.mark.verdict
 def test_one_undecided_scenario_makes_the_verdict_of_several_unknown(tmp_path: Path) -> None:
     scenarios = "scenario Begins\n    Up\nscenario Ends\n    ...\n    Finish\n"
     spec = write(tmp_path, DIAL + scenarios)

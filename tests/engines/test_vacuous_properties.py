@@ -6,6 +6,7 @@ import pytest
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 DIAL = """protocol dial
 param spare: int = 0
 var x: 0..7 = 0

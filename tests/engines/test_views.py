@@ -160,6 +160,7 @@ def test_view_can_be_an_identifier() -> None:
     assert check(text).distinct_states == 2
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "seeds",
     [

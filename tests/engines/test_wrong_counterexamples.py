@@ -20,6 +20,7 @@ from spectrace.core.engines.native.swarm import walker
 from spectrace.core.engines.replay import replay_trace
 from spectrace.core.engines.results import Result, Verdict
 
+pytestmark = pytest.mark.verdict
 RING = """protocol ring
 var x: 0..2 = 0
 action Next

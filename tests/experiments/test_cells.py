@@ -74,6 +74,7 @@ def list_lines(result):
     return sorted(tuple(x[lines[0].index("verdict") :]) for lines in tables for x in lines[1:])
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @for_seeds(range(2), 60)
 def test_each_cell_equals_a_sweep_of_it_alone(seed, folder):

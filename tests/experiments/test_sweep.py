@@ -112,6 +112,7 @@ def test_simulated_times() -> None:
     assert 0 < row["latency_median"] <= row["latency_most"] < 4
 
 
+@pytest.mark.verdict
 def test_errors_become_verdicts() -> None:
     plan = read_plan({"run": {"spec": "die_hard", "sizes": {"small": 5, "big": 3}}})
     (run,) = plan.runs.values()

@@ -157,6 +157,7 @@ def test_labels_of_logarithmic_axes(value: float, text: str) -> None:
     assert _format_power(value) == text
 
 
+@pytest.mark.verdict
 def test_rows_that_differ_are_on_different_lines(sweep: Sweep) -> None:
     """Only repetitions have a mean."""
     (plot,) = read_plan({"run": RUN, "plot": {"x": "RM", "y": "explore_seconds"}}).plots

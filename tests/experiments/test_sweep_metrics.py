@@ -37,6 +37,7 @@ instance some: n = 6
 RUN = {"command": "run", "spec": ECHO, "duration": "100ms"}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_runs_in_which_a_condition_never_holds_are_counted(tmp_path):
     run = RUN | {"seed": numpy.arange(12), "final": {"all": "echoes + in_flight"}}

@@ -142,6 +142,7 @@ SMALL = ("mutex", "peterson", "lock_server", "chang_roberts", "alternating_bit")
 ALL = [pytest.param(name, 1, marks=pytest.mark.slow) for name in ("everything", *SMALL)]
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(("name", "step"), [("everything", 4), *ALL])
 def test_changes_get_the_verdict_of_the_reference_interpreter(name: str, step: int) -> None:
     """The reference engine explores the changed specs from scratch: all of them, or every fourth if

@@ -6,6 +6,7 @@ import spectrace
 from spectrace.core.base.source import Source
 from spectrace.core.spec.language.load import load_model
 
+pytestmark = pytest.mark.verdict
 PUMP = """protocol pump
 var level: 0..2 = 0
 {fair}action Fill

@@ -75,6 +75,7 @@ def test_a_declared_count_notices_unless_counts_are_ignored():
     assert (ignored.verdict, ignored.more, ignored.less) == ("unnoticed", False, True)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "ending",

@@ -211,6 +211,7 @@ def list_graph(body: str, config: str) -> tuple[set, set]:
     return set(keys), edges
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(28))
 def test_outcomes_agree_with_changed_texts(seed: int, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -92,6 +92,7 @@ def test_module_names_do_not_shadow_standard_modules() -> None:
     assert module_name("raft") == "raft"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("offset", range(0, len(ROLES), 3))
 def test_tlc_runs_it(offset: int, tmp_path: Path) -> None:
@@ -101,6 +102,7 @@ def test_tlc_runs_it(offset: int, tmp_path: Path) -> None:
     agree(result, run_tlc(instance, False, tmp_path))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["TLC", "sequences", "STATE", "WF_x", "_", "named", "Next"])
 def test_tlc_runs_a_protocol_of_any_name(name: str, tmp_path: Path) -> None:

@@ -22,6 +22,7 @@ from spectrace.core.report.trace import read_frames, states_from_itf, to_itf
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 
+pytestmark = pytest.mark.verdict
 TOKEN = re.compile(r"\w+|->|<<|>>|\S")
 
 

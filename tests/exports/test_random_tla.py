@@ -27,6 +27,7 @@ from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.instance import Instance
 
+pytestmark = pytest.mark.verdict
 MAX_STATES = 5_000
 SEED = int(os.environ.get("SPECTRACE_SEED", "0"))
 

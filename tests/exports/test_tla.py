@@ -274,6 +274,7 @@ def slow_or_long(spec: str, name: str, in_ci: set[str] = IN_CI) -> object:
     return (spec, name) if f"{spec}-{name}" in in_ci else long(spec, name)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(("spec", "name"), [slow_or_long(*case) for case in INSTANCES])
 def test_tlc_witnesses_the_shipped_instances(spec: str, name: str, tmp_path: Path) -> None:
@@ -300,6 +301,7 @@ def explore_part(instance: Instance) -> Result:
         exploration.close()
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("spec", "name"),
@@ -397,6 +399,7 @@ def test_a_name_in_a_loop_is_fresh_in_each_iteration() -> None:
     assert [text.count(f"E {name} \\in {{") for name in ("more", "more_2", "more_3")] == [1, 1, 0]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_tlc_agrees_on_a_loop(tmp_path: Path) -> None:
     jar()
@@ -451,6 +454,7 @@ def test_exported_names_are_unique() -> None:
         assert f"    {value} = {value}\n" in config
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_tlc_agrees_on_clashing_names(tmp_path: Path) -> None:
     jar()

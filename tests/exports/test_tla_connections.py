@@ -11,6 +11,8 @@ from tlc import jar
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
+
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(6, 25, in_ci=5), ids=str)

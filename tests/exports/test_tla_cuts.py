@@ -10,6 +10,7 @@ from tlc import jar
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol gauge
 var level: 0..2 = 0
 var seen: 0..2 = 0

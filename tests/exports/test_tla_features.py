@@ -120,6 +120,7 @@ def test_features_combine(name: str) -> None:
     assert native.distinct_states == reference.distinct_states > 30
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "instance"), INSTANCES)
 def test_tlc_agrees(name: str, instance: str, tmp_path: Path) -> None:

@@ -75,6 +75,7 @@ def counts_of(output: str) -> tuple[int, int]:
     return int(distinct), int(generated)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["Language", "Community"] if CURRENT_JAR else ["Language"])
 def test_tlc_confirms_the_claims(name: str, tmp_path: Path) -> None:
@@ -83,6 +84,7 @@ def test_tlc_confirms_the_claims(name: str, tmp_path: Path) -> None:
     assert outcome_of(output) == "complete", output
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_tlc_confirms_the_outcomes_and_counts(name: str, tmp_path: Path) -> None:
@@ -93,6 +95,7 @@ def test_tlc_confirms_the_outcomes_and_counts(name: str, tmp_path: Path) -> None
         assert counts_of(output) == (case.distinct, case.generated), output
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("mistakes", [0, 0.3], ids=["typed", "ill-typed"])
 @pytest.mark.parametrize("seed", seeds())
@@ -127,6 +130,7 @@ def test_random_expressions_have_tlcs_values(seed: int, mistakes: float, tmp_pat
     assert len(overlooked) <= (1 if mistakes else 0), overlooked
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", seeds())
 def test_random_specs_have_tlcs_verdicts_and_counts(seed: int, tmp_path: Path) -> None:
@@ -149,6 +153,7 @@ def test_random_specs_have_tlcs_verdicts_and_counts(seed: int, tmp_path: Path) -
     assert compared >= SPECS_PER_SEED // 4
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_tlc_confirms_the_claims_about_apalaches_operators(tmp_path: Path) -> None:
     shutil.copytree(WRITTEN_FOLDER, tmp_path, dirs_exist_ok=True)

@@ -27,6 +27,7 @@ SEED = int(os.environ.get("SPECTRACE_SEED", "0"))
 SPECS = int(os.environ.get("SPECTRACE_SPECS", 60))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("numbers", deal_seeds(range(SPECS), 4))
 def test_tlc_agrees_on_fairness(numbers: range, tmp_path: Path) -> None:
@@ -51,6 +52,7 @@ def test_tlc_agrees_on_fairness(numbers: range, tmp_path: Path) -> None:
         )
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_tlc_agrees_on_nested_formulas(tmp_path: Path) -> None:
     jar()

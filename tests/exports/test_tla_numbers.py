@@ -38,6 +38,7 @@ def test_wide_ranges_of_small_values_need_no_warning() -> None:
     assert exported.numbers.warnings == [] and "0000000" not in text
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("location", "number", "replacements"),
     [

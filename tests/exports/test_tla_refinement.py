@@ -16,6 +16,7 @@ from tlc import jar
 
 from spectrace.core.spec.semantics.refinement import find_fairness_violation, find_violation
 
+pytestmark = pytest.mark.verdict
 SPECS = int(os.environ.get("SPECTRACE_SPECS", 24))
 
 

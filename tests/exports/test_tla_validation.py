@@ -32,7 +32,7 @@ from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.model import Model
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.verdict]
 
 WALKS = 3
 MUTANTS = 3  # of each walk

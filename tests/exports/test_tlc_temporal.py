@@ -16,6 +16,7 @@ from tlc import jar, printed
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 SEED = int(os.environ.get("SPECTRACE_SEED", "0"))
 SPECS = int(os.environ.get("SPECTRACE_SPECS", "6"))
 PROPERTIES = 4

@@ -296,6 +296,7 @@ def steps_in(output: str, invariant: str) -> int:
     return len(re.findall(r"^State \d+:", output, re.M)) - 1
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("case", CASES, ids=str)
 def test_tlc_finds_these_numbers(case: Case, tmp_path: Path) -> None:

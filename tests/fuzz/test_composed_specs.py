@@ -7,6 +7,8 @@ from tiers import split_seeds
 
 from fuzz.composed.cases import ComposedCase, sample_comparisons
 
+pytestmark = pytest.mark.verdict
+
 
 def compare(seeds, folder, select) -> Counter:
     """How often each comparison was made. Asserts that there is no finding."""

@@ -21,6 +21,8 @@ from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate
 from spectrace.proofs.induction import EncodingTimeout
 
+pytestmark = pytest.mark.verdict
+
 
 def test_the_interpreter_agrees_with_the_oracle(tmp_path):
     found = Counter()

@@ -11,6 +11,8 @@ from tiers import chunks
 import spectrace
 from fuzz.registers import COVERING_SEEDS, draw_model
 
+pytestmark = pytest.mark.verdict
+
 
 @pytest.fixture(autouse=True)
 def default_environment(monkeypatch, tmp_path):

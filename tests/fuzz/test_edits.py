@@ -116,6 +116,7 @@ def spell_out(x):
     return (x, x.name) if isinstance(x, Capacity) else x
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_random_edits(seed, tmp_path):

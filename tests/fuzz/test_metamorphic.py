@@ -10,6 +10,7 @@ import spectrace
 from fuzz.cases import Case
 from fuzz.rings import BREAKS, OF_STEPS, Ring, add_nothing
 
+pytestmark = pytest.mark.verdict
 SEEDS = 12  # in a chunk
 
 COMMANDS = {

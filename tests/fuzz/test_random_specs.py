@@ -44,18 +44,21 @@ def run_seed(seed, folder):
     return reports
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", QUICK_SEEDS)
 def test_a_random_spec(seed, tmp_path):
     assert any(report.features for report in run_seed(seed, tmp_path))
 
 
+@pytest.mark.verdict
 def test_a_seed_always_gives_the_same_case(tmp_path):
     first, second = (Case(1, tmp_path / name) for name in "ab")
     assert first.trials == second.trials
     assert first.spec.render(frozenset(REWRITES)) == second.spec.render(frozenset(REWRITES))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_a_lost_state_is_found_and_shrunk(tmp_path, monkeypatch):
     run = Exploration.run
@@ -77,6 +80,7 @@ def test_a_lost_state_is_found_and_shrunk(tmp_path, monkeypatch):
     assert len(shrunk.texts["call1/main.spec"]) < len(failure.texts["call1/main.spec"])
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_random_specs_cover_most_pairs(tmp_path):
     covered = set()

@@ -19,6 +19,7 @@ from spectrace.core.engines.native.liveness.properties import LivenessChecker
 from spectrace.core.engines.reduction.explore import ReducedSearch
 from spectrace.core.sizing.widening import with_unlimited_capacities
 
+pytestmark = pytest.mark.verdict
 WHOLE_CHECK_EVERY = 8  # it searches twice for each violated property
 
 

@@ -13,6 +13,7 @@ import spectrace
 from fuzz.comparing import compare_check, count_orbits
 from fuzz.product import outcome_of
 
+pytestmark = pytest.mark.verdict
 MAX_STATES = 2000
 FILES = {path.stem: path for path in sorted(SHIPPED.rglob("*.spec"))}
 QUICK = ["die_hard", "mutex", "peterson", "two_phase_commit"]

@@ -10,6 +10,8 @@ from fuzz.diagrams import compare_cycles
 from fuzz.fair_protocols import FairProtocol
 from fuzz.rivals import compare_winners
 
+pytestmark = pytest.mark.verdict
+
 
 @pytest.mark.parametrize(
     ("first", "specs"),

@@ -89,6 +89,7 @@ def check(tmp_path):
     return check
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("name", OBJECTS)
 @pytest.mark.parametrize("count", [600, long(30_000)])
 def test_the_algorithm_agrees_with_brute_force(name, count):
@@ -111,6 +112,7 @@ def test_the_algorithm_agrees_with_brute_force(name, count):
     assert count / 10 < rejected < count * 0.9
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("name", OBJECTS)
 @pytest.mark.parametrize("count", [10, long(500)])
 def test_the_command_agrees_with_brute_force(name, count, check):
@@ -151,6 +153,7 @@ action Read(result: 0..9)
 """
 
 
+@pytest.mark.verdict
 def test_the_audit_stops_a_write_that_is_wrongly_hidden(check, tmp_path, monkeypatch):
     spec = tmp_path / "dial.spec"
     spec.write_text(DIAL)
@@ -161,6 +164,7 @@ def test_the_audit_stops_a_write_that_is_wrongly_hidden(check, tmp_path, monkeyp
         check(OVERLAPPING, spec)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("wrong", [list, lambda calls: calls[::-1], lambda calls: calls[:1]])
 def test_the_audit_stops_a_wrong_order_of_a_set(wrong, check, monkeypatch):
     monkeypatch.setitem(choice.ALGORITHMS, "element_set", wrong)
@@ -169,6 +173,7 @@ def test_the_audit_stops_a_wrong_order_of_a_set(wrong, check, monkeypatch):
         check([add, {"op": "read", "result": [], "start": 2, "end": 3}])
 
 
+@pytest.mark.verdict
 def test_the_audit_stops_a_wrong_quick_search(check, monkeypatch):
     monkeypatch.setattr(quick_search, "MIN_OPERATIONS", 0)
     monkeypatch.setattr(plain_register, "_after", lambda value, _: (value,))
@@ -176,6 +181,7 @@ def test_the_audit_stops_a_wrong_quick_search(check, monkeypatch):
         check([OVERLAPPING[0], OVERLAPPING[2]])
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("audit", [True, "full"])
 @pytest.mark.parametrize("domain", ["Ticket", "range(last, 1000000000)", "last..1000000000"])
 def test_the_audit_tries_only_the_logged_value_of_a_choice(domain, audit, check, tmp_path):
@@ -188,6 +194,7 @@ def test_the_audit_tries_only_the_logged_value_of_a_choice(domain, audit, check,
     assert check(lines, spec, audit=audit).audit.complete
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(("cause", "code"), [(TimeLimitExceeded, 0), (KeyboardInterrupt, 130)])
 def test_an_audit_that_is_ended_leaves_a_report(cause, code, check, monkeypatch):
     def end(*_):

@@ -81,6 +81,7 @@ def try_all_orders(lines):
     return can_finish((), frozenset((i, 0) for i in range(len(lines))))
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("searches", [False, True])
 @pytest.mark.parametrize("count", [15, pytest.param(150, marks=pytest.mark.slow), long(800)])
 def test_drains_agree_with_brute_force(count, searches, check, monkeypatch):
@@ -121,6 +122,7 @@ def test_a_broker_may_reorder_and_redeliver(items, verdict, check):
     assert check(history, "total_queue").verdict == verdict
 
 
+@pytest.mark.verdict
 def test_the_audit_stops_a_missed_loss(check, monkeypatch):
     monkeypatch.setattr(total_queue, "_check_not_lost", lambda _: None)
     with pytest.raises(AuditError):
@@ -149,6 +151,7 @@ def test_many_numbers_are_read_like_few(form):
     assert fast == slow
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", range(12))
 def test_a_delivery_counts_only_for_an_earlier_enqueue(seed, check):
     put = "invoke enqueue 3; ok enqueue 3; "

@@ -10,6 +10,7 @@ import pytest
 import spectrace
 from spectrace.core.base.errors import UsageError
 
+pytestmark = pytest.mark.verdict
 WRITE = {"op": "write", "key": "a", "value": 4}
 READ = {"op": "read", "key": "a", "result": 4}
 MODULE = r"""---- MODULE Cell ----

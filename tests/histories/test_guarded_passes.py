@@ -7,6 +7,8 @@ from written import write
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
+
 
 @pytest.fixture
 def check(tmp_path):

@@ -88,6 +88,7 @@ def check(tmp_path: Path) -> Any:
     return check_rows
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("count", [20, pytest.param(120, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("semantics", OBJECTS)

@@ -243,6 +243,7 @@ FORMATS: dict[str, Callable[[list[Call]], str]] = {
 }
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [8, 16, long(80)])
 @pytest.mark.parametrize("domain", DOMAINS)

@@ -37,6 +37,7 @@ def judge(tmp_path):
     return run
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("seed", range(8))
 def test_a_sort_has_only_its_own_values(judge, seed):

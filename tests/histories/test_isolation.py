@@ -110,12 +110,14 @@ def compare_with_brute_force(seeds, size, path):
     return seen
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_it_agrees_with_brute_force(tmp_path):
     seen = compare_with_brute_force(range(150), 4, tmp_path / "h.ndjson")
     assert {count for _, count in seen} == {0, 1, 2, 3}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("method", ["default", "conflict", "strict", "pruning", "solver"])
 def test_it_agrees_with_brute_force_on_larger_histories(method, tmp_path, monkeypatch):
@@ -189,6 +191,7 @@ def test_the_long_strict_search_is_the_last_resort(tmp_path, monkeypatch):
         assert search.call_args.args[-1] == limit
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [12, long(40)])
 def test_real_time_changes_no_verdict_on_stale_reads(count: int, tmp_path, monkeypatch):
@@ -252,6 +255,7 @@ def test_lists_are_empty_if_nothing_is_appended(tmp_path, value, verdict):
     assert spectrace.linearizable(path, isolation="serializable").verdict == verdict
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(("text", "weakest"), [(row[0], row[3]) for row in ANOMALIES[:-1]])
 def test_the_audit_refuses_every_order_for_an_anomaly(text, weakest, tmp_path):
     path = write_history(tmp_path / "h.ndjson", parse(text))
@@ -265,6 +269,7 @@ def test_the_audit_refuses_every_order_for_an_anomaly(text, weakest, tmp_path):
             audit_execution(Execution(InitialValues(), order), transactions, LEVELS[weakest])
 
 
+@pytest.mark.verdict
 def test_an_accepted_history_is_audited_and_explained(tmp_path, monkeypatch):
     path = write_history(tmp_path / "h.ndjson", parse("rx_ ry_ wx1 | rx_ ry_ wy1"))
     trace = tmp_path / "t.itf.json"

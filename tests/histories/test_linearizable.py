@@ -213,6 +213,7 @@ def texts(draw: Any) -> list[ClientOperation]:
     return sorted(ops, key=lambda operation: operation.call)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @tried(60, 600, texts())
 def test_merging_unread_texts_keeps_the_verdict(ops: list[ClientOperation]) -> None:
@@ -235,6 +236,7 @@ def test_states_are_not_merged_if_the_length_is_read(write: Any, tmp_path: Path)
     assert linearizable(write(rows), str(tmp_path / "s.spec")).verdict == "reject"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @settings(max_examples=30, deadline=None)
 @given(st.lists(histories(), min_size=2, max_size=3))
@@ -299,6 +301,7 @@ def test_many_concurrent_operations_need_few_configurations(clients: int, values
     assert result.verdict == "accept"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @tried(50, 500, histories())
 def test_leaving_out_an_operation_agrees_with_brute_force(ops: list[ClientOperation]) -> None:

@@ -12,6 +12,7 @@ from tiers import for_seeds
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 WORDS = [
     "shard",
     "seen",

@@ -95,6 +95,7 @@ def list_written(line):
     return {key for kind, key, _ in line["value"] if kind != "r"}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(8, 1000, 250), ids=str)
 @pytest.mark.parametrize("has_shortcuts", [True, False])
@@ -162,6 +163,7 @@ def is_linearizable(lines, value=None):
     return not answered
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(8, 2000, 400), ids=str)
 def test_registers_agree_with_brute_force(seeds, tmp_path, monkeypatch):
@@ -203,6 +205,7 @@ STALE = [
 ]
 
 
+@pytest.mark.verdict
 def test_the_audit_refuses_an_edge_that_the_lines_do_not_have(tmp_path, monkeypatch):
     path = write_lines(tmp_path / "h.ndjson", [x | {"client": n} for n, x in enumerate(STALE)])
     monkeypatch.setattr(check, "list_sessions", lambda ts: list(itertools.pairwise(ts)))
@@ -210,6 +213,7 @@ def test_the_audit_refuses_an_edge_that_the_lines_do_not_have(tmp_path, monkeypa
         spectrace.linearizable(path, isolation="strong-session-serializable")
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("prefix", ["strong-", "strong-session-"])
 def test_the_audit_refuses_an_execution_out_of_order(prefix, tmp_path, monkeypatch):
     monkeypatch.setattr(check, "list_sessions", lambda transactions: [])

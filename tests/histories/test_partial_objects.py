@@ -31,6 +31,7 @@ def check(calls, **options):
     return linearizable("h.json", **options)
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("seed", range(6))
 def test_a_result_that_no_branch_chooses_is_listed(seed):

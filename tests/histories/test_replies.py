@@ -231,6 +231,7 @@ def test_no_level_rejects_what_the_strict_check_accepts(rounds, tmp_path):
     assert seen["accept"] > rounds / 2 and seen["reject"] > rounds / 50
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("rounds", [40, pytest.param(400, marks=pytest.mark.slow)])
 def test_any_initial_value_against_brute_force(rounds, tmp_path):
     seen = Counter()

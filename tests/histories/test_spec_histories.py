@@ -53,6 +53,7 @@ def walk(spec, count, **sizes):
     return walks.traces
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [30, pytest.param(80, marks=pytest.mark.slow), long(300)])
 def test_snapshot_isolation_is_rejected_just_if_no_serial_order_exists(check, count):

@@ -68,6 +68,7 @@ def draw_history(rng: random.Random) -> list[dict]:
     return [calls[process].pop(0) for process in rng.sample([*range(5)] * 2, 10)]
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("style", REGISTERS)
 def test_the_verdicts_are_those_of_the_shipped_register(style: str, tmp_path: Path) -> None:

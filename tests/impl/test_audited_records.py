@@ -9,6 +9,7 @@ from spectrace.core.base.errors import AuditError
 from spectrace_impl.records import audit
 from spectrace_impl.records.follower import Follower
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol bells
 sort Door
 network {network}

@@ -159,6 +159,7 @@ class Batching(Simulator):
         super()._on_sync(node, ready)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 @pytest.mark.parametrize("spec", PROTOCOLS)
@@ -172,6 +173,7 @@ def test_batches_are_linearizable_if_unsynced_writes_are_lost(spec, seed, tmp_pa
     assert validate(spec, b"".join(lines), tmp_path).verdict == "accept"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("spec", PROTOCOLS)
 def test_no_write_is_lost_if_all_nodes_are_killed_under_load(spec, tmp_path):

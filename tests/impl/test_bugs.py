@@ -143,6 +143,7 @@ def test_a_bug_is_found(bug: str, tmp_path: Path) -> None:
     assert wanted <= checks_that_find(bug, scenario, wanted, range(SEEDS), tmp_path)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
 @pytest.mark.parametrize("seed", chunks(2))

@@ -97,6 +97,7 @@ def test_a_property_over_many_pairs_does_not_stall_a_run(top, reason, tmp_path):
     assert entry.subject == "Short" and reason in entry.reason
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "kept, most, verdict, code",
@@ -151,6 +152,7 @@ def check_random_spec(seed, folder):
     return result.verdict
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("chunk", chunks(6))
 def test_random_specs(chunk, tmp_path):

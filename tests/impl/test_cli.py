@@ -117,6 +117,7 @@ def test_recorded_states_need_the_checks_of_the_spec(capsys: Any, tmp_path: Path
     assert code == 1 and "--no-check" in err
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_an_invalid_request_in_a_record_is_rejected_at_its_line(
     capsys: Any, tmp_path: Path

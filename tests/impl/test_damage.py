@@ -40,6 +40,7 @@ def read_all(path):
         return disk.state(), disk.counters, disk.inbox(), disk.outbox("B"), disk.last_lines()
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("seed", range(4))
 def test_a_changed_bit_is_noticed_or_harmless(seed, tmp_path):

@@ -15,6 +15,7 @@ from spectrace import Error, cli
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import RecordResult, validate_record
 
+pytestmark = pytest.mark.verdict
 Lines = list[dict[str, Any]]
 SERVICE = {"process": "TM", "param": "v", "log": "ready", "until": None, "part": None}
 

@@ -35,6 +35,7 @@ def write_spec(folder, fault, claim="true", network="fifo"):
     return folder / "coins.spec"
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=5)
 @pytest.mark.parametrize("network", ["bag", "fifo"])
 @pytest.mark.parametrize(
@@ -66,6 +67,7 @@ def test_a_budget_is_spread_over_the_run(tmp_path):
     assert (len(lost), len(set(lost))) == (20, 4)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("kind", ["loss", "duplication"])
 def test_a_record_beyond_the_budget_is_rejected(tmp_path, kind):
     record = tmp_path / "run.ndjson"

@@ -92,6 +92,7 @@ def test_mistakes_are_usage_errors(tmp_path: Path) -> None:
             Node(tmp_path, name, **keywords)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("spec", ["raft", "zab", "multi_paxos"])

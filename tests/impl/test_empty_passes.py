@@ -7,6 +7,7 @@ from tiers import chunks
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 DESK = """protocol desk
 sort Guest
 param visits: int = {visits}

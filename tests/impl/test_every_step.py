@@ -69,6 +69,7 @@ def draw_formula(rng: random.Random, names: str, depth: int) -> tuple[str, str]:
     return f"({a} {word} {b})", f"(not {p} or {q})" if word == "implies" else f"({p} {word} {q})"
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "seed", [0, *(pytest.param(n, marks=pytest.mark.slow) for n in range(1, 5))]
 )

@@ -94,6 +94,7 @@ def test_an_invariant_on_an_unwritten_ghost_is_not_listed_as_checked(tmp_path: P
     assert "switched off" in {x.subject: x.reason for x in run.not_checked}["Claim"]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", chunks(24, always=6))
 def test_the_exploration_agrees_with_check_and_validate(tmp_path: Path, seed: int) -> None:
@@ -177,6 +178,7 @@ def test_only_the_timed_run_leaves_the_bound_and_says_so(tmp_path: Path) -> None
         assert "outside the instance's `bound`, first at step 3" in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", chunks(64, always=8))
 def test_a_failure_beyond_the_instance_fails_and_says_so(tmp_path: Path, seed: int) -> None:

@@ -15,6 +15,7 @@ from spectrace.core.interface.spec import Rec
 from spectrace_impl.records.connections import Connections, ForbiddenStep
 from spectrace_impl.runtime.simulation.api import plan_cluster
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol three
 type P = 1..3
 network tcp

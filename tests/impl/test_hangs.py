@@ -168,6 +168,7 @@ def test_a_cycle_that_ends_does_not_hide_a_hang_that_lasts(tmp_path, premise):
     assert result.exit == 13 and all(result.trace.states[-1]["fallen"].values())
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", chunks(60, always=4))
 def test_stated_timers_rule_out_exactly_what_they_contradict(tmp_path, seed):
     """Whatever else is periodic, a beat comes in time if its period is well below the time-out."""

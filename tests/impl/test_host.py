@@ -285,6 +285,7 @@ def test_a_receiver_waits_for_a_sender_whose_clock_is_ahead() -> None:
     assert [line.data.get("node") for line in merge_lines(logs)] == [None, None, "a", "b"]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @given(st.lists(st.lists(st.integers(0, 2), max_size=6), max_size=5))
 @settings(deadline=None, max_examples=40)
@@ -314,6 +315,7 @@ TYPES: list[Type] = [
 ]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @settings(deadline=None, max_examples=10)
 @given(
@@ -355,6 +357,7 @@ def test_a_map_on_disk_is_what_was_written_last(
     store.close()
 
 
+@pytest.mark.verdict
 @settings(deadline=None)
 @given(st.data())
 def test_unpacked_values_are_the_packed_ones(data: Any) -> None:

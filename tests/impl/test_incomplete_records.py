@@ -15,6 +15,7 @@ from spectrace_impl.records.lines import COUNT, NO_COUNT
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 
+pytestmark = pytest.mark.verdict
 TOP = 24
 PUMP = """protocol pump
 param top: int = {top}

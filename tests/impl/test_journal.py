@@ -17,6 +17,7 @@ def line(n: int, **more: Any) -> bytes:
     return json.dumps({"n": n, **more}).encode() + b"\n"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @settings(deadline=None, max_examples=60)
 @given(st.data())

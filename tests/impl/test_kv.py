@@ -90,6 +90,7 @@ class Counting(StateMachine):
         return super()._execute(c)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @settings(max_examples=200, deadline=None)
 @given(st.data())

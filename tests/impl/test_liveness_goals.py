@@ -64,6 +64,7 @@ def test_a_forgotten_retry_is_a_stall(tmp_path: Path, claim: str) -> None:
     assert run.exit == 13 and "does not satisfy `Live`" in str(run)
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("counts", [False, True])
 @pytest.mark.parametrize(
@@ -168,6 +169,7 @@ terminal: true
 FORMS = ["eventually", "always eventually", "eventually always", "at == {} leads_to"]
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("seed", range(16))
 def test_both_recoveries_agree_with_check_on_a_single_behaviour(tmp_path: Path, seed: int) -> None:

@@ -12,6 +12,7 @@ import pytest
 import spectrace
 from spectrace.cli import run as run_command
 
+pytestmark = pytest.mark.verdict
 SEEDS = [*range(6), *(pytest.param(n, marks=pytest.mark.long) for n in range(6, 120))]
 SPEC = """protocol relay
 sort Node

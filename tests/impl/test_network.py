@@ -55,6 +55,7 @@ def predict_arrival(rules, source, target, message, sent):
     return None if values["cut"] else sent + float(values["delay"][:-2]) / 1000
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @for_seeds(range(12), 300)
 def test_messages_arrive_when_the_rules_say(seed, folder):

@@ -91,6 +91,7 @@ def is_shown(model: spectrace.Model, instance: str, kind: str) -> bool:
     return run.verdict == "violated" if kind == "safety" else bool(run.progress.stalls)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["raft", "paxos", "zab"])
 def test_every_known_bug_is_shown(name):
@@ -108,6 +109,7 @@ def test_the_share_of_flaws_that_are_shown(kind):
     assert missed == MISSED[kind]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "file", [x if x.stem == "outbox" else long(x) for x in FILES], ids=lambda x: x.stem
@@ -118,6 +120,7 @@ def test_a_correct_instance_passes_or_is_left(file):
             assert_not_accused(model, instance)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("name", CORRECT)
 def test_a_correct_protocol_is_not_accused(name):

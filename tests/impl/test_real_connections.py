@@ -197,6 +197,7 @@ def check_resets(folder, design, seed, resets=3):
     assert_valid(spec, data, resets + 1)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 @pytest.mark.parametrize("design", ["retry", "stream"])
@@ -351,6 +352,7 @@ def test_of_two_that_restart_without_meeting_neither_is_told(tmp_path, alone):
     assert_valid(spec, data)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_a_crash_ends_a_socket_that_is_ahead_of_the_handler(tmp_path):
     spec, data = prepare(tmp_path, WITNESS.replace("and cut", "and false"), "restart")
@@ -407,6 +409,7 @@ def check_random_faults(folder, seed):
     )
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(4, 15, in_ci=2), ids=str)
 def test_three_nodes_keep_the_rules(tmp_path, seeds):
@@ -415,6 +418,7 @@ def test_three_nodes_keep_the_rules(tmp_path, seeds):
         check_random_faults(tmp_path / str(seed), seed)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(4, 8, in_ci=3), ids=str)
 def test_closes_and_refusals_keep_the_rules(tmp_path, seeds):
@@ -456,6 +460,7 @@ def check_pool(folder, rng, has_client):
     assert_oracle_follows(spec, list_records(data), unseen_breaks=2)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_nothing_is_delivered_that_a_later_step_sends_on_a_closed_socket(tmp_path):
     timers = '[timers]\nEvict = "eager"\nTell = "eager"'

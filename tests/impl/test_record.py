@@ -72,6 +72,7 @@ def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
     assert_records_are_accepted(simulate, tmp_path, name, range(2))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
 @pytest.mark.parametrize("seeds", deal_seeds(range(100, 140), 4))
@@ -363,6 +364,7 @@ def test_requests_and_answers_are_compared_with_the_steps_of_nodes(
     ), result.rejected
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_an_answer_before_its_command_is_executed_is_rejected(
     simulate: Any, tmp_path: Path

@@ -79,6 +79,7 @@ class Outage(Simulator):
         self.end = self.now
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("nodes", [3, 5])

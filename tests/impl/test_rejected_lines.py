@@ -15,6 +15,7 @@ from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import validate_record
 from spectrace_impl.records.replay import LineRejected, Replay
 
+pytestmark = pytest.mark.verdict
 Line = dict[str, Any]
 Judge = Callable[..., str]
 

@@ -63,6 +63,7 @@ def draw_spec(seed, folder):
                     return path, checked
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", [0, *range(2, 8), *map(long, (1, *range(8, 200)))])
 def test_the_defaults_agree_with_check(seed, tmp_path):
     spec, checked = draw_spec(seed, tmp_path)

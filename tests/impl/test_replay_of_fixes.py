@@ -4,6 +4,7 @@ import pytest
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 SHOP = """protocol shop
 sort Buyer
 network bag

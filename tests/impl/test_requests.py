@@ -188,6 +188,7 @@ def test_a_read_that_does_not_write_back_is_noticed() -> None:
     assert len(list(islice(failures, 2))) == 2
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, *(pytest.param(n, marks=pytest.mark.long) for n in (1, 2, 3))])
 @pytest.mark.parametrize("name", PROTOCOLS)

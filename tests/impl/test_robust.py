@@ -226,6 +226,7 @@ def kill_nodes(cluster: Running, folder: Path, seconds: float, seed: int) -> int
     return kills
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("size", ["100M", "200K"])
 @pytest.mark.parametrize("name", ["raft", "zab", "etcd_raft", "multi_paxos"])

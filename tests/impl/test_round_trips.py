@@ -98,6 +98,7 @@ def draw_mirror(rng, folder):
     return folder / "mirror.spec"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", list_seeds(1, 8, 60))
 def test_a_service_with_requests(seed, tmp_path):
@@ -222,6 +223,7 @@ def draw_runnable(rng, folder):
     return path, 2
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", list_seeds(0, 8, 80))
 def test_random_specs(seed, tmp_path, monkeypatch):
     rng = random.Random(seed)
@@ -246,6 +248,7 @@ def itf(tmp_path_factory):
     return file
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("edit", "reason"),

@@ -22,6 +22,7 @@ from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.simulator import SimulatedNode, Simulator
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("seed", range(8))
 def test_paxos_agrees_with_all_faults(simulate: Any, seed: int) -> None:
@@ -32,6 +33,7 @@ def test_paxos_agrees_with_all_faults(simulate: Any, seed: int) -> None:
     assert not simulation.shadow.compiled.skipped
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_acceptors_without_durable_variables_disagree(simulate: Any) -> None:
     outcomes = [

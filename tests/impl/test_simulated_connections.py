@@ -127,6 +127,7 @@ def check_pool(folder, seed):
     return {word for word in ("is down", "listens", "is broken") if word in " ".join(labels)}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(4, 30, in_ci=8), ids=str)
 def test_closes_and_refusals_in_timed_runs_are_behaviours_of_the_checker(tmp_path, seeds):
@@ -292,6 +293,7 @@ def recorded(tmp_path_factory):
     return spec, record
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("reason", EDITS)
 def test_a_record_that_breaks_a_rule_is_rejected(recorded, tmp_path, reason):
     spec, record = recorded

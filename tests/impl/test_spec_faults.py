@@ -85,6 +85,7 @@ def test_a_spec_without_an_initial_state_is_an_error() -> None:
             command()
 
 
+@pytest.mark.verdict
 def test_a_fault_at_the_start_of_a_node_is_a_verdict() -> None:
     run = spectrace.run(spec(initial="= 5 // len(log)"), check=False, explore=0)
     assert (run.verdict, run.place) == ("spec_fault", "p.spec:4")

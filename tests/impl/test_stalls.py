@@ -63,6 +63,7 @@ def write_spec(folder, text, settings=""):
     return spec
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("seed", range(8))
 def test_exactly_the_nodes_that_have_lost_a_message_for_good_are_named(tmp_path, seed):
@@ -191,6 +192,7 @@ def test_a_planted_stall_is_noticed(tmp_path, name, old, new):
     ).progress.stalls
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", [2, pytest.param(50, marks=pytest.mark.long)])
 @pytest.mark.parametrize("name", ["raft", "zab", "multi_paxos", "lock_queue", "three_phase_commit"])

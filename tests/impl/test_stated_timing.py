@@ -239,6 +239,7 @@ def test_a_failover_that_never_ends_is_measured():
     assert outcome.leaderless == [2] and outcome.measured.ends_leaderless
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_a_failover_also_ends_if_the_old_leader_is_elected_again(seed):

@@ -35,6 +35,7 @@ from spectrace_impl.runtime.account import list_missing_faults
 from spectrace_impl.runtime.checking import _judge, skip_check
 from spectrace_impl.runtime.simulation.api import plan_cluster
 
+pytestmark = pytest.mark.verdict
 OWN = Path(__file__).with_name("own")
 DESK = """protocol desk
 single process Clerk

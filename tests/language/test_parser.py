@@ -98,6 +98,7 @@ def test_the_tables_are_up_to_date() -> None:
     assert json.loads(TABLES.read_text())["grammar"] == grammar, "run tests/generate_parser.py"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [300, 5000])
 def test_the_tables_agree_with_lark_on_damaged_declarations(count: int) -> None:

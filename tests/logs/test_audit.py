@@ -22,6 +22,7 @@ from spectrace.logs.watching.model import WatchedModel
 
 from .test_clauses import OVERLOOKED
 
+pytestmark = pytest.mark.verdict
 TRACES = Path(__file__).parents[2] / "traces"
 METER = """protocol meter
 sort Flat

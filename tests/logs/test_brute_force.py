@@ -286,6 +286,7 @@ def compare(seed: int, folder: Path, seen: Counter[Any], **changes: Any) -> None
         seen.update(map(frozenset, combinations(setup.features(), 2)))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [4, long(10)])
 def test_validate_agrees_with_brute_force(count: int, tmp_path: Path) -> None:
@@ -295,6 +296,7 @@ def test_validate_agrees_with_brute_force(count: int, tmp_path: Path) -> None:
     assert seen["accept", False] and seen["accept", True] and seen["reject", True]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", [depth_first.DepthFirst, depth_first.Repairing])
 @pytest.mark.parametrize("count", [3, long(8)])
@@ -321,6 +323,7 @@ def test_the_depth_first_search_agrees_with_brute_force(
     assert set(accepted) == {False, True}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("search", [solving_first, solving_in_pieces])
 def test_the_solver_agrees_with_brute_force(search: Any, tmp_path: Path) -> None:
@@ -333,6 +336,7 @@ def test_the_solver_agrees_with_brute_force(search: Any, tmp_path: Path) -> None
         assert seen[verdict, "solved"] > (seen[verdict, False] + seen[verdict, True]) / 2
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [12, long(40)])
 def test_the_shortcut_for_ordinary_events_changes_no_result(

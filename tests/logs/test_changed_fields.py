@@ -15,6 +15,7 @@ from spectrace.cli import run
 from spectrace.core.base.errors import UsageError
 from spectrace.logs.events.expressions import MISSING, FieldCompiler
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol shop
 sort Cart
 enum Stage = open, full

@@ -116,6 +116,7 @@ def changes(state: State, rng: random.Random) -> Iterator[State]:
         yield state
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=8)
 def test_clauses_agree_with_the_interpreter(instance: Instance, monkeypatch) -> None:
     monkeypatch.setattr("spectrace.logs.compiled.properties.MIN_ROWS", 0)
@@ -176,6 +177,7 @@ def draw_condition(rng: random.Random, nodes: list[str], depth: int) -> str:
     )
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=20)
 @pytest.mark.parametrize("seed", range(40))
 def test_random_scans_agree_with_the_interpreter(seed: int, tmp_path: Path, monkeypatch) -> None:

@@ -94,6 +94,7 @@ def test_standard_input(capsys: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     assert "<stdin>:7" in capsys.readouterr().out
 
 
+@pytest.mark.verdict
 def test_an_initial_state_that_violates_an_invariant_is_rejected(
     capsys: Any, tmp_path: Path
 ) -> None:

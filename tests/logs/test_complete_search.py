@@ -23,6 +23,7 @@ from spectrace.logs.spec.validation import SpecValidation
 
 from .searches import without_solver
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol desks
 sort Desk
 param first: Desk

@@ -255,6 +255,7 @@ def test_an_overlong_line_is_refused(monkeypatch):
         spectrace.linearizable("log")
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(14))
 def test_layered_functions_give_the_report_of_plain_ones(seed, monkeypatch):

@@ -500,6 +500,7 @@ def test_merge_orders_concurrent_events_by_time(run: Any) -> None:
     assert run(later, RULES, order).exit == 0  # clocks come first
 
 
+@pytest.mark.verdict
 def test_agree_rejects_lines_that_differ(run: Any) -> None:
     agree = "[[agree]]\nof = 'id'\nfield = 'what'\n"
     lines = [
@@ -539,6 +540,7 @@ def test_coverage_counts(run: Any) -> None:
     assert data["compared"]["n[self] = n"] == 2 and data["compared"]["heard[self] = heard"] == 0
 
 
+@pytest.mark.verdict
 def test_an_invalid_value_is_rejected_if_earlier_ones_were_valid(run: Any) -> None:
     answer = run([up("a", 1), up("b", 1), up("c", "one")], RULES)
     assert line(answer) == 3 and '`n`: "one" is not of type' in answer.diagnosis.reasons[0]

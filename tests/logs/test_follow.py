@@ -103,6 +103,7 @@ def test_a_log_outgrows_the_sizes_that_it_had_at_first(
     )
 
 
+@pytest.mark.verdict
 def test_ctrl_c_gives_the_verdict_so_far(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: Any
 ) -> None:

@@ -10,6 +10,7 @@ from spectrace.core.models.spec.machine import SpecMachine
 from spectrace.core.spec.typed import types
 from spectrace.logs.spec import huge_types
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol bids
 type Price = 0..11
 sort Desk

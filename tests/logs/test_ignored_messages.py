@@ -81,6 +81,7 @@ def validate(spec, lines, binding=None):
     return spectrace.validate(spec, log, binding)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "network, has_ids", [("set", True), ("discard", False), ("bag", True), ("bag", False)]

@@ -229,6 +229,7 @@ def deferring():
         yield
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_random_logs_agree_with_brute_force(tmp_path):
     seen = Counter()
@@ -272,6 +273,7 @@ def test_a_killed_worker_does_not_make_all_tied_lines_conflict(form, tmp_path):
     assert found.result.search.enabled_steps < 3000
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("form", ["pair", "entry", "set"])
 def test_a_killed_worker_that_goes_on_is_rejected(form, tmp_path):

@@ -73,6 +73,7 @@ def holds(instance, before, after):
         return False
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("text", PROPERTIES)
 def test_steps_from_any_earlier_state_get_the_verdict_of_the_interpreter(

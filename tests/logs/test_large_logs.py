@@ -139,6 +139,7 @@ def random_events(r: random.Random, by: str) -> list[LogEvent]:
     return out if r.random() < 0.3 else sorted(out, key=lambda e: keys[id(e)])
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_causal_order_agrees_with_a_naive_scan() -> None:
     forced = 0

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 import spectrace
 
+pytestmark = pytest.mark.verdict
 RULES = r"""line = '^(?P<time>\d+) (?P<text>.*)$'
 [[event]]
 match = { text = '^flush$' }

@@ -173,6 +173,7 @@ def test_a_fresh_run_of_one_node_is_accepted(tmp_path: Path) -> None:
     assert recorded(tmp_path, "0.3.17", "--nodes", "1", "--clients").result.verdict == "accept"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_a_fresh_run_of_the_version_that_forgets_its_term_is_rejected(tmp_path: Path) -> None:
     answer = recorded(tmp_path, "0.3.14")

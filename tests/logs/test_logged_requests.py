@@ -51,6 +51,7 @@ def test_a_right_log_leaves_nothing_unchecked(validate):
     assert result.exit == 0, str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("log", "reason"),

@@ -13,6 +13,7 @@ import pytest
 import spectrace
 from spectrace.core.base.errors import UsageError
 
+pytestmark = pytest.mark.verdict
 MODULE = r"""---- MODULE Gate ----
 EXTENDS Naturals{extends}
 CONSTANTS Node, Nil

@@ -42,6 +42,7 @@ def run_mutate(
     return mutate(name, logs, kinds=kinds.split(","), limit=limit, seed=seed, jobs=jobs)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("name", LOGS)
 def test_outcomes_agree_with_validate(name: str, tmp_path: Path) -> None:
@@ -90,6 +91,7 @@ def test_unread_fields_count_against_the_score(tmp_path: Path) -> None:
     )
 
 
+@pytest.mark.verdict
 def test_changes_that_break_an_agree_rule_are_rejected(tmp_path: Path) -> None:
     binding = tmp_path / "binding.toml"
     log = tmp_path / "log.ndjson"
@@ -154,6 +156,7 @@ def test_a_changed_time_counts_as_read(tmp_path: Path) -> None:
     assert {outcome.status for outcome in of_times if outcome.mutant.at == 0} == {"unread"}
 
 
+@pytest.mark.verdict
 def test_rows_keep_their_length_and_lists_do_not() -> None:
     """An array with the same length in all lines is taken as a tuple: mutants change its items, but
     not its length.

@@ -176,6 +176,7 @@ def test_files_without_an_order_are_listed():
         assert listed(spectrace.validate("Lamp.tla", logs, "b.toml")) == entries
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("per", [None, "Room"])
 def test_the_lines_of_one_file_must_agree_with_their_clocks(per):
     lines = [
@@ -188,6 +189,7 @@ def test_the_lines_of_one_file_must_agree_with_their_clocks(per):
     assert "clock:vc" in listed(result)
 
 
+@pytest.mark.verdict
 def test_a_node_is_one_of_the_spec_and_agrees_with_its_argument():
     assert validate([ON, {"ev": "Off", "node": "attic"}]).verdict == "reject"
     assert validate([ON | {"r": "hall"}]).exit == 0

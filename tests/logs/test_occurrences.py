@@ -81,6 +81,7 @@ SELECTIONS = {
 }
 
 
+@pytest.mark.verdict
 @both_languages
 @pytest.mark.parametrize("expression", SELECTIONS)
 @pytest.mark.parametrize(
@@ -378,6 +379,7 @@ def test_a_key_of_the_order_by_time_is_listed_in_another_order():
     assert list_open(validate([rest("x", ts=1)], binding + 'order.by = "time"')) == []
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(("second", "listed"), [(1, []), (2, ["comparison note"])])
 def test_an_agreement_has_to_compare_two_lines(second, listed):
     lines = [rest("x", id=key, note="a") for key in (1, second)]

@@ -77,6 +77,7 @@ def test_open_choices_do_not_multiply(more, last, reason):
     assert result.result.is_solved
 
 
+@pytest.mark.verdict
 def test_a_solved_log_is_audited_and_accounted_for():
     lines = [*ARRIVALS[:5], LEAVES | {"was": 7}]
     with solving_first():
@@ -204,6 +205,7 @@ def test_an_ignored_message_orders_lines_with_equal_times():
     assert validate([], keys='ignore = ["has(mid)"]').verdict == "reject"
 
 
+@pytest.mark.verdict
 def test_a_false_lemma_counts_before_a_later_error_and_in_the_advice():
     spec = SPEC + "lemma Empty: forall g: Guest. room[g] == 0\n"
     assert validate([ARRIVALS[0], {"ev": "ping"}], spec=spec).place == "log:1"

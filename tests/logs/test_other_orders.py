@@ -116,6 +116,7 @@ def test_an_unlogged_step_in_a_log_that_needs_the_thorough_search(tmp_path: Path
     assert run_validate(tmp_path, binding, *events).verdict == "accept"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("lazy", ["true", "false"])
 @pytest.mark.parametrize("logs", [40, long(1000)])

@@ -20,6 +20,7 @@ from tiers import split_seeds
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 SENT = "sent by this step"
 send_plainly = network.send
 

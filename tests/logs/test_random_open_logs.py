@@ -28,7 +28,7 @@ from .searches import (
 )
 from .walks import walk, write
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.verdict]
 
 SPEC = """protocol tanks
 sort Tank

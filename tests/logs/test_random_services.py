@@ -19,6 +19,7 @@ from .searches import racing, refuting_suspects, solving_first, solving_in_piece
 from .test_random_open_logs import format_toml, list_seeds
 from .walks import write
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol shop
 sort Cart
 network NETWORK

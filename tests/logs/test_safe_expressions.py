@@ -385,6 +385,7 @@ def test_fields_named_like_python_keywords() -> None:
     )
 
 
+@pytest.mark.verdict
 def test_shortcuts_agree_with_the_generated_code() -> None:
     rng = random.Random(1)
     reader = FieldCompiler({"alias": "a"})

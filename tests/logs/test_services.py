@@ -131,6 +131,7 @@ def test_equal_times_survive_a_guessed_binding_and_cost_nothing(is_wrong):
     assert result.data()["most_explanations"] <= 2
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(("second", "verdict"), [(3, "reject"), (2, "inconclusive")])
 def test_a_stale_read_is_rejected_unless_a_tie_excuses_it(second, verdict):
     spec = """protocol cached

@@ -41,6 +41,7 @@ def grown(rng: random.Random, n: int) -> list[tuple[Any, tuple[Any, ...]]]:
     return sequences
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", range(20))
 def test_it_is_the_tuple_of_its_items(seed: int) -> None:
     rng = random.Random(seed)

@@ -163,6 +163,7 @@ def test_a_rejection_for_a_size_names_the_parameter(spec, action, fee):
     assert result.verdict == "reject" and "-D most=" in str(result)
 
 
+@pytest.mark.verdict
 @BOTH
 @pytest.mark.parametrize(("guests", "entries"), [(22, 30), (7, 6)])
 def test_a_log_without_arguments_gets_a_verdict(spec, guests, entries):

@@ -93,6 +93,7 @@ def is_behaviour(lines, has_silent_takes):
     return bool(states)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("has_silent_takes", [False, True])
 @pytest.mark.parametrize("has_clocks", [False, True])
@@ -324,6 +325,7 @@ def test_logged_values_resolve_infinite_choices():
         validate(lines[1:], spec=spec)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("step", "invariant"), [("<<1>>[x]", "x < 9"), ("1", r"1 \div (1 - x) > 0")]
 )

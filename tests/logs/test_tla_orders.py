@@ -223,6 +223,7 @@ def folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [8, long(25)])
 def test_random_logs_with_clocks_agree_with_brute_force(count: int, monkeypatch):

@@ -70,6 +70,7 @@ def draw_spec(rng):
     return SPEC.format(types=types, zero=zero), logged
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=7)
 @pytest.mark.parametrize("way", BINDINGS)
 @pytest.mark.parametrize("seed", range(6))
@@ -82,6 +83,7 @@ def test_a_value_must_be_of_its_type(seed, way):
     assert result.place == "log:3" and "is not of type" in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("seed", range(6))
 def test_an_invariant_sees_a_message_from_outside(seed):
@@ -101,6 +103,7 @@ def test_an_initial_value_needs_its_place(index):
         validate(PLAIN, binding, [1, index])
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("seed", range(6))
 def test_a_named_field_has_the_number_of_the_round(seed):
@@ -117,6 +120,7 @@ def test_a_named_field_still_reads_the_lines_own_i():
     assert validate(PLAIN, binding, [0], i=3).verdict == "reject"
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=7)
 @pytest.mark.parametrize("way", BINDINGS)
 @pytest.mark.parametrize("seed", range(4))
@@ -180,6 +184,7 @@ def receive_all(formula, keys, messages):
     return validate(f"{KEYED}invariant P: forall k: Key. {formula}\n", binding, logged)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "seeds",
     [

@@ -78,6 +78,7 @@ def test_a_recorded_log_is_accepted(recorded: list[dict[str, Any]], tmp_path: Pa
     assert result.result.verdict == "accept", "\n".join(result.lines(False))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["L.Propose", "F.Recv", "L.SelfAck", "Commit", "Apply"])
 def test_a_log_with_a_missing_line_is_rejected(

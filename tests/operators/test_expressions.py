@@ -35,6 +35,7 @@ def test_expressions(start: int) -> None:
     check_cases([case(seed) for seed in range(start, start + BATCH_SIZE)])
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(40))
 def test_many_expressions(chunk: int) -> None:

@@ -35,6 +35,7 @@ def test_different_values_have_different_words(t: Type) -> None:
     assert len(packed) == len(set(members)) == len(members)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("t", [t for t in ALL_TYPES if card(t) <= ENUMERABLE], ids=show)
 def test_values_agree_with_the_cardinality(t: Type) -> None:
     members = list(values(t))

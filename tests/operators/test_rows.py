@@ -27,6 +27,7 @@ from .cases import MORE, ROWS, Case, cases
 from .native import Batch, Rows
 from .symbolic import Columns, Node, declare, in_order, unknowns, value_in
 
+pytestmark = pytest.mark.verdict
 sys.setrecursionlimit(20_000)
 LOWERING = Lowering(None)  # type: ignore[arg-type]
 NOT_DEFINED = object()

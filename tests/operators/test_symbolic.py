@@ -60,6 +60,7 @@ def test_z3_finds_a_given_value(t: Type) -> None:
         assert value_in(solver.model(), unknown) == v
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_columns_agree_with_z3() -> None:
     """`Columns`, on which the other tests rely, evaluates terms as Z3 does."""

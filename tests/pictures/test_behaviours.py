@@ -93,6 +93,7 @@ def test_syntax_characters_are_escaped() -> None:
         assert not re.search(r"[;<>%`$\"~\\\n!@'/|*#]", unescaped)
 
 
+@pytest.mark.verdict
 def test_rows_and_lanes_are_in_order() -> None:
     for lanes, steps in ((1, 5), (2, 20), (7, 40), (30, 60)):
         diagram = behaviour(lanes, steps)

@@ -85,6 +85,7 @@ def agree(instance: Instance, oracle: ReferenceSearch, expected: Result, result:
         assert (result.message, result.place) in faults(oracle, len(result.trace))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=6, derandomize=True, phases=[Phase.generate])
 @given(specs())
@@ -92,6 +93,7 @@ def test_random_specs(text: str) -> None:
     compare(text)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(5))
 def test_many_random_specs(chunk: int) -> None:
@@ -113,6 +115,7 @@ SHIPPED = [
 ]
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("spec", "name"), SHIPPED)
 def test_bmc_agrees_with_check(spec: str, name: str) -> None:

@@ -161,12 +161,14 @@ def test_one_claim_can_fail_alone(tmp_path, unbounded):
     assert (result.exit, result.data()["proved_only"]) == (15, [])
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_one_claim_is_not_proved_by_a_guessed_capacity(tmp_path):
     text = "var x: int = 0\naction Up\n    x += 1\ninvariant Small: x != 1000000000000000\n"
     assert prove(write(tmp_path, text), only="Small", unbounded=False).data()["proved_only"] == []
 
 
+@pytest.mark.verdict
 def test_one_claim_is_not_proved_without_its_base_case(tmp_path, monkeypatch):
     monkeypatch.setattr(induction, "check_base_case", Mock(side_effect=KeyboardInterrupt))
     text = "var x: 0..3 = 0\naction Go\n    require x == 0\n    x := 1\ninvariant Zero: x == 0\n"
@@ -242,6 +244,7 @@ def test_only_one_hopeless_query_gets_all_attempts(monkeypatch):
     assert seconds == 3 * 24 + 120 + 2 * 20
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("unbounded", [False, True])
 def test_a_false_lemma_of_a_large_proof_is_refuted_before_any_query(tmp_path, unbounded):

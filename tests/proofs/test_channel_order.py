@@ -180,6 +180,7 @@ def draw_model(seeds, rng):
     raise AssertionError
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(6))
 def test_the_encoding_allows_the_receptions_of_random_specs(monkeypatch, chunk):
@@ -243,6 +244,7 @@ CLAIMS = [  # each holds with reliable channels
 ]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("chunk", chunks(12))
 def test_a_proof_with_faulty_channels_agrees_with_the_search(chunk, monkeypatch):
@@ -291,6 +293,7 @@ instance faulty: Node = 2, fault loss <= 1, fault duplication <= 1
 """
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(6))
 def test_the_encoding_allows_the_faults_between_peers(chunk):
@@ -327,6 +330,7 @@ ZAB_BUGS = {
 }
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("instance", ZAB_BUGS)
 def test_the_lemmas_of_zab_do_not_prove_its_bugs(monkeypatch, instance):

@@ -112,6 +112,7 @@ def test_a_message_arrives_at_most_once(lemmas):
     assert any(encoded.ask_quickly(query).status != "proved" for query in queries)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("lemmas", [BY_COPIES, BY_TOTAL], ids=["copies", "total"])
 def test_the_audit_notices_copies_that_are_not_counted(monkeypatch, lemmas):
@@ -157,6 +158,7 @@ def test_the_order_of_channels_between_two_kinds_of_process():
     assert prove(load(FEED + RISES, ORDERED)).verdict == "holds"
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", range(1, 20, 4))
 def test_the_ghosts_have_every_message_of_random_channels(seed):
     lines = write_message_spec(seed).splitlines(keepends=True)
@@ -177,6 +179,7 @@ def load_with_ghosts(seed):
     return replace(load(text, lemmas), capacities=UNLIMITED_CAPACITIES)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(16))
 def test_the_ghosts_agree_with_sent_and_enabled_in_random_specs(monkeypatch, chunk):
@@ -189,6 +192,7 @@ def test_the_ghosts_agree_with_sent_and_enabled_in_random_specs(monkeypatch, chu
             assert excluded(encoded, event, thorough=True) is None, (event, model.source.whole)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("claim", ["sent {}", "len(sent {}) <= 1"], ids=["tested", "counted"])
 @pytest.mark.parametrize("chunk", chunks(8))
@@ -307,6 +311,7 @@ def test_no_lemma_is_asked_for_if_the_budget_is_missing():
     assert "I fails with more faults" in result.data()["artefact"]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(12, 4, in_ci=2), ids=str)
 def test_the_encoding_allows_the_steps_of_random_specs(monkeypatch, seeds):

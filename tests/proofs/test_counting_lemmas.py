@@ -120,6 +120,7 @@ def test_the_lemmas_of_an_instance_have_ranges(tmp_path: Path) -> None:
     assert spectrace.check(path, deadlock=False).verdict == "holds"
 
 
+@pytest.mark.verdict
 @SLOW
 @pytest.mark.parametrize("name", with_tiers(BUGS))
 def test_a_protocol_with_a_bug_is_refuted(name: str, tmp_path: Path) -> None:
@@ -129,6 +130,7 @@ def test_a_protocol_with_a_bug_is_refuted(name: str, tmp_path: Path) -> None:
     assert result.verdict == "violated" and not result.data()["cannot_express"]
 
 
+@pytest.mark.verdict
 @SLOW
 def test_a_bug_beyond_the_sampled_numbers_is_not_proved(tmp_path: Path, monkeypatch) -> None:
     """The search ends after its first lemmas that small instances confirm, and not by the clock."""

@@ -24,6 +24,7 @@ from spectrace.proofs.crosscheck import crosscheck
 from spectrace.proofs.smt.bits import negation
 from spectrace.proofs.smt.template import Template
 
+pytestmark = pytest.mark.verdict
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 
 

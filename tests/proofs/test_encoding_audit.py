@@ -34,6 +34,7 @@ from spectrace.proofs.smt.unbounded.terms.state import Symbols
 from spectrace.proofs.smt.unbounded.theories import arranging
 from spectrace.proofs.trial_sizes import with_trial_capacities
 
+pytestmark = pytest.mark.verdict
 Patches = tuple[tuple[Any, str, Any], ...]
 
 

@@ -178,6 +178,7 @@ def test_a_lemma_that_is_false_for_both_kinds_of_log_is_violated(tmp_path):
         assert result.verdict == "violated" and "all that was sent" not in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("claim", ["filled == 0", "latest == boxes or sent Box"])
 def test_only_the_false_lemma_of_an_older_file_is_blamed(tmp_path, claim):
     lemmas = (RELEASED / "packer.lemmas").read_text() + f"lemma Wrong: {claim}\n"

@@ -38,6 +38,7 @@ from spectrace.proofs.smt.unbounded.induction import encode
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds
 
+pytestmark = pytest.mark.verdict
 MAX_EVENTS = 3  # events that are checked in an instance
 MAX_STATES = 60  # most states that are searched for a violation
 # The probability that a violation in an initial state is used.  Otherwise the property is dropped,

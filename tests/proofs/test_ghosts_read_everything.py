@@ -57,6 +57,7 @@ def write_both(folder, network, lemmas):
     return file
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @for_seeds(range(3), 60)
 def test_a_ghost_sees_what_a_property_sees_after_the_step(seed, tmp_path):
@@ -74,6 +75,7 @@ def test_a_ghost_sees_what_a_property_sees_after_the_step(seed, tmp_path):
         assert spectrace.prove(file, unbounded=unbounded, jobs=1).verdict == "holds"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_a_ghost_that_misses_a_step_of_another_process_is_refuted(tmp_path):
     lemmas = "ghost seen: bool = false\nprocess Reader\n" + RECORD.format("sent Lent")

@@ -49,6 +49,7 @@ def draw(rng: random.Random, terms: list, depth: int):
     return rng.choice([z3.And, z3.Or, z3.Implies, lambda a, b: a == b])(part(), part())
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 def test_answers_agree_with_the_solver(seed: int) -> None:

@@ -32,6 +32,7 @@ def test_a_result_that_outgrows_the_trial_search_is_no_error(monkeypatch, rounds
     assert proof.verdict == verdict and f"\n{verdict}: " in str(proof)
 
 
+@pytest.mark.verdict
 def test_a_deadlock_that_the_audit_meets_is_reported():
     for proof in spectrace.prove(STOCK), spectrace.prove(STOCK, method="bmc", depth=6):
         assert (proof.exit, len(proof.data()["trace"])) == (11, 5)
@@ -40,6 +41,7 @@ def test_a_deadlock_that_the_audit_meets_is_reported():
     assert "has a counterexample of 4 steps" in str(spectrace.prove(STOCK, unbounded=True))
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("unbounded", [False, True])
 def test_the_audit_searches_the_spec_without_its_lemma_file(tmp_path, unbounded):
     """The planted bug is that the lemma file removes an action."""

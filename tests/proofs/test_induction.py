@@ -187,6 +187,7 @@ def test_the_order_of_slots_does_not_matter(said: str) -> None:
     compare(SLOTS.format(said), note=lambda _: None)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @settings(COMMON, max_examples=10, derandomize=True, phases=[Phase.generate])
 @given(specs())
@@ -194,6 +195,7 @@ def test_random_specs(text: str) -> None:
     compare(text)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_many_random_specs(chunk: int) -> None:
@@ -352,6 +354,7 @@ def test_counterexamples_with_channels_can_be_replayed() -> None:
     )
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("refuted", [False, True])
 def test_slow_queries_are_retried_unless_one_is_refuted(refuted: bool) -> None:
     instance = spectrace.bind(spectrace.load("two_phase_commit"), "three")

@@ -11,7 +11,7 @@ from tiers import for_seeds
 import spectrace
 from spectrace.proofs.lemmas.find import SWAMPED, Finder
 
-pytestmark = pytest.mark.slow(drafts=True)
+pytestmark = [pytest.mark.slow(drafts=True), pytest.mark.verdict]
 
 # No guess says that this number is even, so the proof fails in any case.
 STEPS = "var a: 0..3 = 0\naction Up\n    require a < 2\n    a += 2\ninvariant NotThree: a != 3\n"

@@ -245,6 +245,7 @@ def compare_with_induction(text, size):
     return bool(found)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(12))
 def test_random_counterexamples_agree_with_the_boolean_encoding(chunk):
@@ -279,6 +280,7 @@ def compare_with_search(text, size):
     return result.trace is not None or result.depth == DEPTH
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(12))
 def test_random_specs_agree_with_the_search(chunk):

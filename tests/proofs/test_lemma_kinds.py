@@ -72,6 +72,7 @@ def explore(path):
     return oracle.check(oracle.load(path), max_states=50_000, deadlock=False).verdicts
 
 
+@pytest.mark.verdict
 @for_seeds(range(len(KINDS)), 70)
 def test_a_drawn_design_is_proved_by_lemmas_that_the_oracle_confirms(seed, folder):
     path = folder / "design.spec"
@@ -81,6 +82,7 @@ def test_a_drawn_design_is_proved_by_lemmas_that_the_oracle_confirms(seed, folde
     assert explore(Path(result.data()["written_to"])) == {("holds", None)}
 
 
+@pytest.mark.verdict
 @for_seeds(range(len(KINDS)), 70)
 def test_a_drawn_flaw_is_shown(seed, folder):
     path = folder / "design.spec"

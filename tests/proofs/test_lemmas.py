@@ -438,6 +438,7 @@ action Vote(n: Node)
     assert [family.text for family in families] == ["enough($0)", *tests]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_a_lemma_that_is_not_proved_is_dropped(tmp_path: Path, monkeypatch) -> None:
     """The lemma is false only after more steps than any search takes."""

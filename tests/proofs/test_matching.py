@@ -65,6 +65,7 @@ def draw_formula(rng, variables, depth):
     return z3.Or(one, other), lambda w, v: first(w, v) or second(w, v)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(8))
 def test_clauses_refute_no_formula_that_is_true(chunk):

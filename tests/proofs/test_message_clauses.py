@@ -97,11 +97,13 @@ def compare_meanings(model, seed):
     compare_with_interpreter(model, clauses)
 
 
+@pytest.mark.verdict
 @for_seeds(range(8), 80)
 def test_a_clause_means_the_same_everywhere(seed, _folder):
     compare_meanings(draw_model(seed), seed)
 
 
+@pytest.mark.verdict
 @for_seeds(range(6), 60)
 def test_the_solver_of_one_instance_sees_every_message(seed, _folder):
     instance = spectrace.bind(draw_model(seed))
@@ -150,11 +152,13 @@ instance small: Client = 2
 """
 
 
+@pytest.mark.verdict
 @for_seeds(range(2), 20)
 def test_so_does_one_about_unions_options_and_definitions(seed, _folder):
     compare_meanings(load_model(Source("a.spec", MIXED)), seed)
 
 
+@pytest.mark.verdict
 @for_seeds(range(7), 56)
 def test_so_does_one_about_tables_queues_and_clocks(seed, _folder):
     compare_meanings(load_model(Source("a.spec", write_design(seed))), seed)

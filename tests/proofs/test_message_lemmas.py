@@ -41,6 +41,7 @@ def load_with_lemmas(folder, text, lemmas):
     return load_with_lemma_lines(spectrace.load(folder / "plain.spec"), lemmas)
 
 
+@pytest.mark.verdict
 @for_seeds(range(3), 30)
 def test_a_design_is_proved_by_few_lemmas_that_hold_in_every_state(seed, folder):
     path, result = search(folder, write_service(seed))
@@ -51,6 +52,7 @@ def test_a_design_is_proved_by_few_lemmas_that_hold_in_every_state(seed, folder)
     assert spectrace.prove(path, unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 
+@pytest.mark.verdict
 @for_seeds(range(3), 30)
 def test_a_flawed_design_is_refuted(seed, folder):
     path, result = search(folder, write_service(seed, is_flawed=True))
@@ -58,6 +60,7 @@ def test_a_flawed_design_is_refuted(seed, folder):
     assert not result.data()["written_to"] and "no instance was sampled" not in str(result)
 
 
+@pytest.mark.verdict
 @for_seeds(range(6), 30)
 def test_faults_count_and_a_bound_hides_nothing(seed, folder):
     fault = ["crash(Client)", "crash(Store)", "duplication", "stop(Client)"][seed % 4]
@@ -77,6 +80,7 @@ def test_a_bug_in_the_search_is_reported_beside_the_failed_proof(tmp_path, monke
     assert "ZeroDivisionError" in str(result.data()["internal_errors"])
 
 
+@pytest.mark.verdict
 def test_a_flaw_beyond_all_samples_is_not_proved(tmp_path, monkeypatch):
     monkeypatch.setattr(rounds, "MAX_ROUNDS", 1)
     monkeypatch.setattr(rounds, "EFFORTS", rounds.EFFORTS[:1])
@@ -85,6 +89,7 @@ def test_a_flaw_beyond_all_samples_is_not_proved(tmp_path, monkeypatch):
     assert find.Finder(instance, find.Settings(), True, 600).run().proof is None
 
 
+@pytest.mark.verdict
 @for_seeds(range(1, 2), 12)
 def test_a_failed_search_stores_lemmas_that_its_counterexample_satisfies(seed, folder):
     path, result = search(folder, write_service(seed) + POWERS)
@@ -97,6 +102,7 @@ def test_a_failed_search_stores_lemmas_that_its_counterexample_satisfies(seed, f
     assert spectrace.prove(path, unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 
+@pytest.mark.verdict
 @for_seeds(range(3), 24)
 def test_a_counterexample_that_was_met_is_shown_without_time_for_the_solver(seed, folder):
     instance = spectrace.bind(load_with_lemmas(folder, write_service(seed), []))
@@ -234,6 +240,7 @@ def test_the_alternating_bit_protocol_needs_no_written_lemma():
     )
 
 
+@pytest.mark.verdict
 @for_seeds(range(2), 24)
 def test_each_lemma_of_an_instance_is_needed(seed, folder):
     text = write_service(seed)
@@ -256,6 +263,7 @@ COLLECTIONS = [
 ]
 
 
+@pytest.mark.verdict
 @for_seeds(range(5), 40)
 def test_a_lemma_can_look_into_any_collection(seed, folder):
     rng = Random(seed)

@@ -12,6 +12,7 @@ from tiers import chunks
 import spectrace
 from spectrace.core.base.errors import AssumptionFails
 
+pytestmark = pytest.mark.verdict
 MODES = [
     {"unbounded": True},
     {"unbounded": True, "find_lemmas": True},

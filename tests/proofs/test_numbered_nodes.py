@@ -86,6 +86,7 @@ def test_a_bounded_check_with_fixed_sizes_finds_the_shortest_trace():
         check_fixed(spectrace.bind(load()), 3, None)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_the_audit_notices_the_wrong_extreme(monkeypatch):
     monkeypatch.setattr(
@@ -97,6 +98,7 @@ def test_the_audit_notices_the_wrong_extreme(monkeypatch):
         spectrace.prove(load(best="max(bids)", claim=LEAST), unbounded=True, jobs=1)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(12))
 def test_the_encoding_allows_the_steps_of_random_specs(monkeypatch, chunk):

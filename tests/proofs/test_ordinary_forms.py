@@ -14,7 +14,7 @@ from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Query
 
-pytestmark = [pytest.mark.slow, pytest.mark.parametrize("kind", KINDS)]
+pytestmark = [pytest.mark.slow, pytest.mark.parametrize("kind", KINDS), pytest.mark.verdict]
 
 
 def find_violation(model):

@@ -22,6 +22,7 @@ from spectrace.proofs.smt.unbounded import encoding, steps
 from spectrace.proofs.smt.unbounded.terms.formula import TRUE, all_of
 from spectrace.proofs.smt.unbounded.writing import Writer
 
+pytestmark = pytest.mark.verdict
 Patch = Callable[[pytest.MonkeyPatch], None]
 
 

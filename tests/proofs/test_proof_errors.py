@@ -116,6 +116,7 @@ def test_an_initial_value_must_fit_at_every_size(find_lemmas: bool, tmp_path: Pa
     assert prove(write(tmp_path, SEATS + "assume seats > 1\n"), unbounded=True).verdict == "holds"
 
 
+@pytest.mark.verdict
 def test_an_initial_value_that_fails_only_at_large_sizes_is_not_proved(tmp_path: Path) -> None:
     text = (
         "param n: int\nassume n >= 0\nvar x: 0..1000 = n\ninvariant Small: n <= 1000\n"

@@ -77,6 +77,7 @@ def test_z3_is_called_only_under_the_lock() -> None:
     assert ran.returncode == 0, ran.stderr
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_proofs_in_several_threads_give_their_own_verdicts() -> None:
     """In a new process, so that the imports race, too, and a crash ends only this test."""

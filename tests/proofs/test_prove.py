@@ -114,6 +114,7 @@ def test_induction(cli, prove, case):
         } <= result.json.keys()
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_the_text_has_the_verdict_then_its_scope_and_details_only_on_request(prove):
     title, verdict, proved, cost, *omitted = prove("two_phase_commit").out.splitlines()
@@ -127,6 +128,7 @@ def test_the_text_has_the_verdict_then_its_scope_and_details_only_on_request(pro
     assert re.search(r"lemma DecisionIsSent .* s  proved: 8 queries", verbose)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_a_failed_proof_lists_what_is_refuted_and_ends_with_a_location(prove, monkeypatch):
     monkeypatch.setenv("COLUMNS", "80")

@@ -164,6 +164,7 @@ QUICKLY_PROVED = """
 """
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("spec", [x for x in shipped_specs() if x not in WITHOUT_VARIANT])
 def test_no_failing_variant_is_proved(spec):
@@ -183,6 +184,7 @@ def ask_about_one_action(spec, instance, switches, action, claim):
         return encoded.ask_quickly(Query(PRESERVED, claim, proof.actions.index(action))).status
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("spec", "bug", "switch", "action", "claim"),

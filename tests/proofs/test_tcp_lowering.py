@@ -31,6 +31,7 @@ from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.plan import LAST_CONNECTION
 from spectrace.proofs.tcp import lower_tcp
 
+pytestmark = pytest.mark.verdict
 STEPS = 12  # of a walk
 WALKS = 4
 MAX_MESSAGES = 6

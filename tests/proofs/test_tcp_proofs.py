@@ -125,6 +125,7 @@ def test_the_report_says_if_a_design_needs_the_order_of_a_connection(tmp_path, f
     assert result.data()["artefact"].startswith("Opened fails if Write overtakes Open within one")
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_a_claim_that_needs_few_breaks_is_not_proved(tmp_path):
     text = METER.format(dials="dials Office") + "invariant Few: newest < 3\n"

@@ -10,6 +10,7 @@ from spectrace.proofs.lemmas.proving import make_attempt
 from spectrace.proofs.lemmas.result import OUT_OF_TIME
 from spectrace.proofs.proof import Settings
 
+pytestmark = pytest.mark.verdict
 ALONE = """protocol alone
 sort Node
 process Node

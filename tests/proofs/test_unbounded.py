@@ -394,6 +394,7 @@ def compare(text: str) -> None:
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("count", [8, long(25)])
 def test_random_specs(count: int) -> None:

@@ -838,6 +838,7 @@ WRONG = FALSE | with_each_network(FALSE_OF_NETWORKS)
 RIGHT = TRUE | with_each_network(TRUE_OF_NETWORKS)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("case", WRONG)
 def test_what_is_false_is_refuted(case: str) -> None:
@@ -854,6 +855,7 @@ def test_what_is_true_is_proved(case: str) -> None:
     assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=24)
 @pytest.mark.parametrize(
     "case",

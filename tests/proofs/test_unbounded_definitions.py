@@ -6,6 +6,7 @@ import pytest
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 QUEUE = """var q: seq[Node, most] = []
 var away: set[Node] = {}
 action Join(n: Node)

@@ -72,6 +72,7 @@ def instance(seed):
             continue
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", deal_seeds(range(int(os.environ.get("SPECTRACE_SPECS", 30))), 10))
 def test_nothing_false_is_proved(seeds):

@@ -278,6 +278,7 @@ def test_the_spec_is_proved(name: str) -> None:
     assert is_proved(instance_of(CASES[name]), TIMEOUT)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", CASES)
 def test_the_broken_spec_is_not_proved(name: str) -> None:
@@ -317,6 +318,7 @@ def can_be_disjoint(conditions: list[str]) -> bool:
     return False
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", chunks(24, always=2))
 def test_quorums_overlap_only_as_their_sizes_imply(seed: int) -> None:

@@ -34,6 +34,7 @@ invariant Low: x < 2
 """
 
 
+@pytest.mark.verdict
 def test_initial_values_are_not_proved_free_of_errors_by_a_time_out(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -137,6 +138,7 @@ invariant Kept: has_passed implies sent Token
     assert encoded.ask(Query(p.PRESERVED, "Kept", 1)).status == "refuted"
 
 
+@pytest.mark.verdict
 def test_a_proof_lists_the_audits_that_had_no_time(tmp_path: Path) -> None:
     result = spectrace.prove(write(tmp_path, FLAGS), unbounded=True, jobs=1, audit=1e-9)
     assert result.verdict == "holds"
@@ -146,6 +148,7 @@ def test_a_proof_lists_the_audits_that_had_no_time(tmp_path: Path) -> None:
     }
 
 
+@pytest.mark.verdict
 def test_an_action_that_the_audit_of_the_encoding_has_not_reached_is_listed(tmp_path: Path) -> None:
     result = spectrace.prove(write(tmp_path, FLAGS), unbounded=True, jobs=1, audit=1e-9)
     audit = replace(result.audit, encoding=EncodingAudit(steps=2, actions=["Ask", "Serve"]))

@@ -130,6 +130,7 @@ def actual_counts(plain: Result, reduced: Result) -> dict[str, int | None]:
     }
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(("name", "instance"), list(instances()))
 @pytest.mark.mostly_slow(every=48)
 def test_instance_is_as_expected(name: str, instance: str) -> None:

@@ -14,6 +14,8 @@ from tiers import split_seeds
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
+
 # For each kind of memory: its initialisation, the ways to read it, and the ways to write it.
 # `#` is the number of the cell, and `V` the new value.
 STORES = [

@@ -76,6 +76,7 @@ def test_a_cancellation_just_after_the_wake_up_is_found_and_replayed(tmp_path):
     assert race_visits(SafeTurnstile, cancel=[Turnstile.visit], strict=True).exit == 0
 
 
+@pytest.mark.verdict
 def test_random_schedules_cancel_too(monkeypatch):
     monkeypatch.setattr(RaceRunner, "_play_new", lambda self: self._play_random(500))
     assert race_visits(Turnstile, cancel=[Turnstile.visit]).verdict == "reject"

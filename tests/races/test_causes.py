@@ -15,6 +15,7 @@ from spectrace.drivers.runner import Stopwatch
 race = functools.partial(spectrace.race, saved=False, strict=True)
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("seed", range(8))
 def test_the_cause_is_the_one_attribute_that_matters(seed):

@@ -11,6 +11,8 @@ import spectrace
 from spectrace.testing import Driver, action
 from spectrace.testing.concurrent import switch
 
+pytestmark = pytest.mark.verdict
+
 
 @pytest.fixture(scope="module")
 def drive(tmp_path_factory):

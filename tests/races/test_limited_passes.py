@@ -19,6 +19,7 @@ from spectrace.races.schedules import Kind
 from spectrace.races.specless import orders
 from spectrace.testing import DriverError
 
+pytestmark = pytest.mark.verdict
 race = partial(spectrace.race, saved=False, shrink=False)
 
 

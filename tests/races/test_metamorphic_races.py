@@ -10,7 +10,7 @@ import pytest
 from guarded_counters import UNSCHEDULED, draw_program, drive_program, list_outcomes
 from tiers import chunks
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.verdict]
 
 
 @pytest.mark.parametrize("seed", chunks(100))

@@ -13,6 +13,8 @@ from spectrace.drivers.observing import Observer
 from spectrace.races.judge import Call, OrderJudge
 from spectrace.testing import Driver, Mismatch
 
+pytestmark = pytest.mark.verdict
+
 # `Take` removes any element, so the spec is not deterministic.
 SPEC = """protocol box
 var items: set[0..2] = {}

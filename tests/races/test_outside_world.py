@@ -281,6 +281,7 @@ def test_any_client_switches_at_its_round_trips(check_race, add, lock):
         assert "ECHO" in str(check_race(lambda _: lock, Add=add, address=server.server_address))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(("seconds", "verdict"), [(0.5, "reject"), (4, "accept")])
 def test_the_timeout_of_a_blocking_socket_fires_or_is_listed(seconds, verdict):
@@ -559,6 +560,7 @@ def test_the_time_limit_applies_with_frozen_clocks(tmp_path, monkeypatch):
     assert spectrace.drive(driver, threads=2, time_limit=0.001, saved=False).stopped_by == "time"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_all_clocks_agree_and_never_go_back(drive):
     clocks = [lambda: time.monotonic_ns() / 1e9, lambda: time.mktime(time.localtime())]

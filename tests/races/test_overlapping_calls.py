@@ -626,6 +626,7 @@ def test_a_short_async_timeout_may_pass(drive, seconds, verdict):
     assert drive(AsyncTickets, {"Buy": buy, "delay": 0}, shrink=False).verdict == verdict
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_an_async_client_of_the_user_may_use_sockets(drive):
     class Echo(Tickets):

@@ -331,6 +331,7 @@ def write_program(calls, is_async, is_locked):
     return text
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(10, 30, in_ci=10), ids=str)
 def test_random_programs_agree_with_brute_force(seeds, tmp_path):

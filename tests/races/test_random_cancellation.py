@@ -15,6 +15,7 @@ from tiers import split_seeds
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 STEPS = ["yield", "sleep", "lock", "shield", "timeout"]
 
 

@@ -8,7 +8,7 @@ from spectrace.races import loops, primitives
 from spectrace.races.tasks import Task
 from spectrace.testing.concurrent import wrapping
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.verdict]
 
 
 @for_seeds(range(6), 400)

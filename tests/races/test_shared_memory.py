@@ -357,6 +357,7 @@ def list_codes(code):
             yield from list_codes(constant)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("module", [asyncio.tasks, asyncio.streams, functools, dis])
 def test_the_depths_of_the_stack_agree_with_the_compiler(module):

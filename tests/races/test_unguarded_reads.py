@@ -81,6 +81,7 @@ def test_each_schedule_has_a_new_folder(tmp_path):
 # streams and cursors
 
 
+@pytest.mark.verdict
 def test_two_calls_read_from_one_socket():
     def setup():
         reader, writer = socket.socketpair()

@@ -357,6 +357,7 @@ def test_the_date_stays_ahead_for_code_that_remembers_it(drive):
     assert result.verdict == "accept" and list_entries(result) == {"clock:date"}, result
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("method", ["setup", "work"])
 def test_random_keys_that_collide_are_an_error_of_the_driver(drive, method):

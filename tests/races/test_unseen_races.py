@@ -14,6 +14,7 @@ from spectrace.races.specless import orders
 from spectrace.testing import Driver, action
 from spectrace.testing.concurrent import switch
 
+pytestmark = pytest.mark.verdict
 SPEC = "protocol counter\nvar n: 0..7 = 0\nvar size: 0..1 = 0\naction Add\n    n := (n + 1) % 8\n"
 
 

@@ -95,6 +95,7 @@ def find_steps(instance, state):
     }
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 @pytest.mark.parametrize("name", REWRITTEN)

@@ -22,7 +22,11 @@ VERDICT_EXITS = {0, 10, 11, 12, 13, 20, 75}
 COUNTS = ["distinct_states", "transitions", "depth", "cut"]
 CHUNKS = 12
 
-pytestmark = [pytest.mark.slow, pytest.mark.parametrize("chunk", chunks(CHUNKS))]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.parametrize("chunk", chunks(CHUNKS)),
+    pytest.mark.verdict,
+]
 
 
 @pytest.fixture(scope="module")

@@ -29,6 +29,7 @@ def test_named_steps_of_compiled_code_are_those_of_the_interpreter(name):
         state = rng.choice([state, *(s.state for s in reference.steps(state) if s.state)])
 
 
+@pytest.mark.verdict
 def test_the_tracker_and_the_search_agree_with_a_fixed_point():
     rng = Random(0)
     for _ in range(200):

@@ -108,7 +108,13 @@ def assign_tiers(cases: list[pytest.Function]) -> None:
     for case in _find_listed(cases, "slow"):
         case.add_marker(pytest.mark.slow(drafts=True))
     for case in _find_listed(cases, "long"):
+        if case.get_closest_marker("verdict"):
+            pytest.fail(f"{case.name} guards a verdict, so it must not leave CI", pytrace=False)
+        _make_long(case)
+    for case in _find_listed(cases, "further"):
         _make_long(case)
     markers = [case.get_closest_marker("long") for case in cases]
+    if all(markers) and cases[0].get_closest_marker("verdict"):
+        pytest.fail(f"CI runs no case of {test}, which guards a verdict", pytrace=False)
     if all(markers) and "reason" not in markers[0].kwargs:
         pytest.fail(f"CI runs no case of {test}, and its marker gives no reason", pytrace=False)

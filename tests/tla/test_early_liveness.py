@@ -228,6 +228,7 @@ def draw_model(rng: random.Random, folder: Path) -> Path:
     return write(folder, "\n".join(lines), fairness, f"\\A p \\in P : {claim}", "\n".join(config))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(20, 24, in_ci=10), ids=str)
 def test_every_early_lasso_is_a_violation_for_the_whole_search(tmp_path, seeds):

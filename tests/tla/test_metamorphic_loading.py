@@ -21,6 +21,7 @@ from spectrace.core.tla.language.text import make_source
 from spectrace.core.tla.semantics import builtins
 from spectrace.core.tla.semantics.evaluator import Evaluator
 
+pytestmark = pytest.mark.verdict
 FILES = {
     "Functions": r"""EXTENDS Integers
         Range(f) == {f[k] : k \in DOMAIN f}

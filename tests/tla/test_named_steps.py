@@ -135,6 +135,7 @@ def compare_with_all_successors(folder: Path, seed: int) -> int:
     return found
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", [range(8), range(8, 50)], ids=str)
 def test_named_steps_are_those_among_all_successors(seeds, tmp_path, monkeypatch) -> None:
@@ -283,6 +284,7 @@ def compare_violations(module: Module) -> set[str | None]:
     return names
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_unchanged_parts_of_invariants_keep_their_verdict(tmp_path) -> None:
     body = r"""
@@ -326,6 +328,7 @@ Next == Add("a")"""
     assert verdict == ("reject" if last == [7, -8] else "accept")
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_a_long_log_has_the_same_verdict_without_shortcuts(tmp_path, monkeypatch) -> None:
     body = r"""

@@ -21,6 +21,7 @@ from spectrace.core.tla.semantics.context import EvaluatorOptions
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Model
 
+pytestmark = pytest.mark.verdict
 MAX_STATES = 150
 
 

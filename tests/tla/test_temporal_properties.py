@@ -56,6 +56,7 @@ def counter(step: int = 0) -> str:
     return COUNTER.replace("STEP", str(step))
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize(
     ("fairness", "claim", "holds"),
@@ -204,6 +205,7 @@ def test_a_trace_spec_that_reads_the_queue(tmp_path, engine, last, exit_code):
     assert result.exit == exit_code
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("engine", ["python", "compiled"])
 @pytest.mark.parametrize("symmetry", ["", "SYMMETRY Clients"])
@@ -216,6 +218,7 @@ def test_the_audit_notices_a_missed_cycle(tmp_path, monkeypatch, engine, symmetr
         check(tmp_path, LOCK, "Weak /\\ WF_vars(Free)", "Served", config, engine=engine)
 
 
+@pytest.mark.verdict
 def test_the_audit_notices_a_wrong_atom(tmp_path, monkeypatch):
     monkeypatch.setattr(TlaGraph, "state_truth", lambda _, __, states: np.ones(len(states), bool))
     with pytest.raises(spectrace.AuditError, match="Claim is violated"):
@@ -257,6 +260,7 @@ def draw_temporal_spec(rng: random.Random) -> tuple[str, str]:
     return module, "\n".join(lines).replace("SPECIFICATION Spec", "SPECIFICATION Fair")
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(int(os.environ.get("SPECTRACE_TEMPORAL_SPECS", "55"))))
 def test_the_native_graph_gives_the_verdict_of_the_reference_graph(tmp_path, monkeypatch, seed):

@@ -168,6 +168,7 @@ def compare(seed: int, path: Path) -> None:
         assert (states, outcome.generated) == (expected.states, expected.generated), seed
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(20, 6, in_ci=2), ids=str)
 def test_random_growing_specs(seeds: range, tmp_path: Path) -> None:
@@ -201,6 +202,7 @@ def check_seen(folder: Path, length: int, **options) -> spectrace.Result:
     return spectrace.check(folder / "Test.tla", engine="compiled", swarm=False, **options)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_the_audit_and_the_warnings_read_archived_states(tmp_path: Path) -> None:
     plain = check_seen(tmp_path, 300, audit=False)
@@ -217,6 +219,7 @@ def test_growing_collections_fit_into_little_memory(tmp_path: Path) -> None:
     assert (result.verdict, result.distinct_states) == ("holds", 5001)  # whole values take 250 MB
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_the_audit_counts_the_size_only_of_archived_states(tmp_path: Path) -> None:
     with mock.patch.object(audit, "_count_items", side_effect=AssertionError):

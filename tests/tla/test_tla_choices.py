@@ -36,6 +36,7 @@ def test_a_choice_is_listed(step, listed, tmp_path):
     assert (result.exit, result.exhaustive) == ((20, False) if listed else (0, True))
 
 
+@pytest.mark.verdict
 def test_tlc_warns_of_a_choice(tmp_path):
     run = spectrace.tlc([write(tmp_path, "Guess(1..6)")])
     assert run.exit == 0 and "not checked: states Guess" in str(run)

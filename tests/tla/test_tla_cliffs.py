@@ -185,6 +185,7 @@ def test_compiled_assumptions(write, monkeypatch: pytest.MonkeyPatch) -> None:
     assert not spectrace.simulate("Test.tla", traces=1).wrong
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seeds", [pytest.param(32, marks=pytest.mark.slow), long(400)])
 def test_all_violations_of_random_specs(seeds: int) -> None:
     compared = 0
@@ -258,6 +259,7 @@ REGISTER_STEPS = [
 ]
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "seed", [0, *(pytest.param(n, marks=pytest.mark.slow) for n in range(1, 9))]
 )
@@ -299,6 +301,7 @@ def draw_log(random: Random, size: int, kept: float) -> str:
     return f"<<{', '.join(entries)}>>"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_causal_orders(seed: int, write, always_advises, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -317,6 +320,7 @@ Ends == x[1] < Len(Logs)"""
     assert actual.verdict == "spec_fault" or "CausalOrder" not in actual.advice
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("test", ["TRUE", "TLCModelValue(ToString(x % 3)) # 1"])
 def test_a_slow_audit_covers_the_same_states(test: str, write, monkeypatch) -> None:

@@ -45,6 +45,7 @@ def test_reach_of_a_replacement(
     assert spectrace.check(path).exit == (12 if is_reached else 0)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "config",
     [

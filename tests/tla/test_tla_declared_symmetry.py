@@ -62,12 +62,14 @@ def test_the_entry_names_the_line_that_tells_values_apart(part, engine, tmp_path
     assert all(text in entry.reason for text in ("load = (a :> ", "renaming a to ", "`CHOOSE d"))
 
 
+@pytest.mark.verdict
 def test_a_check_without_the_audit_says_that_it_assumes_the_symmetry(tmp_path):
     file = write_model(tmp_path, ring=BROKEN["ring"])
     result = spectrace.check(file, engine="python", audit=False)
     assert [(x.title, x.intended) for x in list_entries(result)] == [("audit SYMMETRY", True)]
 
 
+@pytest.mark.verdict
 def test_tlc_warns(tmp_path):
     file = write_model(tmp_path, ring=BROKEN["ring"])
     assert "the model is not symmetric" in str(spectrace.tlc([str(file)]))

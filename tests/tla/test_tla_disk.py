@@ -157,6 +157,7 @@ def compare_messages(seed: int, path: Path) -> None:
     assert compare(MESSAGES, draw_config(rng), rng, path / f"messages{seed}")
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_compressed_rows_are_searched_audited_and_moved_to_disk(tmp_path: Path) -> None:
     config = REDUCED.replace("N = 3", "N = 2")
@@ -179,6 +180,7 @@ def test_a_random_configuration(tmp_path: Path) -> None:
     compare_messages(0, tmp_path)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(4))
 def test_random_configurations_and_specs(chunk: int, tmp_path: Path) -> None:
@@ -295,6 +297,7 @@ def test_damage_is_noticed(tmp_path: Path) -> None:
         (tmp_path / name).write_bytes(data)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_the_audit_reads_from_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     module = tmp_path / "Test.tla"

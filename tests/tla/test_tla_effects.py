@@ -213,6 +213,7 @@ def test_a_search_with_chance_says_so(definitions: str, tmp_path: Path) -> None:
     assert (result.verdict, result.exhaustive, result.exit) == ("holds", False, 20)
 
 
+@pytest.mark.verdict
 def test_the_audit_accepts_a_computed_register(tmp_path: Path) -> None:
     body = "VARIABLE n\nInit == n = 0\nNext == n' \\in {0, 1} /\\ TLCSet(n, 1)"
     path = write(tmp_path, body, "INIT Init NEXT Next")
@@ -222,6 +223,7 @@ def test_the_audit_accepts_a_computed_register(tmp_path: Path) -> None:
 # ── random models ──
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("seed", range(26))
 def test_other_effects_allow_no_pass_and_invent_no_violation(seed: int, tmp_path: Path) -> None:
@@ -244,6 +246,7 @@ def run_tlc(path: Path, *flags: str) -> int:
     return 13 if status == 12 else status  # it may show a finite prefix
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_exact_effects_give_the_verdict_of_tlc(chunk: int, tmp_path: Path, monkeypatch) -> None:
@@ -272,6 +275,7 @@ def test_exact_effects_give_the_verdict_of_tlc(chunk: int, tmp_path: Path, monke
     assert exits <= {0, 13} and (chunk or len(exits) == 2)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_exact_effects_change_no_simulation(chunk: int, tmp_path: Path) -> None:
@@ -291,6 +295,7 @@ def test_exact_effects_change_no_simulation(chunk: int, tmp_path: Path) -> None:
             assert run_tlc(path, *flags) in (0, whole)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("effect", NEWER_THAN_TLC)
 def test_newer_exact_effects_change_no_verdict(effect: str, tmp_path: Path) -> None:

@@ -188,6 +188,7 @@ def test_some_random_protocols() -> None:
     compare_random_specs(range(3))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(9))
 def test_random_protocols(chunk: int) -> None:
@@ -212,6 +213,7 @@ def draw_shape(rng: random.Random, depth: int) -> str:
     return re.sub("%", lambda _: draw_shape(rng, 0), form)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "seeds", [range(4), pytest.param(range(4, 40), marks=pytest.mark.slow)], ids=str
 )
@@ -232,6 +234,7 @@ View == {rng.choice("xy")}
         assert compare(module_text(module), config)
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("threads", [2, 9])
 def test_threads_that_miss_their_memos_agree(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
@@ -278,6 +281,7 @@ def test_a_long_assigning_forall_needs_no_python(form: str) -> None:
     assert not any(exploration.machine.fallback.doubts.values())
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(6))
 def test_random_assignments_in_a_forall(chunk: int) -> None:

@@ -84,6 +84,7 @@ def test_some_networks() -> None:
     assert compare_networks(range(2))["flat"]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(20, 40, in_ci=8))
 def test_networks(seeds: range) -> None:
@@ -91,6 +92,7 @@ def test_networks(seeds: range) -> None:
     assert min(seen["parts"], seen["flat"]) > len(seeds) / 4 and seen["retries"]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(20, 40, in_ci=12), ids=str)
 def test_random_specs(seeds: range) -> None:
@@ -110,6 +112,7 @@ Inv == <<>> \in [{} -> {x, {x}}]
     compare(module, "INIT Init NEXT Next INVARIANT Inv", Tuning())
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(10, 12, in_ci=2))
 def test_networks_on_disk(seeds: range, tmp_path: Path) -> None:
@@ -311,6 +314,7 @@ Always == [][Can]_<<x, y>>
     return module, f"INIT Init NEXT Next CHECK_DEADLOCK FALSE {use}"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(20, 15, in_ci=5), ids=str)
 def test_random_nested_actions(seeds: range) -> None:
@@ -381,6 +385,7 @@ Next == i <= 40 /\ i' = i + 1 /\ LET e == Lookups[i][1] S == Lookups[i][2] IN fo
 """)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     "seeds",
     [range(3), pytest.param(range(3, 20), marks=pytest.mark.slow), long(range(20, 60))],

@@ -11,6 +11,7 @@ from tla_text import evaluator_for, module_text
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla.heap import OPERATORS, Context, Heap, encode_number
 
+pytestmark = pytest.mark.verdict
 THREADS = 12
 SIZE = 14  # of the sets whose subsets are interned
 

@@ -7,6 +7,7 @@ from tiers import chunks
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 MODULE = r"""---- MODULE Notes ----
 EXTENDS Naturals, Sequences, TLC
 CONSTANTS Node, Key

@@ -38,6 +38,7 @@ def write_model(folder: Path, definitions: dict[str, str], config: str) -> Path:
     return path
 
 
+@pytest.mark.verdict
 def test_the_audit_follows_a_state_at_each_of_its_levels(tmp_path: Path) -> None:
     definitions = {"Next": "x' = 1 - x", "Bound": "L <= 7", "View": "<<L, x>>"}
     path = write_model(tmp_path, definitions, "SPECIFICATION Spec CONSTRAINT Bound VIEW View")
@@ -54,6 +55,7 @@ def test_a_lasso_may_take_steps_that_change_only_the_level(tmp_path: Path) -> No
     assert result.verdict is Verdict.VIOLATED
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(16))
 def test_the_engines_agree_wherever_the_level_is_read(tmp_path: Path, seed: int) -> None:

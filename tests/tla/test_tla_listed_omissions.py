@@ -5,10 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+import pytest
 from tla_text import module_text
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 DIAL = r"""
 CONSTANT Unread
 VARIABLES x, y

@@ -12,6 +12,7 @@ from tla_text import module_text
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 STEPS = "INIT Init NEXT Next CHECK_DEADLOCK FALSE "
 LEDGER = r"""VARIABLES n, paid, owner
 rest == <<paid, owner>>

@@ -103,12 +103,14 @@ def test_some_random_specs() -> None:
     compare_random_specs(range(5))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(30))
 def test_random_specs(chunk: int) -> None:
     compare_random_specs(range(20 * chunk + 5, 20 * chunk + 25))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(4, 60, in_ci=20), ids=str)
 def test_ill_typed_random_specs(seeds: range) -> None:

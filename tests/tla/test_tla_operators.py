@@ -123,6 +123,7 @@ def compare_calls(module: str, draws: int, is_optimised: bool = False) -> Iterat
     exploration.close()
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("module", TABLE["calls"])
 @pytest.mark.parametrize("draws", [pytest.param(50, marks=pytest.mark.slow), long(600)])
 def test_machine_code_has_the_values_of_the_reference(module: str, draws: int) -> None:

@@ -10,6 +10,8 @@ from tla_text import module_text
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
+
 # What happens to a state depends on its value of `fate`.
 FATES = {
     "fine": "1",

@@ -177,6 +177,7 @@ def damage(text: str, draw: random.Random) -> str:
     return text[: name.start()] + new + text[name.end() :]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_sany_agrees_on_damaged_modules(parse: Parse, chunk: int) -> None:

@@ -31,6 +31,7 @@ def write_model(folder, goal, *sections):
     return folder / "Jars.tla"
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("goal", GOALS)
 def test_both_engines_agree(goal, tmp_path):

@@ -283,6 +283,7 @@ def test_machine_code_evaluates_the_guards(test, tmp_path, monkeypatch):
     assert ("Dock" in list_sets(result)) == (test in HARMLESS)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(12))
 def test_walks_find_a_late_guard_before_the_search(chunk, tmp_path, monkeypatch):
@@ -311,6 +312,7 @@ def test_walks_find_a_late_guard_before_the_search(chunk, tmp_path, monkeypatch)
     assert test in FAILING or native.generated_states == plain.generated_states
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(20))
 def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path, monkeypatch):
@@ -482,6 +484,7 @@ def test_actions_without_errors_keep_the_sets(engine, tmp_path):
     assert result.verdict == "holds" and list_sets(result) == ["Dock", "Flag"]
 
 
+@pytest.mark.verdict
 @ENGINES
 @pytest.mark.parametrize(
     "test",

@@ -16,6 +16,7 @@ from spectrace.core.checking.tla.reduction import ReducedSearch
 from spectrace.core.tla.reduction.constants import Constants
 from spectrace.core.tla.semantics.terms import Kind
 
+pytestmark = pytest.mark.verdict
 BALL = r"""
 CONSTANT Kid
 VARIABLES team, holder

@@ -68,6 +68,7 @@ def test_a_choice_among_computed_strings_prevents_the_reduction(early, tmp_path)
     assert result.verdict == "violated" and not result.reduced
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(8))
 def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path, monkeypatch):

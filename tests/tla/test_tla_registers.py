@@ -15,6 +15,7 @@ from spectrace.core.engines.python.tla import TlaSearchOptions, search
 from spectrace.core.tla.semantics.sampling import SplitMix
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("chunk", chunks(20))
 def test_searches_agree(chunk: int) -> None:
     for seed in range(6 * chunk, 6 * chunk + 6):

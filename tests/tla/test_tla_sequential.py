@@ -50,6 +50,7 @@ def compare(module: str, config: str, depth_first: bool) -> None:
         assert inspector.find_failure(outcome.states).kind == expected.outcome
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seeds", SEEDS, ids=str)
 def test_random_specs_depth_first(seeds: range) -> None:
     for seed in seeds:
@@ -57,6 +58,7 @@ def test_random_specs_depth_first(seeds: range) -> None:
         compare(module, config + "CHECK_DEADLOCK FALSE" * (seed % 4 > 0), True)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seeds", SEEDS, ids=str)
 def test_statistics_decide_steps_constraints_and_invariants(seeds: range) -> None:
     def read() -> str:
@@ -84,6 +86,7 @@ Stop == TLCSet("exit", x + {read()} = 170)"""
         compare(module_text(body), config, seed % 2 == 0)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seeds", SEEDS, ids=str)
 def test_output_limits_and_temporal_properties(seeds: range, tmp_path: Path) -> None:
     more = r"""Fair == Spec /\ WF_node(node' \in Targets[node])

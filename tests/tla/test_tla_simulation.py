@@ -45,6 +45,7 @@ def walk(texts: tuple[str, str], **options: object) -> PlainWalks:
     return walks
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("chunk", chunks(20))
 def test_the_reference_repeats_each_step_and_register(
     monkeypatch: pytest.MonkeyPatch, chunk: int
@@ -66,6 +67,7 @@ def test_the_reference_repeats_each_step_and_register(
             assert all(compiled.get(key) == replayed.get(key) for key in (1, 2, 3, 4, "s:sum"))
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_every_step_is_drawn_and_no_other(chunk: int) -> None:

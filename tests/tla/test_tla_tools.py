@@ -56,6 +56,7 @@ def find_shortest(lines):
     return min(distances.values(), default=None)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_random_scenarios_agree_with_brute_force():
     rng = random.Random(1)

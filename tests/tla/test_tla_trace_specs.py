@@ -81,6 +81,7 @@ def test_states_are_expanded_in_the_order_of_a_stack(tmp_path: Path) -> None:
         assert spectrace.check(path, depth_first=True).printed == list_expansions(graph)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_the_order_changes_neither_verdicts_nor_counts(tmp_path: Path) -> None:
     generator = RandomTla(random.Random(0))
@@ -98,6 +99,7 @@ def test_the_order_changes_neither_verdicts_nor_counts(tmp_path: Path) -> None:
     assert complete >= 3
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_temporal_properties_have_the_verdicts_of_a_breadth_first_search(tmp_path: Path) -> None:
     verdicts = set()

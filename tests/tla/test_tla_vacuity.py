@@ -337,6 +337,7 @@ def test_witnesses_have_no_effects(check, engine):
     assert (list_entries(result), list(result.printed)) == (["Jump"], ["0", "1", "2"])
 
 
+@pytest.mark.verdict
 def test_a_limit_keeps_the_verdict(check):
     with mock.patch.object(vacuity, "_has_witness", side_effect=TimeLimitExceeded):
         result = check(DIAL + r"Next == x < 9 /\ (Turn \/ Jump(7))", CONSTANTS + STEPS)
@@ -454,6 +455,7 @@ class RandomModel:
 MODES = ["python", "native", "threads", "disk", "resume", "depth_first"]
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("chunk", chunks(8))
 @pytest.mark.parametrize("mode", MODES)

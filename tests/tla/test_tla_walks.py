@@ -67,6 +67,7 @@ def test_the_rules_of_finding_states(tmp_path: Path, name: str) -> None:
     compare(tmp_path, module, config, swarm=len(name) % 2 == 0, traces=traces)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(3, 20, in_ci=7), ids=str)
 def test_random_specs(tmp_path: Path, seeds: range) -> None:

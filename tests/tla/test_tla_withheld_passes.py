@@ -11,6 +11,7 @@ from tla_text import evaluator_for, module_text
 import spectrace
 from spectrace.core.tla.replay import Inspector, ReplayError
 
+pytestmark = pytest.mark.verdict
 MODULE = r"""---- MODULE Lamps ----
 EXTENDS Integers, FiniteSetsExt, TLC
 CONSTANT Lamp, a, b

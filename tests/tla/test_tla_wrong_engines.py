@@ -23,6 +23,7 @@ from spectrace.core.engines.native.tla.run import NotCompilable
 from spectrace.core.engines.native.tla.simulator import Simulator
 from spectrace.core.tla.replay import Inspector, ReplayError
 
+pytestmark = pytest.mark.verdict
 RING = r"""
 VARIABLE x
 Init == x = 0

@@ -13,7 +13,7 @@ from tla_text import module_text
 
 import spectrace
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.verdict]
 
 MODELS = 10  # in a chunk
 ATOMS = (("7", "-12", "123456"), ('"idle"', '"a, b"', '"<<]"'), ("m1", "m2"), ("TRUE", "FALSE"))

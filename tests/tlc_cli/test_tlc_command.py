@@ -26,6 +26,7 @@ from spectrace.tlc_cli import search
 from spectrace.tlc_cli.api import TlcResult
 from spectrace.tlc_cli.flags import FLAGS, parse_arguments
 
+pytestmark = pytest.mark.verdict
 SUCCESS = "No error has been found"
 BODY = r"""VARIABLES n, seen
 Init == n = 0 /\ seen = {}

@@ -14,6 +14,7 @@ from spectrace.core.checking.tla import search
 from spectrace.core.report.trace.tlc import from_json, from_text
 from spectrace.tlc_cli import dump
 
+pytestmark = pytest.mark.verdict
 MODULE = r"""---- MODULE Shop ----
 EXTENDS FiniteSets, Naturals, Sequences, TLC
 CONSTANTS Client, Top

@@ -17,6 +17,7 @@ from spectrace.tlc_cli import simulation
 from spectrace.tlc_cli.api import TlcResult
 from spectrace.tlc_cli.violations import list_violations
 
+pytestmark = pytest.mark.verdict
 COUNTER = r"""
 VARIABLE n
 Init == n = 0

@@ -11,6 +11,7 @@ from tiers import for_seeds
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
 SPEC = """protocol dial
 var position: 0..3 = 0
 action Turn(by: 1..2)

@@ -102,6 +102,7 @@ def first_rejected(model: spectrace.Model, lines: list[Line], silent: list[str])
     return None
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=10)
 @pytest.mark.parametrize("seed", range(SEEDS))
 def test_random_specs_and_logs(tmp_path: Path, seed: int) -> None:

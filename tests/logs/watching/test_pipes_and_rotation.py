@@ -148,6 +148,7 @@ def test_a_truncation_without_a_copy_is_a_warning(
     assert "lines may be missing" in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", range(5))
 def test_no_line_is_lost_among_many_rotations(tmp_path: Path, seed: int) -> None:
     r = random.Random(seed)

@@ -136,6 +136,7 @@ def verdict_in_process(
     return watcher.verdict
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("mode", ["live", "late"])
@@ -172,6 +173,7 @@ def test_a_rejection_waits_only_for_spans_that_could_help(
         watcher.flush()
 
 
+@pytest.mark.verdict
 def test_a_verdict_that_an_open_span_leaves_open_fails_a_test(model: spectrace.Model) -> None:
     watcher, _, tracer = traced(model)
     hold = tracer.start_span("Hold")
@@ -305,6 +307,7 @@ def request(spans: list[Drawn]) -> dict[str, Any]:
     return {"resourceSpans": [{"resource": {}, "scopeSpans": [{"spans": items}]}]}
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("seed", range(3))
 def test_spans_in_files(

@@ -66,6 +66,7 @@ def observe(state, arguments):
     }
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("silent", [(), ("Run",)])
 def test_random_reports_agree_with_a_model_in_python(watch, silent):
     watcher = watch(silent=silent)

@@ -69,6 +69,7 @@ def refuse(_):
     raise TooLarge("as the test says")
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seeds", split_seeds(8, 7, in_ci=3), ids=str)
 def test_both_encodings_agree_with_the_search(seeds, monkeypatch):
     for seed in seeds:

@@ -15,6 +15,7 @@ from spectrace.proofs import confirmation
 from spectrace.proofs.tla import sample_states
 from spectrace.proofs.tla.translation import values
 
+pytestmark = pytest.mark.verdict
 slow = pytest.mark.slow
 COUNTER = r"""CONSTANT N VARIABLES x, y Init == x = 0 /\ y = 0
     Next == x < N /\ x' = x + 1 /\ y' = x' Safe == y <= N Same == x = y"""

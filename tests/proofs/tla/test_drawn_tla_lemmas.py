@@ -15,6 +15,7 @@ from tiers import chunks
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import TlaOptions
 
+pytestmark = pytest.mark.verdict
 MAX_STATES = 1500
 # The empty container, and with `$` for it: adding the record r, choosing r, and removing r.
 CONTAINERS = {

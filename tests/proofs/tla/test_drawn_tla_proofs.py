@@ -27,6 +27,7 @@ from spectrace.proofs.tla.constants import Constants
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
 from spectrace.proofs.tla.translation.forms import Untranslatable
 
+pytestmark = pytest.mark.verdict
 CLAIMS = tuple(f"P{index}" for index in range(6))
 MAX_STATES = 300
 OTHER_SIZES = [(1, 1), (1, 3), (3, 1), (3, 3), (2, 4)]

@@ -100,6 +100,7 @@ def test_a_lemma_that_a_step_breaks_is_dropped_and_no_assume_is_blamed(prove, mo
     assert "time limit reached" in str(result) and "ASSUME" not in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("hypothesis", "verdict"),
     [
@@ -127,6 +128,7 @@ def test_a_guarded_claim_follows_from_a_hypothesis_without_a_guarding_set(prove)
     assert prove(module).verdict == "holds"
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", chunks(40, always=5))
 def test_a_state_is_shown_exactly_if_brute_force_finds_one(prove, seed):
     """The steps are random edges on a grid. None leaves the initial state, so the claim is true."""

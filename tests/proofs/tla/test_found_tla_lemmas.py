@@ -87,6 +87,7 @@ def test_lemmas_are_found_and_prove_the_module_again(prove, name):
     assert spectrace.prove("M.tla", unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("name", CASES)
 def test_a_broken_variant_is_not_proved(prove, name):
     body, config, _, (old, new) = CASES[name]

@@ -16,6 +16,7 @@ from spectrace.core.tla.language.load import LoadedSpec
 from spectrace.proofs.tla import lemma_module
 from spectrace.proofs.tla.constants import Constants
 
+pytestmark = pytest.mark.verdict
 MODES = [
     {"unbounded": True},
     {"unbounded": True},

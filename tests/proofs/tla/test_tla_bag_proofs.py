@@ -143,6 +143,7 @@ def test_a_later_guard_does_not_hide_an_assertion_that_waits(prove):
         prove(module, NODES)
 
 
+@pytest.mark.verdict
 @slow
 def test_the_audit_finds_an_abstraction_that_always_removes(prove, monkeypatch):
     monkeypatch.setattr(abstraction._Bag, "_choose", lambda *_: abstraction.TRUE)

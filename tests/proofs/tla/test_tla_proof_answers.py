@@ -109,6 +109,7 @@ def test_written_lemmas_can_be_checked_and_are_reused(prove, module, config):
     assert (again.verdict, again.theorem.properties) == ("holds", ["Safe"])
 
 
+@pytest.mark.verdict
 def test_a_lemma_about_all_numbers_is_written_with_a_finite_set(prove):
     module = r"""VARIABLE x Init == x = {[id |-> <<3, 0>>], [end |-> TRUE]} Safe == TRUE
         Next == x' = {[id |-> <<Cardinality(x), 0>>]}"""
@@ -155,6 +156,7 @@ def test_a_refusal_has_its_line_and_says_what_works(prove):
     assert prove(module, "CONSTANT N = 3", unbounded=False).verdict == "holds"
 
 
+@pytest.mark.verdict
 @slow
 def test_tlc_checks_the_written_lemmas(prove):
     prove(LOCK, CLIENTS, find_lemmas=True, write=True)

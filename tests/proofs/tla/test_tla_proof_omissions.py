@@ -2,11 +2,13 @@
 
 from unittest.mock import Mock
 
+import pytest
 from tla_text import evaluator_for, module_text
 
 from spectrace.proofs.account import NOT_AUDITED
 from spectrace.proofs.tla.account import list_audit_gaps
 
+pytestmark = pytest.mark.verdict
 SWITCH = r"""
 VARIABLE x
 Init == x = 0

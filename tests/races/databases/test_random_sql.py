@@ -6,6 +6,8 @@ import pytest
 from random_programs import draw_program, judge_program
 from tiers import chunks
 
+pytestmark = pytest.mark.verdict
+
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", chunks(100, always=5))

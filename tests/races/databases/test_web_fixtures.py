@@ -122,6 +122,7 @@ def test_sessions_on_one_connection_are_refused(drive, vouchers):
         drive(vouchers, bind=shared)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", range(5))
 def test_a_race_is_found_although_most_requests_are_refused(drive, seed):
     class Codes(Driver):
