@@ -40,7 +40,7 @@ from spectrace.core.interface.runtime import (
 from spectrace.logs.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
 from spectrace.logs.api.per_key import run_per_key, whole_binding
 from spectrace.logs.api.validation_results import LogReport, Unfinished, Validated
-from spectrace.logs.diagnosis.diagnose import describe_suspect, diagnose, locate_rejection
+from spectrace.logs.diagnosis.diagnose import STOPS, describe_suspect, diagnose
 from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.regex import limit_search_time
@@ -54,11 +54,11 @@ from spectrace.logs.spec.keys.independence import check_sort
 from spectrace.logs.spec.keys.keyed_binding import validation_of_one_key
 from spectrace.logs.spec.keys.keyed_search import KeyedSearch
 from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.growth import describe_position
 from spectrace.logs.validation.validate import LogResult, Validation
 
 INTERRUPTED = "it was interrupted"
 PROGRESS_SECONDS = 5
-STOPS = KeyboardInterrupt, TimeLimitExceeded, MemoryLimitExceeded
 SUSPECT_SECONDS = 2  # after a limit, to find why the suspect fails
 SUSPECT_BYTES = 50 << 20
 
@@ -72,15 +72,18 @@ class Progress:
         self._shown: LogEvent | None = None
         self._next_report = perf_counter() + PROGRESS_SECONDS
 
-    def show_furthest(self, validation: Validation) -> None:
+    def show_position(self, validation: Validation) -> None:
         if self.show and perf_counter() > self._next_report:
             self._next_report = perf_counter() + PROGRESS_SECONDS
-            last = validation.furthest.last
-            text = f"{last.place}: explained up to here" if last else "still at the first lines"
-            if names := ", ".join(f"`{name}`" for name in sorted(validation.linking)):
-                text += f"; silent {names} ties distant lines together"
-                text += " (logging it would help)"
-            self.show(text)
+            self.show(describe_position(validation.furthest, validation.linking))
+            validation.furthest.suspect_first()
+            self._show_suspect(validation)
+
+    def show_furthest(self, validation: Validation) -> None:
+        self.show_position(validation)
+        self._show_suspect(validation)
+
+    def _show_suspect(self, validation: Validation) -> None:
         event, _ = validation.furthest.find_shown()
         if self.show and event is not self._shown and (suspect := describe_suspect(validation)):
             self._shown = event
@@ -104,6 +107,7 @@ class ValidateOptions:
     def configure(self, validation: Validation) -> Validation:
         validation.progress = self.progress.show
         validation.show_furthest = self.progress.show_furthest
+        validation.show_position = self.progress.show_position
         self.progress.validation = validation
         validation.budget = self.budget
         validation.explains = self.explains
@@ -197,6 +201,7 @@ def validate(
     elapsed = perf_counter() - started
     unfinished = Unfinished(name_of(spec), names, why, line, elapsed, why == INTERRUPTED)
     if running.validation:
+        running.validation.furthest.suspect_first()
         end = perf_counter() + SUSPECT_SECONDS
         with suppress(*STOPS), enforce_limits(end, memory_in_use() + SUSPECT_BYTES):
             unfinished.suspect = describe_suspect(running.validation)
@@ -460,8 +465,4 @@ def _run_with_growing_sizes(
 
 
 def _report(traces: list[str], logs: list[Log], result: LogResult) -> LogReport:
-    try:
-        diagnosis = diagnose(result, logs) if result.stopped else None
-    except STOPS:
-        diagnosis = locate_rejection(result, logs)
-    return LogReport(traces, result, diagnosis)
+    return LogReport(traces, result, diagnose(result, logs) if result.stopped else None)

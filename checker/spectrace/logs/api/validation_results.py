@@ -404,8 +404,12 @@ def _draw_rejected(
 
 def _explain(diagnosis: Diagnosis) -> list[str]:
     """Formats the sections of a diagnosis that follow the rejected event."""
+    others = []
+    for other in diagnosis.others:
+        others += [f"{other['place']}  {other['reads_as']}", *(f"  {x}" for x in other["reasons"])]
     return [
         *section(f"why ({diagnosis.about}):", diagnosis.reasons or ["no step is possible"]),
+        *section("other nodes are stuck at:", others),
         *section("possible instead, for example:", diagnosis.enabled[:6]),
         *section("before it:", diagnosis.before),
         *section("the message:", diagnosis.related),

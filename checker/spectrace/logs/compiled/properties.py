@@ -21,6 +21,7 @@ clause that is the body, which decides. For one that scans or compares long sequ
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Any
 
@@ -31,6 +32,7 @@ from spectrace.core.spec.typed.ir import Expr, base_name
 from spectrace.core.spec.typed.model import Property
 from spectrace.core.spec.typed.traversal import expressions_of, statements
 from spectrace.core.spec.typed.values import Map, Rec, Sparse, Value
+from spectrace.core.system.clocks import perf_counter
 from spectrace.logs.compiled.alike_rows import MIN_ROWS, find_lookups, select_distinct
 from spectrace.logs.compiled.arrivals import NetworkReads
 from spectrace.logs.compiled.clauses import (
@@ -93,6 +95,7 @@ class PropertyChecker:
         self.pending: dict[int, Rows] = {}
         # properties that could not be evaluated in some state, as a capacity overflowed
         self.overflowed: dict[str, EvaluationError] = {}
+        self.seconds = defaultdict[str, float](float)  # by property, only to report progress
         self._readers: dict[str, list[NetworkReads]] = {}  # by the name of a message
 
     def breach(self, before: State | None, after: State) -> PropertyViolation | None:
@@ -156,6 +159,7 @@ class PropertyChecker:
             return self.values.value(e, row, before or after, after)
 
         for clause, first_value, rows in plan:
+            started = perf_counter()
             if self.keyed and (keyed := self.keyed.get(id(clause))):
                 value = step_value if keyed.is_step else state_value
                 violation = None
@@ -172,6 +176,7 @@ class PropertyChecker:
                 )
             else:
                 continue
+            self.seconds[clause.property.name] += perf_counter() - started
             if violation is not None:
                 return violation
         return None

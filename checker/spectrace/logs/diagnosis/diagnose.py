@@ -31,18 +31,20 @@ the new configurations, which are none if the event is not explained.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
-from itertools import chain, islice
+from itertools import chain, islice, starmap
 from math import inf
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.runtime import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.logs.events.causality import SHUFFLED
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import Log
 from spectrace.logs.validation.configs import Config, RejectionNote
 from spectrace.logs.validation.postponing import Postponing
+from spectrace.logs.validation.reasons import Writer
 from spectrace.logs.validation.rules import (
     DecodedEvent,
     EventRule,
@@ -59,6 +61,8 @@ MAX_SILENT_STATES = 300  # that are tried beyond the limits of a silent rule
 NO_LIMIT = 1 << 60
 MAX_REMEDY_STEPS = 3_000  # after which a change of the log is taken not to help
 LATER_EVENTS = 12  # a remedy counts if it also explains this many later events
+
+STOPS = KeyboardInterrupt, TimeLimitExceeded, MemoryLimitExceeded
 
 RuledEvent = tuple[LogEvent, EventRule]
 Events = list[RuledEvent]
@@ -80,6 +84,7 @@ class Diagnosis:
     remedies: list[str]  # changes of the log that would make the spec allow the event
     property: str | None = None  # the name of the violated property
     expected: dict[str, Any] = field(default_factory=dict)
+    others: list[dict[str, Any]] = field(default_factory=list)  # where other nodes are stuck
 
 
 class Suspect(NamedTuple):
@@ -129,6 +134,8 @@ class Diagnoser:
         self.search.replay_end = max(e.seq for e, _ in [(s.event, s.kind), *s.later])
         reads_as = self.reasons.reads_as(s.event, s.kind)
         notes, broken = self.find_reasons()
+        writers = self.reasons.list_writers(broken or notes)
+        others = self._describe_others(notes, writers)
         remedies = list(self._remedies())
         is_early = self.reasons.is_early(notes)  # the received message is sent only later
         if broken:
@@ -151,11 +158,12 @@ class Diagnoser:
             ],
             self.reasons.list_differences(notes, MAX_CANDIDATES),
             self.reasons.enabled(self.configs[0], s.event),
-            self._describe_writers(broken or notes) or self._last_events(),
+            self._describe_writers(writers) or self._last_events(),
             self.reasons.list_related(),
             [r[0] for r in remedies],
             # The `what` of a note of the kind "property" is a `BrokenProperty`.
             next((n.what.violation.property.name for n in broken), None),
+            others=others,
         )
 
     def find_reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
@@ -218,22 +226,75 @@ class Diagnoser:
         """
         search = self.search
         search.replay_left = {e.seq for e, _ in [*first, *later]}
-        search.pause = _give_up
-        search.next_pause = search.rounds + search.enabled_steps + MAX_REMEDY_STEPS
         needed = {e.seq for e, _ in later[:LATER_EVENTS]}
-        try:
+        with suppress(UsageError, _TooMuchWork), self._limiting_work():
             configs = self._happen(configs, first)
             for n, (e, kind) in enumerate(later):
                 if not configs or (n >= LATER_EVENTS and not _waits_for(configs[0], needed)):
                     break
                 configs = search.advance(configs, e, kind)
             return bool(configs) and not _waits_for(configs[0], needed)
-        except (UsageError, _TooMuchWork):
-            return False
+        return False
+
+    @contextmanager
+    def _limiting_work(self) -> Iterator[None]:
+        """Raises _TooMuchWork in a block that takes too many steps."""
+        search = self.search
+        search.pause = _give_up
+        search.next_pause = search.rounds + search.enabled_steps + MAX_REMEDY_STEPS
+        try:
+            yield
         finally:
             search.next_pause = inf
 
     # ── context ──
+
+    def _describe_others(
+        self, notes: list[RejectionNote], writers: set[Writer]
+    ) -> list[dict[str, Any]]:
+        """The lines at which other nodes are stuck. Adds to `writers` what their reasons rest on.
+
+        The rejected line may be right, and only wait for a node whose later line is wrong.
+        """
+        configs, stuck = self._run_other_nodes()
+        others = []
+        for event, kind in stuck[:MAX_CANDIDATES]:
+            point = replace(self.stopped, event=event, kind=kind, before=configs)
+            other = Diagnoser(self._validation, point, self._logs)
+            refusals, broken = other.find_reasons()
+            if _lacks_message(broken or refusals) and not _lacks_message(notes):
+                continue  # it rather waits for the rejected line
+            writers |= other.reasons.list_writers(broken or refusals)
+            if event is not self.stopped.event:
+                reasons = other.reasons.describe(broken or refusals, 1)
+                suspect = Suspect(event.place, other.reasons.reads_as(event, kind), reasons)
+                others.append(suspect._asdict())
+        return others
+
+    def _run_other_nodes(self) -> tuple[list[Config], Events]:
+        """Lets the events happen that may precede the rejected one, as far as they can.
+
+        Returns the configurations then, and the events that would be next but fail.
+        """
+        stopped = self.stopped
+        configs = self.configs
+        waiting = sorted([(stopped.event, stopped.kind), *stopped.ahead], key=lambda x: x[0].seq)
+        may_wait = self.search.order.may_wait
+        with suppress(_TooMuchWork), self._limiting_work():
+            while self.search.reorders:
+                ready = [
+                    x
+                    for n, x in enumerate(waiting)
+                    if all(may_wait(e, x[0]) for e, _ in waiting[:n])
+                ]
+                for event in ready:
+                    if event[0] is not stopped.event and (after := self._happen(configs, [event])):
+                        configs = after[:MAX_STATES]
+                        waiting = [x for x in waiting if x is not event]
+                        break
+                else:
+                    return configs, ready
+        return configs, []
 
     def _find_disorder(self) -> list[str]:
         """Names a later line that contradicts its vector clock, as a possible cause.
@@ -280,10 +341,13 @@ class Diagnoser:
             return bool(decoded and search.happen(self.configs, decoded))
         return False
 
-    def _describe_writers(self, notes: list[RejectionNote]) -> list[str]:
+    def _describe_writers(self, writers: set[Writer]) -> list[str]:
         """The last lines that changed what the reason reads. Old ones are read again."""
-        positions = sorted(self.reasons.list_writers(notes))[-MAX_CANDIDATES:]
-        events = {p.event.seq: p.event for p in self.stopped.past}
+        shown = sorted(writers, key=Writer.rank)[-MAX_CANDIDATES:]
+        positions = [writer.position for writer in shown]
+        stopped = self.stopped
+        known = [*(p.event for p in stopped.past), stopped.event, *(e for e, _ in stopped.later)]
+        events = {e.seq: e for e in known}
         if self._logs and not events.keys() >= set(positions):
             self._validation.follow(False)
             order = self._validation.search(False).order
@@ -291,8 +355,14 @@ class Diagnoser:
             first = islice(order.events(self._logs), positions[-1] + 1)
             with suppress(UsageError):
                 events |= {e.seq: e for e in first if e.seq in positions}
-        found = [(events[n], self.search.rules.kind(events[n])) for n in positions if n in events]
-        return [f"{e.origin}  {self.reasons.name_steps(e, kind)}" for e, kind in found if kind]
+        return [self._name_writer(x, events[x.position]) for x in shown if x.position in events]
+
+    def _name_writer(self, writer: Writer, e: LogEvent) -> str:
+        if writer.hidden:
+            steps = "; ".join(starmap(self.reasons.name_hidden_step, writer.hidden))
+            return f"before {e.origin}, without a line: {steps}"
+        kind = self.search.rules.kind(e)
+        return f"{e.origin}  {self.reasons.name_steps(e, kind) if kind else ''}"
 
     def _last_events(self) -> list[str]:
         """The last events of the same node, or of all nodes if the binding names none."""
@@ -412,6 +482,10 @@ def _describe_limits(rule: SilentRule) -> dict[str, str]:
     }
 
 
+def _lacks_message(notes: list[RejectionNote]) -> bool:
+    return bool(notes) and all(note.kind == "received" for note in notes)
+
+
 def _waits_for(c: Config, positions: set[int]) -> bool:
     """Has a configuration postponed one of the events at these positions?"""
     return any(w.decoded.event.seq in positions for w in c.waiting)
@@ -441,7 +515,7 @@ def describe_suspect(validation: Validation) -> Suspect | None:
     return Suspect(event.place, diagnoser.reasons.reads_as(event, rule), reasons)
 
 
-def locate_rejection(result: LogResult, logs: list[Log]) -> Diagnosis:
+def _locate_rejection(result: LogResult, logs: list[Log]) -> Diagnosis:
     """Names the rejected event only, for when the search for reasons was stopped."""
     stopped = result.stopped
     assert stopped
@@ -456,6 +530,9 @@ def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:
     """Explains why a log is rejected."""
     taken = result.search.statistics.actions.copy()
     assert result.stopped
-    diagnosis = Diagnoser(result.validation, result.stopped, logs).diagnose()
+    try:
+        diagnosis = Diagnoser(result.validation, result.stopped, logs).diagnose()
+    except STOPS:
+        diagnosis = _locate_rejection(result, logs)
     result.search.statistics.actions = taken  # the steps that were only tried are no coverage
     return diagnosis

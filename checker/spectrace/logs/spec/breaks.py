@@ -49,6 +49,7 @@ class Breaks:
     def __init__(self, rules: SpecRules, machine: ConnectedMachine, thorough: bool) -> None:
         self.rules = rules
         self.machine = machine
+        self._is_thorough = thorough
         silent = {x.action.kind for x in calls_in(rule.plan for rule in rules.silent_rules)}
         # A [[silent]] rule for breaks says itself when they may happen.
         self._is_inferred = "disconnect" not in silent
@@ -134,7 +135,13 @@ class Breaks:
 
     def drop_needless(self, steps: Iterator[Step], drained: Stream | None) -> Iterator[Step]:
         """Of breaks that differ only in losses which nothing needs, keeps the one with none."""
-        free = self._undrained - {drained and drained.var}
+        unread = self._list_unread()
+        free = (self._undrained | unread) - {drained and drained.var}
+
+        def count_useful(step: Step) -> int:
+            state = step.require_state()
+            return sum(_count_messages(state[x]) * (-1 if x in unread else 1) for x in free)
+
         best: dict[Hashable, Step] = {}
         for step in steps:
             if any(x is True and name.startswith(LOSS) for name, x in step.arguments):
@@ -144,11 +151,22 @@ class Breaks:
                 continue
             rest = (x for name, x in step.state.items() if name not in free)
             key = step.sent, *rest
-            best[key] = max(best.get(key, step), step, key=self._count_messages)
+            best[key] = max(best.get(key, step), step, key=count_useful)
         yield from best.values()
 
-    def _count_messages(self, step: Step) -> int:
-        return sum(map(len, self.machine.group_messages(step.require_state()).values()))
+    def _list_unread(self) -> set[str]:
+        """The networks that the first search expects to lose everything.
+
+        Their receiver learns of breaks silently, but neither a silent step nor a line so far takes
+        their messages, which would be in its way.
+        """
+        rules = self.rules
+        silent = [rule.plan for rule in rules.silent_rules if not self._is_thorough]
+        seen = [plan for kind in rules.kinds if kind.seen for plan in kind.plans]
+        noticing = {call.action.origin.ends for call in calls_in(silent) if call.text}
+        receipts = (call.action.origin.receive for call in calls_in([*silent, *seen]))
+        read = {rules.instance.messages[x.message].var for x in receipts if x}
+        return {x for kinds, x in self._networks.items() if kinds[::-1] in noticing} - read
 
 
 @dataclass
@@ -223,6 +241,15 @@ class BreakRunner:
 
     def _refuse(self, call: ActionCall, why: str) -> None:
         self.note("call", self.config, f"{call.text or call.action.name}: {why}")
+
+
+def _count_messages(network: Value) -> int:
+    return sum(len(queue) for row in network.values() for queue in row.values())
+
+
+def is_about_break(call: ActionCall) -> bool:
+    """Does a step break a connection, or handle that?"""
+    return bool(call.action.origin.ends) or call.action.kind in BREAKING
 
 
 def _has_break(calls: Iterable[ActionCall]) -> bool:

@@ -83,7 +83,7 @@ from spectrace.logs.spec.state_expressions import overlap
 from spectrace.logs.validation.configs import Config, RejectionNote
 from spectrace.logs.validation.footprints import Access
 from spectrace.logs.validation.plans import ActionCall
-from spectrace.logs.validation.reasons import RANK, EnabledStep, Reasons
+from spectrace.logs.validation.reasons import RANK, EnabledStep, Reasons, Writer
 from spectrace.logs.validation.rules import StateComparison
 from spectrace.logs.validation.sizes import suggest_size
 from spectrace.logs.validation.validate import StopPoint
@@ -278,12 +278,14 @@ class SpecReasons(Reasons):
                     )
                     yield next(false, guard.cond), stop.env, stop.world
 
-    def list_writers(self, notes: list[RejectionNote]) -> set[int]:
+    def list_writers(self, notes: list[RejectionNote]) -> set[Writer]:
         if not notes:
             return set()
         best = min(notes, key=lambda n: RANK.index(n.kind))
         if best.config.trail:
-            self.search.writers.note(best.config.trail.unwind(to_checkpoint=True))
+            self.search.writers.note(best.config.trail.unwind(to_checkpoint=True), self.event.seq)
+        if best.kind == "received":
+            return self._list_senders(best)
         reads: list[Access] = []
         with _if_quick():
             for e, env, world in islice(self._list_conditions(best), MAX_GUARDS):
@@ -294,7 +296,19 @@ class SpecReasons(Reasons):
                     e = e.body
                     env = next(row for row in rows if not evaluate(e, row, world))
                 reads += list_reads(self.instance, e, env)
-        return self.search.writers.find(reads) - {self.event.seq}
+        received = getattr(best.what, "selection", None)
+        found = {*self.search.writers.find(reads), self.search.writers.senders.get(received)}
+        return {x for x in found if x} - {Writer(self.event.seq)}
+
+    def _list_senders(self, n: RejectionNote) -> set[Writer]:
+        """Who has sent the messages that the handler could receive instead of the logged one."""
+        wanted = n.what.wanted
+        if wanted is None or n.state is None:
+            return set()
+        others = replace(wanted, patterns=[])
+        there = filter(others.matches, self.search.delivery.in_flight(n.config, n.state, others))
+        senders = self.search.writers.senders
+        return {senders[message] for message in there if message in senders}
 
     def _describe_blocked(
         self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State

@@ -43,15 +43,15 @@ from math import inf
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import ModelError, Step, Violation
-from spectrace.core.interface.runtime import replace
-from spectrace.core.interface.spec import Env, NetworkKind, Rec, State, Value, types
+from spectrace.core.interface.runtime import perf_counter, replace
+from spectrace.core.interface.spec import Env, NetworkKind, Rec, State, Value, ir, statements, types
 from spectrace.logs.compiled.connections import ConnectedMachine
 from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.events.values import ForeignValue
-from spectrace.logs.spec.breaks import BREAKING, BreakRunner, Breaks
+from spectrace.logs.spec.breaks import BreakRunner, Breaks, is_about_break
 from spectrace.logs.spec.delivery import Delivery
 from spectrace.logs.spec.direct import DirectSteps
 from spectrace.logs.spec.footprints import SpecFootprints
@@ -75,8 +75,8 @@ from spectrace.logs.validation.footprints import Footprints, RefusedMessage
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.plans import IF_ENABLED, ActionCall, PlanItem
 from spectrace.logs.validation.postponing import SilentPlans
-from spectrace.logs.validation.rules import DecodedEvent
-from spectrace.logs.validation.search import LogSearch
+from spectrace.logs.validation.rules import DecodedEvent, calls_in
+from spectrace.logs.validation.search import FEW_CANDIDATES, HiddenRun, LogSearch
 from spectrace.logs.validation.trail import Trail
 
 MAX_LATE_RUNS = 5_000  # for one event
@@ -99,6 +99,7 @@ class SpecSearch(LogSearch):
         self.refused = RefusedMessages(self.delivery)
         self._lemmas = LemmaChecker(self.machine)
         self.writers = Writers(self.instance)
+        self._started = perf_counter()
         self._goals: Goals | None = None
         self._handles_kept = False  # True within `_run_with_kept`
         self._late_runs = 0  # the runs with a kept message that its current call has made
@@ -137,7 +138,11 @@ class SpecSearch(LogSearch):
             self._lemmas.check_links(links)
 
     def note_writers(self, links: list[Trail]) -> None:
-        self.writers.note(links)
+        self.writers.note(links, self.position)
+
+    def find_costly_property(self) -> str | None:
+        half = (perf_counter() - self._started) / 2
+        return next((name for name, x in self.machine.checker.seconds.items() if x > half), None)
 
     def follow_goals(self, links: list[Trail]) -> OpenCases:
         return self.get_goals(links[0].state).follow(links)
@@ -155,15 +160,29 @@ class SpecSearch(LogSearch):
         self.machine.checker = self.direct.properties = checker
 
     def _starts(self, configs: list[Config], decoded: DecodedEvent) -> Iterator[list[Config]]:
-        """With connections, the cheap search tries a single silent step before longer runs."""
+        """With connections, the cheap search tries short runs of silent steps before all others."""
         starts = super()._starts(configs, decoded)
         if self.breaks and not self.thorough and self.notes is None:
             yield next(starts)
             rules = enumerate(self.rules.silent_rules)
             plans: SilentPlans = [(n, x.plan) for n, x in rules if x.when(decoded.event.data)]
-            runs = (self._hidden_steps(c, (0,) * len(c.used), decoded, plans, []) for c in configs)
-            yield [run.config for run in chain(*runs)]
+            # A break has many outcomes, and most lines need only the steps that send their message.
+            plain = [x for x in plans if not any(map(is_about_break, calls_in([x[1]])))]
+            if _list_sent(x for _, x in plain) & _list_received(decoded.kind.plans):
+                yield from self._extend_runs(configs, decoded, plain, len(plain))
+            yield from self._extend_runs(configs, decoded, plans, 1)
         yield from starts
+
+    def _extend_runs(
+        self, configs: list[Config], decoded: DecodedEvent, plans: SilentPlans, most: int
+    ) -> Iterator[list[Config]]:
+        """Yields the configurations after one silent step, then two, while they are few."""
+        runs = [HiddenRun(config, (0,) * len(config.used)) for config in configs]
+        for _ in range(most):
+            runs = [x for run in runs for x in self._hidden_steps(*run, decoded, plans, [])]
+            yield [run.config for run in runs]
+            if len(runs) > FEW_CANDIDATES:
+                return
 
     def _drop_needless(self, configs: list[Config]) -> list[Config]:
         """What waits on broken connections may be received silently, in too many combinations."""
@@ -352,7 +371,7 @@ class SpecSearch(LogSearch):
     def _run_call(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: Env
     ) -> Iterator[EventProgress]:
-        if self.breaks and (call.action.origin.ends or call.action.kind in BREAKING):
+        if self.breaks and is_about_break(call):
             runner = BreakRunner(self.breaks, attempt.config, self._take, self._note)
             return runner.run(progress, call, args)
         if call.action.origin.receive is None:
@@ -499,3 +518,12 @@ class SpecSearch(LogSearch):
         ]
         self.notes = notes
         return successors
+
+
+def _list_sent(plans: Iterable[list[PlanItem]]) -> set[str]:
+    bodies = (statements(call.action.origin.body) for call in calls_in(plans))
+    return {x.message for x in chain(*bodies) if isinstance(x, ir.Send)}
+
+
+def _list_received(plans: Iterable[list[PlanItem]]) -> set[str]:
+    return {x.message for call in calls_in(plans) if (x := call.action.origin.receive)}

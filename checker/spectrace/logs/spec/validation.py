@@ -68,6 +68,7 @@ from spectrace.logs.spec.reference import SpecReference
 from spectrace.logs.spec.requests import RequestRules, RequestSearch, overlap_calls, read_calls
 from spectrace.logs.spec.rules import SpecRules
 from spectrace.logs.spec.search import SpecSearch
+from spectrace.logs.spec.supply import Supply
 from spectrace.logs.spec.whole_sorts import list_shrunk_sorts
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.explanation import Explanation
@@ -176,6 +177,14 @@ class SpecValidation(Validation):
             except FalseLemma as false:
                 self._trusted_lemmas -= {false.name}
         return super().run(follow)
+
+    def _is_refuted(self, first: LogResult) -> bool:
+        if self.instance.network != NetworkKind.TCP or first.verdict != "reject" or self.following:
+            return False
+        assert first.stopped
+        others = (failure.decoded.event for failure in first.search.failures.by_position.values())
+        stuck = [first.stopped.event, *others]
+        return Supply(self.search(False)).is_short(stuck, self.logs)
 
     def search(self, thorough: bool) -> SpecSearch:
         search = super().search(thorough)

@@ -1,7 +1,8 @@
 """Remembers which events last changed each part of the state, for the context of a rejection.
 
 A debit that fails on `bal[a]` is explained by the lines that wrote `bal[a]`, however long ago that
-was. Only their positions are kept, and the diagnosis reads the lines again.
+was, and a receipt that fails by those that sent what is there instead. Only their positions are
+kept, and the diagnosis reads the lines again.
 """
 
 from __future__ import annotations
@@ -9,8 +10,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from itertools import pairwise
 
-from spectrace.core.interface.spec import Instance, Map, Sparse, Value
+from spectrace.core.interface.spec import Instance, Map, Rec, Sparse, Value
 from spectrace.logs.validation.footprints import ANY, Access
+from spectrace.logs.validation.reasons import Writer
 from spectrace.logs.validation.trail import Trail
 
 WHOLE = object()  # the key of a change whose cells are not known
@@ -19,28 +21,37 @@ KEPT = 3  # events for each cell
 
 class Writers:
     def __init__(self, instance: Instance) -> None:
-        # variable → key → positions. ANY has those of all keys.
-        self._last: dict[str, dict[Value, tuple[int, ...]]] = {
+        # variable → key → writers. ANY has those of all keys.
+        self._last: dict[str, dict[Value, tuple[Writer, ...]]] = {
             name: {} for name, var in instance.vars.items() if not var.hidden
         }
+        self.senders: dict[Rec, Writer] = {}  # of the messages that nobody has received
 
-    def note(self, links: list[Trail]) -> None:
-        for before, link in pairwise(links):
-            if link.decoded is None:
-                continue
+    def note(self, links: list[Trail], following: int) -> None:
+        """`following` is the position of the event after these links."""
+        for n, (before, link) in enumerate(pairwise(links), 1):
+            if link.decoded:
+                writer = Writer(link.decoded.event.seq)
+            else:
+                later = (x.decoded.event.seq for x in links[n:] if x.decoded)
+                steps = tuple((step.action.name, step.arguments) for _, step, _ in link.moves)
+                writer = Writer(next(later, following), steps)
+            for _, step, _ in link.moves:
+                self.senders.pop(step.received, None)
+                self.senders.update(dict.fromkeys(step.sent, writer))
             old, new = before.state, link.state
-            position = link.decoded.event.seq
             for name, last in self._last.items():
                 if old[name] is not new[name]:
                     for key in _list_changed_keys(old[name], new[name]):
-                        last[key] = (position, *last.get(key, ())[: KEPT - 1])
+                        last[key] = (writer, *last.get(key, ())[: KEPT - 1])
 
-    def find(self, reads: Iterable[Access]) -> set[int]:
-        positions = set[int]()
+    def find(self, reads: Iterable[Access]) -> set[Writer]:
+        writers = set[Writer]()
         for target, key, _ in reads:
             last = self._last.get(str(target), {})
-            positions.update(sorted({*last.get(key, ()), *last.get(WHOLE, ())})[-KEPT:])
-        return positions
+            found = {*last.get(key, ()), *last.get(WHOLE, ())}
+            writers.update(sorted(found, key=Writer.rank)[-KEPT:])
+        return writers
 
 
 def _list_changed_keys(old: Value, new: Value) -> list[Value]:

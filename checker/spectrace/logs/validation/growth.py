@@ -14,6 +14,7 @@ from spectrace.logs.events.expression_errors import find_misspelt_fields
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.rules import calls_in, list_keys
 from spectrace.logs.validation.search import LogSearch
+from spectrace.logs.validation.suspects import Furthest
 
 MAX_NAMED = 4  # variables
 
@@ -25,6 +26,23 @@ def describe_growth(search: LogSearch, configs: list[Config]) -> str:
     causes = "; ".join(_list_causes(search, configs)) or "the initial state is open"
     difference = f", which differ in {values}" if values else ""
     return f"{len(configs):,} candidate states{difference}: {causes}"
+
+
+def describe_position(furthest: Furthest, linking: set[str]) -> str:
+    """How far the searches are, and what takes their time."""
+    last = furthest.last
+    text = f"{last.place}: explained up to here" if last else "still at the first lines"
+    if furthest.reading:
+        search, event = furthest.reading
+        if search.thorough:
+            text = f"{event.place}: trying all alternatives here"
+        elif not last or last.seq < event.seq:
+            text = f"{event.place}: read up to here"
+        if name := search.find_costly_property():
+            return f"{text}; checking `{name}` takes most of the time (`skip` leaves it out)"
+    if names := ", ".join(f"`{name}`" for name in sorted(linking)):
+        text += f"; silent {names} ties distant lines together (logging it would help)"
+    return text
 
 
 def list_misspelt(search: LogSearch) -> Iterator[str]:

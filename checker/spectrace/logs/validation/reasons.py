@@ -68,6 +68,16 @@ class EnabledStep(NamedTuple):
     receives: bool = False
 
 
+class Writer(NamedTuple):
+    """An event, or the hidden steps before it, each with the name and arguments of its action."""
+
+    position: int
+    hidden: tuple[tuple[str, Any], ...] = ()
+
+    def rank(self) -> tuple[int, bool, str]:
+        return self.position, not self.hidden, str(self.hidden)
+
+
 class Reasons(ABC):
     """Describes the notes of one search on the rejected `event`."""
 
@@ -106,9 +116,13 @@ class Reasons(ABC):
         """Returns what other lines say about the message that the event receives."""
         return []
 
-    def list_writers(self, notes: list[RejectionNote]) -> set[int]:
-        """The positions of the last events that changed what the best reason reads."""
+    def list_writers(self, notes: list[RejectionNote]) -> set[Writer]:
+        """The last steps that changed what the best reason reads."""
         return set()
+
+    def name_hidden_step(self, action: str, arguments: Iterable[tuple[str, Value]]) -> str:
+        inside = ", ".join(f"{name.partition('#')[0]} = {self.value(x)}" for name, x in arguments)
+        return action.partition("#")[0] + (f"({inside})" if inside else "")
 
     def is_early(self, notes: list[RejectionNote]) -> bool:
         """Is the message that the event receives sent only later in the log?"""

@@ -177,6 +177,10 @@ class LogSearch(PlanRunner):
     def note_writers(self, links: list[Trail]) -> None:
         """Remembers which events of a part of an explanation have changed which variables."""
 
+    def find_costly_property(self) -> str | None:
+        """The name of a property on which this search has spent most of its time."""
+        return None
+
     def is_past_lookahead(self) -> bool:
         """Was the last event written after the search had looked ahead?"""
         return self.lookahead is not None and (

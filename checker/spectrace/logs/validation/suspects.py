@@ -2,7 +2,8 @@
 
 One explanation reaches a wrong line long before all others are ruled out. But most such *dead ends*
 are due to a wrong guess in an earlier line. So a line is shown as a *suspect* only after a search
-has tried the alternatives, and all that is missing is the proof that there are no others.
+has tried the alternatives, and all that is missing is the proof that there are no others. If that
+takes long, the line at which the first, cheap search has failed stands in.
 """
 
 from __future__ import annotations
@@ -23,16 +24,28 @@ class Furthest:
     accused: int = -1  # a position
     # Where the search that spares silent steps has failed. Earlier events may still have waited.
     spared: tuple[LogEvent | None, list[Config]] = (None, [])
+    first: tuple[LogEvent, list[Config]] | None = None  # where the cheap search has failed
+    reading: tuple[LogSearch, LogEvent] | None = None  # the leading search, and its latest event
 
     @property
     def suspect(self) -> LogEvent | None:
         return self.dead_end if self.position == self.accused and not self.is_passed() else None
+
+    @property
+    def has_dead_end(self) -> bool:
+        return bool(self.dead_end or self.first or self.spared[0])
 
     def find_shown(self) -> tuple[LogEvent | None, list[Config]]:
         """The suspect for the user, and the configurations in which it fails."""
         event, _ = self.spared
         is_open = event and event.seq >= max(self.position, self.last.seq + 1 if self.last else 0)
         return self.spared if is_open and not self.suspect else (self.suspect, self.configs)
+
+    def suspect_first(self) -> None:
+        """Lets the failure of the cheap search count, since a better suspect takes long."""
+        if self.first and not self.spared[0]:
+            self.spared = self.first
+        self.first = None
 
     def is_passed(self) -> bool:
         """Has the solver a model for the dead end, which it has yet to replay?"""
@@ -59,6 +72,8 @@ class Furthest:
         if search.statistics.is_void or search.order.gave_up_waiting:
             return
         if search.all_orders:  # it may leave out the properties, so it can only clear a suspect
+            if self.first and search.failures.first_open > self.first[0].seq:
+                self.first = None
             if self.spared[0] and search.failures.first_open > self.spared[0].seq:
                 self.spared = None, []
             self.dead_end = None if search.failures.first_open > self.position else self.dead_end

@@ -220,6 +220,7 @@ class Validation(ABC):
         self.max_memory: int | None = None
         self.furthest = Furthest()
         self.show_furthest: Callable[[Validation], object] = lambda _: None
+        self.show_position: Callable[[Validation], object] = lambda _: None
         self.turns: Turns[LogResult] = Turns(self)
         # That of each search so far, or None if all silent steps are tried before every event.
         self._postponing: list[Postponing] | None = None
@@ -283,6 +284,10 @@ class Validation(ABC):
 
     def _has_many_initial_states(self) -> bool:
         """Should the solver be asked before they are listed?"""
+        return False
+
+    def _is_refuted(self, first: LogResult) -> bool:
+        """Is it certain, without a search, that the failure of the cheap one is final?"""
         return False
 
     def list_doubts(self, search: Any) -> Iterable[NotChecked]:
@@ -410,8 +415,10 @@ class Validation(ABC):
         """Tries silent steps where they are noticed, and everywhere if that leaves a doubt."""
         searches = self._postponing = list[Postponing]()
         first = self._search(False)
-        if _is_decided(first):
+        if _is_decided(first) or self._is_refuted(first):
             return first
+        if first.stopped:
+            self.furthest.first = first.stopped.event, first.stopped.before[:1]
         if accepted := self._search_sparingly(first):
             return accepted
         searches.clear()
@@ -721,9 +728,12 @@ class Validation(ABC):
                 search.frontier = [c for c in frontier if c.waiting == frontier[0].waiting]
                 return result
             trails.shorten(frontier)
+            if takes_turns and not self.following:
+                self.furthest.reading = search, e
+                self.show_position(self)
             search.next_pause = search.rounds + search.enabled_steps + PAUSE_STEPS
             successors = search.advance(frontier, e, kind)
-            if self.furthest.dead_end or not successors:
+            if self.furthest.has_dead_end or not successors:
                 self.furthest.note(search, e, [] if successors else frontier)
             if search.statistics.is_void:
                 return result
