@@ -9,9 +9,11 @@ sound for a rejection, while an acceptance needs an order that has it.
 from __future__ import annotations
 
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
+from spectrace.histories.first_anomaly import find_first_anomaly
 from spectrace.histories.isolation.anomalies import Anomaly
 from spectrace.histories.isolation.audit import Execution
 from spectrace.histories.isolation.check import decide_strictly
@@ -59,8 +61,12 @@ def decide_register(
         is_long = len(operations) > FEW_OPERATIONS
         return DecidedKey(operations, len(order), order, initial=first) if is_long else None
     transactions = [_convert_call(n, interval, key) for n, interval in enumerate(intervals)]
-    found = _decide(transactions, initial, aborted, solve=False)
-    return DecidedKey(operations, 0, [], anomaly=found) if isinstance(found, Anomaly) else None
+    decide = partial(_decide, initial=initial, aborted=aborted, solve=False)
+    found = decide(transactions)
+    if not isinstance(found, Anomaly):
+        return None
+    find_first = partial(find_first_anomaly, transactions, found, decide)
+    return DecidedKey(operations, 0, [], anomaly=found, find_first=find_first)
 
 
 def _has_whole_text(interval: Interval) -> bool:
@@ -115,9 +121,11 @@ def decide_transactions(
             accesses = [Access(x[0], x[1], None) if x[2] == [] else x for x in accesses]
         status = "ok" if operation.known else "info"
         transactions.append(Transaction(number, status, accesses, operation))
-    found = _decide(transactions, initial, aborted, solve=True)
+    decide = partial(_decide, initial=initial, aborted=aborted, solve=True)
+    found = decide(transactions)
     if isinstance(found, Anomaly):
-        return DecidedKey(operations, 0, [], object=store, anomaly=found)
+        find_first = partial(find_first_anomaly, transactions, found, decide)
+        return DecidedKey(operations, 0, [], object=store, anomaly=found, find_first=find_first)
     if found is None or len(operations) <= FEW_OPERATIONS:
         return None
     order = [transaction.operation for transaction in found.order]

@@ -78,6 +78,7 @@ MAX_STATES = 2_000_000  # the default limit on the configurations that the searc
 # A report shows this many of the last linearized operations, and of the concurrent ones.
 PREFIX_ROWS = 8
 CONCURRENT_ROWS = 6
+MAX_LOCATED = 3  # keys in which the first anomaly is sought
 MAX_NAMED = 20  # lost elements
 MAX_WIDTH = 100  # of an operation in the text
 MAX_DRAWN_ACCEPTED = 500
@@ -172,7 +173,14 @@ class HistoryResult(AccountedResult):
         anomalies: dict[str, Anomaly] = {
             k: x.anomaly for k, x in (accepted or {}).items() if x.anomaly
         }
-        deciding.sort(key=lambda k: len(anomalies[k].cycle) if k in anomalies else 0)
+
+        def find_end(key: str) -> int:
+            return _as_violation(anomalies[key]).operation.ret if key in anomalies else 0
+
+        for key in sorted(anomalies, key=find_end)[:MAX_LOCATED]:
+            assert accepted
+            anomalies[key] = accepted[key].anomaly = accepted[key].find_first()
+        deciding.sort(key=find_end)
         self.bad = [] if self.verdict == "accept" else deciding
         if anomaly := anomalies.get(deciding[0]) if self.bad else None:
             counts = (x.counts or Counter([x.name]) for x in anomalies.values())
@@ -645,9 +653,9 @@ class HistoryResult(AccountedResult):
 
 
 def _as_violation(anomaly: Anomaly) -> NotLinearizable:
-    """The operation to blame is the reader that has answered last."""
+    """The operation to blame is the reader that has answered last, unless one is known."""
     readers = [t for t in anomaly.transactions if any(x.kind == "r" for x in t.accesses)]
-    blamed = max(
+    blamed = anomaly.last or max(
         readers or anomaly.transactions, key=lambda t: (t.operation.known, t.operation.ret)
     )
     others = [t.operation for t in anomaly.transactions if t is not blamed and t.status != "fail"]

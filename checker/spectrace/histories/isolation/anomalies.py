@@ -74,6 +74,8 @@ class Anomaly(Exception):
     """False if the search for a shorter cycle reached its limit."""
     counts: Counter[str] = field(default_factory=Counter)
     """By name, the cycles of its graph that were found to share no transaction."""
+    last: Transaction | None = None
+    """The one whose response has made the history wrong, if that was looked for."""
 
 
 def name_cycle(cycle: list[Dependency], is_shortest: bool = True) -> Anomaly:

@@ -9,6 +9,7 @@ shows.
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 from spectrace.histories.isolation.anomalies import PROCESS, REALTIME, Anomaly
@@ -72,6 +73,7 @@ def encode_anomaly(anomaly: Anomaly) -> dict[str, Any]:
     names = name_transactions(anomaly)
     return {
         "name": anomaly.name,
+        "elle_name": re.sub(r"^G-(single|nonadjacent)", r"\g<0>-item", anomaly.name),
         "description": anomaly.description,
         "explanation": explain_anomaly(anomaly),
         "counts": dict(anomaly.counts) or {anomaly.name: 1},

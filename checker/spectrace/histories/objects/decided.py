@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -48,6 +49,7 @@ class DecidedKey:
     initial: Any = None  # the first value of a register
     calls: list[CollectionCall] = field(default_factory=list)  # `order`, for a set or queue
     anomaly: Any = None  # an `Anomaly` of the graph of dependencies, in place of a `violation`
+    find_first: Callable[[], Any] = lambda: None  # the anomaly that shows earliest
 
     @property
     def is_rejected(self) -> bool:

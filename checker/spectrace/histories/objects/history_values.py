@@ -209,7 +209,9 @@ def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]
     """
     if any(op.key is not None for op in operations):
         return
-    if any(map(_is_transaction, operations)) or are_transactions(operations):
+    if any(map(_is_transaction, [*operations, *aborted])) or are_transactions(
+        operations or aborted
+    ):
         return
     _pair_bare_keys([*operations, *aborted])
     if not all(_is_pair(op.given) for op in operations):
