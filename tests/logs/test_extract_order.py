@@ -60,7 +60,24 @@ def test_a_table_without_a_header(extract):
     )
 
 
-@pytest.mark.parametrize("rules", ['csv = ["ev", "ev"]', f'csv = ["ev"]\n{CLOCK}', "sort = false"])
+@pytest.mark.parametrize(
+    "rules", ['csv = ["ev", "ev"]', "csv = ['ev']\nline = 'a\\nb'", "sort = false"]
+)
 def test_wrong_keys(extract, rules):
     with pytest.raises(spectrace.UsageError, match=r"rules\.toml:1"):
         extract(rules, {"x.log": "1 a\n"})
+
+
+def test_an_event_that_receives_and_sends_keeps_all_its_ids(tmp_path):
+    pair = "[[pair]]\nsend = \"ev == '{}'\"\nreceive = \"ev == '{}'\"\nsent = '1'\nreceived = '1'\n"
+    pairs = "".join(pair.format(*names) for names in ["ab", "bc", "bd"])
+    (tmp_path / "rules.toml").write_text(CLOCK + EVENT + "\n" + pairs)
+    for name in "abcd":
+        (tmp_path / name).write_text(f"10:00:00 {name}\n")
+    found = spectrace.extract(tmp_path / "rules.toml", [tmp_path / name for name in "dcba"])
+    assert [(x["ev"], x["mid"], x.get("sent_mid")) for x in found.events] == [
+        ("a", "m1", None),
+        ("b", "m1", ["m2", "m3"]),
+        ("d", "m3", None),
+        ("c", "m2", None),
+    ]

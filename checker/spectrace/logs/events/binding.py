@@ -313,6 +313,8 @@ TOML_TYPES: dict[str, tuple[type, ...]] = {  # by the annotation of an attribute
     "float": (int, float),
     "float | str": (int, float, str),
 }
+# In TOML, a key at the bottom of the file belongs to the last table.
+MOVE_UP = "move it up, above the first line in [brackets]"
 TYPE_NAMES = {str: "a string", dict: "a table", list: "a list", bool: "true or false"}
 
 
@@ -321,6 +323,10 @@ def _fill(binding: Binding, target: Any, data: dict[str, Any], where: str) -> No
     fields = {KEYS.get(name, name): f for name, f in target.__dataclass_fields__.items()}
     keys = sorted(fields.keys() - {"file", "text", "at", "checks_clocks", "tied_logs"})
     for key, value in data.items():
+        if isinstance(value, dict) and "at_end" in value:
+            raise binding.error(f"`at_end` is inside [{key}]", "at_end", MOVE_UP)
+        if key not in keys and key in Binding.__dataclass_fields__ and target is not binding:
+            raise binding.error(f"{where} has no `{key}`", key, MOVE_UP)
         binding.check_key(key, keys, where)
         name = fields[key].name
         if is_dataclass(getattr(target, name)):

@@ -67,13 +67,13 @@ ROTATED = re.compile(
 )
 
 
-@dataclass
+@dataclass(eq=False)
 class ExtractedEvent:
     """An event with its fields and time."""
 
     fields: dict[str, Any]
     time: float
-    after: ExtractedEvent | None = None  # the event that sent the message it receives
+    after: tuple[ExtractedEvent, ...] = ()  # the events that sent the messages it receives
     done: bool = False  # it has been merged
     written_time: Any = None  # its time with all digits, as the log has it
     tick: float = 0  # the precision of its log's clock, in seconds
@@ -480,8 +480,11 @@ class _LogReader:
         source = Log("-") if str(self.path) == "-" else None  # a copy on disk
         try:
             with open_text(source.path if source else self.path, self.rules.encoding) as f:
-                for line in f:
-                    yield line.rstrip("\n")
+                if self.rules.csv:  # a line break may be part of a cell
+                    f.reconfigure(newline="")
+                    yield from f
+                else:
+                    yield from (line.rstrip("\n") for line in f)
         except (*DAMAGED, UnicodeError) as why:
             raise UsageError(f"{self.path}: {describe_error(why)}") from None
 
@@ -524,8 +527,17 @@ def _pair_messages(
     For each `[[pair]]` of the rules, `send` and `receive` select the events, and `sent` and
     `received` compute their keys. A receipt gets the oldest unpaired send with its key, unless that
     is later by a tick of the coarser clock or more: a receipt at 10 may follow a send at 10.9.
+
+    An event that both receives and sends has the id of its own message in `sent_mid`.
     """
     n = 0
+    ids = defaultdict[tuple[ExtractedEvent, str], list[str]](list)
+
+    def add_id(event: ExtractedEvent, name: str) -> None:
+        own = ids[event, name]
+        own.append(f"m{n}")
+        event.fields[name] = own if own[1:] else own[0]
+
     for pair in rules.pairs:
         sent: dict[Any, deque[ExtractedEvent]] = defaultdict(deque)
         sends = [event for event in events if pair.send(event.fields)]
@@ -535,10 +547,14 @@ def _pair_messages(
         sent.pop(MISSING, None)  # without an id, no receipt is known to be theirs
         for event in sorted(receipts, key=lambda event: event.moment):
             queue = sent[key_of(pair.received(event.fields))]
-            if queue and round(queue[0].time - event.time, 6) < max(queue[0].tick, event.tick):
-                event.after = queue.popleft()
+            send = next((x for x in queue if x is not event), None)
+            if send and round(send.time - event.time, 6) < max(send.tick, event.tick):
+                queue.remove(send)
+                event.after += (send,)
                 n += 1
-                event.fields["mid"] = event.after.fields["mid"] = f"m{n}"
+                is_relay = any(x.receive(send.fields) for x in rules.pairs)
+                add_id(event, "mid")
+                add_id(send, "sent_mid" if is_relay else "mid")
             else:
                 problem = "receipts for which a [[pair]] finds no earlier send"
                 report.note("pair", problem, event.fields["at"])
@@ -552,7 +568,7 @@ def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
     queues = [deque(events) for events in logs]
     while any(queues):
         by_time = sorted(filter(None, queues), key=lambda queue: queue[0].moment)
-        ready = (queue for queue in by_time if queue[0].after is None or queue[0].after.done)
+        ready = (queue for queue in by_time if all(x.done for x in queue[0].after))
         # Take the earliest event that waits for no send, or the earliest of all if each does.
         event = next(ready, by_time[0]).popleft()
         event.done = True

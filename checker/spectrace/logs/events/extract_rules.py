@@ -247,10 +247,10 @@ class _RuleParser:
         line = [re.compile(p.pattern, re.MULTILINE) if spans_lines(p) else p for p in line]
         logfmt = self.names("logfmt", [])
         csv = self.names("csv", [])
-        if "csv" in self.data and (line or not csv or len(set(csv)) < len(csv)):
-            raise self.source.error(
-                "`csv` needs a different name for each column, and no `line`", "csv"
-            )
+        if "csv" in self.data and (not csv or len(set(csv)) < len(csv)):
+            raise self.source.error("`csv` needs a different name for each column", "csv")
+        if csv and any(map(spans_lines, line)):
+            raise self.source.error("beside `csv`, a pattern of `line` cannot span lines", "csv")
         sort = self.data.get("sort")
         if sort is not None and not (isinstance(sort, bool) and "each" in self.data):
             raise self.source.error("`sort` should be true or false, and needs `each`", "sort")
@@ -333,8 +333,10 @@ class _RuleParser:
 
     def check_pairs(self, rules: ExtractionRules, pairs: list[dict[str, Any]]) -> None:
         """Raises UsageError if a [[pair]] reads a field that no event has."""
-        # The first three are fields that extract.py adds by itself.
-        given = {"ts", "at", "mid", *rules.give}.union(*(rule.give for rule in rules.events))
+        # The first four are fields that extract.py adds by itself.
+        given = {"ts", "at", "mid", "sent_mid", *rules.give}.union(
+            *(rule.give for rule in rules.events)
+        )
         reader = FieldCompiler()
         for expression in (x for pair in pairs for x in pair.values()):
             self.check_names(_names_in(expression, reader), given, expression, "field of any event")

@@ -58,10 +58,8 @@ class LineGroups:
             yield from self.objects({**known, **groups}) or ()
 
     def split(self, text: str) -> Fields | None:
-        """The groups of `line` in a text; None if no pattern matches."""
-        if self.rules.csv:
-            return _split_row(text, self.rules.csv)
-        if not self.line_patterns:
+        """The groups of `line` in a text; None if no pattern matches and it is no row of `csv`."""
+        if not self.line_patterns and not self.rules.csv:
             return {"line": text}
         for match, pattern in self.line_patterns:
             WATCHDOG.pattern = pattern
@@ -69,7 +67,7 @@ class LineGroups:
                 WATCHDOG.pattern = ""
                 return matched.groupdict()
         WATCHDOG.pattern = ""
-        return None
+        return _split_row(text, self.rules.csv) if self.rules.csv else None
 
     def objects(self, groups: Fields) -> list[Fields] | None:
         """Returns the groups of a line once for each object in it, with that object's fields.
@@ -196,7 +194,7 @@ class TextRecords:
             lines = _join_document(list(lines))
         numbered: Iterable[tuple[int, str]] = enumerate(lines, 1)
         if self.rules.csv:
-            numbered = _join_quoted_breaks(numbered)
+            numbered = _join_quoted_breaks(numbered, self.groups)
         elif self.rules.json and not self.rules.line:
             numbered = _join_indented_objects(iter(numbered))
         for self.number, text in numbered:
@@ -238,16 +236,19 @@ def _join_document(lines: list[str]) -> list[str]:
     return [text] if any(lines[1:]) and _object(text) else lines
 
 
-def _join_quoted_breaks(lines: Iterable[tuple[int, str]]) -> Iterator[tuple[int, str]]:
-    """Joins the lines of each row of a table. A row goes on while a quoted cell is open."""
+def _join_quoted_breaks(
+    lines: Iterable[tuple[int, str]], groups: LineGroups
+) -> Iterator[tuple[int, str]]:
+    """Joins the lines, with their ends, of each row. A row goes on while a quoted cell is open."""
     pending: list[tuple[int, str]] = []
     for number, text in lines:
         goes_on = OPEN_ROW.fullmatch(f'"{text}' if pending else text)
+        is_plain = goes_on and not pending and groups.split(text.rstrip("\r\n")) is not None
         pending.append((number, text))
-        if not goes_on:
-            yield pending[0][0], "\n".join(x for _, x in pending)
+        if is_plain or not goes_on:
+            yield pending[0][0], "".join(x for _, x in pending).rstrip("\r\n")
             pending = []
-    yield from pending  # the row was cut off
+    yield from ((number, x.rstrip("\r\n")) for number, x in pending)  # the row was cut off
 
 
 def _join_indented_objects(lines: Iterator[tuple[int, str]]) -> Iterator[tuple[int, str]]:

@@ -31,6 +31,7 @@ GROUP_START = re.compile(
     r"\((?:\?(?P<kind>P<\w+>|:|=|!|<=|<!|>|[aiLmsux]+\)|[aiLmsux-]+:|P=\w+\)|#[^)]*\)|\(\w+\)))?"
 )
 QUANTIFIER = re.compile(r"(?:[*+?]|\{\d*,?\d*\})[?+]?")
+SEPARATORS = {";": "semicolons", "\t": "tabs", "|": "vertical bars"}
 
 Sample = list[tuple[int, str]]  # lines with their numbers
 
@@ -158,9 +159,22 @@ class NoLineMatches:
         if matched:
             return self._no_event_error(matched)
         patterns = self.rules.line
+        if self.rules.csv and not patterns and not self.rules.each:
+            return self._no_row_error()
         if not patterns or any(p.match(text) for p in patterns for _, text in self.lines):
             return self._no_fields_error()
         return self._no_match_error()
+
+    def _no_row_error(self) -> UsageError:
+        location, text = self.lines[0]
+        problem = f"{location}: no line has the {len(self.rules.csv)} columns of `csv`"
+        hint = f"it is `{shorten(text)}`"
+        if text.count(separator := max(SEPARATORS, key=text.count)) > text.count(","):
+            problem += f", as it needs commas and this one has {SEPARATORS[separator]}"
+            written = repr(separator).strip("'")
+            pattern = f"[{written}]".join(f"(?P<{x}>[^{written}]*)" for x in self.rules.csv)
+            hint = f"if no cell is quoted, write `line = '{pattern}'` instead"
+        return UsageError(problem, hint)
 
     def _no_fields_error(self) -> UsageError:
         location, text = self.lines[0]

@@ -175,7 +175,7 @@ class Ordering:
             senders = set[int]()
             for e in tied:
                 e.source = logs.get(e.origin.rpartition(":")[0], -1)
-                if any("mid" in line.data for line in e.lines):
+                if any("mid" in line.data or "sent_mid" in line.data for line in e.lines):
                     moment += bool(senders - {e.source})
                     senders.add(e.source)
                 e.time = moment

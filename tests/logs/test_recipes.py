@@ -1,0 +1,134 @@
+"""The recipes of the guide to `extract`, on lines that the programs wrote in zones other than UTC.
+
+They are from PostgreSQL 15, Redis 7.0, ZooKeeper 3.8, journalctl 252, conmon 2.1 (which writes the
+logs of CRI-O's pods) and OpenTelemetry's encoder for Python. Each expected time was read from the
+clock of the machine, or given to the program.
+"""
+
+import logging
+import re
+import time
+from datetime import datetime
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+import pytest
+
+import spectrace
+
+GUIDE = (Path(__file__).parents[2] / "docs/how-to/extract.md").read_text(encoding="utf-8")
+CSVLOG = (
+    '{0},"postgres","postgres",21591,"[local]",6b39e8b0.5457,1,"DO",{0},3/2,0,LOG,00000,"hold",,,,,'
+    '"PL/pgSQL function inline_code_block line 1 at RAISE",,,,"psql","client backend",,0\n'
+)
+JOURNAL = (
+    '{"PRIORITY":"6","MESSAGE":"{\\"text\\":\\"hold\\"}","__REALTIME_TIMESTAMP":"1772618401120000",'
+    '"__MONOTONIC_TIMESTAMP":"5000000","SYSLOG_IDENTIFIER":"stock"}'
+)
+SPANS = (  # empty lists are left out
+    '{"resourceSpans": [{"resource": {}, "scopeSpans": [{"scope": {"name": "stock"}, "spans": '
+    '[{"name": "hold", "kind": 1, "startTimeUnixNano": "1772618401120000000", "status": {}}]}, '
+    '{"scope": {"name": "idle"}}]}, {"resource": {}}]}'
+)
+POD = '2027-01-03T11:50:17.374597765+05:30 stdout F {"text":"hold"}'
+REDIS = "21727:M 03 Jan 2027 07:20:35.158 * The server is now ready to accept connections"
+ZOOKEEPER = "2027-01-03 01:20:36,176 - INFO  [main:QuorumPeerConfig@177] - Reading configuration"
+
+
+def read_recipe(source):
+    row = next(line for line in GUIDE.splitlines() if line.startswith(f"| {source} |"))
+    return "\n".join(re.findall(r"`(\w+ = .*?)`", row))
+
+
+def read_example(heading):
+    """The keys of the section's rules that split a line and read its time."""
+    rules = GUIDE.partition(f"## {heading}")[2].partition("```toml\n")[2].partition("\n\n")[0]
+    return "\n".join(x for x in rules.splitlines() if not x.startswith("file"))
+
+
+@pytest.fixture
+def extract(tmp_path):
+    def run(rules, zone, *logs, field="text"):
+        event = f'[[event]]\ngive = {{ ev = "{field}" }}'
+        (tmp_path / "rules.toml").write_text(f'{rules}\nzone = "{zone}"\n{event}')
+        paths = [tmp_path / f"{n}.log" for n in range(len(logs))]
+        for path, log in zip(paths, logs):
+            path.write_bytes(log.encode())
+        found = spectrace.extract(tmp_path / "rules.toml", paths)
+        assert not found.not_checked
+        return [(event["ev"], event["ts"]) for event in found.events]
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("zone", "written", "seconds"),
+    [
+        ("America/New_York", "01:20:32.228 EST", 32.228),
+        ("Europe/Berlin", "07:20:32.626 CET", 32.626),
+        ("Asia/Kolkata", "11:50:33.030 IST", 33.03),
+        ("America/Sao_Paulo", "03:20:33.338 -03", 33.338),
+        ("Pacific/Auckland", "19:20:33.613 NZDT", 33.613),
+        ("Asia/Jakarta", "13:20:34.140 WIB", 34.14),
+        ("Asia/Kathmandu", "12:05:34.576 +0545", 34.576),
+        ("Pacific/Guam", "16:20:35.004 ChST", 35.004),
+    ],
+)
+def test_postgresql(extract, zone, written, seconds):
+    rules, log = read_recipe("PostgreSQL's `csvlog`"), CSVLOG.format(f"2027-01-03 {written}")
+    assert extract(rules, zone, log) == [("hold", 1798957200 + seconds)]
+    if written[-1].isalpha():
+        with pytest.raises(spectrace.UsageError, match="is not a time"):
+            extract(rules, "Asia/Tokyo", log)
+
+
+@pytest.mark.parametrize(
+    ("source", "log", "field", "expected"),
+    [
+        ("`journalctl -o json`", JOURNAL, "text", 1772618401.12),
+        ("spans of OpenTelemetry", SPANS, "name", 1772618401.12),
+        ("Kubernetes", POD, "text", 1798957217.374597),
+    ],
+)
+def test_times_that_need_no_zone(extract, source, log, field, expected):
+    assert extract(read_recipe(source), "America/Denver", log, field=field) == [("hold", expected)]
+
+
+def test_redis(extract):
+    rules = r"line = '^\S+ (?P<time>.{24}) . (?P<text>.*)'"
+    assert extract(rules, "Europe/Berlin", REDIS)[0][1] == 1798957235.158
+
+
+def test_zookeeper(extract):
+    found = extract(read_example("Logs of several nodes"), "America/New_York", ZOOKEEPER)
+    assert found == [("Reading configuration", 1798957236.176)]
+
+
+def test_logging_of_python(extract):
+    formatter = logging.Formatter(re.search(r"`(%\(asctime.*?)`", GUIDE)[1])
+    zone = ZoneInfo("Asia/Kathmandu")
+    formatter.converter = lambda x: time.struct_time(datetime.fromtimestamp(x, zone).timetuple())
+    fields = {"name": "stock", "levelname": "INFO", "msg": "started free=2"}
+    record = logging.makeLogRecord(fields | {"created": 1772618401.25, "msecs": 250})
+    found = extract(read_example("Logs of Python"), zone, formatter.format(record), field="free")
+    assert found == [("2", 1772618401.25)]
+
+
+def test_a_month_in_capitals_is_no_zone(extract):
+    rules = "line = '(?P<time>.*) (?P<text>.*)'\ntime_format = '%d %b %Y %H:%M %Z'"
+    assert extract(rules, "Europe/Berlin", "01 OCT 2026 02:00 CEST a") == [("a", 1790812800)]
+
+
+def test_a_table_beside_plain_lines(extract):
+    rules = "csv = ['time', 'text']\nline = '^(?P<time>\\d+) (?P<text>.*)'"
+    found = extract(rules, "UTC", '1,"a\rb\r\nc"\r\n4,d\r\n', '2 e,"f\n3 g\n')
+    assert found == [("a\rb\r\nc", 1), ('e,"f', 2), ("g", 3), ("d", 4)]
+
+
+@pytest.mark.parametrize(
+    ("separator", "name"), [(";", "semicolons"), ("\t", "tabs"), ("|", "bars")]
+)
+def test_another_separator_is_named_with_a_pattern_for_it(extract, separator, name):
+    with pytest.raises(spectrace.UsageError, match=name) as error:
+        extract("csv = ['time', 'text']", "UTC", f"1{separator}a")
+    assert extract(error.value.hint.split("`")[1], "UTC", f"1{separator}a") == [("a", 1)]
