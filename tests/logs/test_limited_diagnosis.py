@@ -1,12 +1,12 @@
 """A rejection stands, however long the search for its reasons would take."""
 
 import json
+import signal
 
 import pytest
 
 import spectrace
-from spectrace.logs.api.validate import STOPS
-from spectrace.logs.diagnosis.diagnose import Diagnoser
+from spectrace.logs.diagnosis.diagnose import STOPS, Diagnoser
 
 SPEC = """protocol window
 network tcp
@@ -61,3 +61,14 @@ def test_a_stopped_diagnosis_keeps_the_rejection(files, monkeypatch, stop):
     result = spectrace.validate(*files)
     assert result.verdict == "reject" and "log.ndjson:2" in str(result)
     assert "was stopped" in result.data()["diagnosis"]["reasons"][0]
+
+
+def test_ctrl_c_keeps_the_rejection_of_a_key(tmp_path, monkeypatch):
+    spec = "protocol once\nsort Job\nvar done: set[Job] = {}\naction Do(j: Job)\n"
+    spec += "    require j not in done\n    done += {j}\n"
+    (tmp_path / "log.ndjson").write_text('{"j": "a"}\n{"j": "b"}\n{"j": "a"}\n')
+    (tmp_path / "b.toml").write_text('[names]\nj = "Job = j"\n[[event]]\ndo = "Do"')
+    monkeypatch.setattr(Diagnoser, "diagnose", lambda _: signal.raise_signal(signal.SIGINT))
+    result = spectrace.validate(spec, tmp_path / "log.ndjson", tmp_path / "b.toml", per="Job")
+    assert result.verdict == "reject" and result.place.endswith(":3")
+    assert "was stopped" in str(result)

@@ -19,6 +19,7 @@ from oracle.values import Map
 from tiers import split_seeds
 
 import spectrace
+from spectrace.logs.spec.supply import Supply
 
 pytestmark = pytest.mark.verdict
 SENT = "sent by this step"
@@ -257,6 +258,11 @@ def compare(seeds, folder, monkeypatch):
             expected = "accept" if case.allows(lines) else "reject"
             assert result.verdict == expected, f"seed {seed}\n{case.text}\n{lines}\n{result}"
             assert str(result)
+            validation = result.result.validation
+            events = list(validation.search(False).order.events(validation.logs))
+            if Supply(validation.search(False)).is_short(events, validation.logs):
+                assert expected == "reject", f"seed {seed}\n{case.text}\n{lines}"
+                found["short of messages"] += 1
             found[expected] += 1
     print(found)
     assert found["accept"] and found["reject"]

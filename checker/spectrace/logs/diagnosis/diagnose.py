@@ -312,7 +312,9 @@ class Diagnoser:
         event = self.stopped.event, self.stopped.kind
         for n, rule in enumerate(self.search.rules.silent_rules):
             if event[0].is_end and not rule.when(event[0].data):
-                yield f"no silent {rule.silent.do} can follow the last line: its rule reads one"
+                if rule.is_counted:  # otherwise it is inferred, and has no rule in the binding
+                    cure = "a further [[silent]] rule without `when` would allow it"
+                    yield f"no silent {rule.silent.do} can follow the last line: {cure}"
                 continue
             limits = _describe_limits(rule)
             if self._passes_without(n, set(limits), event):

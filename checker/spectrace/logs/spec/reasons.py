@@ -282,10 +282,12 @@ class SpecReasons(Reasons):
         if not notes:
             return set()
         best = min(notes, key=lambda n: RANK.index(n.kind))
+        writers = self.search.writers.fork()
         if best.config.trail:
-            self.search.writers.note(best.config.trail.unwind(to_checkpoint=True), self.event.seq)
+            writers.note(best.config.trail.unwind(to_checkpoint=True), self.event.seq)
         if best.kind == "received":
-            return self._list_senders(best)
+            there = self._list_other_messages(best)
+            return {x for message in there for x in writers.senders.get(message, ())[:1]}
         reads: list[Access] = []
         with _if_quick():
             for e, env, world in islice(self._list_conditions(best), MAX_GUARDS):
@@ -296,19 +298,15 @@ class SpecReasons(Reasons):
                     e = e.body
                     env = next(row for row in rows if not evaluate(e, row, world))
                 reads += list_reads(self.instance, e, env)
-        received = getattr(best.what, "selection", None)
-        found = {*self.search.writers.find(reads), self.search.writers.senders.get(received)}
-        return {x for x in found if x} - {Writer(self.event.seq)}
+        return writers.find(reads) - {Writer(self.event.seq)}
 
-    def _list_senders(self, n: RejectionNote) -> set[Writer]:
-        """Who has sent the messages that the handler could receive instead of the logged one."""
+    def _list_other_messages(self, n: RejectionNote) -> Iterable[Rec]:
+        """The messages that a handler could receive instead of the logged one."""
         wanted = n.what.wanted
         if wanted is None or n.state is None:
-            return set()
+            return ()
         others = replace(wanted, patterns=[])
-        there = filter(others.matches, self.search.delivery.in_flight(n.config, n.state, others))
-        senders = self.search.writers.senders
-        return {senders[message] for message in there if message in senders}
+        return filter(others.matches, self.search.delivery.in_flight(n.config, n.state, others))
 
     def _describe_blocked(
         self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State

@@ -28,7 +28,6 @@ from spectrace.core.interface.spec import (
     free_names,
     ir,
     statements,
-    types,
 )
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import Log
@@ -60,7 +59,7 @@ class Supply:
         with suppress(UsageError):  # a line that cannot be read is left to the search
             demands = {x for decoded in self._decode(stuck) for x in self._list_demands(decoded)}
             hidden = self._list_hidden_actions()
-            spare = {x: 0.0 for x in demands if not any(self._count(x, a, {}) for a in hidden)}
+            spare = {x: 0.0 for x in demands if not any(self._count(x, a.body, {}) for a in hidden)}
             for decoded in self._decode(self._search.order.events(logs)) if spare else ():
                 for demand in spare:
                     spare[demand] += self._count_surplus(demand, decoded)
@@ -108,9 +107,11 @@ class Supply:
         surplus: float = -any(x.known >= demand.known for x in received)
         for call in calls_in(decoded.kind.plans):
             if call.repeats:
-                surplus += inf if self._count(demand, call.action.origin, {}) else 0
+                surplus += inf if self._count(demand, call.action.origin.body, {}) else 0
             else:
-                surplus += self._count(demand, call.action.origin, self._bind_names(decoded, call))
+                surplus += self._count(
+                    demand, call.action.origin.body, self._bind_names(decoded, call)
+                )
         return surplus
 
     def _bind_names(self, decoded: DecodedEvent, call: ActionCall) -> Env:
@@ -127,25 +128,22 @@ class Supply:
             env |= {fields[n]: value for n, value in wanted[0].known if n < len(fields)}
         return env
 
-    def _count(self, demand: Demand, action: Transition, env: Env) -> float:
-        """How many such messages one step sends at most."""
-        receivers = self._instance.messages[demand.name].to
+    def _count(self, demand: Demand, body: Iterable[ir.Stmt], env: Env) -> float:
+        """How many such messages one run of a block sends at most."""
         count = 0.0
-        for x in statements(action.body):
-            if isinstance(x, ir.ForAll) and any(
-                self._fits(demand, y, env) for y in statements((x,))
-            ):
+        for x in body:
+            if isinstance(x, ir.IfStmt):
+                count += max(self._count(demand, branch, env) for branch in (x.then, x.orelse))
+            elif isinstance(x, ir.ForAll) and self._count(demand, x.body, env):
                 return inf
-            if isinstance(x, ir.Send) and self._fits(demand, x, env):
-                count += types.card(receivers) if receivers and x.to is None else 1
+            elif isinstance(x, ir.Send) and x.message == demand.name and self._fits(demand, x, env):
+                count += inf if x.to is None else 1
         return count
 
-    def _fits(self, demand: Demand, statement: ir.Stmt, env: Env) -> bool:
-        if not isinstance(statement, ir.Send) or statement.message != demand.name:
-            return False
+    def _fits(self, demand: Demand, send: ir.Send, env: Env) -> bool:
         world = EvaluationScope(self._instance, {})
         for place, value in demand.known:
-            field = statement.args[place]
+            field = send.args[place]
             with suppress(EvaluationError):
                 if free_names(field) <= env.keys() and evaluate(field, env, world) != value:
                     return False

@@ -8,6 +8,7 @@ kept, and the diagnosis reads the lines again.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from copy import copy
 from itertools import pairwise
 
 from spectrace.core.interface.spec import Instance, Map, Rec, Sparse, Value
@@ -17,6 +18,7 @@ from spectrace.logs.validation.trail import Trail
 
 WHOLE = object()  # the key of a change whose cells are not known
 KEPT = 3  # events for each cell
+MAX_COPIES = 16  # of a message, whose senders are kept
 
 
 class Writers:
@@ -25,7 +27,14 @@ class Writers:
         self._last: dict[str, dict[Value, tuple[Writer, ...]]] = {
             name: {} for name, var in instance.vars.items() if not var.hidden
         }
-        self.senders: dict[Rec, Writer] = {}  # of the messages that nobody has received
+        # Of the messages that nobody has received: the senders of equal ones, the oldest first.
+        self.senders: dict[Rec, tuple[Writer, ...]] = {}
+
+    def fork(self) -> Writers:
+        other = copy(self)
+        other._last = {name: dict(last) for name, last in self._last.items()}
+        other.senders = dict(self.senders)
+        return other
 
     def note(self, links: list[Trail], following: int) -> None:
         """`following` is the position of the event after these links."""
@@ -37,8 +46,10 @@ class Writers:
                 steps = tuple((step.action.name, step.arguments) for _, step, _ in link.moves)
                 writer = Writer(next(later, following), steps)
             for _, step, _ in link.moves:
-                self.senders.pop(step.received, None)
-                self.senders.update(dict.fromkeys(step.sent, writer))
+                if step.received and (rest := self.senders.pop(step.received, ())[1:]):
+                    self.senders[step.received] = rest
+                for message in step.sent:
+                    self.senders[message] = (*self.senders.get(message, ()), writer)[-MAX_COPIES:]
             old, new = before.state, link.state
             for name, last in self._last.items():
                 if old[name] is not new[name]:
