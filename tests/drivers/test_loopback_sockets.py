@@ -135,3 +135,10 @@ def test_memory_lacks_what_is_impossible(tmp_path):
     reads = [(b"0", b"1"), (b"01", b""), (b"1", b"0"), (b"0", b""), (b"0", "ConnectionResetError")]
     wanted = [((None,) * 3, (*pair, None)) for pair in reads]
     assert find_in_memory(scripts, wanted, spec) == set(wanted[2:])
+
+
+@pytest.mark.slow
+def test_a_write_after_the_end_is_an_error_also_once_the_connection_is_lost(tmp_path):
+    (spec := tmp_path / "scripts.spec").write_text(SPEC)
+    scripts = ["reset"], ["write_eof", "is_closing", "write", "close"]
+    assert not find_in_memory(scripts, {((None,), (None, True, "RuntimeError"))}, spec)

@@ -296,6 +296,15 @@ def test_the_simulated_connections_give_the_histories_of_the_spec(chunk, tmp_pat
         assert "closes other connections" in spectrace.drive(wrong, **FAST).failure.text, case
 
 
+@pytest.mark.slow(drafts=True)
+def test_a_dial_that_fails_while_the_server_starts_is_no_close_of_its_code(tmp_path):
+    parts = {"dials": "dials Desk", "notes": 1, "tells": "false", "reader_closes": "false"}
+    parts |= {"close_desk": "", "close": "", "faults": "fault crash(Desk) <= 1"}
+    (path := tmp_path / "diary.spec").write_text(DIARY.format(**parts))
+    result = spectrace.drive(type("Diary", (Diary,), {}, spec=path), **FAST)
+    assert (result.verdict, result.exhaustive) == ("accept", True), str(result)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("mistake", "text"),

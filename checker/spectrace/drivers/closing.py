@@ -46,8 +46,9 @@ def compare_closes(
 
 def _list_closed(spec: DrivenModel, step: Step) -> set[tuple[str, int]]:
     before, label, after = step
-    if label.signature.kind not in ("action", "handler"):
-        return set()
+    is_listening = label.signature.is_implicit and not label.signature.is_notice
+    if is_listening or label.signature.kind not in ("action", "handler"):
+        return set()  # the network has ended these connections, and not the code
     old, new = spec.read_ends(before, label), spec.read_ends(after, label)
     added = {(peer, number) for peer in new for number in new[peer].done - old[peer].done}
     return added - {(str(label.sender), label.connection)} if label.signature.is_notice else added

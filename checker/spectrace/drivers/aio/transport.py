@@ -155,7 +155,7 @@ class MemoryTransport(asyncio.Transport):
 
     def write(self, data: Any) -> None:
         data = bytes(memoryview(data))
-        if self._has_sent_end and not self._is_closing:
+        if self._has_sent_end:
             raise RuntimeError("Cannot call write() after write_eof()")
         if self._is_closing or not data:
             return
@@ -170,7 +170,7 @@ class MemoryTransport(asyncio.Transport):
         return True
 
     def write_eof(self) -> None:
-        if not (self._has_sent_end or self._is_lost):
+        if not (self._has_sent_end or self._is_closing):
             self._has_sent_end = True
             self._send(Segment.END, b"")
 
@@ -215,8 +215,8 @@ class MemoryTransport(asyncio.Transport):
         is_abrupt = self._inbox or self.get_write_buffer_size() or self._closes_with_reset
         if is_abrupt and not self._error:
             self._send(Segment.RESET, b"")
-        elif not self._error:
-            self.write_eof()
+        elif not (self._error or self._has_sent_end):
+            self._send(Segment.END, b"")
         self._is_closing = self._is_lost = True
         self._on_close()
         if self._protocol is not None:
