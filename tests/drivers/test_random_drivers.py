@@ -161,9 +161,10 @@ def list_seeds(chunk, size=8):
 @pytest.mark.parametrize("chunk", chunks(24))
 def test_random_specs(chunk, tmp_path):
     checked = 0
-    for seed in list_seeds(chunk, size=4):
+    seeds = list_seeds(chunk, size=4)
+    for seed in [*seeds, *(10**9 + x for x in seeds)]:  # further ones, if few specs were usable
         print("seed", seed)
-        if drawn := draw_spec(seed, tmp_path):
+        if (seed in seeds or checked < 3) and (drawn := draw_spec(seed, tmp_path)):
             checked += check_instance(*drawn, random.Random(seed))
     assert checked >= 3
 
