@@ -122,10 +122,12 @@ def compare(seeds, folder):
     assert found["blamed"] and found["named"]
 
 
+@pytest.mark.verdict
 def test_a_few_changed_lines_are_named(tmp_path):
     compare(range(1000, 1004), tmp_path)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(10, 150, in_ci=40), ids=str)
 def test_changed_lines_are_named(seeds, tmp_path):

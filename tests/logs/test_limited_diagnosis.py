@@ -6,7 +6,10 @@ import signal
 import pytest
 
 import spectrace
-from spectrace.logs.diagnosis.diagnose import STOPS, Diagnoser
+from spectrace.core.base.deadline import ACTIVE_LIMITS
+from spectrace.logs.api import validation_results
+from spectrace.logs.api.validate import STOPS
+from spectrace.logs.diagnosis.diagnose import Diagnoser
 
 SPEC = """protocol window
 network tcp
@@ -58,9 +61,24 @@ def test_a_stopped_diagnosis_keeps_the_rejection(files, monkeypatch, stop):
         raise stop
 
     monkeypatch.setattr(Diagnoser, "diagnose", diagnose)
-    result = spectrace.validate(*files)
+    result = spectrace.validate(*files, time_limit=3600)
     assert result.verdict == "reject" and "log.ndjson:2" in str(result)
     assert "was stopped" in result.data()["diagnosis"]["reasons"][0]
+
+
+def test_a_limit_that_stays_exceeded_keeps_the_rejection(files, monkeypatch):
+    def diagnose(_):
+        ACTIVE_LIMITS[-1].end = 0
+        signal.raise_signal(signal.SIGALRM)
+
+    def list_not_checked(_):
+        if ACTIVE_LIMITS:
+            signal.raise_signal(signal.SIGALRM)
+        return []
+
+    monkeypatch.setattr(Diagnoser, "diagnose", diagnose)
+    monkeypatch.setattr(validation_results, "list_not_checked", list_not_checked)
+    assert spectrace.validate(*files, time_limit=3600).verdict == "reject"
 
 
 def test_ctrl_c_keeps_the_rejection_of_a_key(tmp_path, monkeypatch):

@@ -83,6 +83,7 @@ def test_the_log_of_a_server_needs_few_breaks_and_candidates(run, monkeypatch):
     assert next(tries) < 10
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("events", "more", "is_short"),
     [

@@ -61,6 +61,7 @@ def extract(tmp_path):
     return run
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("zone", "written", "seconds"),
     [

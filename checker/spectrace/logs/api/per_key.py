@@ -15,6 +15,7 @@ The report should still look like that of an ordinary validation, which takes tw
 from __future__ import annotations
 
 from collections import Counter, defaultdict
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from functools import reduce
@@ -27,7 +28,7 @@ from spectrace.core.interface.reports import format_count
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.interface.spec import Model
 from spectrace.logs.api.validation_results import LogReport
-from spectrace.logs.diagnosis.diagnose import Diagnosis, diagnose
+from spectrace.logs.diagnosis.diagnose import Diagnose, Diagnosis
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import Log, no_lines_error
@@ -77,8 +78,8 @@ class KeyedReport(LogReport):
 
 def run_per_key(
     model: Model, search: KeyedSearch, traces: list[str], instance: str | None
-) -> KeyedReport:
-    """Runs a search and describes its end. Raises UsageError."""
+) -> tuple[LogResult, Callable[[Diagnose], KeyedReport]]:
+    """Runs a search. Returns its result, and a function for the report. Raises UsageError."""
     started = perf_counter()
     stop = search.run()
     if not search.lines:
@@ -93,12 +94,16 @@ def run_per_key(
         last = search.last.candidates[0]
         if search.audit and not last.is_wrong_start:
             report.audit = search.audit.summarise(last.state)
-        return report
+        return result, lambda _: report
     result.verdict = "inconclusive" if stop.limit else "reject"
     result.why = stop.limit
     result.explanations = len(stop.state.node.candidates)
-    diagnosis = _diagnose(model, search, stop, result, instance)
-    return KeyedReport(traces, result, diagnosis, len(search.keys), stop.key)
+
+    def make_report(explain: Diagnose) -> KeyedReport:
+        diagnosis = _diagnose(model, search, stop, result, instance, explain)
+        return KeyedReport(traces, result, diagnosis, len(search.keys), stop.key)
+
+    return result, make_report
 
 
 def _list_unfinished(keyed: KeyedSearch) -> list[OpenGoal]:
@@ -167,7 +172,12 @@ def _summarise(keyed: KeyedSearch) -> LogResult:
 
 
 def _diagnose(
-    model: Model, keyed: KeyedSearch, stop: Stop, result: LogResult, instance: str | None
+    model: Model,
+    keyed: KeyedSearch,
+    stop: Stop,
+    result: LogResult,
+    instance: str | None,
+    explain: Diagnose,
 ) -> Diagnosis:
     """Diagnoses the event in an instance whose only key has the name that the log uses."""
     bound = keyed.search.instance  # the instance with one key
@@ -185,7 +195,7 @@ def _diagnose(
     configs = list(stop.state.node.candidates)
     result.validation = validation
     result.stopped = StopPoint(stop.event, kind, configs, [], [], [], search)
-    diagnosis = diagnose(result, [])
+    diagnosis = explain(result, [])
     # The lines before the event are those of its key, which the automaton has remembered.
     diagnosis.before = _describe_past(keyed, stop, validation.make_reasons(result.stopped, []))
     diagnosis.related = []

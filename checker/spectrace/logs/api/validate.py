@@ -40,7 +40,7 @@ from spectrace.core.interface.runtime import (
 from spectrace.logs.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
 from spectrace.logs.api.per_key import run_per_key, whole_binding
 from spectrace.logs.api.validation_results import LogReport, Unfinished, Validated
-from spectrace.logs.diagnosis.diagnose import STOPS, describe_suspect, diagnose
+from spectrace.logs.diagnosis.diagnose import Diagnose, describe_suspect, diagnose, locate_rejection
 from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.regex import limit_search_time
@@ -59,6 +59,7 @@ from spectrace.logs.validation.validate import LogResult, Validation
 
 INTERRUPTED = "it was interrupted"
 PROGRESS_SECONDS = 5
+STOPS = KeyboardInterrupt, TimeLimitExceeded, MemoryLimitExceeded
 SUSPECT_SECONDS = 2  # after a limit, to find why the suspect fails
 SUSPECT_BYTES = 50 << 20
 
@@ -69,6 +70,8 @@ class Progress:
     def __init__(self, show: Callable[[str], object] | None) -> None:
         self.show = show
         self.validation: Validation | None = None
+        # Makes the report of a rejection that is certain, in case its diagnosis is stopped.
+        self.rejection: Callable[[Diagnose], LogReport] | None = None
         self._shown: LogEvent | None = None
         self._next_report = perf_counter() + PROGRESS_SECONDS
 
@@ -166,6 +169,17 @@ def validate(
     deadline = None if seconds is None else started + seconds
     Log.latest = None
     running = Progress(progress)
+
+    def finish(result: Validated) -> Validated:
+        result.shows_steps = explain
+        if not_checked:
+            entries = result.not_checked
+            entries[:] = mark_intended(entries, not_checked, DeclaredIn.FLAG)
+        if output is not None and result.explanation:
+            spec_files.write(Path(output), json_text(result.explanation.itf()) + "\n")
+        result.total = perf_counter() - started
+        return result
+
     try:
         with enforce_limits(deadline, memory_limit(max_memory)), limit_search_time():
             chosen = choose_spec(spec, LoadOptions(instance, sizes, **tla))
@@ -183,20 +197,15 @@ def validate(
                     max_memory,
                 )
             )
-            result.shows_steps = explain
-            if not_checked:
-                entries = result.not_checked
-                entries[:] = mark_intended(entries, not_checked, DeclaredIn.FLAG)
-            if output is not None and result.explanation:
-                spec_files.write(Path(output), json_text(result.explanation.itf()) + "\n")
-            result.total = perf_counter() - started
-            return result
+            return finish(result)
     except KeyboardInterrupt:
         why = INTERRUPTED
     except TimeLimitExceeded:
         why = f"the time limit of {seconds:g} s was reached"
     except MemoryLimitExceeded:
         why = f"the memory limit of {(max_memory or 0) / 2**20:,.0f} MiB was reached"
+    if running.rejection:
+        return finish(running.rejection(locate_rejection))
     line = f"{Log.latest.name}:{Log.latest.at}" if Log.latest and Log.latest.at else ""
     elapsed = perf_counter() - started
     unfinished = Unfinished(name_of(spec), names, why, line, elapsed, why == INTERRUPTED)
@@ -269,7 +278,7 @@ def _validate_itf(model: Model, itf: Log, options: ValidateOptions) -> Validated
             return result
     with locating_errors(model, given=True):
         validation = ItfValidation(model, itf, spec.instance, spec.sizes)
-        return _report(options.traces, [itf], options.configure(validation).run())
+        return _report(options, [itf], options.configure(validation).run())
 
 
 def _load_binding(options: ValidateOptions) -> Binding:
@@ -360,7 +369,7 @@ def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions)
         return options.configure(options.spec.make_validation(binding, logs))
 
     def run(validation: Validation) -> LogReport:
-        return _report(options.traces, logs, validation.run(_is_open(logs[0])))
+        return _report(options, logs, validation.run(_is_open(logs[0])))
 
     log = logs[0]
     if not isinstance(log, FollowedLog):
@@ -401,7 +410,10 @@ def _validate_per_key(
                 "the orders that nodes allow link the keys; leave out [order], or --per",
             )
         log.follow = _is_open(log)
-        report = run_per_key(model, search, options.traces, options.spec.instance)
+        result, make_report = run_per_key(model, search, options.traces, options.spec.instance)
+        if not search.is_order_open and _is_final_rejection(result, logs):
+            options.progress.rejection = make_report
+        report = make_report(diagnose)
         order = search.search.order
         if search.is_order_open and (report.verdict != "accept" or order.misordered):
             # The order of each node links the keys, so other orders are searched for all together.
@@ -464,5 +476,15 @@ def _run_with_growing_sizes(
             return outcome
 
 
-def _report(traces: list[str], logs: list[Log], result: LogResult) -> LogReport:
-    return LogReport(traces, result, diagnose(result, logs) if result.stopped else None)
+def _report(options: ValidateOptions, logs: list[Log], result: LogResult) -> LogReport:
+    def make_report(explain: Diagnose) -> LogReport:
+        return LogReport(options.traces, result, explain(result, logs) if result.stopped else None)
+
+    if _is_final_rejection(result, logs):
+        options.progress.rejection = make_report
+    return make_report(diagnose)
+
+
+def _is_final_rejection(result: LogResult, logs: list[Log]) -> bool:
+    may_start_again = isinstance(logs[0], FollowedLog) and not _is_decided_early(result.binding)
+    return result.verdict == "reject" and not may_start_again

@@ -30,7 +30,7 @@ the new configurations, which are none if the event is not explained.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain, islice, starmap
@@ -38,7 +38,6 @@ from math import inf
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.runtime import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.logs.events.causality import SHUFFLED
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import Log
@@ -62,8 +61,6 @@ NO_LIMIT = 1 << 60
 MAX_REMEDY_STEPS = 3_000  # after which a change of the log is taken not to help
 LATER_EVENTS = 12  # a remedy counts if it also explains this many later events
 
-STOPS = KeyboardInterrupt, TimeLimitExceeded, MemoryLimitExceeded
-
 RuledEvent = tuple[LogEvent, EventRule]
 Events = list[RuledEvent]
 
@@ -85,6 +82,9 @@ class Diagnosis:
     property: str | None = None  # the name of the violated property
     expected: dict[str, Any] = field(default_factory=dict)
     others: list[dict[str, Any]] = field(default_factory=list)  # where other nodes are stuck
+
+
+Diagnose = Callable[[LogResult, list[Log]], Diagnosis]
 
 
 class Suspect(NamedTuple):
@@ -135,6 +135,7 @@ class Diagnoser:
         reads_as = self.reasons.reads_as(s.event, s.kind)
         notes, broken = self.find_reasons()
         writers = self.reasons.list_writers(broken or notes)
+        own_lines = [] if writers else self._last_events()
         others = self._describe_others(notes, writers)
         remedies = list(self._remedies())
         is_early = self.reasons.is_early(notes)  # the received message is sent only later
@@ -158,7 +159,7 @@ class Diagnoser:
             ],
             self.reasons.list_differences(notes, MAX_CANDIDATES),
             self.reasons.enabled(self.configs[0], s.event),
-            self._describe_writers(writers) or self._last_events(),
+            list(dict.fromkeys([*own_lines, *self._describe_writers(writers)])),
             self.reasons.list_related(),
             [r[0] for r in remedies],
             # The `what` of a note of the kind "property" is a `BrokenProperty`.
@@ -517,7 +518,7 @@ def describe_suspect(validation: Validation) -> Suspect | None:
     return Suspect(event.place, diagnoser.reasons.reads_as(event, rule), reasons)
 
 
-def _locate_rejection(result: LogResult, logs: list[Log]) -> Diagnosis:
+def locate_rejection(result: LogResult, logs: list[Log]) -> Diagnosis:
     """Names the rejected event only, for when the search for reasons was stopped."""
     stopped = result.stopped
     assert stopped
@@ -533,8 +534,6 @@ def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:
     taken = result.search.statistics.actions.copy()
     assert result.stopped
     try:
-        diagnosis = Diagnoser(result.validation, result.stopped, logs).diagnose()
-    except STOPS:
-        diagnosis = _locate_rejection(result, logs)
-    result.search.statistics.actions = taken  # the steps that were only tried are no coverage
-    return diagnosis
+        return Diagnoser(result.validation, result.stopped, logs).diagnose()
+    finally:
+        result.search.statistics.actions = taken  # the steps that were only tried are no coverage

@@ -199,7 +199,7 @@ class PlanRunner:
             # A *handler* is an action that receives a message. If the plan has one, a step must
             # have received the event's message (`taken`). Other plans may ignore the message.
             is_unreceived = attempt.received is not None and not progress.taken
-            if not (is_unreceived and _has_handler(plan)):
+            if not (is_unreceived and has_handler(plan)):
                 yield progress
             return
         item = plan[at]
@@ -480,5 +480,5 @@ def _measure_use(run: EventProgress) -> int:
     return sum(1 + min(call.logged, len(x.arguments)) for call, x in steps.items())
 
 
-def _has_handler(plan: list[PlanItem]) -> bool:
+def has_handler(plan: list[PlanItem]) -> bool:
     return any(call.action.kind == "handler" for call in calls_in([plan]))

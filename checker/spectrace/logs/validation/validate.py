@@ -78,7 +78,7 @@ from spectrace.logs.validation.footprints import Footprints, Refusal, RefusedMes
 from spectrace.logs.validation.growth import describe_growth, list_misspelt
 from spectrace.logs.validation.line_uses import CountedUses, LineUses
 from spectrace.logs.validation.lookahead import Lookahead
-from spectrace.logs.validation.plan_runner import TooManyInstances
+from spectrace.logs.validation.plan_runner import TooManyInstances, has_handler
 from spectrace.logs.validation.postponing import Postponing
 from spectrace.logs.validation.reasons import Reasons
 from spectrace.logs.validation.rules import BindingRules, EventRule
@@ -418,7 +418,7 @@ class Validation(ABC):
         if _is_decided(first) or self._is_refuted(first):
             return first
         if first.stopped:
-            self.furthest.first = first.stopped.event, first.stopped.before[:1]
+            self.furthest.first = _choose_suspect(first.stopped)
         if accepted := self._search_sparingly(first):
             return accepted
         searches.clear()
@@ -899,6 +899,15 @@ def _count_events(links: list[Trail]) -> Checkpoint:
 def choose_config(frontier: list[Config]) -> Config:
     """The configuration whose explanation is audited and shown: it has the fewest silent steps."""
     return min(frontier, key=lambda config: sum(config.used))
+
+
+def _choose_suspect(stopped: StopPoint) -> tuple[LogEvent, list[Config]]:
+    """Of the lines at which nodes are stuck, prefers one that does not wait for a message."""
+    stuck = [(stopped.event, stopped.kind, stopped.before)]
+    failures = stopped.search.failures.by_position.values()
+    stuck += [(x.decoded.event, x.decoded.kind, x.configs) for x in failures]
+    event, _, configs = min(stuck, key=lambda x: any(map(has_handler, x[1].plans)))
+    return event, [replace(configs[0], waiting=())]
 
 
 def _needs_no_other_order(first: LogResult, lookahead: Lookahead) -> bool:
