@@ -14,7 +14,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
 ALL = "tests"
-GUIDES = {"tests/test_docs.py", "tests/cli/test_guides.py", "tests/library/test_page.py"}
+GUIDES = {"tests/test_docs.py", "tests/library/test_page.py"}
+GUIDES |= {"tests/cli/test_guides.py", "tests/cli/test_kinds_of_spec.py"}
 PART = re.compile(r"spectrace_(impl)|spectrace[./](\w+)")
 
 
@@ -45,10 +46,17 @@ def select_tests(file):
     if file.endswith(".md") or top == "docs":
         return GUIDES
     if top == "tests" and Path(file).name.startswith("test_"):
-        return {file} if (ROOT / file).exists() else set()
+        return set(list_importing_tests(ROOT / file))
     if top == "tests" and (folder := rest.partition("/")[0]) in parts:
         return {f"tests/{folder}"}
     return {ALL}
+
+
+def list_importing_tests(module):
+    """Yields a file of tests, unless it was deleted, and those that import from it."""
+    for path in (ROOT / "tests").rglob("test_*.py"):
+        if path == module or f"{module.stem} import " in path.read_text("utf-8"):
+            yield path.relative_to(ROOT).as_posix()
 
 
 def list_changes(base):

@@ -13,7 +13,7 @@ import run_touched
 import seconds
 import tiers
 
-MAX_FURTHER = 714
+MAX_FURTHER = 788
 TEST = """import pytest
 @pytest.mark.slow
 @pytest.mark.{}

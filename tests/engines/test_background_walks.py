@@ -164,6 +164,7 @@ def test_all_violations(
     assert found == [("Early", 11), ("Closed", 12), (None, 0)]
 
 
+@pytest.mark.verdict
 @SLOW
 @pytest.mark.usefixtures("patient_search")
 @pytest.mark.parametrize(
@@ -232,6 +233,15 @@ def test_a_hang_does_not_end_a_check_between_its_two_searches() -> None:
     assert walks.scheduler.cause is Method.WALKS
 
 
+def test_the_first_verdict_also_ends_the_search_for_cycles() -> None:
+    walks = make_walks(Mock(spec=[]), rivals="first")
+    walks.scheduler.watch(at_level([2] * 50))
+    walks.discovery = background_walks.Discovery(None, "Ends is violated", 50, is_hang=True)
+    with pytest.raises(SearchAbandoned):
+        walks.scheduler.poll()
+    walks.scheduler.watch(Progress(9, 9, 0, 3, 0.0, 0, note="no search is running"))
+
+
 @pytest.mark.parametrize(("width", "expected"), [(2, False), (1000, True)])
 def test_a_narrow_search_has_no_walks(width: int, expected: bool) -> None:
     describe = Mock(return_value=None)
@@ -270,9 +280,9 @@ def test_the_forecast_allows_for_code_that_is_about_to_be_optimised(seconds, sta
 
 
 @pytest.mark.verdict
-def test_they_do_not_start_once_a_rival_has_given_the_verdict():
+def test_they_do_not_start_once_a_rival_has_found_that_all_holds():
     walks = make_walks(Mock(spec=[], pack=pytest.fail))
-    walks.scheduler.is_decided = True
+    walks.scheduler.has_passed = True
     walks.watch(at_level([1000] * 50))
     assert Method.WALKS not in walks.scheduler.planned
 
@@ -308,6 +318,7 @@ instance tall: top = 30
 """
 
 
+@pytest.mark.verdict
 @SLOW
 @pytest.mark.usefixtures("patient_search")
 @pytest.mark.parametrize("top", [30, 11])
@@ -317,6 +328,7 @@ def test_their_lasso_is_the_result_unless_the_search_has_one(top: int) -> None:
     assert bool(result.data()["swarm"]) == (top == 30) and "stutter" in str(result)
 
 
+@pytest.mark.verdict
 @SLOW
 @pytest.mark.usefixtures("patient_search")
 @pytest.mark.parametrize("rivals", ["first", "announce"])

@@ -329,6 +329,7 @@ def test_a_condition_is_needed(name: str) -> None:
         assert check(lines, verdict == "deadlock", audit=False).verdict == "holds"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("name", ["it ends a discard", "duplication needs room"])
 def test_the_audit_finds_a_state_without_a_cover(name: str) -> None:

@@ -208,6 +208,7 @@ def summary(r: spectrace.Result) -> tuple:
     return r.verdict, r.property, len(r.trace.steps) if r.trace else None, r.witnesses
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     ("name", "instance"),
@@ -217,6 +218,7 @@ def test_wrong_variants_stay_wrong(name: str, instance: str) -> None:
     assert_same_verdict(name, instance)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(NAMES))
 def test_shipped_specs(name: str) -> None:

@@ -92,6 +92,7 @@ def begun(monkeypatch):
     assert all(process.poll() is not None for process in processes)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("begun")
 @pytest.mark.parametrize(
@@ -105,6 +106,7 @@ def test_all_methods_together_decide_what_no_search_can(spec, code, name):
     assert code or result.distinct_states == 41 * 3**30
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.usefixtures("begun")
 def test_a_limit_ends_all_methods():
@@ -112,6 +114,7 @@ def test_a_limit_ends_all_methods():
     assert (result.exit, result.stopped_by, result.internal_errors) == (20, "memory", {})
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 def test_ctrl_c_ends_all_methods_and_all_searches(begun):
     def press_ctrl_c(progress):

@@ -172,6 +172,7 @@ SPECS = {
 }
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("name", SPECS)
 def test_so_does_one_about_quorums_remainders_and_logs(name):
     compare_meanings(load_model(read(str(SPECS[name]))), 0)

@@ -109,6 +109,7 @@ def test_the_proof_goes_through(proof):
         assert pool.submit(prove_shipped, proof).result() == "holds"
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("proof", as_cases([x for x in PROOFS if x.cvc5]))
 def test_cvc5_confirms_the_proof(proof):
     model = load_with_lemmas(proof.spec)

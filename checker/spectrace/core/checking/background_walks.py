@@ -90,11 +90,13 @@ class BackgroundWalks:
         self._summary: SwarmSummary | None = None
         self._child: Child | None = None
         self._is_safe = False  # has the search shown that safety holds?
+        self._is_searching = False
         self._allowance = 0.0  # CPU seconds
         is_off = os.environ.get(SWITCH_VARIABLE, "").lower() in ("off", "0")
         if options.swarm and options.engine != "python" and not is_off:
             scheduler.planned.add(Method.WALKS)
             scheduler.watchers.append(self.watch)
+            scheduler.polls.append(self.poll)
 
     @property
     def _finds_hangs(self) -> bool:
@@ -111,11 +113,12 @@ class BackgroundWalks:
     def watch(self, progress: Progress) -> None:
         """Raises SearchAbandoned if the search cannot reach the depth of a counterexample."""
         self._is_safe |= progress.is_safe
-        if self.scheduler.is_decided or (progress.is_safe and not self._finds_hangs):
+        if self.scheduler.has_passed or (progress.is_safe and not self._finds_hangs):
             self.scheduler.planned.discard(Method.WALKS)
             if self._child:
                 stop_children([self._child])
-        if progress.note:  # no search is running, which could be ended
+        self._is_searching = not progress.note
+        if not self._is_searching:
             return
         if Method.WALKS in self.scheduler.planned:
             self._grant_share(progress)
@@ -123,6 +126,12 @@ class BackgroundWalks:
         if self._child and self._is_hopeless(progress):
             self.scheduler.wait([self._child], self.end)
         if self._is_hopeless(progress):
+            raise SearchAbandoned(Method.WALKS)
+
+    def poll(self) -> None:
+        """Raises SearchAbandoned for a hang if the first verdict is wanted, also among cycles."""
+        is_wanted = self._is_searching and self.options.rivals == "first"
+        if is_wanted and self.discovery and self.discovery.is_hang:
             raise SearchAbandoned(Method.WALKS)
 
     def _grant_share(self, progress: Progress) -> None:
@@ -164,8 +173,6 @@ class BackgroundWalks:
         if self.discovery is None:
             return False
         if self.discovery.is_hang:
-            if self.options.rivals == "first":
-                return True
             is_due = self._is_safe or self.scheduler.clock.real > ENDLESS_SECONDS
             return is_due and estimate_seconds_to_end(progress) > NEAR_END_SECONDS
         if progress.nodes is not None:  # diagrams find no violation before they have all states
@@ -192,10 +199,7 @@ class BackgroundWalks:
         if not discovery.is_hang:  # this ends the checks of early_liveness.py, for shorter lassos
             self.scheduler.found = self.scheduler.found or found
         elif not known and self.options.rivals != "first":
-            remark = (
-                "Random walks have found this hang. The search goes on; Ctrl-C shows the steps."
-            )
-            self.scheduler.announce(f"{found}\n{remark}")
+            self.scheduler.announce(f"{found}: random walks have found this hang")
 
     def _start(self) -> None:
         from spectrace.core.checking.child import Child
@@ -253,7 +257,8 @@ class BackgroundWalks:
         result.audit = None
         result.message = ""
         is_open = self.discovery.is_hang and cause and not (self._is_safe or result.safety)
-        result.advice = UNDECIDED if is_open else ""
+        searches_again = self.options.every and cause is not StopCause.INTERRUPT
+        result.advice = UNDECIDED if is_open and not searches_again else ""
         return self.discovery
 
     def _wait(self, child: Child) -> None:

@@ -146,7 +146,7 @@ class Scheduler:
         self.progress = Progress(0, 0, 0, 0, 0.0, 0)  # the last counts of the search
         self.found = ""  # what the walks have found, for the progress line
         self.cause: Method | StopCause | None = None  # who has ended the search, if not itself
-        self.is_decided = False  # has a rival given the verdict, so that only the counts are open?
+        self.has_passed = False  # has a rival found that all holds, so that only counts are open?
         self.has_stopped = False  # has the search run out of room, so that others may have it all?
         self.watchers: list[Callable[[Progress], None]] = []
         self.planned: set[Method] = set()  # those that have a child, or may get one
@@ -154,7 +154,7 @@ class Scheduler:
         self.messages: deque[tuple[Account, str, Any]] = deque()
         self.lock = threading.RLock()  # for the states and the memory of the children
         self._report = report
-        self._polls: list[Callable[[], None]] = []
+        self.polls: list[Callable[[], None]] = []
         self._shown: tuple[str, ...] = ()
         self._max_memory = limits.max_memory
         self._uncounted = memory_in_use() + PROGRAM_BYTES  # the program comes on top of the limit
@@ -186,7 +186,7 @@ class Scheduler:
         """Takes the place of `watch` in the search for cycles, which reports no progress."""
         with self._noting_cause():
             self._catch_up()
-            for poll in self._polls:
+            for poll in self.polls:
                 poll()
 
     def _catch_up(self) -> None:
@@ -197,11 +197,11 @@ class Scheduler:
     @contextmanager
     def polling(self, poll: Callable[[], None]) -> Iterator[None]:
         """Calls a function whenever the search in this block calls `watch` or `poll`."""
-        self._polls.append(poll)
+        self.polls.append(poll)
         try:
             yield
         finally:
-            self._polls.remove(poll)
+            self.polls.remove(poll)
 
     @contextmanager
     def _noting_cause(self) -> Iterator[None]:

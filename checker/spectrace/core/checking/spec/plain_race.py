@@ -23,7 +23,7 @@ from spectrace.core.checking.spec.rival import (
     is_final,
     name_method,
 )
-from spectrace.core.engines.results import Result
+from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.report.text import verdicts
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import NetworkKind
@@ -59,6 +59,7 @@ class PlainRace(Race):
             self.methods.append(Method.REDUCTION)
         self._least_states = 0  # that the search has to store
         self._has_own_cores = False
+        self._is_announced = False
 
     def _is_due(self) -> bool:
         """Does the forecast say that the check will be long? A short one gets not even a thread."""
@@ -79,8 +80,10 @@ class PlainRace(Race):
             return
         if self.options.rivals == "first" or self._least_states > self._measure_room():
             super().poll()
-        if not self.scheduler.is_decided:
-            self.scheduler.is_decided = True
+        if not self._is_announced:
+            self._is_announced = True
+            # After a failure, the walks and early liveness may still end the search sooner.
+            self.scheduler.has_passed = self.verdict.result.verdict is Verdict.HOLDS
             self._announce(self.verdict)
 
     def _announce(self, verdict: SpecConclusion) -> None:
