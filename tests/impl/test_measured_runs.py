@@ -9,6 +9,7 @@ import pytest
 import spectrace
 from spectrace_impl.compare.families import measure_protocol
 from spectrace_impl.runtime.core import Core
+from spectrace_impl.runtime.drawing import shuffle, shuffle_except
 from spectrace_impl.runtime.simulation.api import plan_cluster
 
 TIMED = {"explore": 0, "faults": "delay=0"}
@@ -171,3 +172,22 @@ def test_levels_rates_and_fractions(check):
 def test_a_measurement_that_cannot_be_taken_is_refused(keywords):
     with pytest.raises(spectrace.UsageError):
         spectrace.run(CLOCK, duration=1, **TIMED, **keywords)
+
+
+@pytest.mark.parametrize("seed", [0, *(pytest.param(n, marks=pytest.mark.slow) for n in (1, 2, 3))])
+def test_checks_and_records_change_no_measurement(seed, tmp_path):
+    """Without them, a run neither follows the whole spec nor merges vector clocks."""
+    keywords = {"seed": seed, "duration": 1, "explore": 0, "clients": 1, "faults": "crash=0.3,loss"}
+    keywords["level"] = ["entries=sum(len(log[s]) for s in Server)"]
+    keywords["rate"] = ["terms=sum(currentTerm[s] for s in Server) / 3"]
+    keywords["time_to"] = ["leader=exists s: Server. role[s] == leader"]
+    plain = spectrace.run("raft", check=False, **keywords).outcome
+    full = spectrace.run("raft", record=tmp_path / "run.ndjson", **keywords).outcome
+    assert (plain.series, plain.time_to, plain.counts) == (full.series, full.time_to, full.counts)
+
+
+@pytest.mark.parametrize(("size", "skipped"), [(1, 0), (1, 1), (2, 0), (9, 4), (9, 8), (9, 9)])
+def test_a_shuffle_without_a_list_draws_like_one_with_it(size, skipped):
+    listed = [x for x in range(size) if x != skipped]
+    expected = list(shuffle(listed, random.Random(size)))
+    assert list(shuffle_except(range(size), skipped, random.Random(size))) == expected

@@ -132,6 +132,8 @@ class MessageLog:
         """Adds n copies of a message, or removes some if n is negative."""
         self.total += n
         _add_count(self.all, message, n)
+        if not (self.counts or self.values):
+            return
         for (name, positions), counts in self.counts.items():
             if name == message.name:
                 _add_count(counts, _select(message, positions), n)
@@ -158,9 +160,10 @@ def _select(message: Rec, positions: tuple[int, ...]) -> tuple[Value, ...]:
 
 
 def _add_count(counts: Counter[Any], key: Any, n: int) -> None:
-    counts[key] += n
-    if counts[key] <= 0:
-        del counts[key]
+    if (count := counts.get(key, 0) + n) > 0:
+        counts[key] = count
+    else:
+        counts.pop(key, None)  # a Counter's own `del` and default are slow
 
 
 @dataclass(frozen=True)
@@ -318,6 +321,10 @@ class Follower:
         """That of the last step, as reports count: without the starts of nodes."""
         return self.taken - len(self.started)
 
+    def make_evaluator(self) -> Evaluator:
+        """One for the current state."""
+        return Evaluator(self.state, self.log)
+
     def own(self, process: str, identity: Value) -> State:
         """The variables of one process, by name."""
         state = self.state
@@ -359,7 +366,9 @@ class Follower:
                 sender = received.values[-1]
 
         before = self.state
-        arguments = [(name, x) for (name, _), x in zip(action.params, given, strict=True)]
+        arguments = []
+        for (name, _), value in zip(action.params, given):
+            arguments.append((name, value))
         sites: list[Any] = self.compiled.module.sites
 
         # The compiled action calls this at each `choose`. `domain` is the collection to choose
@@ -396,19 +405,20 @@ class Follower:
                 connections.unspent -= 1
                 self.count_fault("disconnect", None)
         self.branches |= branches
-        self.step_counts[id(step.action)] += 1
-        self.state = self._share_sequences(state, step.writes & self.sequences)
+        self.step_counts[id(action)] += 1
+        if self.sequences:
+            state = self._share_sequences(state, step.writes & self.sequences)
+        self.state = state
         # The rest updates the network. A bag or fifo network gives up the received message; a set
         # keeps it, and holds each message once.
         self._begin_changes()
-        if received is not None and self.instance.network != "set" and received.name in self.logged:
+        is_set = self.instance.network == "set"
+        if received is not None and not is_set and received.name in self.logged:
             self._count(received, -1)
         for message in kept:
-            if message.name in self.logged and (
-                self.instance.network != "set" or message not in self.log.all
-            ):
+            if message.name in self.logged and not (is_set and message in self.log.all):
                 self._count(message, 1)
-        if self.discarded:
+        if self.discarded.tests:
             logged = [message for message in sent if message in self.log.all]
             for message in self.discarded.after(self.state, step.writes, logged):
                 self._count(message, -1)
@@ -586,16 +596,19 @@ class Follower:
         before: the state before the step.
         step: None for a lost or duplicated message.
         """
-        is_early = self.step_number == 0 and len(self.started) < self.processes
+        is_early = len(self.started) < self.processes and self.step_number == 0
         if is_early and (finding := self._check_initial(before)):
             return finding
         self.taken += 1
-        written = {message.name for message in self.changed_messages}
-        if written:  # these variables mirror the network in the state
+        written: set[str] = set()
+        for message in self.changed_messages:
+            written.add(message.name)
+        if written and (self.networks or self.counts_in_flight):  # variables mirror the network
             written.update(self.networks.values(), [IN_FLIGHT])
         # A crash or stop also changes the numbers of connections.
-        writes = self.state if self.connections else step.writes if step else ()
-        written.update(x for x in writes if self.state[x] is not before[x])
+        for name in self.state if self.connections else step.writes if step else ():
+            if self.state[name] is not before[name]:
+                written.add(name)
         return self._check(before, written)
 
     def _check_initial(self, state: State) -> PropertyFinding | None:
@@ -632,7 +645,7 @@ class Follower:
             at = self.left_bound_at = self.step_number
             reason = f"the run has been outside the instance's `bound`, first at step {at:,}"
             self.departure = self.departure or Departure("bound", "bound", at, reason)
-        is_next = written is not None and before is self.checked_state
+        is_next = self.invariants and written is not None and before is self.checked_state
         change = Change(before, self.changed_messages) if is_next else None
         self.checked_state = None
         for prop in self.invariants:
@@ -645,7 +658,8 @@ class Follower:
             if is_due and (finding := self._evaluate(prop, before, None)):
                 return finding
         # Without a state before, `breach` checks the state as it would an initial one.
-        if breach := self.cheap_properties.breach(start, self.state):
+        cheap = self.cheap_properties
+        if cheap.clauses and (breach := cheap.breach(start, self.state)):
             return _finding(breach.property, breach.fault)
         for prop in self.unreached:
             if self._is_due(prop, written) and (finding := self._evaluate(prop, before, None)):
@@ -664,7 +678,7 @@ class Follower:
         name = prop.property.name
         if name in self.too_large:
             return None
-        evaluator = Evaluator(self.state, self.log)
+        evaluator = self.make_evaluator()
         if prop.property.kind == "step":
             evaluator = Evaluator(before, self.previous_log, self.state)
         is_sampled = name in self.sampled
@@ -692,7 +706,9 @@ class Follower:
         return [*skipped, *sorted(self.too_large), *self.cheap_properties.overflowed]
 
     def _is_due(self, prop: CountedProperty, written: set[str] | None) -> bool:
-        return written is None or (bool(written & prop.whole.sources) and self._can_afford(prop))
+        return written is None or (
+            not written.isdisjoint(prop.whole.sources) and self._can_afford(prop)
+        )
 
     def _can_afford(self, prop: CountedProperty) -> bool:
         """Has a property some of its work left? If not, it counts as sampled from now on."""

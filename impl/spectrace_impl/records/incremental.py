@@ -71,7 +71,10 @@ class CountedProperty:
     def holds(self, evaluator: Evaluator, change: Change | None) -> bool:
         """change: since a state in which it held, if that is known."""
         if change and self._conjuncts:
-            return all(all(x.evaluate(evaluator, change)) for x in self._conjuncts)
+            for conjunct in self._conjuncts:  # noqa: SIM110 - a generator slows each step down
+                if not all(conjunct.evaluate(evaluator, change)):
+                    return False
+            return True
         return bool(evaluator.evaluate(self.whole))
 
 
@@ -85,6 +88,7 @@ class IncrementalCondition:
         for binder, narrowed in _narrow(e):
             self.binders[binder.name] = binder
             self.narrowed[binder.name] = Condition(instance, narrowed, [KEYS])
+        self._types = {name: elem(binder.domain) for name, binder in self.binders.items()}
         self.uses = dict.fromkeys(self._list_uses(e, {}))
 
     def evaluate(self, evaluator: Evaluator, change: Change) -> Iterable[Value]:
@@ -104,8 +108,10 @@ class IncrementalCondition:
                 keys = _find_changed_keys(change.before[source], evaluator.state[source], position)
             if binder is None or keys is None:
                 return [evaluator.evaluate(self.whole)]
-            t = elem(self.binders[binder].domain)
-            touched.setdefault(binder, set()).update(x for x in keys if types.is_member(x, t))
+            members = touched.setdefault(binder, set())
+            for key in keys:
+                if types.is_member(key, self._types[binder]):
+                    members.add(key)
         return (evaluator.evaluate(self.narrowed[x], keys) for x, keys in touched.items())
 
     def _list_uses(self, e: ir.Expr, names: dict[str | None, str | None]) -> Iterator[_Use]:

@@ -32,7 +32,6 @@ from spectrace.core.engines.python.choices import (
     ListOptions,
     Pick,
     find_given_choices,
-    get_chosen_name,
     has_choices,
 )
 from spectrace.core.engines.python.choices import OptionFilter as OptionFilter
@@ -52,6 +51,7 @@ from spectrace_impl.runtime.drawing import (
     can_draw,
     compares_with_state,
     draw_value,
+    is_choice_of_peer,
     list_anchors,
     list_guard_expressions,
     list_preconditions,
@@ -121,6 +121,17 @@ class LocalAction:
         return tuple((ir.base_name(name), t) for name, t in self.action.params if name != "self")
 
     @cached_property
+    def choices_of_peers(self) -> set[int]:
+        """Their numbers in `sites`."""
+        sites = enumerate(self.sites)
+        return {n for n, x in sites if isinstance(x, ir.Choose) and is_choice_of_peer(x)}
+
+    @cached_property
+    def _chosen_names(self) -> dict[int, str]:
+        sites = enumerate(self.sites)
+        return {n: ir.base_name(x.name) for n, x in sites if isinstance(x, ir.Choose)}
+
+    @cached_property
     def _takes_self(self) -> bool:
         return bool(self.action.params) and self.action.params[0][0] == "self"
 
@@ -158,7 +169,7 @@ class LocalAction:
         for choices, result in ChoiceEnumerator(run, given, list_options=list_options):
             if isinstance(result, EvaluationError):
                 raise result
-            named = [(ir.base_name(get_chosen_name(self.sites, i)), value) for i, value in choices]
+            named = [(self._chosen_names[site], value) for site, value in choices]
             yield self._make_outcome(result, tuple(named))
 
     def _make_outcome(
@@ -246,7 +257,7 @@ class LocalAction:
         ideas: the values to try for a large type, in order.
         most: the size above which a type is large.
         """
-        if not self.params:  # most timers have none, and expire often
+        if not self.params:
             return iter([()])
         sizes = [types.card(t) for name, t in self.params if name not in known]
         most = _choose_limit(sizes, most)
@@ -289,6 +300,11 @@ class CompiledProcess:
     handlers: dict[str, tuple[LocalAction, ...]]  # by what they receive (`get_handled`)
     start: LocalAction
     restart: LocalAction
+
+    @cached_property
+    def by_party(self) -> dict[Value, Value]:
+        """Its identities by the values that address them. A single process goes by its name."""
+        return {self.name if me is None else me: me for me in self.identities}
 
 
 class CompiledProcesses:
@@ -375,11 +391,9 @@ class CompiledProcesses:
     def receivers(self, message: MessageType, to: Value) -> list[tuple[str, Value]]:
         """The possible receivers of a message as (process, identity), in order."""
         handling = [p for p in self.processes.values() if message.name in p.handlers]
-        everyone = [(p.name, identity) for p in handling for identity in p.identities]
         if to is None or message.to is None:
-            return everyone
-        # A single process is addressed by its name.
-        return [(name, me) for name, me in everyone if to == (name if me is None else me)]
+            return [(p.name, identity) for p in handling for identity in p.identities]
+        return [(p.name, p.by_party[to]) for p in handling if to in p.by_party]
 
 
 def name_notice(peer: str) -> str:

@@ -43,7 +43,6 @@ from spectrace.core.interface.spec import (
     EvaluationError,
     Id,
     Map,
-    NetworkKind,
     Rec,
     Value,
     assigned_variables,
@@ -67,7 +66,7 @@ from spectrace_impl.runtime.compiled import (
     OptionFilter,
     State,
 )
-from spectrace_impl.runtime.drawing import draw_options, shuffle
+from spectrace_impl.runtime.drawing import draw_options, shuffle, shuffle_except
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Snapshot
 
@@ -77,7 +76,7 @@ KEPT_CHANGES = 12  # older ones are dropped after this many changes of the node'
 MAX_KEPT = 4096  # at most this many older ones are kept
 
 MAX_CHOICES = 10_000  # a `choose` lists at most this many of its options
-FIRST_CHOICES = 16  # see `_draw_outcomes`
+FIRST_CHOICES = 16  # see `_draw_outcome`
 MAX_IDLE = 1000  # eager steps without any change of the state; more are an endless loop
 
 TimerKey = tuple[str, Arguments]  # an action, and the arguments if it has a timer for each
@@ -106,6 +105,7 @@ class Ready:
     """
 
     node: str
+    name: str
     action: LocalAction
     params: tuple[Value, ...]
     choices: tuple[tuple[str, Value], ...]
@@ -124,10 +124,6 @@ class Ready:
     def is_refusal(self) -> bool:
         return self.peer is not None and self.params[-1] == REFUSED
 
-    @property
-    def name(self) -> str:
-        return self.action.action.name
-
     def name_values(self) -> Mapping[str, Value]:
         """The parameters, choices, fields and sender that the step binds, by their names."""
         message = (self.received.fields, self.received.sender) if self.received else ((), None)
@@ -144,8 +140,9 @@ class Core:
         self.process = plan.process(address)
         self.state: State = {}
         self.clock: dict[str, int] = {}
+        self.merges_clocks = True  # only a record shows the entries of other nodes
         self.inbox: list[Envelope] = []
-        self.is_tcp = plan.network == NetworkKind.TCP
+        self.is_tcp = plan.is_tcp
         # By peer: the connection over which it sends, and those that it is done with.
         self.used = Counter[str]()
         self.finished = defaultdict[str, Finished](Finished)
@@ -251,8 +248,8 @@ class Core:
         """
         # The first `refused_count` messages need no new attempt. An ordered network scans them all
         # the same, to collect the channels whose later messages they block.
-        blocked = set[object]()
-        is_ordered = self.plan.nodes.instance.has_channels
+        blocked: set[object] = set()
+        is_ordered = self.plan.has_channels
         at = 0 if is_ordered else self.refused_count
         while at < len(self.inbox):
             e = self.inbox[at]
@@ -268,7 +265,9 @@ class Core:
                         del self.inbox[at]
                     else:
                         self.inbox.remove(e)
-                    self.refused_count = 0 if ready.peer or self.may_unblock(ready) else at
+                    self.refused_count = (
+                        0 if not at or ready.peer or self.may_unblock(ready) else at
+                    )
                     return ready
                 if self._is_discarded(e):
                     self._drop([self.inbox.pop(at)])
@@ -311,6 +310,8 @@ class Core:
         known: fixed values for some of its parameters.
         """
         action = self.process.spontaneous[name]
+        if not action.params:  # most timers have none, and expire often
+            return self._try_each(action, [()])
         if not known and self.is_ruled_out(action):
             return None
         known = known or {}
@@ -324,13 +325,15 @@ class Core:
 
     def _try_each(self, action: LocalAction, assignments: Iterable[Any]) -> Ready | None:
         for params in assignments:
-            if action.chooses and action.is_blocked_at_once(
-                self.state, self.address.identity, params
+            if (
+                params
+                and action.chooses
+                and action.is_blocked_at_once(self.state, self.address.identity, params)
             ):
                 continue
             ready = self._run(action, self.state, params, None)
             if ready is not None:
-                if self.may_unblock(ready):
+                if self.refused_count and self.may_unblock(ready):
                     self.refused_count = 0
                 return ready
         return None
@@ -454,7 +457,7 @@ class Core:
             return None
         params, received = ((), e) if e.id else (e.fields, None)
         handlers = self.process.handlers.get(e.message, ())
-        for handler in self.rng.sample(handlers, len(handlers)) if handlers[1:] else handlers:
+        for handler in self.rng.sample(handlers, len(handlers)) if len(handlers) > 1 else handlers:
             ready = self._run(handler, self.state, params, received)
             if ready is not None:
                 return ready
@@ -489,29 +492,41 @@ class Core:
                 outcome = action.only(state, self.address.identity, params, fields, sender)
                 return self._apply(action, outcome, params, e) if outcome else None
             run = partial(action.outcomes, state, self.address.identity, params, fields, sender)
-            for x in self._draw_outcomes(action, run):
-                if isinstance(x, LocalStep):
-                    return self._apply(action, x, params, e)
+            if outcome := self._draw_outcome(action, run):
+                return self._apply(action, outcome, params, e)
         except EvaluationError as fault:
             raise SpecFault(self.address.name, action.action.name, fault) from None
         return None
 
-    def _draw_outcomes(self, action: LocalAction, run: Callable[..., Any]) -> Iterator[object]:
+    def _draw_outcome(self, action: LocalAction, run: Callable[..., Any]) -> LocalStep | None:
         """After an unlucky first choice, countless later ones may be blocked. It then gives up."""
         drawn = run(list_options=partial(self._list_options, action))
-        yield from islice(drawn, MAX_CHOICES)
-        if next(drawn, None):
-            self.large_choices.add(action.action.name)
-            # The first options are more likely to pass, so it draws from the first enabled ones.
-            enabled = (x for x in run() if isinstance(x, LocalStep))
-            yield from shuffle(list(islice(enabled, FIRST_CHOICES)), self.rng)
+        for outcome in islice(drawn, MAX_CHOICES):
+            if isinstance(outcome, LocalStep):
+                return outcome
+        if not next(drawn, None):
+            return None
+        self.large_choices.add(action.action.name)
+        # The first options are more likely to pass, so it draws from the first enabled ones.
+        enabled = (x for x in run() if isinstance(x, LocalStep))
+        return next(shuffle(list(islice(enabled, FIRST_CHOICES)), self.rng), None)
 
     def _list_options(
         self, action: LocalAction, site: int, domain: Iterable[Value], accept: OptionFilter | None
     ) -> Iterator[Value]:
-        """The options of a `choose` in random order. A wide one is listed only if draws fail."""
-        accept = accept or iter
-        choice: Any = action.sites[site]
+        """The options of a `choose` in random order."""
+        if isinstance(domain, range | tuple) and not domain[MAX_CHOICES:]:
+            me = self.address.identity
+            if accept is None:
+                return shuffle_except(domain, len(domain), self.rng)
+            if site in action.choices_of_peers and me in domain:
+                return shuffle_except(domain, domain.index(me), self.rng)
+        return self._filter_options(action, action.sites[site], domain, accept or iter)
+
+    def _filter_options(
+        self, action: LocalAction, choice: Any, domain: Iterable[Value], accept: OptionFilter
+    ) -> Iterator[Value]:
+        """A wide domain is listed only if draws fail."""
         if drawn := draw_options(choice.domain, domain, MAX_CHOICES, self.rng):
             yield from accept(drawn)
         rest = accept(domain)
@@ -526,26 +541,28 @@ class Core:
         """Applies an outcome to the node's state and vector clock, and returns it as a step."""
         me = self.address.name
         before = self.state
-        clock = dict(self.clock)  # copy, as the messages of earlier steps share the old dict
-        for node, n in e.clock.items() if e else ():
-            if n > clock.get(node, 0):
-                clock[node] = n
+        clock = self.clock.copy()  # copy, as the messages of earlier steps share the old dict
+        if e and self.merges_clocks:
+            for node, n in e.clock.items():
+                if n > clock.get(node, 0):
+                    clock[node] = n
         clock[me] = clock.get(me, 0) + 1
         self.clock = clock
         self.state = outcome.state
-        changed = {
-            v: x
-            for v, x in outcome.state.items()
-            if v not in before or (x is not before[v] and differ(before[v], x))
-        }
+        changed, persist = {}, {}
+        for v, x in outcome.state.items():
+            if v not in before or (x is not before[v] and differ(before[v], x)):
+                changed[v] = x
+                if v in self.process.durable:
+                    persist[v] = x
         if changed:
             self.changes += 1
             self.idle = 0
-        persist = {v: x for v, x in changed.items() if v in self.process.durable}
         peer = self._move(action, params, e) if self.is_tcp else None
         closed = tuple(self._close(action)) if self.is_tcp else ()
         return Ready(
             me,
+            action.action.name,
             action,
             params,
             outcome.choices,
@@ -553,10 +570,12 @@ class Core:
             outcome.state,
             changed,
             persist,
-            tuple(self._make_envelopes(outcome, e)),
+            self._make_envelopes(outcome, e) if outcome.sent else (),
             clock,
-            peer=peer,
-            closed=closed,
+            None,
+            peer,
+            None,
+            closed,
         )
 
     def _move(
@@ -590,7 +609,9 @@ class Core:
         if not self.plan.dials(peer, self.address.name):
             self.used[peer] = max(self.used[peer], number + 1)
 
-    def _make_envelopes(self, outcome: LocalStep, e: Envelope | None) -> Iterator[Envelope]:
+    def _make_envelopes(self, outcome: LocalStep, e: Envelope | None) -> tuple[Envelope, ...]:
+        me, party = self.address.name, self.address.party
+        envelopes = []
         for s in outcome.sent:
             for to in self.plan.receivers(s.message, s.to):
                 fields = s.fields
@@ -598,16 +619,10 @@ class Core:
                     connection = e.connection if e and e.source == to.name else self.used[to.name]
                     fields = (*fields[:-1], connection)
                 self.sent += 1
-                number = f"{self.address.name}.{self.boots}.{self.sent}"
-                yield Envelope(
-                    number,
-                    self.address.name,
-                    to.name,
-                    s.message,
-                    fields,
-                    self.address.party,
-                    self.clock,
-                )
+                number = f"{me}.{self.boots}.{self.sent}"
+                envelope = Envelope(number, me, to.name, s.message, fields, party, self.clock)
+                envelopes.append(envelope)
+        return tuple(envelopes)
 
     def _candidates(self, action: LocalAction, t: types.Type) -> list[Value]:
         """Returns the values to try for a parameter whose type is too large to try them all.

@@ -74,6 +74,24 @@ def shuffle(values: list[Value], rng: random.Random) -> Iterator[Value]:
     yield from values
 
 
+def shuffle_except(values: Sequence[Value], skipped: int, rng: random.Random) -> Iterator[Value]:
+    """Like `shuffle`, without the value at one index, if there is such. It copies nothing."""
+    moved: dict[int, int] = {}  # the swaps of `shuffle`
+    for last in reversed(range(len(values) - (skipped < len(values)))):
+        at = rng.randrange(last + 1) if last else 0
+        index, moved[at] = moved.get(at, at), moved.get(last, last)
+        yield values[index + (index >= skipped)]
+
+
+def is_choice_of_peer(choice: ir.Choose) -> bool:
+    """Is it `choose peer in Node where peer != self`? Its options need no listing."""
+    is_whole = isinstance(choice.domain, ir.Apply) and choice.domain.op == "all"
+    match choice.where:
+        case ir.Apply(op="ne", args=sides) if is_whole:
+            return set(map(find_name, sides)) == {choice.name, "self"}
+    return False
+
+
 def can_draw(t: types.Type) -> bool:
     """Does `draw_value` take this type?"""
     if isinstance(t, types.Record | types.Tuple | types.Option):

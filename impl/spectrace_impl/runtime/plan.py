@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import field
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
@@ -50,13 +50,13 @@ class Address:
     process: str
     identity: Value
 
-    @property
+    @cached_property
     def party(self) -> Value:
         """The value that stands for this node as the sender or receiver of a message."""
         return self.process if self.identity is None else self.identity
 
 
-@dataclass(frozen=True)
+@dataclass
 class Envelope:
     """A message in transit.
 
@@ -72,6 +72,10 @@ class Envelope:
     sender: Value
     clock: dict[str, int] = field(compare=False)
     refused: int | None = None  # in a refusal, the number that was dialled
+    record: Rec | None = field(default=None, init=False, compare=False, repr=False)  # a cache
+
+    def __hash__(self) -> int:
+        return hash((self.id, self.source, self.target))
 
     @property
     def connection(self) -> int:
@@ -107,11 +111,19 @@ class ClusterPlan:
         """The processes that are clients."""
         return clients_of(self.nodes.instance.model, self.protocol)
 
-    @property
+    @cached_property
     def network(self) -> str:
         return self.nodes.instance.network
 
-    @property
+    @cached_property
+    def is_tcp(self) -> bool:
+        return self.network == NetworkKind.TCP
+
+    @cached_property
+    def has_channels(self) -> bool:
+        return self.nodes.instance.has_channels
+
+    @cached_property
     def reliable(self) -> bool:
         """Does the network deliver every message, unless a fault of the spec loses it?"""
         return self.network != "set" or self.protocol.reliable
@@ -142,29 +154,29 @@ class ClusterPlan:
 
     def find_channel(self, e: Envelope) -> tuple[Any, ...]:
         """What the messages have in common that a fifo or tcp network keeps in order."""
-        return (
-            (e.source, e.target, e.connection)
-            if self.network == NetworkKind.TCP
-            else (e.source, e.target)
-        )
+        return (e.source, e.target, e.connection) if self.is_tcp else (e.source, e.target)
 
     def receivers(self, message: str, to: Value) -> list[Address]:
         """The nodes that receive a message, in order."""
-        if (message, to) not in self._receivers:
+        if (known := self._receivers.get((message, to))) is None:
             declared = self.nodes.instance.messages[message]
-            self._receivers[message, to] = [
+            known = self._receivers[message, to] = [
                 self.by_identity[who] for who in self.nodes.receivers(declared, to)
             ]
-        return self._receivers[message, to]
+        return known
 
     def record_of(self, e: Envelope) -> Rec:
         """The message as a value of the whole spec: fields, then declared receiver and sender."""
+        if e.record:
+            return e.record
         m = self.nodes.instance.messages[e.message]
-        receiver = self.addresses[e.target].party
-        sender = self.addresses[e.source].party
-        return Rec(
-            e.message, (*e.fields, *([receiver] if m.to else []), *([sender] if m.sender else []))
-        )
+        values = e.fields
+        if m.to:
+            values += (self.addresses[e.target].party,)
+        if m.sender:
+            values += (self.addresses[e.source].party,)
+        e.record = Rec(e.message, values)
+        return e.record
 
     def describe_limit(self, process: str, action: str, state: Mapping[str, Value]) -> str | None:
         """Describes an integer variable that the action writes and that is at its maximum, if any.

@@ -18,6 +18,7 @@ import importlib.util
 import re
 from collections.abc import Callable, Container, Iterable
 from dataclasses import field, replace
+from functools import cached_property
 from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -108,7 +109,11 @@ class Timer:
         """The next delay of a node. Raises EvaluationError."""
         if self.computed:
             return self.computed(state, me)
-        return Delay(self.low, self.high, self.is_exponential).draw(rng)
+        return self._delay.draw(rng)
+
+    @cached_property
+    def _delay(self) -> Delay:
+        return Delay(self.low, self.high, self.is_exponential)
 
 
 EAGER = Timer(eager=True)

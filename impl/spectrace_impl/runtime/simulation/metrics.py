@@ -27,7 +27,7 @@ from spectrace.core.interface.spec import (
 )
 from spectrace_impl.expressions import read_global
 from spectrace_impl.local_instance import make_binder
-from spectrace_impl.records.conditions import Condition, Evaluator
+from spectrace_impl.records.conditions import Condition
 from spectrace_impl.records.follower import Follower
 
 Given = Mapping[str, str] | Sequence[str] | str  # expressions by name, or texts NAME=EXPR
@@ -169,7 +169,7 @@ class Metrics:
     def _evaluate(self, shadow: Follower, flag: str, name: str) -> float | None:
         """An error is listed once for each metric, and must not hide the verdict of the run."""
         try:
-            evaluate = Evaluator(shadow.state, shadow.log).evaluate
+            evaluate = shadow.make_evaluator().evaluate
             value, *divisors = (int(evaluate(term)) for term in self._terms[flag, name])
             if abs(value) > MAX_VALUE:
                 raise OverflowError("it is too large to be measured")

@@ -59,6 +59,7 @@ from spectrace_impl.runtime.simulation.result import (
 )
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import Simulator
+from spectrace_impl.runtime.simulation.view import View, can_view
 
 if TYPE_CHECKING:
     from spectrace_impl.runtime.simulation.exploration import Explorer
@@ -261,8 +262,10 @@ def _play(
 
 def _play_timed(setup: Setup, recorder: Recorder | None) -> Simulator:
     options, player = setup.options, setup.player
-    shadow = None
-    if options.check or setup.metrics:
+    shadow: Shadow | None = None
+    if setup.metrics and not options.check and can_view(player.plan, setup.metrics):
+        shadow = View(player.plan, setup.metrics)
+    elif options.check or setup.metrics:
         local = player.plan.nodes.instance
         obligations = Obligations(local, (), has_log=True) if options.check else None
         shadow = Shadow(player.plan, obligations, setup.metrics)

@@ -144,7 +144,7 @@ class Shadow(Follower):
         if self.connections:
             for envelope in ready.send:
                 self.connections.add(envelope.id, self.plan.record_of(envelope))
-        if self.discarded and self.instance.network == "set":
+        if self.instance.network == "set" and self.discarded:
             self.sent_discardable.update(sent)
         if self.obligations and self.instance.network == "set":
             if action.kind == "restart":
@@ -170,7 +170,7 @@ class Shadow(Follower):
                 self.obligations.follow(before, None, MessageLog())
             step = None if written is None else Change(before, self.changed_messages)
             self.obligations.follow(self.state, written, self.log, step=step)
-        return super()._check(before, written) if self.checks_safety else None
+        return Follower._check(self, before, written) if self.checks_safety else None
 
     def _check_initial(self, state: State) -> PropertyFinding | None:
         return super()._check_initial(state) if self.checks_safety else None
@@ -193,18 +193,18 @@ class Shadow(Follower):
 
         A change that only the spec makes goes unnoticed here. Raises Divergence.
         """
-        address = self.plan.addresses[ready.node]
-        own = self.own(address.process, me)
-        types = self.plan.process(address).vars
         for v, x in ready.changed.items():
-            if own[v] != x:
-                here, there = (self.display.value(y, types[v]) for y in (x, own[v]))
+            own = self.state[v][me] if self.instance.vars[v].keyed else self.state[v]
+            if own != x:
+                t = self.plan.process(self.plan.addresses[ready.node]).vars[v]
+                here, there = (self.display.value(y, t) for y in (x, own))
                 raise Divergence(
                     f"{ready.node}: {ready.name}: `{v}` is {here} here and {there} in the spec"
                 )
-        sent_by_node = {self.plan.record_of(envelope) for envelope in ready.send}
-        sent_by_spec = {message for message in sent if self._has_receiver(message)}
-        if sent_by_node != sent_by_spec:
+        if not (sent or ready.send):
+            return
+        by_node = [self.plan.record_of(envelope) for envelope in ready.send]
+        if by_node != sent and set(by_node) != set(filter(self._has_receiver, sent)):
             raise Divergence(
                 f"{ready.node}: {ready.name}: it sends different messages than the spec"
             )

@@ -378,6 +378,7 @@ class Simulator:
         node.boots += 1
         core = self.make_core(self.plan, node.address, random.Random(self.rng.getrandbits(64)))
         core.large_choices = self.outcome.large_choices
+        core.merges_clocks = self.recorder is not None
         core.prefers_extremes = self.prefers_extremes
         connections = self.network.connections
         numbers = connections.restart(node.address.name) if connections and node.boots > 1 else None
@@ -396,7 +397,9 @@ class Simulator:
             core = node.core
             if core is None or node.writing or self.outcome.finding:
                 return
-            ready = core.poll() or core.attempt_eager(self.withheld)
+            ready = core.poll() if core.inbox else None
+            if ready is None and core.eager:
+                ready = core.attempt_eager(self.withheld)
             if ready is None and node.server:
                 ready = node.server.next_step()
             if ready is None:
@@ -410,7 +413,7 @@ class Simulator:
         work: if that takes no time, continue at once with the node's next steps. After a wait it
             always does.
         """
-        seconds = self.draw_cost(ready)
+        seconds = cost.draw(self.rng) if (cost := self.costs.get(ready.name)) else 0.0
         if ready.persist or seconds:
             node.writing = ready
             seconds += self.sync_time(node) if ready.persist else 0.0
@@ -419,10 +422,6 @@ class Simulator:
             self._complete(node, ready)
             if work:
                 self.work(node)
-
-    def draw_cost(self, ready: Ready) -> float:
-        cost = self.costs.get(ready.name)
-        return cost.draw(self.rng) if cost else 0.0
 
     def sync_time(self, node: SimulatedNode) -> float:
         """Seconds until a step is on disk."""
@@ -458,7 +457,8 @@ class Simulator:
         """
         if self.network.connections:
             self.network.connections.prepare(ready)
-        node.disk = {**(node.disk or {}), **ready.persist}
+        if ready.persist or node.disk is None:
+            node.disk = {**(node.disk or {}), **ready.persist}
         node.clock = ready.clock
         self.outcome.steps += 1
         self.outcome.counts[ready.name] += 1
@@ -466,7 +466,7 @@ class Simulator:
             self.recorder.step(self.now, ready)
         if self.shadow and (finding := self.shadow.step(ready)):
             self.outcome.finding = self.outcome.finding or finding
-        if self.metrics:
+        if self.metrics and (self.metrics.time_to or self.outcome.steps <= len(self.nodes)):
             self._follow_metrics()
         if self.store:
             self.store.step(ready)
@@ -477,14 +477,16 @@ class Simulator:
         ):
             self.former_leaders = set()
             self.outcome.leaderless.append(self.now - self.leader_crashed_at)
-        self._restart_timers(node, ready)
+        if self.resets or (node.core and node.core.argument_timers):
+            self._restart_timers(node, ready)
         if self.network.connections:
             self.network.connections.follow(ready)
         if send:
             for envelope in ready.send:
                 for _ in range(self.network.draw_copies(envelope)):
                     self.send(envelope)
-        self._answer_clients(node, ready)
+        if node.replica or node.server:
+            self._answer_clients(node, ready)
         self._note_progress(node, ready)
 
     def _restart_timers(self, node: SimulatedNode, ready: Ready) -> None:

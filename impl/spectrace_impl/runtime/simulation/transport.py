@@ -9,11 +9,11 @@ connection (connections.py).
 
 from __future__ import annotations
 
-from collections import Counter, deque
+from collections import Counter, defaultdict, deque
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.core.interface.spec import FaultDecl, NetworkKind
+from spectrace.core.interface.spec import FaultDecl
 from spectrace_impl.records.faults import Budgets, find_fault
 from spectrace_impl.runtime.network import PLAIN_LINK, Link, Links
 from spectrace_impl.runtime.plan import Envelope
@@ -42,7 +42,7 @@ class SimulatedNetwork:
         self.links = Links(self.plan.topology)
         self.sides: dict[str, int] = {}  # node → its side of the partition; empty without one
         # the messages that are under way in a reliable network, by `ClusterPlan.find_channel`
-        self.channels: dict[tuple[Any, ...], deque[Envelope]] = {}
+        self.channels: dict[tuple[Any, ...], deque[Envelope]] = defaultdict(deque)
         self.has_default_delay = False  # has any message had it?
         self.budgets: Budgets = {}
         # how many messages each of these faults could have struck, and which it is to strike
@@ -52,8 +52,7 @@ class SimulatedNetwork:
         self._arrivals = Counter[object]()  # see `deliver`
         # node → the last instant at which it sent messages that bypass the network, and how many
         self._bursts: dict[str, tuple[float, int]] = {}
-        is_tcp = self.plan.network == NetworkKind.TCP
-        self.connections = SimulatedConnections(cluster, self) if is_tcp else None
+        self.connections = SimulatedConnections(cluster, self) if self.plan.is_tcp else None
 
     # delays
 
@@ -62,6 +61,8 @@ class SimulatedNetwork:
 
     def draw_delay(self, source: str, target: str, message: str | None = None) -> float:
         """Seconds that a message takes between two nodes, or a node and a client."""
+        if not self.links.network.rules:
+            return self.draw_default_delay()
         stated = self.links.find(source, target, message, self.cluster.now).draw_delay(self.rng)
         return self.draw_default_delay() if stated is None else max(stated, MIN_INTERVAL)
 
@@ -121,20 +122,20 @@ class SimulatedNetwork:
         return self.links.find(envelope.source, envelope.target, envelope.message, self.cluster.now)
 
     def _is_lost(self, envelope: Envelope) -> bool:
-        if self.separates(envelope.source, envelope.target):
+        if self.sides and self.separates(envelope.source, envelope.target):
             return True
         return self.rng.random() < self.cluster.faults.loss
 
     def enqueue(self, envelope: Envelope) -> None:
-        self.channels.setdefault(self.plan.find_channel(envelope), deque()).append(envelope)
+        self.channels[self.plan.find_channel(envelope)].append(envelope)
 
     def _depart(self, envelope: Envelope) -> None:
         """Repeats a message until its link takes it."""
         cluster = self.cluster
-        link = self._find_link(envelope)
-        if link != PLAIN_LINK:
+        link = self._find_link(envelope) if self.links.network.rules else None
+        if link and link != PLAIN_LINK:
             self._linked.add(envelope.id)
-        if link.drops(self.rng):
+        if link and link.drops(self.rng):
             outage = min(link.until, cluster.end) - cluster.now if link.cut else 0.0
             cluster.after(max(RESEND_DELAY, outage), self._depart, envelope)
         else:
@@ -151,9 +152,13 @@ class SimulatedNetwork:
             return
         ends = self.plan.find_channel(envelope)
         channel = self.channels[ends]
-        if not self.plan.nodes.instance.has_channels:
-            # `remove` would compare whole envelopes, which is slow.
-            del channel[next(i for i, queued in enumerate(channel) if queued.id == envelope.id)]
+        if not self.plan.has_channels:
+            at = 0
+            while channel[at].id != envelope.id:  # `remove` would compare whole envelopes
+                at += 1
+            del channel[at]
+            if not channel:  # n nodes would keep n² of them
+                del self.channels[ends]
             self.arrive(envelope)
             return
 

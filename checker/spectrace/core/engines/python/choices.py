@@ -85,7 +85,7 @@ class ChoiceEnumerator:
         reorder: OptionFilter = iter,
         list_options: ListOptions | None = None,
     ) -> None:
-        self._list_options = list_options or self._list_all
+        self._list_options = list_options
         self._reorder = reorder
         self._run = run
         self._given = given or {}
@@ -120,15 +120,14 @@ class ChoiceEnumerator:
             if site in self._given:
                 value = self._given[site]
                 domain = (value,) if value in domain else ()
-            if not self._push_next(site, self._list_options(site, domain, option_filter)):
+            if self._list_options:
+                options = self._list_options(site, domain, option_filter)
+            else:
+                options = self._reorder(option_filter(domain) if option_filter else iter(domain))
+            if not self._push_next(site, options):
                 raise Disabled(site)
         self._depth += 1
         return unwrap_choice(self._trail[self._depth - 1][1])
-
-    def _list_all(
-        self, site: int, domain: Iterable[Value], option_filter: OptionFilter | None
-    ) -> Iterator[Value]:
-        return self._reorder(iter(domain) if option_filter is None else option_filter(domain))
 
     def _push_next(self, site: int, options: Iterator[Value]) -> bool:
         for option in options:
