@@ -25,7 +25,7 @@ import spectrace
 
 FOLDER = Path(__file__).parent
 ROUNDS = 3
-SIZES = {5: 30.0, 100: 1.5, 1000: 0.6}  # nodes → simulated seconds
+SIZES = {5: 40.0, 100: 2.5, 1000: 0.6}  # nodes → simulated seconds
 Process = Iterator[Any]
 
 

@@ -255,3 +255,33 @@ def test_the_bank_keeps_its_balances(tmp_path: Path) -> None:
             *(f"Server{i} {{'ann': 0, 'bob': {total}}}" for i in (1, 2, 3)),
         ], done.stderr
     assert_valid("raft", tmp_path)
+
+
+@pytest.mark.slow
+def test_a_busy_node_queues_its_requests(tmp_path: Path) -> None:
+    """A refused request would come back behind later ones."""
+    (tmp_path / "desk.spec").write_text("""protocol desk
+single process Desk
+    var is_busy: bool = false
+    var served: int = 0
+    action Begin
+        is_busy := true
+    action End
+        require is_busy
+        is_busy := false
+        served += 1
+""")
+    (tmp_path / "desk.run.toml").write_text("""timers.End = { milliseconds = "35" }
+requests.serve = { action = "Begin", reply = { step = "End", value = "served" } }
+""")
+    (name,) = prepare_cluster(tmp_path / "desk.spec", data=tmp_path / "data")
+
+    async def main() -> None:
+        async with Node(tmp_path / "data", name) as node:
+            calls = []
+            for _ in range(16):
+                calls.append(asyncio.create_task(node.call("serve", timeout=TIMEOUT)))
+                await asyncio.sleep(0.011)
+            assert await asyncio.gather(*calls) == list(range(1, 17))
+
+    run(main())

@@ -369,21 +369,7 @@ class Follower:
         arguments = []
         for (name, _), value in zip(action.params, given):
             arguments.append((name, value))
-        sites: list[Any] = self.compiled.module.sites
-
-        # The compiled action calls this at each `choose`. `domain` is the collection to choose
-        # from, and `options` filters values by the `where` condition, if there is one. Only the
-        # node's own choice is tried. `unwrap_choice` raises the error of a condition that is
-        # undefined for it.
-        def pick(site: int, domain: Iterable[Value], options: Any) -> Value:
-            choice = choose(site)
-            arguments.append((sites[site].name, choice))
-            if choice in domain:
-                choices = (choice,) if options is None else options((choice,))
-                for y in choices:
-                    return unwrap_choice(y)
-            raise Disabled(site)
-
+        pick = partial(self._pick, choose, arguments) if step.chooses else None
         start = self.state
         if self.connections and action.kind == "restart":
             start = self.connections.with_current(start, str(action.process), identity)
@@ -398,7 +384,7 @@ class Follower:
         kept = sent
         if connections := self.connections:
             party = action.process if identity is None else identity
-            closed = list_closed(step.writes, lambda name: state[name][party])
+            closed = list_closed(step.writes, partial(_read_row, state, party))
             sent = connections.follow(action, identity, params, received, sent, closed)
             kept = filter(connections.accepts, sent)
             while connections.unspent and not self.departure:
@@ -419,7 +405,7 @@ class Follower:
             if message.name in self.logged and not (is_set and message in self.log.all):
                 self._count(message, 1)
         if self.discarded.tests:
-            logged = [message for message in sent if message in self.log.all]
+            logged = list(filter(self.log.all.__contains__, sent))
             for message in self.discarded.after(self.state, step.writes, logged):
                 self._count(message, -1)
         if self.counts_in_flight:
@@ -436,6 +422,27 @@ class Follower:
                 TakenStep(before, action, tuple(arguments), received, tuple(sent), self.state)
             )
         return list(sent)
+
+    def _pick(
+        self,
+        choose: Callable[[int], Value],
+        arguments: list[tuple[str, Value]],
+        site: int,
+        domain: Iterable[Value],
+        options: Any,
+    ) -> Value:
+        """Tries only the node's own choice at a `choose`, and adds it to the step's `arguments`.
+
+        `options` filters values by the `where` condition, if there is one. `unwrap_choice` raises
+        the error of a condition that is undefined for the choice.
+        """
+        choice = choose(site)
+        statement: Any = self.compiled.module.sites[site]
+        arguments.append((statement.name, choice))
+        if choice in domain:
+            for option in (choice,) if options is None else options((choice,)):
+                return unwrap_choice(option)
+        raise Disabled(site)
 
     def take_fault(self, event: str, message: Rec, position: int) -> PropertyFinding | None:
         """Applies a "lost" or "duplicated" message of a bag or fifo network, and checks properties.
@@ -678,9 +685,10 @@ class Follower:
         name = prop.property.name
         if name in self.too_large:
             return None
-        evaluator = self.make_evaluator()
         if prop.property.kind == "step":
             evaluator = Evaluator(before, self.previous_log, self.state)
+        else:
+            evaluator = Evaluator(self.state, self.log)
         is_sampled = name in self.sampled
         try:
             holds = prop.holds(evaluator, None if is_sampled else change)
@@ -731,6 +739,10 @@ class Follower:
     def end(self) -> PropertyFinding | None:
         """Checks every invariant once more."""
         return self._check(self.state, None) if len(self.started) == self.processes else None
+
+
+def _read_row(state: State, party: Value, name: str) -> Value:
+    return state[name][party]
 
 
 def _repeat(

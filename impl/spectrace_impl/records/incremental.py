@@ -112,7 +112,7 @@ class IncrementalCondition:
             for key in keys:
                 if types.is_member(key, self._types[binder]):
                     members.add(key)
-        return (evaluator.evaluate(self.narrowed[x], keys) for x, keys in touched.items())
+        return map(evaluator.evaluate, map(self.narrowed.__getitem__, touched), touched.values())
 
     def _list_uses(self, e: ir.Expr, names: dict[str | None, str | None]) -> Iterator[_Use]:
         """names: the binder for which each bound name stands, if any."""

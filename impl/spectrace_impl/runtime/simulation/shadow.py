@@ -10,7 +10,9 @@ recorded run.
 from __future__ import annotations
 
 from collections import defaultdict, deque
+from collections.abc import Iterator
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
@@ -40,6 +42,10 @@ EXPLAINING_WORK = 200_000  # units of the interpreter, which take a fraction of 
 
 class Divergence(Exception):
     """A node did something that the spec does not allow: a bug of the runtime."""
+
+
+def _take_next(choices: Iterator[tuple[str, Value]], site: int) -> Value:
+    return next(choices)[1]
 
 
 class Shadow(Follower):
@@ -117,7 +123,7 @@ class Shadow(Follower):
                 self.obligations.forget_premises()  # the states so far had other values for it
             return self.start(ready.node, me, ready.state)
         step = self.steps[id(action)]
-        choices = iter(ready.choices)
+        choose = partial(_take_next, iter(ready.choices))
         before = self.state
         received = self.plan.record_of(ready.received) if ready.received else None
         if received is not None and not (
@@ -133,7 +139,7 @@ class Shadow(Follower):
         elif self.connections and action.kind == "restart":
             self.connections.restart(ready.node, ready.connections or {})
         try:
-            sent = self.take(step, me, ready.params, received, lambda site: next(choices)[1])
+            sent = self.take(step, me, ready.params, received, choose)
         except EvaluationError as fault:
             return PropertyFinding("fault", action.name, fault.text, fault)
         except NotEnabled:
@@ -197,13 +203,15 @@ class Shadow(Follower):
             own = self.state[v][me] if self.instance.vars[v].keyed else self.state[v]
             if own != x:
                 t = self.plan.process(self.plan.addresses[ready.node]).vars[v]
-                here, there = (self.display.value(y, t) for y in (x, own))
+                here, there = self.display.value(x, t), self.display.value(own, t)
                 raise Divergence(
                     f"{ready.node}: {ready.name}: `{v}` is {here} here and {there} in the spec"
                 )
         if not (sent or ready.send):
             return
-        by_node = [self.plan.record_of(envelope) for envelope in ready.send]
+        by_node = []
+        for envelope in ready.send:
+            by_node.append(self.plan.record_of(envelope))
         if by_node != sent and set(by_node) != set(filter(self._has_receiver, sent)):
             raise Divergence(
                 f"{ready.node}: {ready.name}: it sends different messages than the spec"
