@@ -7,7 +7,7 @@ sets its load or its fault. The subclasses in requests.py and operations.py add 
 Messages and disk syncs count as costs of requests only if a request has caused them. So a step is
 *for a request* if it takes one, or receives a message that such a step has sent. So is the step of
 a timer that flushes a batch: without the changes of those steps, it would be disabled or send less.
-What timers cause anyway, such as heartbeats, is counted apart.
+What timers cause anyway, such as heartbeats and resends, is counted apart.
 
 `Simulator` calls `_take` when a node begins a step (a `Ready`), and `_complete` once that is on
 disk. A node that is down has no `core`.
@@ -109,9 +109,7 @@ class MeasuredCluster(Simulator):
         # (node, timed action) → the old values of the variables that requests have changed, since
         # the action was last taken for another reason
         self._undone: dict[tuple[str, str], State] = defaultdict(dict)
-        self._last_taken: dict[
-            object, State
-        ] = {}  # (node, action, parameters) → the state after it
+        self._sent: set[object] = set()  # the contents of messages since the last request began
         # The costs since `begun`. `other_messages` are those that are not for requests. `bytes` and
         # `handled` are counted only with `equal_delays`.
         self.messages = self.bytes = self.syncs = self.other_messages = 0
@@ -148,6 +146,7 @@ class MeasuredCluster(Simulator):
             for_request = ready.received.id in self.request_messages
         elif ready.request or ready.name in self.begins:
             for_request = True
+            self._sent.clear()
         else:
             # A step that follows at once (`Simulator.work` passes work=False) counts like the step
             # before it.
@@ -160,6 +159,7 @@ class MeasuredCluster(Simulator):
             old = {x: self._states[name][x] for x in ready.changed}
             for action in set(node.core.timed) - {ready.name}:
                 self._undone[name, action] = old | self._undone[name, action]
+        self._sent.update(map(_read_contents, ready.send))
         self._states[name] = ready.state
         if self.begun is not None and for_request and ready.persist:
             self.syncs += 1
@@ -168,10 +168,8 @@ class MeasuredCluster(Simulator):
     def _is_caused(self, node: SimulatedNode, ready: Ready) -> bool:
         """Would a timer's step be disabled, or send less, without what requests have changed?"""
         key = ready.node, ready.name
-        last = self._last_taken.get((key, ready.params))
-        self._last_taken[key, ready.params] = ready.state
-        if not ready.changed and ready.state == last:  # it only repeats itself
-            return False
+        if not ready.changed and self._sent.issuperset(map(_read_contents, ready.send)):
+            return False  # it only repeats messages
         if undone := self._undone[key]:
             state = self._states[ready.node] | undone
             with suppress(EvaluationError):  # the old values may not fit the others
@@ -273,6 +271,10 @@ class MeasuredCluster(Simulator):
                 self.after(PARTITION * self.unit, self.network.sides.clear)
             case "slow_node":
                 self.slow = self.choose_victim()
+
+
+def _read_contents(e: Envelope) -> object:
+    return e.source, e.target, e.message, e.fields
 
 
 def choose_unit(plan: ClusterPlan) -> float:

@@ -68,12 +68,15 @@ class RequestServer:
             call.answer(Outcome(Status.UNKNOWN if is_known else Status.REFUSED))
             return
         self.queue[call.key] = call
-        self.after(MAX_HOLD, self._end_hold, call)
-        self.after(call.timeout, self._expire, call)
+        self.after(min(MAX_HOLD, call.timeout), self._end_hold, call)
 
     def _end_hold(self, call: Call) -> None:
-        if self.queue.get(call.key) is call:  # a refused call may return with the same key
+        """Most calls have ended by now, and so need no timer that keeps them in memory."""
+        is_queued = self.queue.get(call.key) is call  # a refused call may return with the same key
+        if is_queued:
             self.overdue.add(call.key)
+        if is_queued or self.taken.get(call.key) is call:
+            self.after(max(0.0, call.timeout - MAX_HOLD), self._expire, call)
 
     def _dequeue(self, call: Call) -> Call:
         self.overdue.discard(call.key)
