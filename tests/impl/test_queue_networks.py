@@ -8,6 +8,7 @@ from tiers import long
 
 
 @pytest.mark.slow
+@pytest.mark.verdict
 @pytest.mark.parametrize("seed", [*range(7), *map(long, range(7, 40))])
 def test_a_network_of_queues_agrees_with_simpy(seed, tmp_path):
     network = draw_network(seed)
