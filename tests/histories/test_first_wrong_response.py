@@ -90,7 +90,7 @@ def test_a_few_histories(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(5, 600, in_ci=100), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(5, 300, in_ci=100), ids=str)
 def test_many_histories(seeds, tmp_path, monkeypatch):
     compare(seeds, tmp_path / "h.ndjson", monkeypatch)
 

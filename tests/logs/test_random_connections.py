@@ -31,7 +31,7 @@ class Labelled(NamedTuple):
     to: object
     sender: object
     connection: int
-    id: object  # or (SENT, name, receiver) until a line names it
+    id: object  # or (SENT, name, receiver, number) until a line names it
 
     is_for = network.Envelope.is_for
 
@@ -39,6 +39,7 @@ class Labelled(NamedTuple):
 def send_labelled(spec, state, message, to, sender):
     for receiver in network.list_receivers(spec, message.name, to):
         key = message.name, receiver.identity
+        key += (sum(x[:2] == key for x in state.get(SENT, ())),)
         after = send_plainly(spec, state, message, receiver.identity, sender)
         envelopes = [
             x if isinstance(x, Labelled) else Labelled(*x, (SENT, *key))
@@ -141,11 +142,14 @@ class Case:
         if self.counts:
             line["count"] = len(list_envelopes(after))
         if self.has_ids:
-            line["sent"] = [{"type": name, "to": to} for name, to in sorted(sent, key=str)]
+            line["sent"] = [{"type": name, "to": to} for name, to, _ in sorted(sent, key=str)]
         return {key: value for key, value in line.items() if value is not None}
 
     def name_messages(self, spec, state, line):
-        ids = {(SENT, x["type"], x["to"]): x["id"] for x in line.get("sent", ())}
+        ids = {}
+        for x in line.get("sent", ()):
+            key = SENT, x["type"], x["to"]
+            ids[*key, sum(known[:3] == key for known in ids)] = x["id"]
         envelopes = [
             x._replace(id=ids.get(x.id)) if isinstance(x.id, tuple) else x
             for x in list_envelopes(state)
