@@ -11,10 +11,14 @@ import signal
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
 from called import HERE, Outcome, command, environment
+
+from spectrace import cli as command_line
+from spectrace.core.checking import search
 
 BIG = ["check", "two_phase_commit", "-D", "RM=14", "--no-symmetry", "--max-memory", "2G"]
 
@@ -365,4 +369,23 @@ def test_sigterm_reports_the_result_so_far(ctrl_c_does):
     """`timeout` sends it twice, and a script's background job ignores Ctrl-C."""
     signal.signal(signal.SIGINT, ctrl_c_does)
     code, out, _ = interrupt(*BIG, "--engine", "compiled", signals=[signal.SIGTERM] * 2)
-    assert code == 130 and "no violation in" in out
+    assert code == 130 and "stopped by SIGTERM" in out and "no violation in" in out
+
+
+def test_test_goes_no_further_after_sigterm(tmp_path, monkeypatch, capsys):
+    """Even if the signal comes too late to stop a search, as it will not come again."""
+
+    def check_and_terminate(*arguments):
+        result = check_once(*arguments)
+        with suppress(KeyboardInterrupt):
+            signal.raise_signal(signal.SIGTERM)
+        return result
+
+    check_once = search._check_once
+    monkeypatch.setattr(search, "_check_once", check_and_terminate)
+    for name in ("first", "second"):
+        text = f"protocol {name}\nparam n: int\nvar x: 0..n = 0\naction Flip\n    x := n - x\n"
+        text += "instance one: n = 1\n"
+        (tmp_path / f"{name}.spec").write_text(text)
+    assert command_line.run(["test", str(tmp_path)]) == 130
+    assert "second" not in capsys.readouterr().out

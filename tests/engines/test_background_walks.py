@@ -90,7 +90,7 @@ def test_killed_walks_start_again_and_are_named(
 
     monkeypatch.setattr(child.Child, "_serve", kill_first)
     result = check(write_lock(tmp_path, "spec"), SHORT, max_states=100_000)
-    assert result.property == "Closed" and "a process for the walks died" in str(result)
+    assert result.property == "Closed" and "died beside the search: walks, killed" in str(result)
 
 
 @SLOW

@@ -258,9 +258,9 @@ def finish(connection):
     ("jobs", "is_done"), [([finish], True), ([die, finish], True), ([die] * 3, False)]
 )
 def test_a_child_that_dies_starts_again_twice(jobs, is_done):
-    left = list(jobs)
+    left, deaths = list(jobs), ["exit code 1"] * jobs.count(die)
     with Scheduler(spectrace.Limits(), None) as shared:
         job = child.Child(shared, Method.WALKS, lambda: left.pop(0), lambda: inf, pytest.fail)
         shared.wait([job], None)
-        assert (left, job.done.is_set(), job.deaths) == ([], is_done, jobs.count(die))
-    assert len(shared.describe_deaths()) == (die in jobs)
+        assert (left, job.done.is_set(), job.deaths) == ([], is_done, deaths)
+    assert len(shared.describe_deaths()) == len(deaths)

@@ -97,11 +97,13 @@ def test_an_empty_function_lacks_a_key_of_any_type(engine, write):
     assert result.verdict == "holds" and list_lost(result)
 
 
-def test_two_helpers_that_change_one_variable_are_listed(write):
+@pytest.mark.parametrize("config", [STEPS, "SPECIFICATION Spec PROPERTY Pays CHECK_DEADLOCK FALSE"])
+def test_two_helpers_that_change_one_variable_are_listed(config, write):
     body = LEDGER + "Pay(i) == paid' = [paid EXCEPT ![i] = 1]\n"
     body += "Refund(i) == paid' = [paid EXCEPT ![i] = 0]\n"
-    body += "Next == Pay(1) /\\ Refund(2) /\\ UNCHANGED <<n, owner>>"
-    (entry,) = list_lost(spectrace.check(write(body), engine="python"))
+    body += "Next == Count \\/ (Pay(1) /\\ Refund(2) /\\ UNCHANGED <<n, owner>>)\n"
+    body += "Spec == Init /\\ [][Next]_<<n, rest>> /\\ WF_n(Next)\nPays == <>(n = 3)"
+    (entry,) = list_lost(spectrace.check(write(body, config), engine="python"))
     assert entry.subject == "second paid' in Refund"
 
 
@@ -327,20 +329,62 @@ Inv == n < 3"""
 
 
 @pytest.mark.parametrize(
-    ("index", "config", "code"),
-    [("at", "POSTCONDITION Ends", 0), ("at", "", 20), ("2 - level", "POSTCONDITION Ends", 20)],
+    ("write_step", "code"), [("UNCHANGED on", 0), ("on' = (n = 0)", 20), ("on' = TRUE", 20)]
 )
-def test_a_log_need_not_use_all_of_its_trace_spec(index, config, code, write):
-    """That takes a counter, and a check that the log is followed to its end."""
-    body = f"""VARIABLES at, level
-Log == <<[op |-> "up"], [op |-> "up"]>>
-Init == at = 1 /\\ level = 0
-Is(op) == at <= Len(Log) /\\ Log[{index}].op = op /\\ at' = at + 1
-Next == (Is("up") /\\ level' = 1) \\/ (Is("down") /\\ level' = 2)
-Inv == level = 2 => at > 1
-Ends == TLCGet("stats").diameter = Len(Log) + 1"""
-    path = write(body, f"{STEPS}INVARIANT Inv {config}")
+def test_a_constant_that_only_starts_a_flag_excuses_nothing(write_step, code, write):
+    body = f"""Start == FALSE
+VARIABLES n, on
+Init == n = 0 /\\ on = Start
+Next == (n = 0 /\\ n' = 1 /\\ {write_step}) \\/ (n = 0 /\\ on /\\ n' = 2 /\\ UNCHANGED on)
+Inv == n < 2"""
+    path = write(body, STEPS + "INVARIANT Inv")
     assert spectrace.check(path, engine="python", strict=True).exit == code
+
+
+def test_what_init_chooses_excuses_no_other_variable(write):
+    body = "VARIABLES n, size, got\nInit == n = 0 /\\ size \\in 1..2 /\\ got = 0\n"
+    body += "Next == n' = 1 - n /\\ UNCHANGED <<size, got>>\nInv == got <= size"
+    assert (
+        spectrace.check(write(body, STEPS + "INVARIANT Inv"), engine="python", strict=True).exit
+        == 20
+    )
+
+
+def test_a_misspelt_field_in_a_property_is_a_slip(write):
+    body = with_step(SOUND[0]) + "\nSteps == [][owner' = [owner EXCEPT !.di = 1]]_n"
+    (entry,) = list_lost(spectrace.check(write(body, STEPS + "PROPERTY Steps"), engine="python"))
+    assert not entry.intended
+
+
+READ = 'J!ndJsonDeserialize("FILE")'
+WRITTEN = "<<[to |-> 1], [to |-> 1]>>"
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(
+    ("log", "last", "config", "code"),
+    [
+        (WRITTEN, 1, "POSTCONDITION Ends", 0),
+        (WRITTEN, 1, "", 20),  # a workload
+        (READ, 1, "", 0),
+        (READ, 5, "", 20),  # nothing matches the last entry
+    ],
+)
+def test_a_log_that_is_followed_need_not_use_its_whole_spec(
+    log, last, config, code, engine, write, tmp_path
+):
+    body = f"""VARIABLES at, level
+J == INSTANCE Json
+Log == {log}
+Init == at = 1 /\\ level = 0
+Model == (level = 0 /\\ level' = 1) \\/ (level = 2 /\\ level' = 3) \\/ UNCHANGED level
+Next == at <= Len(Log) /\\ at' = at + 1 /\\ level' = Log[at].to /\\ Model
+Inv == level = 3 => at > 1
+Ends == TLCGet("stats").diameter = Len(Log) + 1"""
+    file = tmp_path / "log.ndjson"
+    path = write(body.replace("FILE", file.as_posix()), f"{STEPS}INVARIANT Inv {config}")
+    file.write_text(f'{{"to": 1}}\n{{"to": {last}}}\n')
+    assert spectrace.check(path, engine=engine, strict=True).exit == code
 
 
 def test_a_disjunction_after_an_assignment_needs_parentheses(write):

@@ -24,6 +24,7 @@ FATES = {
     "violates another invariant": "7",
     "cannot be judged by a property": "8",
     "has no view": "9",
+    "cannot be judged by the constraint": "11",
 }
 CONFIG = "INIT Init NEXT Next INVARIANT Safe Other PROPERTY Step CONSTRAINT Within"
 MODULES = 12  # in a chunk
@@ -53,7 +54,7 @@ Next == (n < 3 /\\ {counted} /\\ n' = n + 1 /\\ fate' = fate) \\/ ({last})
 Safe == fate \\notin {{2, 5}} /\\ (fate = 6 => <<TRUE>>[n + 2])
 Other == fate # 7
 Step == fate # 3 /\\ [][fate' # 3 /\\ (fate' = 8 => <<TRUE>>[n + 2])]_<<n, fate>>
-Within == fate \\notin {{4, 5}}
+Within == fate \\notin {{4, 5}} /\\ (fate = 11 => <<TRUE>>[n + 2])
 View == IF fate = 9 THEN <<1>>[n + 2] ELSE <<n, fate>>"""
     module = folder / "Test.tla"
     module.write_text(module_text(body))

@@ -128,7 +128,7 @@ class Search:
                 raise
             return self._conclude_periodic(error, self._progress)
         for warning in result.warnings:
-            if warning.endswith(DIED):
+            if warning.startswith(DIED):
                 self.writer.write_warning(warning)
         return self._conclude(result, report)
 

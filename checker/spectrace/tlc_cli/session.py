@@ -44,7 +44,7 @@ from spectrace.core.engines.vacuity import NO_PROPERTY
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import LoadOptions, find_tla_options
 from spectrace.core.report.account import NOT_IN_WALKS, USE_CHECK
-from spectrace.core.report.text.verdicts import STOPS
+from spectrace.core.report.text.verdicts import name_stop_cause
 from spectrace.core.report.tla.account import describe_lost_update
 from spectrace.core.tla.algorithms.loading import CHOICES
 from spectrace.core.tla.replay import Failure, rehearse
@@ -272,10 +272,10 @@ class Session(TlaLoader):
         self.release_output()
         if self.verdict == "error":
             self.verdict = "unknown"
-        text = f"The run was cut short by {STOPS.get(cause, cause)}, and is not exhaustive."
+        text = f"The run was cut short by {name_stop_cause(cause)}, and is not exhaustive."
         text += f"\n{remark}" if remark else ""
         if self.verdict == "unknown" and cause in PLANNED_STOPS:
-            reason = f"beyond {STOPS.get(cause, cause)}"
+            reason = f"beyond {name_stop_cause(cause)}"
             entry = NotChecked(Unchecked.STATES, "states", reason, "let it finish")
             self._omissions.append(entry)
         if cause in (*PLANNED_STOPS, StopCause.INTERRUPT):

@@ -75,7 +75,7 @@ RESERVED_BYTES = 128 << 20
 RESERVED_SHARE = 0.05
 MAX_RESERVED_SHARE = 0.75  # for all of them
 RETRY_GROWTH = 1.5  # an evicted child starts again once it has this many times the room
-DIED = "died, perhaps for lack of memory"
+DIED = "a process died beside the search"
 WAIT_SECONDS = 0.05  # between two looks at the others
 
 
@@ -125,7 +125,7 @@ class Account:
         self.seconds = 0.0  # of CPU time
         self.memory = 0
         self.evicted_at = 0  # the most memory that it has had to give up
-        self.deaths = 0  # how often its process has crashed, or was killed by others
+        self.deaths: list[str] = []  # how its processes have crashed, or were killed by others
         self.is_running = False
         self.has_given_up = False  # it then gets another try if the search stops too
         self.done = threading.Event()
@@ -243,7 +243,7 @@ class Scheduler:
                 time.sleep(WAIT_SECONDS)
 
     def describe_deaths(self) -> list[str]:
-        return [f"a process for the {each.method} {DIED}" for each in self.children if each.deaths]
+        return [f"{DIED}: {each.method}, {why}" for each in self.children for why in each.deaths]
 
     def leave_threads(self, threads: int) -> int:
         """Returns how many of its threads the search may use now."""

@@ -20,6 +20,7 @@ from spectrace.core.checking.interface import C, CheckedModel
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.scheduler import Scheduler
 from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.system.signals import was_terminated
 
 
 def check_model(model: CheckedModel[C], options: SearchOptions, end: float | None) -> Result:
@@ -30,6 +31,8 @@ def check_model(model: CheckedModel[C], options: SearchOptions, end: float | Non
     first = _check_once(model, options, end)
     if not (whole := model.with_whole_logs(first)):
         return first
+    if was_terminated():  # and the first result is no verdict yet
+        raise KeyboardInterrupt
     # The given folders have the states of the first search.
     again = replace(options, save=None, resume=None, disk=options.disk is not False)
     second = _check_once(whole, again, end)
@@ -63,7 +66,7 @@ def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -
         conclusion = model.adopt_walk(conclusion, discovery)
     conclusion = model.complete(liveness.conclude(conclusion), options, end)
     conclusion.result.warnings += scheduler.describe_deaths()
-    return conclusion, was_interrupted
+    return conclusion, was_interrupted or was_terminated()
 
 
 def _find_further_failures(

@@ -24,6 +24,7 @@ from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.report import text as report
 from spectrace.core.report.search import SearchReport
 from spectrace.core.report.text.swarm import describe_coverage, swarm_data
+from spectrace.core.report.text.verdicts import name_stop_cause
 
 # The JSON keys that are the same as for `check`.
 SHARED_KEYS = (
@@ -158,7 +159,7 @@ class Simulation(CommandResult):
                 *self.report.describe_walks(),
             ]
             if result.stopped_by:
-                cause = report.STOPS.get(result.stopped_by, result.stopped_by)
+                cause = name_stop_cause(result.stopped_by)
                 details.insert(1, f"stopped by {cause} before all walks were done")
             if result.message:
                 details.append(result.message)

@@ -45,6 +45,7 @@ from spectrace.core.report.expectations import find_mismatches, get_count, verdi
 from spectrace.core.report.failures import failure_from
 from spectrace.core.report.search import SearchReport
 from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.signals import was_terminated
 
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Expect
@@ -288,7 +289,7 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     else:
         case.states = result.distinct_states
         case.transitions = result.transitions
-    case.interrupted = result.stopped_by == StopCause.INTERRUPT
+    case.interrupted = result.stopped_by == StopCause.INTERRUPT or was_terminated()
     if (
         result.verdict is Verdict.UNKNOWN
         and result.stopped_by in (StopCause.TIME, StopCause.MEMORY, StopCause.INTERRUPT)

@@ -60,6 +60,7 @@ def start_job(run: Callable[[], object]) -> int:
         os.setpgid(0, 0)
         signal.signal(signal.SIGTTOU, signal.SIG_IGN)  # it still writes to the terminal
         signal.signal(signal.SIGINT, signal.default_int_handler)
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGINT})
         run()
 
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTSTP})  # until the job is known

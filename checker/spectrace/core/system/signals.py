@@ -102,13 +102,18 @@ def terminating_as_interrupt() -> Iterator[None]:
 class _Termination:
     """Passes SIGTERM to the handler that Ctrl-C has at that moment."""
 
-    _echo_ends = 0.0
+    echo_ends = 0.0  # until the first signal
 
     def __call__(self, _: int, frame: FrameType | None) -> None:
         # `timeout` signals the process, and again its group. That is not Ctrl-C pressed twice.
-        if perf_counter() > self._echo_ends and callable(handler := getsignal(SIGINT)):
-            self._echo_ends = perf_counter() + ECHO_TIME
+        if perf_counter() > self.echo_ends and callable(handler := getsignal(SIGINT)):
+            self.echo_ends = perf_counter() + ECHO_TIME
             handler(SIGINT, frame)
+
+
+def was_terminated() -> bool:
+    """Has SIGTERM come? Unlike Ctrl-C, it is not repeated if further work begins."""
+    return isinstance(handler := getsignal(SIGTERM), _Termination) and handler.echo_ends > 0
 
 
 def has_interrupt(numbers: bytes) -> bool:

@@ -10,7 +10,7 @@ because P is never true. The result lists such a *part* as not checked. There ar
     Subscripts   the v of each `[][A]_v` in a property, which may never change
 
 An invariant is also listed if no step changes any of its variables, or those of one conjunct or
-conclusion, and all initial states agree in them.
+conclusion, unless `Init` chooses each of them.
 
 The *route* to a part is a formula that is true when the part is used. It is turned into a state
 predicate, and a stored state that satisfies this is a *witness*. A *sweep* looks for the witnesses
@@ -253,7 +253,7 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
         report = VacuityReport(
             evaluator, conclusion.result, branches, is_used[branches], is_possible
         )
-        conclusion.untaken = report.excuse_by_log(report.list_untaken())
+        conclusion.untaken = list(report.excuse_by_log(report.list_untaken()))
 
         def is_static(claim: Term) -> bool:
             # A model with only initial states is a way to test a formula on many values.
@@ -261,29 +261,31 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
                 return False
             if report.may_record_violation(claim.free) or predicates.may_change(claim.free, sweep):
                 return False
-            return not predicates.may_differ_initially(claim.free)
+            return not all(map(predicates.may_differ_initially, claim.free))
 
         for name, parts in premises.items():
             # A property is reported for its most telling defect: an unused premise, else that it
             # claims nothing, else an unchanging subscript. Misspelt strings are added if there is
             # no such defect, or only *intended* ones, such as a premise that a constant switches
             # off.
-            entries = list(report.list_vacuous(name, parts, is_used[parts]))
+            entries = list(report.excuse_by_log(report.list_vacuous(name, parts, is_used[parts])))
             if not entries and is_placeholder(parts.root):
                 entries = [describe_constant(name, properties[name][0].location.place)]
-            entries = entries or list(report.list_unchanging(name, is_used[subscripts[name]]))
+            unchanging = report.list_unchanging(name, is_used[subscripts[name]])
+            entries = entries or list(report.excuse_by_log(unchanging))
             if all(entry.intended for entry in entries):
                 entries += report.list_misspelt(name, spellings[name], is_used[spellings[name]])
             is_invariant = all(formula in model.invariants for formula in properties[name])
+            static = []
             if is_invariant and not entries and is_static(parts.root):
-                entries = [report.describe_static(properties[name][0], parts.root, True)]
+                static = [parts.root]
             elif is_invariant and all(entry.intended for entry in entries):
                 unused = {x.location for x in is_used[parts] if not is_used[parts][x]}
                 claims = list_claims(parts.root, unused)  # one with a premise may be switched off
                 claims = (x for x in claims if not (entries and parts.list_outermost([x])))
                 static = list(filter(is_static, claims))
-                entries += [report.describe_static(properties[name][0], x, False) for x in static]
-            conclusion.result.omit(*report.excuse_by_log(entries))
+            more = (report.describe_static(properties[name][0], x, x is parts.root) for x in static)
+            conclusion.result.omit(*entries, *report.excuse_by_log(more))
 
 
 def _examine(
@@ -372,19 +374,15 @@ class _Predicates:
         predicate = self._conditions.make_predicate(route)
         return not (sweep([predicate], True) and sweep([predicate], False))
 
-    def may_differ_initially(self, variables: frozenset[Term]) -> bool:
-        """Does `Init` choose among values for the variables? If that takes long to tell, it may."""
+    def may_differ_initially(self, variable: Term) -> bool:
+        """Does `Init` choose among values for a variable? If that takes long to tell, it may."""
         assert self._model.init
         equations = (x.operands for x in conjuncts(self._model.init) if x.kind is Kind.EQUAL)
-        if variables <= {
-            left for left, right in equations if not (right.free or right.has_effects)
-        }:
+        if any(left is variable and not (x.free or x.has_effects) for left, x in equations):
             return False
-        together = make(Kind.TUPLE, *sort_terms(variables))
         with suppress(WorkLimitExceeded, EvaluationError), Meter(INITIAL_UNITS).running():
-            values = (
-                self._evaluator.evaluate(together, x) for x in self._evaluator.initial_states()
-            )
+            states = self._evaluator.initial_states()
+            values = (self._evaluator.evaluate(variable, state) for state in states)
             return any(before != after for before, after in pairwise(values))
         return True
 

@@ -41,6 +41,7 @@ from spectrace.core.report.units import (
     format_large_number,
     format_seconds,
 )
+from spectrace.core.system.signals import was_terminated
 
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.instance import Instance
@@ -61,6 +62,11 @@ STOPS: dict[str, str] = {  # by `Result.stopped_by`
     StopCause.VIEW: "the view, which may hide a witness",
     StopCause.BOUND: "the bound, beyond which infinite behaviours may continue",
 }
+
+
+def name_stop_cause(cause: str) -> str:
+    is_terminated = cause == StopCause.INTERRUPT and was_terminated()
+    return "SIGTERM" if is_terminated else STOPS.get(cause, cause)
 
 
 # ── the headline ──
@@ -108,7 +114,7 @@ def describe_stop(result: Result) -> str:
         return f"nothing was explored: {result.message}"
     if result.stopped_by == StopCause.EFFECTS:
         return "an effect leaves a temporal property undecided"
-    return f"stopped by {STOPS.get(result.stopped_by, result.stopped_by)}, not exhaustive"
+    return f"stopped by {name_stop_cause(result.stopped_by)}, not exhaustive"
 
 
 def format_unknown(result: Result, states: str) -> str:
@@ -273,7 +279,7 @@ def describe_capacities(instance: Instance, result: Result) -> Iterator[str]:
 def format_origin(result: Result) -> Iterator[str]:
     """Yields the lines that say why a check's counterexample is from random walks, if it is."""
     cause = result.swarm and result.swarm.search_stopped_by
-    return describe_origin(result, STOPS.get(cause or "", ""))
+    return describe_origin(result, name_stop_cause(cause) if cause in STOPS else "")
 
 
 def format_cost(result: Result, total: float) -> str:

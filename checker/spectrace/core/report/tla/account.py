@@ -10,6 +10,7 @@ makes the pass fail unless it is *intended*: the user has asked for the omission
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from contextlib import suppress
 from functools import partial
 from itertools import starmap
 
@@ -24,11 +25,12 @@ from spectrace.core.report.account import (
     describe_untaken,
     intend,
 )
-from spectrace.core.report.tla.trace_specs import is_trace_spec
+from spectrace.core.report.tla.trace_specs import Deepest, find_entries, list_log_ends
+from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.lost_updates import Update
 from spectrace.core.tla.semantics.model import Action, Formula, Model
-from spectrace.core.tla.semantics.terms import walk
+from spectrace.core.tla.semantics.terms import Kind, walk
 
 ASSERTIONS = ("TLC!Assert", "TLCExt!AssertEq", "TLCExt!AssertError")
 UNTESTED_SYMMETRY = intend(
@@ -76,18 +78,33 @@ def describe_lost_update(update: Update) -> NotChecked:
     return NotChecked(Unchecked.ACTION, subject, reason, remedy, location.place, codes=(code,))
 
 
-def list_lost_updates(model: Model) -> Iterator[NotChecked]:
+def list_lost_updates(evaluator: Evaluator, deepest: Deepest) -> Iterator[NotChecked]:
     """An entry is intended if no step has lost anything.
 
     A property may try an EXCEPT on any key, and a trace spec compares next values with its log.
     """
+    model = evaluator.model
     if not (lost := model.lost_updates.list_lost()):
         return
-    tried = {x.location for x in walk(each.term for each in model.properties)}
-    tried -= {x.location for x in walk(filter(None, [model.init, model.next]))}
+    steps = set(walk(filter(None, [model.init, model.next])))
+    tried = [x for x in walk(each.term for each in model.properties) if x.kind is Kind.EXCEPT]
+    misspelt = {x.location for x in tried if not (x.operands[1].free or x.operands[1] in steps)}
+    harmless = {x.location for x in tried} - misspelt - {x.location for x in steps}
+    logged = set(_list_logged_variables(evaluator, deepest))
     for update in lost:
-        is_harmless = update.location in tried or (update.is_second and is_trace_spec(model))
-        yield replace(describe_lost_update(update), intended=is_harmless)
+        is_intended = update.location in harmless or update.variable in logged
+        yield replace(describe_lost_update(update), intended=is_intended)
+
+
+def _list_logged_variables(evaluator: Evaluator, deepest: Deepest) -> Iterator[str]:
+    """Yields those whose next values a trace spec takes from a log that it has got through."""
+    entries = set(find_entries(evaluator.model))
+    with suppress(EvaluationError):
+        if any(evaluator.holds(end, x) for end in list_log_ends(evaluator) for x, _ in deepest):
+            for term in walk(filter(None, [evaluator.model.next])):
+                is_assignment = term.kind is Kind.EQUAL and term.operands[0].kind is Kind.NEXT
+                if is_assignment and not entries.isdisjoint(walk([term])):
+                    yield term.operands[0].data.name
 
 
 def list_placeholders(model: Model) -> Iterator[NotChecked]:
@@ -152,7 +169,7 @@ def list_untaken(
         return
     from spectrace.core.tla.vacuity.switches import Switches
 
-    switches = Switches(evaluator, list(walk(action.term for action in model.actions)))
+    switches = Switches(evaluator, walk(action.term for action in model.actions))
     warning = "" if walked else format_never_enabled(result)
     for name, actions in untaken.items():
         entry = describe_untaken(name, actions[0].location.place, result, walked)

@@ -308,7 +308,7 @@ class TlaReport(SearchReport):
         result = self.result
         yield from account.list_omitted_formulas(model, self._list_used_formulas())
         yield from account.list_cut_states(model, result)
-        yield from account.list_lost_updates(model)
+        yield from account.list_lost_updates(self.evaluator, self.deepest)
         if self.walked or (result.stopped_by and not self.has_failed):
             yield from account.list_placeholders(model)
         if result.distinct_states and not self.walked and account.checks_nothing(model):

@@ -14,7 +14,7 @@ or written out. The *level* of a state is its number in a behaviour, counted fro
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
@@ -24,7 +24,7 @@ from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.printing import show
-from spectrace.core.tla.semantics.terms import Kind, Term, make, walk
+from spectrace.core.tla.semantics.terms import TRUE, Kind, Term, make, number, walk
 from spectrace.core.tla.semantics.values import State, Value
 
 if TYPE_CHECKING:
@@ -41,19 +41,21 @@ def may_follow_log(model: Model) -> bool:
     return bool(model.postconditions or find_entries(model))
 
 
-def is_trace_spec(model: Model) -> bool:
-    """Does a model count through a log, and would the check fail if it did not get to the end?
+def list_log_ends(evaluator: Evaluator) -> Iterator[Term]:
+    """Yields state predicates, each of which shows that a trace spec has got through its log.
 
-    A table of settings has no counter, and a script that is written out has no claim on its end.
+    That is TRUE if a postcondition is about the log. Otherwise the log must come from a file, since
+    a list that is written out is often the workload of an ordinary model.
     """
-    claims = set(walk(x.term for x in (*model.postconditions, *model.temporal_properties)))
-    sums = [x for x in walk(filter(None, [model.next])) if x.data == "Naturals!+"]
-    counted = {name for x in sums for name in x.free if name.kind is Kind.VARIABLE}
-    return any(
-        (index.has_effects or index.free & counted)  # the effect is `TLCGet("level")`
-        and (log in claims or (reads_file([log]) and (claims or model.check_deadlock)))
-        for log, index in (entry.operands for entry in find_entries(model))
-    )
+    claims = set(walk(formula.term for formula in evaluator.model.postconditions))
+    for log, index in (entry.operands for entry in find_entries(evaluator.model)):
+        is_plain = not index.has_effects and all(x.kind is Kind.VARIABLE for x in index.free)
+        if log in claims or (reads_file([log]) and reads_file(claims)):
+            yield TRUE
+        elif is_plain and not log.free and reads_file([log]):
+            with suppress(EvaluationError):
+                if isinstance(entries := evaluator.evaluate(log), tuple):
+                    yield make(Kind.EQUAL, index, number(len(entries) + 1))
 
 
 def find_entries(model: Model) -> list[Term]:

@@ -17,7 +17,7 @@ and so passes `--strict` and is only summed up, if:
 
 - a constant *switches off* the part, as `Lossy = FALSE` does for `Lossy /\ Drop`;
 - the user has declared it;
-- the model is a trace spec, whose log need not use everything;
+- the model is a trace spec that has got through its log, which need not use everything;
 - the branch only records a violation, as in `THEN safe' = FALSE`; or
 - it is the `Terminating` of an algorithm that never ends.
 
@@ -30,7 +30,7 @@ PlusCal algorithm from which a piece of text was translated, if any.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
@@ -40,7 +40,7 @@ from spectrace.core.engines.results import Result
 from spectrace.core.engines.vacuity import describe_reached, describe_scope, describe_vacuous
 from spectrace.core.report.account import describe_switched_off, describe_untaken
 from spectrace.core.report.tla.account import format_never_enabled
-from spectrace.core.report.tla.trace_specs import is_trace_spec
+from spectrace.core.report.tla.trace_specs import list_log_ends
 from spectrace.core.report.units import truncate
 from spectrace.core.tla.effects import DRAWS, list_effects, name_effect
 from spectrace.core.tla.semantics.evaluator import Evaluator
@@ -165,11 +165,15 @@ class VacuityReport:
                 entries[key] = replace(entries[key], declare_as=names)
         return list(entries.values())
 
-    def excuse_by_log(self, entries: list[NotChecked]) -> list[NotChecked]:
-        """Makes the entries of a trace spec intended, unless TLC warns of them too."""
-        if entries and is_trace_spec(self._model):
-            return [x if x.codes else replace(x, intended=True) for x in entries]
-        return entries
+    def excuse_by_log(self, entries: Iterable[NotChecked]) -> Iterator[NotChecked]:
+        for entry in entries:
+            is_excused = not entry.intended and self._has_followed_log
+            reason = f"{entry.reason}, with this log"
+            yield replace(entry, reason=reason, intended=True) if is_excused else entry
+
+    @cached_property
+    def _has_followed_log(self) -> bool:
+        return any(map(self._is_possible, list_log_ends(self._evaluator)))
 
     def _find_switches(self) -> dict[Part, str]:
         """Maps each untaken branch that a constant switches off to the text of that condition."""

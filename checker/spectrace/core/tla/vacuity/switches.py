@@ -35,9 +35,10 @@ again until no new one is found.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import cache
+from typing import NamedTuple
 
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.tla.semantics.errors import EvaluationError
@@ -49,11 +50,17 @@ from spectrace.core.tla.semantics.terms import (
     Term,
     conjuncts,
     make,
+    sort_terms,
     walk,
     with_operands,
 )
 from spectrace.core.tla.semantics.values import Boolean, Value, boolean
-from spectrace.core.tla.vacuity.parts import cut_body, is_unchanged, locate_operands
+from spectrace.core.tla.vacuity.parts import (
+    cut_body,
+    is_unchanged,
+    list_assignments,
+    locate_operands,
+)
 
 ROUTE_UNITS = 50_000  # the most work that the evaluator may spend on one route
 # For each comparison, the position of the operand that is the greater one if it is true.
@@ -61,7 +68,13 @@ _ORDERS = {"Naturals!<": 1, "Naturals!<=": 1, "Naturals!>": 0, "Naturals!>=": 0}
 _LABELS = (Kind.STRING, Kind.MODEL_VALUE)  # literals that name a case, such as "crashed"
 
 Values = dict[Term, Value]  # of variables and bound names
-Path = tuple[object, ...]  # a variable, and then a field's name or None for each `[...]`
+
+
+class _Setting(NamedTuple):
+    """A constant Boolean that is assigned to a variable, or to its entries."""
+
+    text: str
+    depth: int  # the number of keys that lead to an entry
 
 
 class Switches:
@@ -74,15 +87,13 @@ class Switches:
     def __init__(
         self,
         evaluator: Evaluator,
-        taken: Sequence[Term],
+        taken: Iterable[Term],
         is_possible: Callable[[Term], bool] = lambda _: False,
     ) -> None:
         self._evaluator = evaluator
         self._is_possible = is_possible
         init = evaluator.model.init
         assert init
-        steps = (term for term in taken if term.level is Level.ACTION)
-        self._flags = dict(filter(None, map(self._find_flag, [*conjuncts(init), *steps])))
         # The variables that the steps may have changed, and the strings and model values that they
         # or the initial predicate may have written.
         self._written = {*_list_written(taken), *(x for x in walk([init]) if x.kind in _LABELS)}
@@ -105,19 +116,6 @@ class Switches:
             if equation.location and self._names_constant(equation.location.text.split("|->")[-1]):
                 self._budgets.add(variable)
 
-    def _find_flag(self, equation: Term) -> tuple[Path, str] | None:
-        """Returns the flag that an equation sets, if any, and the text of its value."""
-        if equation.kind is not Kind.EQUAL or not equation.location:
-            return None
-        target, value = equation.operands
-        path: Path = (target.data,)
-        while value.kind in (Kind.EXCEPT, Kind.FUNCTION):
-            path, value = (*path, _name_field(value.operands[-2])), value.operands[-1]
-        written = re.split(r"=|\|->", equation.location.text)[-1].strip(" ]")
-        text = value.location.text if value.location else written
-        is_flag = self._names_constant(text) and isinstance(self._evaluate(value, {}), Boolean)
-        return (path, text) if is_flag and target.kind in (Kind.VARIABLE, Kind.NEXT) else None
-
     def is_fixed(self, variable: Term) -> bool:
         """Does a variable have a single initial value, which no step changes?"""
         return variable in self._fixed
@@ -130,10 +128,35 @@ class Switches:
         with suppress(EvaluationError, WorkLimitExceeded), Meter(ROUTE_UNITS).running():
             if switch := self._refute(route, True, at, self._fixed):
                 return switch
-        for flag, text in self._flags.items():
-            if (opposite := _negate_flag(route, flag)) is not route and self._is_possible(opposite):
-                return text
+        for variable in sort_terms(x for x in route.free if x.kind is Kind.VARIABLE):
+            flag = self._find_flag(variable)
+            if flag and self._is_possible(_negate_flag(route, variable, flag.depth)):
+                return flag.text
         return None
+
+    def _find_flag(self, variable: Term) -> _Setting | None:
+        """Returns how a constant sets a flag, if the steps do nothing else to it but reset it."""
+        model = self._evaluator.model
+        assert model.init and model.next
+        starts = [x for x in conjuncts(model.init) if x.operands[:1] == (variable,)]
+        formulas = [*starts, *list_assignments([model.next], frozenset([variable]))]
+        settings = list(dict.fromkeys(map(self._read_setting, formulas)))
+        is_named = [x and self._names_constant(x.text) for x in settings]
+        return settings[-1] if starts and is_named in ([True], [False, True]) else None
+
+    def _read_setting(self, formula: Term) -> _Setting | None:
+        if formula.kind is not Kind.EQUAL or not formula.location:
+            return None
+        value, depth = formula.operands[1], 0
+        while value.kind in (Kind.EXCEPT, Kind.FUNCTION):
+            value, depth = value.operands[-1], depth + 1
+        written = re.split(r"=|\|->", formula.location.text)[-1].strip(" ]")
+        is_boolean = isinstance(self._evaluate(value, {}), Boolean)
+        return (
+            _Setting(value.location.text if value.location else written, depth)
+            if is_boolean
+            else None
+        )
 
     def switch_off(self, actions: Iterable[Term], switch: str) -> None:
         """Notes the switch of some actions, so that `find` also explains what waits for them."""
@@ -278,24 +301,17 @@ class Switches:
         return None
 
 
-def _negate_flag(route: Term, flag: Path) -> Term:
+def _negate_flag(route: Term, variable: Term, depth: int) -> Term:
     @cache
     def rewrite(term: Term) -> Term:
-        if _read_path(term) == flag:
+        base, keys = term, 0
+        while base.kind is Kind.APPLY:
+            base, keys = base.operands[0], keys + 1
+        if base is variable and keys == depth:
             return make(Kind.NOT, term)
-        return with_operands(term, map(rewrite, term.operands)) if term.free else term
+        return with_operands(term, map(rewrite, term.operands)) if variable in term.free else term
 
     return rewrite(route)
-
-
-def _read_path(term: Term) -> Path:
-    if term.kind is Kind.APPLY:
-        return (*_read_path(term.operands[0]), _name_field(term.operands[1]))
-    return (term.data if term.kind is Kind.VARIABLE else None,)
-
-
-def _name_field(key: Term) -> str | None:
-    return key.data if key.kind is Kind.STRING else None
 
 
 def _may_be_mistake(condition: Term) -> bool:

@@ -55,7 +55,7 @@ def is_temporary(path: Path) -> bool:
 
 
 def removing_at_termination(folder: SearchFolder) -> AbstractContextManager[None]:
-    """Removes a new temporary folder at SIGTERM or SIGHUP, since no report would give its name."""
+    """Removes a new temporary folder if a signal ends the process before a report can name it."""
     is_unnamed = folder.temporary and not folder.resumes and is_temporary(folder.path)
     return before_termination(folder.remove) if is_unnamed else nullcontext()
 

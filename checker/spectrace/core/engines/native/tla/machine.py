@@ -190,8 +190,6 @@ class Machine:
         """Compact storage for growing values. With it, stored rows need `restore_rows`."""
         self.initial_generated: int | None = None
         """How many initial states TLC generates, once they have been listed."""
-        self.failed_initial: State | None = None
-        """An initial state that violates a property, though a constraint may exclude it."""
         analysis = Analysis(evaluator.order.rank)
         # `TLCGet("level")` becomes a hidden last variable, but 0 in the initial predicate.
         level = make(Kind.VARIABLE, data=Variable("level", len(model.variables)))

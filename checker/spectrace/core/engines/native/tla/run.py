@@ -498,9 +498,8 @@ class TlaExploration(SearchRunner):
     def _describe(self, event: SearchEvent) -> tuple[str, list[State]]:
         """Returns the `kind` and the `states` of the outcome for an event."""
         assert self.search
-        if event.state_id < 0:
-            failed = self.machine.failed_initial
-            return ("error", []) if failed is None else ("invariant", [failed])
+        if event.state_id < 0:  # the replay finds out what fails among the initial states
+            return "error", []
         on_disk = self.serialised_search
         rows = (on_disk.follow_path if on_disk else self.search.path)(event.state_id)
         return _KINDS[event.kind], [self.machine.decode_row(row) for row in rows]

@@ -106,8 +106,6 @@ class SequentialSearch(TlaMemorySearch):
             self._ends = [part.count]
             self._outside = self._thread.words[h.CUT]
             machine.initial_generated = self._thread.words[h.GENERATED]
-            if stopped == "step":  # here, an initial state violates a property
-                machine.failed_initial = fallback.read_state(self._thread, h.SUCCESSOR)
             yield stopped
             while not stopped:
                 yield (stopped := self._explore(SLICE))
