@@ -8,6 +8,7 @@ clock of the machine, or given to the program.
 import logging
 import re
 import time
+from contextlib import nullcontext
 from datetime import datetime
 from pathlib import Path
 from zoneinfo import ZoneInfo
@@ -133,3 +134,54 @@ def test_another_separator_is_named_with_a_pattern_for_it(extract, separator, na
     with pytest.raises(spectrace.UsageError, match=name) as error:
         extract("csv = ['time', 'text']", "UTC", f"1{separator}a")
     assert extract(error.value.hint.split("`")[1], "UTC", f"1{separator}a") == [("a", 1)]
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("form", "written", "hour"),
+    [
+        ("%Y-%m-%dT%H:%M%Z", "2026-07-01T10:00UTC", 10),
+        ("%Y-%m-%dT%H:%M_%Z", "2026-07-01T10:00_CEST", 8),
+        ("%Y-%m-%dT%H:%MZ", "2026-07-01T10:00Z", 10),
+        ("%d %b %Y %H:%M GMT", "01 Jul 2026 10:00 GMT", 10),
+        ("%Y-%m-%d %H:%M %z %Z", "2026-07-01 10:00 -0400 EDT", 14),
+        ("%b %d %H:%M %Z", "Jul 01 10:00 CEST", 8),
+        ("%H:%M %Z", "10:00 CET", 9),
+        ("%Y-%m-%d %H:%M %Z", "2026-07-01 10:00 utc", None),
+    ],
+)
+def test_a_zone_in_a_format_is_never_dropped(extract, form, written, hour):
+    rules = f"line = '(?P<time>.*) (?P<text>.*)'\ntime_format = '{form}'"
+    with nullcontext() if hour else pytest.raises(spectrace.UsageError, match="not a time"):
+        assert extract(rules, "Europe/Berlin", f"{written} a")[0][1] % 86400 == 3600 * (hour or 0)
+
+
+def test_the_hour_that_repeats(extract):
+    log = "".join(f"2026-10-25T{x} a\n" for x in ["02:10", "02:58", "02:01", "02:40", "03:00"])
+    found = extract("line = '(?P<time>.*) (?P<text>.*)'", "Europe/Zurich", log)
+    assert [time % 86400 // 60 for _, time in found] == [10, 58, 61, 100, 120]
+
+
+def test_each_log_has_its_own_unit(extract):
+    rules = "line = '(?P<time>.*) (?P<text>.*)'"
+    found = extract(rules, "UTC", "1782900001.5 b", "1782900001400 a")
+    assert found == [("a", 1782900001.4), ("b", 1782900001.5)]
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("sent", "received", "is_paired"),
+    [("00.900", "00", True), ("01", "00.600", True), ("01", "00.050", False)],
+)
+def test_pairs_within_a_tick(tmp_path, sent, received, is_paired):
+    rules = "line = '(?P<time>.*) (?P<ev>.*)'\n"
+    rules += "time_format = ['%d.%m.%Y %H:%M:%S', '%d.%m.%Y %H:%M:%S.%f']\n"
+    rules += "[[event]]\ngive = { ev = 'ev' }\n"
+    pair = (
+        "[[pair]]\nsend = \"ev == '{}'\"\nreceive = \"ev == 'got'\"\nsent = '1'\nreceived = '1'\n"
+    )
+    (tmp_path / "rules.toml").write_text(rules + pair.format("resent") + pair.format("sent"))
+    (tmp_path / "a").write_text(f"04.03.2026 10:00:{sent} sent")
+    (tmp_path / "b").write_text(f"04.03.2026 10:00:{received} got")
+    found = spectrace.extract(tmp_path / "rules.toml", [tmp_path / "a", tmp_path / "b"])
+    assert [x.subject for x in found.not_checked] == ([] if is_paired else ["pair"])

@@ -315,17 +315,18 @@ TOML_TYPES: dict[str, tuple[type, ...]] = {  # by the annotation of an attribute
 }
 # In TOML, a key at the bottom of the file belongs to the last table.
 MOVE_UP = "move it up, above the first line in [brackets]"
+INTERNAL = {"file", "text", "at", "checks_clocks", "tied_logs"}  # attributes that are no keys
 TYPE_NAMES = {str: "a string", dict: "a table", list: "a list", bool: "true or false"}
 
 
 def _fill(binding: Binding, target: Any, data: dict[str, Any], where: str) -> None:
     """Sets the attributes of `target` from a TOML table, and checks their types."""
     fields = {KEYS.get(name, name): f for name, f in target.__dataclass_fields__.items()}
-    keys = sorted(fields.keys() - {"file", "text", "at", "checks_clocks", "tied_logs"})
+    keys = sorted(fields.keys() - INTERNAL)
     for key, value in data.items():
-        if isinstance(value, dict) and "at_end" in value:
+        if isinstance(value, dict) and isinstance(value.get("at_end"), list):
             raise binding.error(f"`at_end` is inside [{key}]", "at_end", MOVE_UP)
-        if key not in keys and key in Binding.__dataclass_fields__ and target is not binding:
+        if key not in keys and key in Binding.__dataclass_fields__.keys() - INTERNAL:
             raise binding.error(f"{where} has no `{key}`", key, MOVE_UP)
         binding.check_key(key, keys, where)
         name = fields[key].name

@@ -60,7 +60,8 @@ from spectrace.logs.files.times import ZONE_NAME, tiebreak
 
 CAUSAL = ("vc", "mid")  # vector clock and message id: the fields that order events without times
 SEVERE_LEVEL = re.compile(r"\b(WARN(ING)?|ERROR|CRITICAL|FATAL|warn(ing)?|error)\b")
-FRACTION = re.compile(r"(?:^|:)\d+[.,](\d+)")  # of a second
+FRACTION = re.compile(r"(?:^(?=\d+[.,]\d+$)|:)\d+[.,](\d+)")  # of a second
+FIRST_DATE = 1e9  # in 2001; a smaller time counts from some start, and does not show its unit
 # the name of a rotated file, such as `app.log.2.gz` or `app.log-20260304`
 ROTATED = re.compile(
     r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?"
@@ -153,6 +154,8 @@ def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[Extra
     for reader in pieces:
         reader.time = events[-1].time if events else 0.0  # a time without a date follows it
         events += reader.events()
+    if events and events[-1].time > FIRST_DATE:  # the next program may count in another unit
+        report.rules.times.forget_unit()
     if not events:
         report.empty_logs.append(pieces[-1].name)
     if report.rules.sort is False:
@@ -526,7 +529,7 @@ def _pair_messages(
 
     For each `[[pair]]` of the rules, `send` and `receive` select the events, and `sent` and
     `received` compute their keys. A receipt gets the oldest unpaired send with its key, unless that
-    is later by a tick of the coarser clock or more: a receipt at 10 may follow a send at 10.9.
+    is certainly later.
 
     An event that both receives and sends has the id of its own message in `sent_mid`.
     """
@@ -548,16 +551,23 @@ def _pair_messages(
         for event in sorted(receipts, key=lambda event: event.moment):
             queue = sent[key_of(pair.received(event.fields))]
             send = next((x for x in queue if x is not event), None)
-            if send and round(send.time - event.time, 6) < max(send.tick, event.tick):
+            if send and _may_precede(send, event):
                 queue.remove(send)
                 event.after += (send,)
                 n += 1
                 is_relay = any(x.receive(send.fields) for x in rules.pairs)
                 add_id(event, "mid")
                 add_id(send, "sent_mid" if is_relay else "mid")
-            else:
-                problem = "receipts for which a [[pair]] finds no earlier send"
-                report.note("pair", problem, event.fields["at"])
+    for event in events:
+        if not event.after and any(pair.receive(event.fields) for pair in rules.pairs):
+            problem = "receipts for which a [[pair]] finds no earlier send"
+            report.note("pair", problem, event.fields["at"])
+
+
+def _may_precede(send: ExtractedEvent, receipt: ExtractedEvent) -> bool:
+    """A clock cuts off or rounds: a receipt at 10 may follow a send at 10.9, and 9.5 one at 10."""
+    lead = round(send.time - receipt.time, 6)
+    return lead < receipt.tick or lead <= send.tick / 2
 
 
 def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
