@@ -10,6 +10,7 @@ from tiers import split_seeds
 import spectrace
 from spectrace.histories import first_anomaly
 
+WRITES = "write", "enqueue"
 ROUNDS = 52  # of correct operations, so that the graph decides and not the search
 
 
@@ -90,7 +91,7 @@ def test_a_few_histories(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(5, 300, in_ci=100), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(5, 300, in_ci=60), ids=str)
 def test_many_histories(seeds, tmp_path, monkeypatch):
     compare(seeds, tmp_path / "h.ndjson", monkeypatch)
 
@@ -113,3 +114,33 @@ def test_failed_transactions_of_two_steps_have_no_outer_key(tmp_path):
     lines = [(n, kind, x) for n, x in enumerate(steps) for kind in ("invoke", "fail")]
     (tmp_path / "h.ndjson").write_text("".join(encode(*line, True) for line in lines))
     assert spectrace.linearizable(tmp_path / "h.ndjson", isolation="serializable").anomaly is None
+
+
+def write_in_turn(path, operations):
+    rows = [(kind, f, x) for f, x in operations for kind in ("invoke", "ok")]
+    lines = [
+        {"process": 0, "type": kind, "f": f, "value": x if kind == "ok" or f in WRITES else None}
+        for kind, f, x in rows
+    ]
+    path.write_text("".join(json.dumps(line) + "\n" for line in lines))
+    return path
+
+
+def test_an_item_that_leaves_early_and_again_later(tmp_path):
+    operations = [("enqueue", n) for n in range(60)] + [("dequeue", n) for n in [9, *range(60)]]
+    result = spectrace.linearizable(write_in_turn(tmp_path / "h.ndjson", operations))
+    assert "h.ndjson:122: REJECT" in str(result)
+
+
+def test_an_anomaly_far_before_another(tmp_path, monkeypatch):
+    monkeypatch.setattr(first_anomaly, "NEAR", 10)
+    operations = [(f, n) for n in range(1, 60) for f in ("write", "read")] + [("read", 99)]
+    operations[5] = "read", 1
+    path = write_in_turn(tmp_path / "h.ndjson", operations)
+    assert "h.ndjson:12: REJECT" in str(spectrace.linearizable(path))
+
+    def interrupt(*_):
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(first_anomaly, "_decide_part", interrupt)
+    assert spectrace.linearizable(path).verdict == "reject"

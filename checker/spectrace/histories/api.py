@@ -62,7 +62,7 @@ from spectrace.histories.objects.linearize import LinearizationResult, Subhistor
 from spectrace.histories.objects.operations import History
 from spectrace.histories.objects.spec_object import SpecObject
 from spectrace.histories.objects.total_queue import TOTAL_QUEUE
-from spectrace.histories.result import MAX_STATES, HistoryResult
+from spectrace.histories.result import MAX_STATES, HistoryResult, find_end
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.files.output import validate_output_path
 from spectrace.logs.validation.explanation import INSTANCE_KEY
@@ -71,6 +71,7 @@ from spectrace.logs.validation.explanation import INSTANCE_KEY
 # first search of each key, and its factor for each retry.
 FIRST_SEARCH_STATES = 5_000
 RETRY_FACTOR = 10
+MAX_LOCATED = 3  # keys in which the first anomaly is sought
 STATES_PER_OPERATION = 4  # in addition, as even an easy history needs about two
 
 
@@ -157,6 +158,9 @@ def linearizable(
         interrupted = False
         try:
             with suppress(TimeLimitExceeded), enforce_deadline(deadline):
+                wrong = [key for key in decided.values() if key.anomaly]
+                for key in sorted(wrong, key=lambda x: find_end(x.anomaly))[:MAX_LOCATED]:
+                    key.anomaly = key.find_first()
                 _search(parts, bound, results)
         except KeyboardInterrupt:
             interrupted = True

@@ -21,6 +21,8 @@ from spectrace.histories.isolation.transactions import Transaction, hashable
 from spectrace.histories.objects.operations import NEVER
 
 NEAR = 1_500  # responses on either side of the cycle
+MAX_EARLIER = 10_000  # responses before these, in which another anomaly is sought
+MAX_MOVES = 4  # to such an earlier anomaly
 
 
 def find_first_anomaly(
@@ -28,11 +30,19 @@ def find_first_anomaly(
 ) -> Anomaly:
     """Returns an anomaly of the shortest beginning that has one, with its `last` transaction."""
     ended = sorted((x for x in transactions if x.status == "ok"), key=lambda x: x.operation.ret)
-    members = {*found.transactions}
-    guess = max((n for n, x in enumerate(ended) if x in members), default=0)
-    start = max(0, guess - NEAR)
-    older = [x for x in ended[:start] if x in members]
     writers = {item: x for x in transactions if x.status != "fail" for item in _list_items(x, "w")}
+    counts = found.counts
+    for moves_left in reversed(range(MAX_MOVES + 1)):
+        members = {*found.transactions}
+        guess = max((n for n, x in enumerate(ended) if x in members), default=0)
+        start = max(0, guess - NEAR)
+        is_alone = bool(found.cycle) and found.counts.total() == 1
+        if is_alone or not (moves_left and 0 < start < MAX_EARLIER):
+            break
+        if (earlier := _decide_part(ended[: start + 1], writers, decide)) is None:
+            break
+        found = earlier
+    older = [x for x in ended[:start] if x in members]
 
     @cache
     def decide_until(end: int) -> Anomaly | None:
@@ -51,7 +61,7 @@ def find_first_anomaly(
         return found
     if first.cycle and first.last not in first.transactions:
         first.transactions.append(ended[ends[n]])
-    first.counts = found.counts
+    first.counts = counts
     return first
 
 

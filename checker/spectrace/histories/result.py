@@ -78,7 +78,6 @@ MAX_STATES = 2_000_000  # the default limit on the configurations that the searc
 # A report shows this many of the last linearized operations, and of the concurrent ones.
 PREFIX_ROWS = 8
 CONCURRENT_ROWS = 6
-MAX_LOCATED = 3  # keys in which the first anomaly is sought
 MAX_NAMED = 20  # lost elements
 MAX_WIDTH = 100  # of an operation in the text
 MAX_DRAWN_ACCEPTED = 500
@@ -173,14 +172,7 @@ class HistoryResult(AccountedResult):
         anomalies: dict[str, Anomaly] = {
             k: x.anomaly for k, x in (accepted or {}).items() if x.anomaly
         }
-
-        def find_end(key: str) -> int:
-            return _as_violation(anomalies[key]).operation.ret if key in anomalies else 0
-
-        for key in sorted(anomalies, key=find_end)[:MAX_LOCATED]:
-            assert accepted
-            anomalies[key] = accepted[key].anomaly = accepted[key].find_first()
-        deciding.sort(key=find_end)
+        deciding.sort(key=lambda k: find_end(anomalies[k]) if k in anomalies else 0)
         self.bad = [] if self.verdict == "accept" else deciding
         if anomaly := anomalies.get(deciding[0]) if self.bad else None:
             counts = (x.counts or Counter([x.name]) for x in anomalies.values())
@@ -650,6 +642,11 @@ class HistoryResult(AccountedResult):
             hint = f"if {names} tells which one, name that field `key`"
             lines += ["", f"all operations are on one object; {hint}"]
         return lines
+
+
+def find_end(anomaly: Anomaly) -> int:
+    """The time of the response that is blamed."""
+    return _as_violation(anomaly).operation.ret
 
 
 def _as_violation(anomaly: Anomaly) -> NotLinearizable:

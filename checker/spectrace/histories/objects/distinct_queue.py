@@ -18,7 +18,7 @@ Within these narrower times, two items in the wrong order can always change plac
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from heapq import heappop, heappush
 from operator import itemgetter
 
@@ -26,6 +26,9 @@ from spectrace.histories.objects.decided import CollectionCall, NotLinearizable
 from spectrace.histories.objects.drains import NOT_DRAINED
 from spectrace.histories.objects.fields import is_drain
 from spectrace.histories.objects.operations import NEVER, ClientOperation
+from spectrace.logs.events.expressions import MISSING
+
+MAX_CUTS = 4  # of a history, to find an earlier violation
 
 
 @dataclass(slots=True)
@@ -45,7 +48,10 @@ def linearize_queue(calls: list[CollectionCall]) -> list[CollectionCall] | None:
     enqueues = [call for call in calls if call.action == "Enqueue"]
     if len({call.item for call in enqueues}) < len(enqueues):
         return None
-    items = _match(enqueues, [call for call in calls if call.action == "Dequeue"])
+    try:
+        items = _match(enqueues, [call for call in calls if call.action == "Dequeue"])
+    except NotLinearizable as violation:
+        raise _find_first(calls, violation) from None
     items, earliest = _order_drains(items, calls)
     empty = [call for call in calls if call.result is None]
     empty = sorted(empty, key=lambda call: earliest[id(call.operation)])[::-1]
@@ -84,6 +90,30 @@ def linearize_queue(calls: list[CollectionCall]) -> list[CollectionCall] | None:
     for call in reversed(empty):
         place_dequeue(call, max(left, earliest[id(call.operation)]))
     return [call for point, call in sorted(points, key=itemgetter(0)) if point != NEVER]
+
+
+def _find_first(calls: list[CollectionCall], violation: NotLinearizable) -> NotLinearizable:
+    """Looks before a violation: an item that has left too early is dequeued twice only later."""
+    for _ in range(MAX_CUTS):
+        try:
+            linearize_queue(_cut(calls, violation.operation.ret))
+            break
+        except NotLinearizable as earlier:
+            violation = earlier
+            if earlier.are_lost:  # they may yet leave after the cut
+                violation = replace(earlier, because="{} had to leave first", are_lost=False)
+    return violation
+
+
+def _cut(calls: list[CollectionCall], end: int) -> list[CollectionCall]:
+    """The history before some time, at which the calls under way have no answer."""
+    begun = [call for call in calls if call.operation.call < end]
+    if any(call.operation.follows for call in begun):  # a drain cannot be cut
+        return []
+    for n, call in enumerate(begun):
+        if call.operation.ret >= end:
+            begun[n] = call._replace(operation=replace(call.operation, ret=NEVER), result=MISSING)
+    return begun
 
 
 def _match(enqueues: list[CollectionCall], dequeues: list[CollectionCall]) -> list[_Item]:
