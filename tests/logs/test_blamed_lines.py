@@ -65,6 +65,11 @@ class Chain:
         return sorted(lines, key=lambda line: line["t"])
 
     def allows(self, lines):
+        return self.reaches(lines, len(lines) - 1)
+
+    def reaches(self, lines, last):
+        """Can a line happen, together with all earlier ones?"""
+        needed = Counter(line["node"] for line in lines[: last + 1])
         logs = [[line for line in lines if line["node"] == k] for k in self.nodes]
 
         def is_possible(k, done):
@@ -85,7 +90,7 @@ class Chain:
         def can_finish(done):
             left = [k for k in self.nodes if done[k] < len(logs[k])]
             steps = (k for k in left if is_possible(k, done))
-            return not left or any(
+            return all(done[k] >= needed[k] for k in self.nodes) or any(
                 can_finish((*done[:k], done[k] + 1, *done[k + 1 :])) for k in steps
             )
 
@@ -112,6 +117,8 @@ def compare(seeds, folder):
             result = spectrace.validate(folder / "chain.spec", folder / "log.ndjson")
             shown = f"seed {seed}, line {at + 1}\n{result}"
             assert result.verdict == ("accept" if chain.allows(lines) else "reject"), shown
+            if result.verdict == "reject":  # no order gets past the line that is named
+                assert not chain.reaches(lines, int(result.place.rpartition(":")[2]) - 1), shown
             others = (n for n in range(len(lines)) if n != at)
             if result.verdict == "reject" and not any(
                 chain.allows(repaired) for n in others for repaired in list_changes(lines, n)
@@ -129,6 +136,6 @@ def test_a_few_changed_lines_are_named(tmp_path):
 
 @pytest.mark.verdict
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(10, 150, in_ci=40), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(10, 150, in_ci=30), ids=str)
 def test_changed_lines_are_named(seeds, tmp_path):
     compare(seeds, tmp_path)

@@ -10,6 +10,8 @@ from spectrace.logs.api import validate
 from spectrace.logs.spec import search
 from spectrace.logs.spec.breaks import BreakRunner
 from spectrace.logs.spec.supply import Supply
+from spectrace.logs.validation.turns import Ended
+from spectrace.logs.validation.validate import Validation
 
 SPEC = """protocol store
 network tcp
@@ -90,17 +92,41 @@ def test_the_log_of_a_server_needs_few_breaks_and_candidates(run, monkeypatch):
         ([("send", 1), ("put", 2)], "", True),
         ([("send", 1), ("put", 1), ("put", 1)], "", True),
         ([("send", 1), ("put", 1), ("done", 2)], "", True),
-        ([("put", 1), ("send", 1)], "", False),
-        ([("put", 1), ("repeat", 1), ("put", 1)], "", False),
+        ([("put", 1), ("send", 1)], "", True),
+        ([("repeat", 1), ("send", 2), ("put", 1), ("put", 2), ("put", 2)], "", False),
+        ([("send", 2), ("repeat", 1), ("put", 1)], "", False),
         ([("send", 1), ("put", 2)], '[[silent]]\ndo = "Send"', False),
     ],
 )
 def test_messages_are_counted(run, monkeypatch, events, more, is_short):
     answers = []
-    plain = Supply.is_short
-    monkeypatch.setattr(Supply, "is_short", lambda *x: answers.append(plain(*x)) or answers[-1])
+    plain = Supply.find_impossible
+    monkeypatch.setattr(Supply, "find_impossible", lambda *x: answers.append(plain(*x)))
     assert run(events, '[[silent]]\ndo = "on Done"\n' + more).verdict == "reject"
-    assert answers == [is_short]
+    assert bool(answers[0]) == is_short
+
+
+@pytest.mark.verdict
+def test_a_count_decides_where_the_complete_search_gives_up(run, monkeypatch):
+    def give_up(*_):
+        raise Ended(None)
+
+    monkeypatch.setattr(Validation, "_search_further", give_up)
+    result = run([("send", 1), ("put", 1), ("put", 1)], '[[silent]]\ndo = "on Done"')
+    assert result.place.endswith(":3") and "received more often" in str(result)
+
+
+def test_a_client_may_lose_a_reply_unseen(tmp_path):
+    spec = SPEC.replace("single process Client\n", "single process Client\n    dials Server\n")
+    spec = spec.replace("on Done(_)\n        pass", "on Done(_)\n        got := true")
+    spec = spec.replace("    action Prepare", "    var got: bool = false\n    action Prepare")
+    spec = spec.replace("require next == n", "require next == n and not got")
+    events = [("put", 1), ("closed", 0), ("put", 1)]
+    lines = (json.dumps({"ev": ev, "n": n}) + "\n" for ev, n in events)
+    (tmp_path / "log.ndjson").write_text("".join(lines))
+    (tmp_path / "b.toml").write_text(BINDING + SILENT + '[[silent]]\ndo = "on Done"')
+    result = spectrace.validate(spec, tmp_path / "log.ndjson", tmp_path / "b.toml")
+    assert result.verdict == "accept" and not result.data()["thorough"]
 
 
 def test_progress_shows_the_first_suspect(run, monkeypatch):

@@ -264,7 +264,7 @@ def compare(seeds, folder, monkeypatch):
             assert str(result)
             validation = result.result.validation
             events = list(validation.search(False).order.events(validation.logs))
-            if Supply(validation.search(False)).is_short(events, validation.logs):
+            if Supply(validation.search(False)).find_impossible(events, validation.logs):
                 assert expected == "reject", f"seed {seed}\n{case.text}\n{lines}"
                 found["short of messages"] += 1
             found[expected] += 1

@@ -340,6 +340,10 @@ class LogReport(Validated):
         details = [f"silent steps: {silent}"] if silent else []
         if self.suspect and self.diagnosis and self.suspect.place != self.diagnosis.place:
             details[:0] = self.suspect.lines()
+        if result.is_impossible:
+            details.append(
+                "its message is received more often than the lines before it can send it"
+            )
         if result.is_solved and result.stopped:
             details.append("no choice of the unlogged values explains it; the reason shows one")
         scope = result.validation.list_scope()

@@ -247,6 +247,7 @@ class Diagnoser:
             yield
         finally:
             search.next_pause = inf
+            search.checks_hidden_steps, search.checks_properties = False, True
 
     # ── context ──
 
@@ -262,7 +263,11 @@ class Diagnoser:
         for event, kind in stuck[:MAX_CANDIDATES]:
             point = replace(self.stopped, event=event, kind=kind, before=configs)
             other = Diagnoser(self._validation, point, self._logs)
-            refusals, broken = other.find_reasons()
+            try:
+                with self._limiting_work():
+                    refusals, broken = other.find_reasons()
+            except _TooMuchWork:
+                refusals = broken = []
             if _lacks_message(broken or refusals) and not _lacks_message(notes):
                 continue  # it rather waits for the rejected line
             writers |= other.reasons.list_writers(broken or refusals)

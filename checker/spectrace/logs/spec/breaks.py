@@ -57,8 +57,11 @@ class Breaks:
         self.are_postponed = not self._do_moments_matter()
         self._add_silent_rules()
         # If there are silent steps, the first search need not be complete, and expects none.
+        # But a client has to learn of a break before it can go on.
         calls = {*rules.calls()}
-        calls -= {*calls_in(rule.plan for rule in rules.silent_rules if not thorough)}
+        hidden = calls_in(rule.plan for rule in rules.silent_rules if not thorough)
+        dials = rules.instance.model.dials
+        calls -= {x for x in hidden if not (x.action.origin.ends and dials(*x.action.origin.ends))}
         noticing = {x.action.origin.ends for x in calls if x.action.kind == "handler"}
         self._networks = machine.list_networks()
         self._undrained = {x for kinds, x in self._networks.items() if kinds[::-1] not in noticing}

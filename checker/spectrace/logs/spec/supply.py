@@ -1,4 +1,4 @@
-"""Rejects a log that receives a message more often than it can have been sent, without a search.
+"""Finds a line that receives a message more often than it can have been sent, without a search.
 
 With `network tcp`, any two events may conflict, so a complete search tries every order that the
 clocks allow. But a connection makes no copies, and so counting is often enough:
@@ -51,20 +51,27 @@ class Supply:
         self._rules = search.rules
         self._instance = search.instance
 
-    def is_short(self, stuck: list[LogEvent], logs: list[Log]) -> bool:
-        """Do the logs receive the message of one of these events more often than they send it?"""
-        binding = self._rules.binding
+    def find_impossible(self, stuck: list[LogEvent], logs: list[Log]) -> LogEvent | None:
+        """The first of these events for which no message is left, whatever the order."""
+        binding, order = self._rules.binding, self._search.order
         if binding.receive.open or binding.request or self._search.machine.discard_guards:
-            return False
+            return None
         with suppress(UsageError):  # a line that cannot be read is left to the search
-            demands = {x for decoded in self._decode(stuck) for x in self._list_demands(decoded)}
             hidden = self._list_hidden_actions()
-            spare = {x: 0.0 for x in demands if not any(self._count(x, a.body, {}) for a in hidden)}
-            for decoded in self._decode(self._search.order.events(logs)) if spare else ():
-                for demand in spare:
-                    spare[demand] += self._count_surplus(demand, decoded)
-            return any(count < 0 for count in spare.values())
-        return False
+            events = {event.seq: event for event in stuck}
+            spare = {
+                (decoded.event.seq, demand): 0.0
+                for decoded in self._decode(stuck)
+                for demand in self._list_demands(decoded)
+                if not any(self._count(demand, action.body, {}) for action in hidden)
+            }
+            for other in self._decode(order.events(logs)) if spare else ():
+                for position, demand in spare:
+                    spare[position, demand] += self._count_surplus(demand, other, events[position])
+            short = [position for (position, _), count in spare.items() if count < 0]
+            if short and not (order.misordered or order.gave_up_waiting):
+                return events[min(short)]
+        return None
 
     def _decode(self, events: Iterable[LogEvent]) -> Iterator[DecodedEvent]:
         for event in events:
@@ -101,10 +108,16 @@ class Supply:
         payloads = (frozenset(x for x in row.items() if x[0] < size) for row in rows)
         return [Demand(wanted.kind.name, payload) for payload in payloads]
 
-    def _count_surplus(self, demand: Demand, decoded: DecodedEvent) -> float:
-        """How many such messages an event sends at most, less those that it receives."""
+    def _count_surplus(self, demand: Demand, decoded: DecodedEvent, stuck: LogEvent) -> float:
+        """The most that an event adds to these messages, by the end of the stuck one."""
+        event, may_wait = decoded.event, self._search.order.may_wait
+        if event.seq > stuck.seq and not may_wait(stuck, event):
+            return 0
+        has_happened = event.seq == stuck.seq or (
+            event.seq < stuck.seq and not may_wait(event, stuck)
+        )
         received = (x for x in self._list_demands(decoded) if x.name == demand.name)
-        surplus: float = -any(x.known >= demand.known for x in received)
+        surplus: float = -(has_happened and any(x.known >= demand.known for x in received))
         for call in calls_in(decoded.kind.plans):
             if call.repeats:
                 surplus += inf if self._count(demand, call.action.origin.body, {}) else 0

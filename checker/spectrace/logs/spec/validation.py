@@ -50,6 +50,7 @@ from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.compiled.properties import reads_network
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.events.binding import INSTANCE_KEYS, Binding, EventSection, SilentSteps
+from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log
 from spectrace.logs.look_alikes import warn_of_look_alikes
@@ -178,13 +179,10 @@ class SpecValidation(Validation):
                 self._trusted_lemmas -= {false.name}
         return super().run(follow)
 
-    def _is_refuted(self, first: LogResult) -> bool:
-        if self.instance.network != NetworkKind.TCP or first.verdict != "reject" or self.following:
-            return False
-        assert first.stopped
-        others = (failure.decoded.event for failure in first.search.failures.by_position.values())
-        stuck = [first.stopped.event, *others]
-        return Supply(self.search(False)).is_short(stuck, self.logs)
+    def _find_impossible(self, stuck: list[LogEvent]) -> LogEvent | None:
+        if self.instance.network != NetworkKind.TCP or self.following:
+            return None
+        return Supply(self.search(False)).find_impossible(stuck, self.logs)
 
     def search(self, thorough: bool) -> SpecSearch:
         search = super().search(thorough)

@@ -96,6 +96,7 @@ DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
 SPARING_STEPS = 30  # for each event, after which a search that spares silent steps gives up
 KEPT_EVENTS = 32  # messages that nodes keep are tried in every way so many events before a failure
+BLAMING_STEPS = 5_000  # to find the line to blame, once a rejection is certain
 FEW_STEPS = 1000  # a search with fewer steps is cheap to repeat
 # A frontier of this size is reported as progress. Each further report needs ten times as many.
 MANY_CANDIDATES = 200
@@ -154,6 +155,9 @@ class LogResult:
     thorough: bool = False  # the second, thorough search gave the verdict
     is_depth_first: bool = False  # such a search has accepted, and has checked all properties
     is_solved: bool = False  # the solver has decided, and only one explanation was replayed
+    is_impossible: bool = (
+        False  # the rejected event receives a message too many (../spec/supply.py)
+    )
     seconds: float = 0.0
     why: str = ""  # the limit that made it inconclusive
     interrupted: bool = False  # the user interrupted while the log was being followed
@@ -224,6 +228,7 @@ class Validation(ABC):
         self.turns: Turns[LogResult] = Turns(self)
         # That of each search so far, or None if all silent steps are tried before every event.
         self._postponing: list[Postponing] | None = None
+        self._max_steps = inf  # that one search may try, plus the candidates that it keeps
         self._is_lenient = False
         self._spares_silent_steps = False
         self.linking: set[str] = set()  # the silent actions that make lines about any ids conflict
@@ -286,9 +291,9 @@ class Validation(ABC):
         """Should the solver be asked before they are listed?"""
         return False
 
-    def _is_refuted(self, first: LogResult) -> bool:
-        """Is it certain, without a search, that the failure of the cheap one is final?"""
-        return False
+    def _find_impossible(self, stuck: list[LogEvent]) -> LogEvent | None:
+        """One of these events that can happen in no order, if that is certain without a search."""
+        return None
 
     def list_doubts(self, search: Any) -> Iterable[NotChecked]:
         """What else limits the meaning of an accepted log."""
@@ -413,12 +418,25 @@ class Validation(ABC):
 
     def _search_postponing(self) -> LogResult:
         """Tries silent steps where they are noticed, and everywhere if that leaves a doubt."""
-        searches = self._postponing = list[Postponing]()
+        self._postponing = []
         first = self._search(False)
-        if _is_decided(first) or self._is_refuted(first):
+        if _is_decided(first):
             return first
-        if first.stopped:
-            self.furthest.first = _choose_suspect(first.stopped)
+        if not first.is_impossible:
+            self.furthest.first = _choose_suspect(first.stopped) if first.stopped else None
+            return self._search_further(first)
+        # The rejection is certain, but a complete search may find an earlier line to blame.
+        other = self.fork()
+        other.turns = Turns(other, max_pauses=PATIENT_PAUSES - 1)
+        other._max_steps = first.events + BLAMING_STEPS
+        other.progress = None
+        with suppress(Ended, TooManyInstances):
+            result = other._search_further(first)
+            return first if result.verdict == "inconclusive" else replace(result, validation=self)
+        return first
+
+    def _search_further(self, first: LogResult) -> LogResult:
+        searches = self._postponing = list[Postponing]()
         if accepted := self._search_sparingly(first):
             return accepted
         searches.clear()
@@ -716,7 +734,7 @@ class Validation(ABC):
         of a void search (see `outside`) says "accept" but means nothing, and `_search` discards it.
         """
         result, frontier, trails = self._begin(search)
-        steps = 0
+        steps = kept = 0
         # The depth-first search must not wait for more lines while it has an unexplained one.
         takes_turns = self.needs_one_explanation and not (self.following and search.reorders)
         search.pause = partial(self.turns.pause, search, takes_turns, Counter())
@@ -737,6 +755,9 @@ class Validation(ABC):
                 self.furthest.note(search, e, [] if successors else frontier)
             if search.statistics.is_void:
                 return result
+            kept += len(successors)
+            if search.rounds + kept > self._max_steps:
+                raise Ended(None)
             past.append(PastEvent(e, kind, frontier))
             if not successors:
                 self.follow(False)
@@ -784,6 +805,12 @@ class Validation(ABC):
         last = read[-1]
         # With several orders, the event to blame need not be the last one read (failures.py).
         cause = None if search.refuted else search.failures.cause()
+        if not (search.thorough or _is_final(search)):
+            failures = search.failures.by_position
+            stuck = [x.decoded.event for x in failures.values()] if cause else [last.event]
+            if impossible := self._find_impossible(stuck):
+                cause = cause and failures[impossible.seq]
+                result.is_impossible = True
         if cause is None:
             configs = [c for c in last.before if c.waiting == last.before[0].waiting]
             event = last.event
@@ -807,7 +834,7 @@ class Validation(ABC):
         result.explained -= len(read) - 1 - len(past)
         result.explanations = len(configs)
         # `cut` names the limit that has left out configurations, if one has.
-        if search.statistics.cut and not search.refuted:
+        if search.statistics.cut and not (search.refuted or result.is_impossible):
             result.verdict = "inconclusive"
             result.why = search.statistics.cut
         else:
