@@ -152,7 +152,7 @@ class Comparison:
             names = [name for x, name in self.names.identities.items() if x.sort == sort]
             yield f"sizes.{sort} = {json.dumps(names)}"
         for name in self.variables:
-            yield f'after.{name} = "{self.names.vars[name]}"'
+            yield f'after."{name}" = "{self.names.vars[name]}"'
         for action in self.actions:
             yield f'[[event]]\nwhen = "ev == {self.tla_names[action]!r}"\ndo = "{action.name}"'
             for parameter in self.list_parameters(action):
