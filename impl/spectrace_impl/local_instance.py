@@ -47,7 +47,18 @@ from spectrace.core.spec.typed.instance import (
     Var,
     hidden_var,
 )
-from spectrace.core.spec.typed.ir import Apply, Choose, Const, Expr, Mapping, Node, Read, Send, Stmt
+from spectrace.core.spec.typed.ir import (
+    Apply,
+    Choose,
+    Const,
+    Expr,
+    Fit,
+    Mapping,
+    Node,
+    Read,
+    Send,
+    Stmt,
+)
 from spectrace.core.spec.typed.model import (
     CONNECTION,
     Action,
@@ -57,9 +68,20 @@ from spectrace.core.spec.typed.model import (
     NetworkKind,
     VarDecl,
 )
-from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.operators.table import TRUE, apply
+from spectrace.core.spec.typed.subtyping import is_subtype
 from spectrace.core.spec.typed.traversal import free_names, parts, statements
-from spectrace.core.spec.typed.types import Int, MapOf, Set, Sort, Type, Union, card, is_sparse
+from spectrace.core.spec.typed.types import (
+    Int,
+    MapOf,
+    Set,
+    Sort,
+    Type,
+    Union,
+    card,
+    is_sparse,
+    values,
+)
 from spectrace.core.spec.typed.values import Value
 from spectrace.logs.recent import RecentCache
 from spectrace_impl.local_ends import LocalEnds
@@ -67,6 +89,7 @@ from spectrace_impl.local_ends import LocalEnds
 IN_FLIGHT = "in flight"  # the variable for the number of messages, if a property needs it
 IN_FLIGHT_TYPE = Int(0, 1 << 62)
 CONNECTION_NUMBERS = Int(0, 1 << 40)
+MAX_LISTED_INITIAL = 10_000  # initial values of a variable
 RECENT_INSTANCES = RecentCache[Instance]()
 
 
@@ -87,6 +110,39 @@ def find_obstacles(model: Model) -> list[tuple[str, Node]]:
         if v.process is None and not v.ghost and not v.constant
     ]
     return sorted(obstacles, key=lambda f: f[1].span.line if f[1].span else 0)
+
+
+def _find_wide_range(e: Expr) -> Type | None:
+    match e:
+        case Apply(op="span" | "range", args=(Const(value=low), Const(value=end))):
+            t: Type = Int(low, end - (e.op == "range"))
+        case Const(value=frozenset(items)) if items and all(type(x) is int for x in items):
+            t = Int(min(items), max(items))
+            if card(t) > len(items):
+                return None
+        case Apply(op="all"):
+            t = e.attr
+        case _:
+            return None
+    return t if card(t) > MAX_LISTED_INITIAL else None
+
+
+def find_wide_initials(instance: Instance) -> dict[str, Type]:
+    """The variables of nodes that start with any of too many values to list, with their range."""
+    return {
+        var.name: var.init.attr
+        for var in instance.vars.values()
+        if var.choice and not var.ghost and isinstance(var.init, Apply) and var.init.op == "all"
+        if card(var.init.attr) > MAX_LISTED_INITIAL
+    }
+
+
+def narrow_initials(instance: Instance) -> Instance:
+    """Gives each of those its first value, which stands in until its node has started."""
+    variables = dict(instance.vars)
+    for name, t in find_wide_initials(instance).items():
+        variables[name] = replace(variables[name], init=Const(t, next(values(t))), choice=False)
+    return replace(instance, vars=variables)
 
 
 def size_name_of(ident: Type | None, model: Model) -> str | None:
@@ -179,8 +235,7 @@ class LocalBinder(Binder):
         """Where the spec says what a node draws from."""
         bodies = [action.body for action in self.model.actions]
         choices = (s for body in bodies for s in statements(body) if isinstance(s, Choose))
-        initial = {x.init.span for x in self.model.vars.values() if x.choice}
-        return initial | {s.domain.span for s in choices}
+        return {s.domain.span for s in choices}
 
     def expr(self, e: Expr, env: dict[str, Type]) -> Expr:
         """Keeps a constant sequence from which a node draws, as a set would lose its copies."""
@@ -244,6 +299,15 @@ class LocalInstanceBuilder(InstanceBuilder):
             counter = hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")
             return replace(instance, vars={**instance.vars, IN_FLIGHT: counter})
         return instance
+
+    def _initial(self, var: Var, decl: VarDecl) -> Var:
+        """A wide range stays one, since a node draws from it without listing it."""
+        written = decl.init.value if isinstance(decl.init, Fit) else decl.init
+        if var.choice and not var.ghost and not free_names(written):
+            wide = _find_wide_range(self.binder.expr(written, {}))
+            if wide and is_subtype(wide, self.binder.type(decl.cell)):
+                return replace(var, init=apply("all", attr=wide))
+        return super()._initial(var, decl)
 
     def _check_initial(self, e: Expr, env: dict[str, Type], decl: VarDecl) -> None:
         if _lists_huge_map(e):

@@ -159,9 +159,12 @@ def _summarize_times(name: str, times: Sequence[float]) -> Row:
 
 
 def _list_conditions(model: Model, run: SweepRun) -> list[str]:
-    expressions = read_metrics(FINAL, model, run.settings.get("final", ()))
-    kinds = {name: [e.type for e in terms] for name, terms in expressions.items()}
-    return [f"final.{name}" for name in kinds if kinds[name] == [types.BOOL]]
+    return [
+        f"{key}.{name}"
+        for key in ("final", "level")
+        for name, terms in read_metrics(f"--{key}", model, run.settings.get(key, ())).items()
+        if [e.type for e in terms] == [types.BOOL]
+    ]
 
 
 NETWORK = {"read": parse_with(parse_network)["read"]}

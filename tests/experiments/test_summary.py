@@ -11,6 +11,7 @@ import pytest
 import spectrace
 from spectrace.experiments.sweeps.store import RunStore
 
+pytestmark = pytest.mark.slow  # each sweep starts a worker
 SHOP = """protocol shop
 param rate: int
 single process Till
@@ -42,6 +43,7 @@ seed = "1..3"
 duration = "1s"
 sample_every = "250ms"
 rate.sales = "sold"
+level.open = "sold >= 0"
 [[plot]]
 x = "time"
 y = "rate.sales"
@@ -59,6 +61,7 @@ def test_the_summary_has_means_intervals_and_pooled_percentiles(shop):
     row = rows["rate.sales", 0.5]
     assert (row["value"], row["count"]) == (pytest.approx(fmean(second)), 3)
     assert row["high"] - row["value"] == pytest.approx(4.303 * stdev(second) / 3**0.5)
+    assert rows["level.open", 0.5]["low"] == pytest.approx(0.44, abs=0.01)  # Wilson, for 3 of 3
     waits = [x for run in runs for x in run.outcome.latencies + run.outcome.measured.unanswered]
     assert rows["latency_median", None]["value"] == pytest.approx(median(waits), abs=1e-6)
     assert rows["steps", None]["value"] == pytest.approx(fmean(x.count_steps() for x in runs))
@@ -75,6 +78,14 @@ def test_the_files_of_the_summary_have_its_rows(shop, cli):
         result.save_summary(folder / "a.svg")
 
 
+def test_the_waits_of_unanswered_requests_are_no_series(shop):
+    folder, _ = shop
+    run = {"command": "run", "spec": str(folder / "shop.spec"), "clients": 1, "duration": 5}
+    run |= {"network": 'costs.Sell = "3s"', "level": {"sold": "sold"}}
+    summary = spectrace.sweep({"run": run}, jobs=1).summary
+    assert {row["metric"] for row in summary if row["time"]} == {"level.sold"}
+
+
 def test_a_requested_metric_is_shown_without_a_value(shop):
     _, result = shop
     ((_, (header, first, _)),) = result.tables()
@@ -82,7 +93,6 @@ def test_a_requested_metric_is_shown_without_a_value(shop):
     assert result.columns["leaderless_median"] == [None] * 6
 
 
-@pytest.mark.slow
 def test_a_plot_over_time_has_a_band_and_a_legend_entry_for_each_cell(shop):
     folder, result = shop
     result.save(folder / "a.svg")
@@ -96,7 +106,9 @@ def test_retry_repeats_the_simulations_of_release_0_12(tmp_path):
     spectrace.sweep(sweep, store=store, jobs=1)
     with closing(sqlite3.connect(store)) as db, db:
         db.execute("UPDATE runs SET versions = 'spectrace 0.12.0, Python 3.11.0'")
-    assert "stored runs" in [x.subject for x in spectrace.sweep(sweep, store=store).not_checked]
+    old = spectrace.sweep(sweep, store=store)
+    assert "stored runs" in [x.subject for x in old.not_checked]
+    assert {row["caveat"] for row in old.summary} == {"measured by an earlier release"}
     assert spectrace.sweep(sweep, store=store, jobs=1, retry=True).ran == 1
 
 

@@ -121,6 +121,8 @@ def draw_network(seed: int) -> Network:
         network.delay = 20
         network.timeout = 2 * network.delay + work + 5
         network.stations[0] = Cost(stations[0][0].milliseconds, True), None
+    if seed % 8 == 7:  # overloaded: most requests time out, in a queue or after it
+        network.timeout = 150
     return network
 
 
@@ -169,12 +171,25 @@ def run_simpy(network: Network, seconds: float) -> Figures:
             yield from work(station, big if is_big else small or big)
         yield from work(gate, network.done)
 
+    def serve(turn):
+        yield env.timeout(network.enter.draw(rng))
+        gate.release(turn)
+        yield from pass_stations(rng.random() < 0.25)
+
     def call():
+        """It leaves a queue when its client gives up."""
+        patience = env.timeout(network.timeout / 1000)
         yield env.timeout(network.delay / 1000)
-        with admission.request() as turn:
-            yield turn
-            yield from work(gate, network.enter)
-            yield from pass_stations(rng.random() < 0.25)
+        expiry = env.timeout(network.timeout / 1000)
+        with admission.request() as admitted:
+            yield admitted | patience
+            turn = gate.request()
+            yield turn | patience
+            if patience.processed:
+                turn.cancel()
+                gate.release(turn)
+                return
+            yield env.process(serve(turn)) | expiry
         yield env.timeout(network.delay / 1000)
 
     def ask_forever():
@@ -183,7 +198,8 @@ def run_simpy(network: Network, seconds: float) -> Figures:
             yield reply | env.timeout(network.timeout / 1000)
             if start >= WARM_UP:
                 waits.append(env.now - start)
-            if reply.triggered and env.now >= WARM_UP:
+            is_in_time = env.now - start < network.timeout / 1000 - 1e-9
+            if is_in_time and env.now >= WARM_UP:
                 answers.append(env.now)
             yield env.timeout(rng.expovariate(1 / PAUSE))
 

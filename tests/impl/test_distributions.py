@@ -136,8 +136,10 @@ process P
     action Long
         choose y in 1..10001
     action Rare
+        require last < 4000
         choose y in 1..1000000000
-        require y % 1000000 == 5
+        require y < 500
+        last := 4000
 instance one: P = 1
 """
     result = spectrace.run(spec, duration=0.15, explore=0)

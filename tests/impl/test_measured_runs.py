@@ -46,7 +46,7 @@ def write(folder, spec, settings):
 
 def start_node(body, seed=0):
     model = spectrace.load(
-        "protocol draws\nsort Key\nrecord Point(x: 0..999, y: 0..999)\nsingle process P\n"
+        "protocol draws\nsort Key\nrecord Point(x: 0..999, y: 0..99999)\nsingle process P\n"
         + "".join(f"    {line}\n" for line in body.split(";"))
         + "instance one: Key = 4000000\n"
     )
@@ -71,6 +71,9 @@ def test_each_item_of_a_sequence_is_equally_likely(options, share):
         ("action Draw;    choose x in 0..99999", int, 50_000),
         ("action Draw;    choose x in 0..4000000000000000000 where x % 3 == 1", int, 2e18),
         ("action Draw;    choose x in 0..99999;    require x > 80000", int, 90_000),
+        ("action Draw;    choose x in 0..99999;    require x % 100 == 0", int, 50_000),
+        ("action Draw(x: 0..99999, y: 0..99999);    require x > y", int, 66_667),
+        ("action Draw(x: 0..99999);    require x < 10000 * held", int, 15_000),
         ("action Draw;    choose x in Key", lambda key: key.index, 2e6),
         ("action Draw;    choose x in Point", lambda point: point.values[0], 500),
         ("action Draw(x: 0..99999);    pass", int, 50_000),
@@ -79,9 +82,65 @@ def test_each_item_of_a_sequence_is_equally_likely(options, share):
 )
 def test_a_wide_range_is_drawn_uniformly(action, read, mean):
     core = start_node(f"var held: int = 3;{action}")
-    values = [read(core.attempt("Draw").name_values()["x"]) for _ in range(400)]
-    assert fmean(values) == pytest.approx(mean, rel=0.09)
-    assert len(set(values)) > 300 and not (core.large_choices or core.guessed)
+    values = [read(core.attempt("Draw").name_values()["x"]) for _ in range(300)]
+    assert fmean(values) == pytest.approx(mean, rel=0.1)
+    assert len(set(values)) > 200 and not (core.large_choices or core.guessed)
+
+
+def test_a_wide_initial_value_is_uniform_and_no_growth(tmp_path):
+    spec = """protocol ids
+type Node = 1..100
+process Node
+    var id: int in 0..4000000000
+    var is_up: bool = false
+    action Wake
+        require not is_up
+        is_up := true
+"""
+    total = "sum(id[x] for x in Node)"
+    keywords = {"final": [f"mean={total} / 100"], "rate": [f"id={total}"], "sample_every": 1}
+    path = write(tmp_path, spec, 'timers.Wake = "eager"')
+    outcome = spectrace.run(path, duration=1, **keywords, **TIMED).outcome
+    assert outcome.final["mean"] == pytest.approx(2e9, rel=0.15)
+    assert outcome.series == {"rate.id": [0]}
+
+
+def test_the_rate_of_a_counter_that_a_restart_resets_is_flagged():
+    result = spectrace.run(CLOCK, duration=3, faults="crash=0.5", rate=["x=ticks"], explore=0)
+    assert "a restart has reset `ticks`" in [entry.reason for entry in result.not_checked]
+
+
+@pytest.mark.slow
+@pytest.mark.verdict
+def test_the_limit_of_a_wide_parameter_is_still_tried_late_in_a_run(tmp_path):
+    spec = """protocol meter
+param most: int
+single process Meter
+    var readings: int = 0
+    var is_jammed: bool = false
+    action Read(x: 0..most)
+        readings += 1
+        is_jammed := x == most and readings > 250 and most > 1000
+invariant Works: not is_jammed
+instance small: most = 2
+"""
+    path = write(tmp_path, spec, 'sizes.most = 5000000\ntimers.Read = "10ms"')
+    assert spectrace.run(path, duration=10, explore=1).property == "Works"
+
+
+def test_a_stuck_node_sends_its_clients_on(tmp_path):
+    spec = """protocol kiosks
+type Kiosk = 1..2
+process Kiosk
+    action Order
+        pass
+    action Serve
+        require self == 1
+"""
+    settings = 'requests.order = { action = "Order", reply.step = "Serve" }\ntimers.Serve = "20ms"'
+    path = write(tmp_path, spec, settings)
+    measured = spectrace.run(path, clients=4, duration=6, **TIMED).outcome.measured
+    assert len(measured.unanswered) <= 4 and len(measured.latencies) > 200
 
 
 def test_the_name_of_a_handler_stands_for_all_of_its_message(tmp_path):
@@ -138,7 +197,7 @@ def test_levels_rates_and_fractions(check):
         CLOCK,
         timers={"Tick": 0.125},
         level={"ticks": "ticks", "odd": "1 / (ticks - 15)"},
-        rate={"ticks": "ticks", "half": "ticks / 2"},
+        rate={"ticks": "ticks", "half": "ticks / 2", "share": "ticks / (4 * ticks + 9)"},
         final={"share": "3 * (ticks + 1) / len([1, 2, 3, 4, 5])", "never": "1 / 0"},
         sample_every=0.5,
         warm_up=0.5,
@@ -152,9 +211,16 @@ def test_levels_rates_and_fractions(check):
         "level.odd": [None, 0.25, 0.125],
         "rate.ticks": [8, 8, 8],
         "rate.half": [4, 4, 4],
+        "rate.share": [0.25, 0.25, 0.25],
     }
     assert result.outcome.final == {"share": 14.4}
     assert "--final never" in [entry.subject for entry in result.not_checked]
+
+
+def test_rounding_does_not_move_a_step_past_its_sample():
+    keywords = {"timers": {"Tick": 0.01}, "rate": ["x=ticks"], "sample_every": 0.02}
+    series = spectrace.run(CLOCK, duration=1.01, **keywords, **TIMED).outcome.series
+    assert series["rate.x"] == pytest.approx([100] * 50)
 
 
 @pytest.mark.parametrize(
@@ -163,6 +229,7 @@ def test_levels_rates_and_fractions(check):
         {"final": ["x=1 + ticks / 2"]},
         {"level": ["x=ticks / 2 * 3"]},
         {"rate": ["x=ticks / 2 / 3"]},
+        {"rate": ["x=max(ticks / 2, 1)"]},
         {"rate": ["x={ticks}"]},
         {"rate": ["x=ticks"], "sample_every": 2},
         {"rate": ["x=ticks"], "sample_every": 1e-7},

@@ -19,6 +19,9 @@ A run is long, and has practically unbounded sizes. So three things differ from 
   checked only as often as its share of the work allows, and at the end. One that ranges over too
   many values is skipped. The result of the run lists the sampled and the skipped ones.
 
+`take` and `check` run in each simulated step, so they have plain loops: before Python 3.12, a
+comprehension costs a call.
+
 A *node* is one running process of the spec, and its `identity` says which of its type it is. A
 *keyed* variable is a map with an entry for each such identity. *Fault* has two senses, as in the
 rest of the project. In `take_fault`, it is a message that the network loses or duplicates. In a
@@ -64,7 +67,7 @@ from spectrace.logs.compiled.shared import new_root
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.valuations import Valuations
 from spectrace_impl.local_ends import list_closed
-from spectrace_impl.local_instance import IN_FLIGHT, bind_bounds
+from spectrace_impl.local_instance import IN_FLIGHT, bind_bounds, narrow_initials
 from spectrace_impl.records.conditions import Condition, Evaluator
 from spectrace_impl.records.connections import Arguments, Connections
 from spectrace_impl.records.discarded import DiscardedMessages
@@ -238,7 +241,8 @@ class Follower:
             for n, v in instance.vars.items()
         }
         self.sequences = frozenset(n for n, t in cells.items() if isinstance(t, types.Seq))
-        self.state: State = self._share_sequences(next(start_states(instance)), self.sequences)
+        first = next(start_states(narrow_initials(instance)))
+        self.state: State = self._share_sequences(first, self.sequences)
         # Until all nodes have started, if the initial value of a ghost depends on theirs: the
         # initial state so far, and the functions that repeat the steps since.
         is_derived = any(var.ghost and reads(var.init) for var in instance.vars.values())

@@ -114,6 +114,7 @@ class LocalAction:
     durable: frozenset[str] = frozenset()  # those of `writes` that survive a crash
     # The `require` of a handler with `discard`. If it blocks, the message will never be of use.
     discards: ir.Node | None = None
+    changing: frozenset[str] = frozenset()  # the variables that some action or handler writes
 
     @cached_property
     def params(self) -> tuple[tuple[str, types.Type], ...]:
@@ -235,7 +236,9 @@ class LocalAction:
     def is_drawn_at_random(self) -> bool:
         """Should an attempt begin with uniform draws, since it cannot try all its parameters?"""
         is_wide = self.sampled and all(can_draw(t) for _, t in self.params)
-        return bool(is_wide) and not compares_with_state(list_guard_expressions(self.action.body))
+        guards = list_guard_expressions(self.action.body)
+        params = {name for name, _ in self.action.params}
+        return bool(is_wide) and not compares_with_state(guards, params, self.changing)
 
     def draw_assignments(self, rng: random.Random, known: Mapping[str, Value]) -> Iterator[Any]:
         """Uniform combinations of parameters; none if `assignments` is uniform too."""
@@ -320,6 +323,8 @@ class CompiledProcesses:
         ]
         namespace = self.module.execute()
         durable = frozenset(var.name for var in instance.vars.values() if var.durable)
+        steps = (x for x, action in zip(writes, own) if action.kind not in ("start", "restart"))
+        changing = frozenset(chain.from_iterable(steps))
         self.actions = [
             LocalAction(
                 action=action,
@@ -329,6 +334,7 @@ class CompiledProcesses:
                 sites=self.module.sites,
                 durable=writes[i] & durable,
                 discards=_find_discard_guard(action),
+                changing=changing,
             )
             for i, action in enumerate(own)
         ]

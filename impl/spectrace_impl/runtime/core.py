@@ -501,7 +501,7 @@ class Core:
     def _draw_outcome(self, action: LocalAction, run: Callable[..., Any]) -> LocalStep | None:
         """After an unlucky first choice, countless later ones may be blocked. It then gives up."""
         drawn = run(list_options=partial(self._list_options, action))
-        for outcome in islice(drawn, MAX_CHOICES):
+        for outcome in islice(drawn, 2 * MAX_CHOICES):  # draws, and then the first options
             if isinstance(outcome, LocalStep):
                 return outcome
         if not next(drawn, None):
@@ -515,7 +515,7 @@ class Core:
         self, action: LocalAction, site: int, domain: Iterable[Value], accept: OptionFilter | None
     ) -> Iterator[Value]:
         """The options of a `choose` in random order."""
-        if isinstance(domain, range | tuple) and not domain[MAX_CHOICES:]:
+        if isinstance(domain, range | tuple) and not domain[MAX_CHOICES : MAX_CHOICES + 1]:
             me = self.address.identity
             if accept is None:
                 return shuffle_except(domain, len(domain), self.rng)
@@ -572,7 +572,7 @@ class Core:
             persist,
             self._make_envelopes(outcome, e) if outcome.sent else (),
             clock,
-            None,
+            None,  # keywords would slow each step down
             peer,
             None,
             closed,

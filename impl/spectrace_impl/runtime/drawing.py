@@ -25,7 +25,7 @@ from __future__ import annotations
 
 import random
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 from contextlib import suppress
 from itertools import chain, islice
 
@@ -41,6 +41,7 @@ from spectrace.core.interface.spec import (
     free_names,
     ir,
     parts,
+    reads,
     statements,
     types,
     variants,
@@ -49,7 +50,7 @@ from spectrace_impl.records.conditions import find_name
 
 MAX_UNIFORM = 1_024  # all values of a parameter are tried only if its type has at most this many
 MAX_TRIED = 64  # or this many, if the parameters of an action have too many combinations
-MAX_DRAWS = 200  # independent ones, from a domain that is too large to list
+MAX_DRAWS = 200  # of parameters that are too many to list
 MAX_ANCHORS = 8
 MAX_SCANNED = 1_000  # parts of the values that are searched for anchors
 NEIGHBOURS = range(-2, 9)
@@ -117,20 +118,23 @@ def draw_value(t: types.Type, rng: random.Random) -> Value:
 def draw_options(
     written: ir.Expr, domain: Iterable[Value], most: int, rng: random.Random
 ) -> Iterator[Value] | None:
-    """Uniform draws from the domain of a `choose`, if that is known to have over `most` values."""
+    """`most` uniform draws from the domain of a `choose`, if it is known to have more values."""
     if isinstance(domain, range | tuple | list):
         size = domain.stop - domain.start if isinstance(domain, range) else len(domain)
-        return (domain[rng.randrange(size)] for _ in range(MAX_DRAWS)) if size > most else None
+        return (domain[rng.randrange(size)] for _ in range(most)) if size > most else None
     if isinstance(written, ir.Apply) and written.op == "all" and can_draw(t := written.attr):
-        return (draw_value(t, rng) for _ in range(MAX_DRAWS)) if types.card(t) > most else None
+        return (draw_value(t, rng) for _ in range(most)) if types.card(t) > most else None
     return None
 
 
-def compares_with_state(guards: Iterable[ir.Expr]) -> bool:
-    """Is there a condition like `b > ballot`? Any second name may stand for variables."""
+def compares_with_state(guards: Iterable[ir.Expr], params: Set[str], changing: Set[str]) -> bool:
+    """Is there a condition like `b > ballot`? A name of `let` may stand for variables too."""
     for e in guards:
-        is_order = isinstance(e, ir.Apply) and e.op in ("lt", "le", "gt", "ge")
-        if (is_order and len(free_names(e) - {"self"}) > 1) or compares_with_state(parts(e)):
+        if isinstance(e, ir.Apply) and e.op in ("lt", "le", "gt", "ge"):
+            names = free_names(e) - {"self"}
+            if len(names) > 1 and (reads(e) & changing or names - params - {READS_STATE}):
+                return True
+        if compares_with_state(parts(e), params, changing):
             return True
     return False
 

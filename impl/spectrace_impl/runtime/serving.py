@@ -8,9 +8,10 @@ Such a request names an action of the spec, and the step that ends it with a rep
     ended    `follow` has seen the durable step that ends it, and the client gets the reply
 
 Calls keep their place in the queue while the node is only busy. One whose action is not enabled
-after MAX_HOLD is refused, and its client may ask elsewhere. At its time-out, a queued call is
-refused, and a taken one gets the outcome "unknown". So a node takes each call at most once, and
-needs no memory of clients.
+after MAX_HOLD is refused, and its client may ask elsewhere. So is one behind a *stuck* call, which
+has lasted for a good part of its time-out, if there are other nodes: this one may be cut off. At
+its time-out, a queued call is refused, and a taken one gets the outcome "unknown". So a node takes
+each call at most once, and needs no memory of clients.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ from spectrace_impl.requests.pending import Key, Outcome, PendingRequests
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 
 MAX_HOLD = 0.1  # seconds that a call waits for its action to become enabled
+STUCK_SHARE = 0.25  # of its time-out, after which a taken call is stuck
 SOON = 0.001  # seconds
 
 
@@ -59,6 +61,7 @@ class RequestServer:
         self.queue: dict[Key, Call] = {}
         self.overdue: set[Key] = set()  # the queued calls that have waited for MAX_HOLD
         self.taken: dict[Key, Call] = {}
+        self.stuck: Key | None = None  # it keeps others waiting for as long as it is in `taken`
         self.pending = PendingRequests(interface, core.address.identity)
         self.state: State | None = None  # the variables after the last durable step
 
@@ -78,13 +81,24 @@ class RequestServer:
         if is_queued or self.taken.get(call.key) is call:
             self.after(max(0.0, call.timeout - MAX_HOLD), self._expire, call)
 
+    def _note_stuck(self, key: Key) -> None:
+        if key in self.taken:
+            self.stuck = key
+
+    def withdraw(self, call: Call) -> bool:
+        """Removes a call if it is still queued, and so has had no effect."""
+        is_queued = self.queue.get(call.key) is call
+        if is_queued:
+            self._dequeue(call)
+        return is_queued
+
     def _dequeue(self, call: Call) -> Call:
         self.overdue.discard(call.key)
         return self.queue.pop(call.key)
 
     def _expire(self, call: Call) -> None:
-        if self.queue.get(call.key) is call:
-            self._dequeue(call).answer(Outcome(Status.REFUSED))
+        if self.withdraw(call):
+            call.answer(Outcome(Status.REFUSED))
         elif self.taken.get(call.key) is call:
             if self.pending[call.key].called is None:  # the step of its action is not durable yet
                 self.after(SOON, self._expire, call)  # in the record, that step has to come first
@@ -95,14 +109,13 @@ class RequestServer:
     def next_step(self) -> Ready | None:
         """Takes calls until one needs a step, and returns that. Raises SpecFault."""
         for call in list(self.queue.values()) if self.state is not None else ():
-            if not self.pending.admits(call.request):
-                continue
+            is_admitted = self.pending.admits(call.request)
             try:
-                if ready := self._take(call):
+                if is_admitted and (ready := self._take(call)):
                     return ready
             except EvaluationError as fault:
                 raise SpecFault(self.core.address.name, call.request.name, fault) from None
-            if call.key in self.overdue:
+            if call.key in self.overdue and (is_admitted or self.stuck in self.taken):
                 self._dequeue(call).answer(Outcome(Status.REFUSED))
         return None
 
@@ -123,6 +136,8 @@ class RequestServer:
         self.note(call, None)
         if outcome := self.pending.begin(call.key, request, call.arguments, self.state or {}):
             self._end(call.key, outcome)
+        elif not request.concurrent and len(core.process.identities) > 1:
+            self.after(STUCK_SHARE * call.timeout, self._note_stuck, call.key)
         return ready and replace(ready, request=call.key)
 
     def follow(self, ready: Ready) -> None:

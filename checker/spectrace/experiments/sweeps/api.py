@@ -115,9 +115,9 @@ def run_plan(
     result.released = sum(not run.source.startswith(row["source"]) for run, row in pairs)
     result.samples = {key: stored[key][SAMPLES] for key in row_keys if stored[key][SAMPLES]}
     result.omissions = {key: _read_omissions(stored[key]) for key in row_keys}
-    for key in row_keys:
-        if is_biased(stored[key]):
-            result.omissions[key].append(BIASED)
+    result.biased = {key for key in row_keys if is_biased(stored[key])}
+    for key in result.biased:
+        result.omissions[key].append(BIASED)
     result.total = perf_counter() - started
     return result
 

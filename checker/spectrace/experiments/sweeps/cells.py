@@ -27,6 +27,7 @@ from spectrace.experiments.sweeps.means import Mean, compute_mean, pool_samples
 from spectrace.experiments.sweeps.plan import VARIANT, SweepPlan, key_of
 from spectrace.experiments.sweeps.registry import kind_of
 
+EARLIER = "measured by an earlier release"
 T = TypeVar("T")
 Samples = Mapping[str, Mapping[str, Sequence[Any]]]  # the `SAMPLES` of each row, by its key
 
@@ -78,19 +79,33 @@ class Cell:
         if name.startswith("leaderless") and (n := sum("ends_leaderless" in x for x in rows)):
             caveats.append(f"no leader at the end in {n} of {len(rows)}")
         if mean and not pooled and (figure := self.kind.figure(name)) and figure.samples:
-            caveats.append("measured by an earlier release")
+            caveats.append(EARLIER)
+        is_series = (figure := self.kind.figure(name)) and figure.is_series
+        if mean and is_series:
+            values = [x for row in rows for x in self.samples.get(row["key"], {}).get(name, ())]
+            if None in values:
+                caveats.append(f"no value in {values.count(None):,} of {len(values):,} samples")
         if caveat := ", ".join(filter(None, caveats)):
             mean = replace(mean or Mean(0, None, 0), caveat=caveat)
-        return mean and replace(mean, is_probability=name in self.conditions and mean.count > 0)
+        is_probability = name in self.conditions and not is_series  # that is a share of the time
+        return mean and replace(mean, is_probability=is_probability and mean.count > 0)
 
     def summarise_series(self, name: str, confidence: bool) -> dict[float, Mean]:
         """The mean of a level or rate at each time, over the seeds that have a value then."""
         values: dict[float, list[float | None]] = {}
-        for row in self.list_independent(name):
+        rows = self.list_independent(name)
+        for row in rows:
             samples = self.samples.get(row["key"], {})
             for time, value in zip(samples.get(TIME, ()), samples.get(name, ())):
                 values.setdefault(time, []).append(value)
-        return {time: mean for time, xs in values.items() if (mean := compute_mean(xs, confidence))}
+        means = {}
+        for time, column in values.items():
+            mean = compute_mean(column, confidence) or Mean(0, None, 0)
+            missing = len(rows) - mean.count
+            caveat = f"no value in {missing} of {len(rows)}" if missing else ""
+            is_probability = name in self.conditions and mean.count > 0
+            means[time] = replace(mean, caveat=caveat, is_probability=is_probability)
+        return means
 
     def _pool(self, name: str, confidence: bool) -> Mean | None:
         """None unless the figure has samples, which the rows of earlier releases lack."""

@@ -172,7 +172,8 @@ def _draw_series(canvas: Any, plot: Plot, cells: Sequence[Cell]) -> None:
         label = label_of(plot.y[0], figures)
     else:
         label = {"s": "time", "B": "memory"}.get(unit, "number")
-    axes.set_ylabel(_add_unit(plot.y_label or label, unit_name))
+    y_label = _add_unit(plot.y_label or label, unit_name)
+    axes.set_ylabel(textwrap.fill(y_label, math.ceil(CHARACTERS_PER_CM * plot.height)))
     _add_legend(canvas, plot, handles)
     counts = {m.count for m in means}
     if max(counts) > 1:
@@ -206,12 +207,14 @@ def _add_legend(canvas: Any, plot: Plot, handles: Mapping[str, Any]) -> None:
 def _add_band(axes: Any, index: int, count: int, points: Sequence[Point]) -> Any:
     """Draws a line that has too many points for markers and error bars, and returns it."""
     xs = [point.x for point in points]
+    gap = Mean(math.nan)
+    means = [point.mean if point.mean.count else gap for point in points]
     colour = _choose_colour(index, count)
-    lows, highs = zip(*(point.mean.find_ends() for point in points), strict=True)
+    lows, highs = zip(*(mean.find_ends() for mean in means), strict=True)
     axes.fill_between(xs, lows, highs, color=colour, alpha=0.2, linewidth=0)
     style = {"color": colour, "linestyle": DASHES[index % len(DASHES)], "linewidth": 1.3}
     style["marker"] = "" if points[1:] else MARKERS[0]
-    return axes.plot(xs, [point.mean.value for point in points], **style)[0]
+    return axes.plot(xs, [mean.value for mean in means], **style)[0]
 
 
 def _add_series(
@@ -242,7 +245,10 @@ def _add_series(
         if mean.caveat:  # it stands above its point, or at the axis if there is no value
             place = (x + offset, mean.value if mean.count else 0)
             coordinates = "data", "data" if mean.count else "axes fraction"
-            axes.annotate(mean.caveat, place, (2, 4), coordinates, color=colour, **CAVEAT_STYLE)
+            is_high = mean.count and mean.value > max(values) / 2  # then it hangs below
+            shift, end = ((2, -4), "top") if is_high else ((2, 4), "bottom")
+            style = {"color": colour, "va": end, "in_layout": False, **CAVEAT_STYLE}
+            axes.annotate(mean.caveat, place, shift, coordinates, **style)
             axes.update_datalim([(x + offset, 1)], updatey=False)
     if kind == "bar":
         return axes.bar(

@@ -57,6 +57,9 @@ class Sweep(CommandResult):
 
     samples: Samples = field(default_factory=dict, repr=False)
 
+    biased: set[str] = field(default_factory=set, repr=False)
+    """The keys of the stored runs that `retry` would repeat for their figures."""
+
     verdict = "done"
 
     def _find_cells(self) -> list[Cell]:
@@ -87,7 +90,7 @@ class Sweep(CommandResult):
     @property
     def summary(self) -> list[Row]:
         """A row for each metric of each cell, with its mean or pooled value and 95% interval."""
-        return table.to_rows(table.summarise_cells(self._find_cells(), self.plan))
+        return table.to_rows(table.summarise_cells(self._find_cells(), self.plan, self.biased))
 
     def verbose(self) -> list[str]:
         return self.lines(verbose=True)
@@ -183,7 +186,7 @@ class Sweep(CommandResult):
     def save_summary(self, output: str | Path) -> list[str]:
         """Like `save`, for the `summary`: csv, json or parquet."""
         path = validate_output(output, self.plan, TABLE_FORMATS)
-        columns = table.summarise_cells(self._find_cells(), self.plan)
+        columns = table.summarise_cells(self._find_cells(), self.plan, self.biased)
         _write_table(path, columns, table.to_rows(columns))
         return [str(path)]
 

@@ -15,11 +15,11 @@ import csv
 import io
 import shutil
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_install
-from spectrace.experiments.sweeps.cells import Cell, list_varied
+from spectrace.experiments.sweeps.cells import EARLIER, Cell, list_varied
 from spectrace.experiments.sweeps.kind import (
     CUT_WALKS,
     TIME,
@@ -94,17 +94,24 @@ def to_columns(
     return {name: _unify_types([row.get(name) for row in rows]) for name in names}
 
 
-def summarise_cells(cells: Sequence[Cell], plan: SweepPlan) -> dict[str, list[Any]]:
-    """The columns of a table with a row for each figure of each cell, and each time of a series."""
+def summarise_cells(
+    cells: Sequence[Cell], plan: SweepPlan, biased: Container[str]
+) -> dict[str, list[Any]]:
+    """The columns of a table with a row for each figure of each cell, and each time of a series.
+
+    biased: the keys of the runs whose figures may be wrong.
+    """
     axes = dict.fromkeys(name for cell in cells for name in cell.axes)
     rows = []
     for cell in cells:
         verdict = _format_verdicts(cell.rows)
         for name, figure in select_shown([cell], plan).items():
-            series = cell.summarise_series(name, True)
+            series = cell.summarise_series(name, True) if figure.is_series else {}
             for time, mean in [(None, cell.summarise(name, True)), *series.items()]:
                 row = {"verdict": verdict, "metric": name, "unit": figure.unit, TIME: time}
                 row |= _describe_mean(mean, figure)
+                if any(run["key"] in biased for run in cell.rows) and EARLIER not in row["caveat"]:
+                    row["caveat"] = ", ".join(filter(None, [row["caveat"], EARLIER]))
                 own = {f"sizes.{x}" if x in row else x: cell.axes.get(x) for x in axes}
                 rows.append(own | row)
     return {name: _unify_types([row[name] for row in rows]) for name in next(iter(rows), ())}
@@ -177,8 +184,8 @@ def select_shown(cells: Sequence[Cell], plan: SweepPlan) -> dict[str, Figure]:
     requested = plan.list_requested()
     return {
         name: figure
-        for name, figure in figures_of(plan).items()
-        if cells[0].kind.figure(name)
+        for name in figures_of(plan)
+        if (figure := cells[0].kind.figure(name))  # another command may have another unit
         if name in requested or any(cell.summarise(name, False) for cell in cells)
     }
 

@@ -41,6 +41,7 @@ from spectrace.core.interface.spec import (
     ir,
     types,
 )
+from spectrace_impl.local_instance import find_wide_initials
 from spectrace_impl.records.account import USE_CHECK, describe_gaps
 from spectrace_impl.records.faults import read_budgets
 from spectrace_impl.runtime.account import list_uncrashable
@@ -51,7 +52,7 @@ from spectrace_impl.runtime.simulation.outcome import Exploration
 from spectrace_impl.runtime.simulation.player import Player
 from spectrace_impl.runtime.simulation.replay import Replay
 from spectrace_impl.runtime.simulation.result import BY_TIMERS
-from spectrace_impl.runtime.simulation.short_run import ShortRun
+from spectrace_impl.runtime.simulation.short_run import BiasedRun, ShortRun
 from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.simulation.timing import Schedule, Timing
 from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end
@@ -70,6 +71,7 @@ MAX_DISMISSED = 6  # counterexamples to one property; then the walks go on witho
 SELDOM = 0.001  # the weight of a time-out that is meant to happen when nothing else can
 UNFITTED = "was neither fitted to the stated timers nor ruled out by them"
 MAX_NODES = 16  # more take too long to compile
+MAX_INITIAL = 400_000  # values of a variable in all nodes; the walks would list them
 LIFTED = 64  # walks keep the instance's size in place of so large a one of the settings
 GROWTH = ((2, 1), (2, 2), (1, 1), (1, 2))  # times and plus, for such a size; the first that binds
 EXTRA_FAULTS = ir.Const(types.INT, 2)  # crashes of a process, or breaks, if the instance has none
@@ -118,8 +120,22 @@ class Explorer:
             self._omit("the checker's walks have run out of time or memory", is_intended=False)
         if not failed and (self._player.clients or summary.dismissed or summary.omissions):
             failed = self._play_short_runs()
+        failed = failed or self._play_biased_run()
         summary.has_failed = bool(failed)
         return failed
+
+    def _play_biased_run(self) -> Simulator | None:
+        actions = (x for p in self._plan.nodes.processes.values() for x in p.spontaneous.values())
+        drawn = [x.action.name for x in actions if x.is_drawn_at_random]
+        protocol = self._plan.protocol
+        if all(protocol.needs_client(name) or protocol.timer(name).per for name in drawn):
+            return None
+        plan, seed = self._timing.plan, self._player.seed
+        cluster = self._player.make(BiasedRun, plan, seed, **self._keywords)
+        outcome = cluster.run(self._timing.duration)
+        self.summary.short_runs += 1
+        self.summary.counts += outcome.counts
+        return cluster if outcome.has_failed else None
 
     def _omit(self, reason: str, is_intended: bool) -> None:
         entry = NotChecked(
@@ -133,6 +149,9 @@ class Explorer:
         plan, local = self._plan, self._plan.nodes.instance
         if not self._player.check:
             return
+        for name, t in find_wide_initials(local).items():
+            if types.card(t) * len(plan.addresses) > MAX_INITIAL:
+                raise UnsupportedError(f"`{name}` has too many initial values")
         if len(plan.addresses) > MAX_NODES:
             raise UnsupportedError(f"there are more than {MAX_NODES} nodes")
         decl = find_declaration(local.model, local.name)

@@ -6,13 +6,15 @@
     --rate 'goodput=done'                                           its growth per second until then
 
 They read the global state, as an invariant does, so the shadow of the run evaluates them. The
-language has only integers, so a fraction such as `hits / (hits + misses)` is two expressions.
+language has only integers, so a fraction such as `hits / (hits + misses)` is two expressions. As a
+rate, it is the growth of one by that of the other, unless the denominator is a constant.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from math import prod
 
 from spectrace.core.interface.errors import Error, SpecErrors, UsageError
 from spectrace.core.interface.reports import NotChecked, Unchecked
@@ -29,6 +31,7 @@ from spectrace_impl.expressions import read_global
 from spectrace_impl.local_instance import make_binder
 from spectrace_impl.records.conditions import Condition
 from spectrace_impl.records.follower import Follower
+from spectrace_impl.runtime.core import Ready
 
 Given = Mapping[str, str] | Sequence[str] | str  # expressions by name, or texts NAME=EXPR
 FINAL = "--final"
@@ -73,9 +76,10 @@ def read_metrics(flag: str, model: Model, given: Given) -> dict[str, list[ir.Exp
 def _split_fraction(subject: str, text: str) -> list[str]:
     """Refuses `a + b / c`, which would be taken for `(a + b) / c`."""
     outer = _hide_brackets(text)
-    if not (slash := SLASH.search(outer)):
+    if not SLASH.search(re.sub(r'"[^"]*"', "", text)):
         return [text]
-    if not FRACTION.fullmatch(outer):
+    slash = SLASH.search(outer)
+    if not (slash and FRACTION.fullmatch(outer)):
         hint = "write it as (…) / (…), as in `(a + b) / (2 * c)`"
         raise UsageError(f"{subject}: `/` must divide the whole expression", hint)
     return [text[: slash.start()].strip(), text[slash.end() :].strip()]
@@ -130,58 +134,85 @@ class Metrics:
         self.series: dict[str, list[float | None]] = {
             f"{flag[2:]}.{name}": [] for flag, name in self._terms if flag in (LEVEL, RATE)
         }
-        self._last: dict[str, float | None] = {}  # the expression of each rate, at the last sample
+        self._last: dict[str, list[int]] = {}  # the terms of each rate, at the last sample
 
     def _list_names(self, flag: str) -> list[str]:
         return [name for other, name in self._terms if other == flag]
 
     def begin(self, shadow: Follower) -> None:
         """Notes the values from which the first rates count."""
-        self._last = {name: self._evaluate(shadow, RATE, name) for name in self._list_names(RATE)}
+        self._last = {name: self._read(shadow, RATE, name) for name in self._list_names(RATE)}
+
+    def note_start(self, shadow: Follower, step: Ready) -> None:
+        """A random initial value is no growth, and a counter that a restart resets is too low."""
+        if step.action.action.kind == "start":
+            if not any(self.series.values()):
+                self.begin(shadow)
+            return
+        for name in self._list_names(RATE):
+            read = {x for term in self._terms[RATE, name] for x in term.reads}
+            for lost in sorted(read & step.state.keys()):
+                if not shadow.instance.vars[lost].durable:
+                    self._omit(
+                        f"{RATE} {name}", f"a restart has reset `{lost}`", "count in a ghost"
+                    )
 
     def follow(self, shadow: Follower, now: float) -> None:
         """Call it after each step. There is no global state until all nodes have started."""
         if len(shadow.started) < shadow.processes:
             return
         for name, time in list(self.time_to.items()):
-            if time is None and self._evaluate(shadow, TIME_TO, name):
+            if time is None and any(self._read(shadow, TIME_TO, name)):
                 self.time_to[name] = now
 
     def sample(self, shadow: Follower, seconds: float) -> None:
         """seconds: since the last sample, or since `begin`."""
         for name in self._list_names(LEVEL):
-            self.series[f"level.{name}"].append(self._evaluate(shadow, LEVEL, name))
+            self.series[f"level.{name}"].append(_divide(self._read(shadow, LEVEL, name)))
         before = self._last
         self.begin(shadow)
         for name, new in self._last.items():
-            old = before[name]
-            rate = None if new is None or old is None else (new - old) / seconds
-            self.series[f"rate.{name}"].append(rate)
+            growth: list[float] = [x - old for x, old in zip(new, before[name])]
+            if not any(term.sources for term in self._terms[RATE, name][1:]):
+                growth = [*growth[:1], seconds * prod(new[1:])] if growth else []
+            self.series[f"rate.{name}"].append(_divide(growth))
 
     def is_done(self) -> bool:
         """Is the run to stop, since each condition has held?"""
         return self.stops_early and bool(self.time_to) and None not in self.time_to.values()
 
     def measure_final(self, shadow: Follower) -> dict[str, float]:
-        values = {name: self._evaluate(shadow, FINAL, name) for name in self._list_names(FINAL)}
+        values = {
+            name: _divide(self._read(shadow, FINAL, name)) for name in self._list_names(FINAL)
+        }
         return {name: value for name, value in values.items() if value is not None}
 
-    def _evaluate(self, shadow: Follower, flag: str, name: str) -> float | None:
-        """An error is listed once for each metric, and must not hide the verdict of the run."""
+    def _read(self, shadow: Follower, flag: str, name: str) -> list[int]:
+        """The values of a metric's terms. An error gives none, and must not hide the verdict."""
         try:
             evaluate = shadow.make_evaluator().evaluate
-            value, *divisors = (int(evaluate(term)) for term in self._terms[flag, name])
-            if abs(value) > MAX_VALUE:
+            values = [int(evaluate(term)) for term in self._terms[flag, name]]
+            if max(map(abs, values)) > MAX_VALUE:
                 raise OverflowError("it is too large to be measured")
-            if divisors == [0] and flag != FINAL:  # as at the start of most runs
-                return None
-            return value / divisors[0] if divisors else value
+            if values[1:] == [0] and flag == FINAL:  # in a series, that is usual at first
+                raise ZeroDivisionError("its denominator is 0")
+            return values
         except (EvaluationError, DomainTooLarge, OverflowError, ZeroDivisionError) as why:
             reason = f"it has no value at step {shadow.step_number:,}: {why}"
-            subject = f"{flag} {name}"
-            if all(entry.subject != subject for entry in self.omissions):
-                entry = NotChecked(Unchecked.CONFIGURATION, subject, reason, "correct it")
-                self.omissions.append(entry)
+            self._omit(f"{flag} {name}", reason, "correct it")
             if flag == TIME_TO:
                 del self.time_to[name]
-            return None
+            return []
+
+    def _omit(self, subject: str, reason: str, remedy: str) -> None:
+        if all(entry.subject != subject for entry in self.omissions):
+            self.omissions.append(NotChecked(Unchecked.CONFIGURATION, subject, reason, remedy))
+
+
+def _divide(terms: Sequence[float]) -> float | None:
+    match terms:
+        case [value]:
+            return value
+        case [numerator, denominator] if denominator:
+            return numerator / denominator
+    return None

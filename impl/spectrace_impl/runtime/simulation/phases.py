@@ -36,6 +36,7 @@ from spectrace_impl.runtime.account import (
 )
 from spectrace_impl.runtime.network_file import with_network
 from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.protocol import NEVER
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.simulation.bugs import needs_store, simulator_class
 from spectrace_impl.runtime.simulation.clients import WORKLOADS
@@ -333,7 +334,8 @@ def _list_unreached(plan: ClusterPlan, outcome: RunOutcome) -> Iterator[NotCheck
 def _list_unused_settings(setup: Setup, cluster: Simulator) -> list[NotChecked]:
     outcome = cluster.outcome
     entries = list_unused_links(cluster.network.links)
-    entries += list_unused_timing(cluster.plan.topology, outcome.counts, outcome.outages)
+    off = [name for name, timer in cluster.plan.protocol.timers.items() if timer.low >= NEVER]
+    entries += list_unused_timing(cluster.plan.topology, [*outcome.counts, *off], outcome.outages)
     entries += list_biased_draws(setup.player.plan, outcome.large_choices, outcome.guessed)
     if outcome.exploration.runs:
         entries += list_unexplored_timing(setup.linked.topology, outcome.exploration.dismissed)

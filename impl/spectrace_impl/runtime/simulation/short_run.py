@@ -52,6 +52,12 @@ class SkewedNetwork(SimulatedNetwork):
         return True
 
 
+class BiasedRun(Simulator):
+    """The timed run once more, but with the extreme and stored values that uniform draws miss."""
+
+    prefers_extremes = True
+
+
 class ShortRun(Simulator):
     make_network = SkewedNetwork
     network: SkewedNetwork

@@ -68,6 +68,7 @@ from spectrace_impl.runtime.store.kv import Command, Replica
 from spectrace_impl.runtime.store.locks import Script
 
 RETRY_DELAY = 0.001  # seconds until a busy node is asked again
+TIE = 1e-9  # seconds by which rounding may delay an event that is due with a sample
 EVENTS_PER_STEP = 20  # a run with more has come to rest, and only its timers go on
 MAX_STEPS = 1000  # steps of one node at one instant; more are a loop of eager actions
 
@@ -250,19 +251,20 @@ class Simulator:
         if warm_up:
             self.outcome.measured.start = warm_up
             self.after(warm_up, self._end_warm_up)
-        self._begin_samples()
+        self._begin_samples(duration)
         self._play(duration)
         return self.finish()
 
-    def _begin_samples(self) -> None:
+    def _begin_samples(self, end: float) -> None:
         """A sample follows all events at its time, and takes none of their numbers."""
         if self.shadow and (metrics := self.metrics):
             start = self.outcome.measured.start
             metrics.begin(self.shadow)
             if start:
-                heapq.heappush(self.queue, (start, math.inf, metrics.begin, (self.shadow,)))
+                heapq.heappush(self.queue, (start + TIE, math.inf, metrics.begin, (self.shadow,)))
             for times in pairwise([start, *metrics.sample_times]):
-                heapq.heappush(self.queue, (times[1], math.inf, self._sample, times))
+                at = min(times[1] + TIE, end)
+                heapq.heappush(self.queue, (at, math.inf, self._sample, times))
 
     def _sample(self, previous: float, time: float) -> None:
         if self.metrics and self.shadow:
@@ -276,8 +278,6 @@ class Simulator:
     def _follow_metrics(self) -> None:
         elapsed = self.now - self.outcome.measured.start
         if self.shadow and (metrics := self.metrics) and elapsed >= 0:
-            if not self.shadow.step_number:  # a node has started, perhaps with a random value
-                metrics.begin(self.shadow)
             metrics.follow(self.shadow, elapsed)
             if metrics.is_done():
                 self.end = self.now
@@ -466,8 +466,11 @@ class Simulator:
             self.recorder.step(self.now, ready)
         if self.shadow and (finding := self.shadow.step(ready)):
             self.outcome.finding = self.outcome.finding or finding
-        if self.metrics and (self.metrics.time_to or self.outcome.steps <= len(self.nodes)):
-            self._follow_metrics()
+        if self.metrics and self.shadow:
+            if ready.action.action.kind in ("start", "restart"):
+                self.metrics.note_start(self.shadow, ready)
+            if self.metrics.time_to:
+                self._follow_metrics()
         if self.store:
             self.store.step(ready)
         if (
@@ -553,8 +556,14 @@ class Simulator:
         def answer(outcome: Outcome) -> None:
             self.network.transmit(name, client, conclude, outcome)
 
-        self.after(call.timeout, conclude, Outcome(Status.UNKNOWN))
+        def give_up() -> None:
+            """A real client waits a little longer, for the refusal of a call that is queued."""
+            server = self.nodes[name].server
+            is_refused = server and server.withdraw(arrived)
+            conclude(Outcome(Status.REFUSED if is_refused else Status.UNKNOWN))
+
         arrived = call._replace(answer=answer)
+        self.after(call.timeout, give_up)
         self.network.transmit(client, name, self._on_call, self.nodes[name], arrived)
 
     def _on_call(self, node: SimulatedNode, call: Call) -> None:
@@ -739,7 +748,8 @@ class Simulator:
             former = {(leader.address.name, leader.boots) for leader in leaders}
             self.crash(victim := self.rng.choice(leaders))
             if victim.core is None:  # the others may be deposed already, so they end no period
-                self.former_leaders |= former
+                self.former_leaders = former
+                self.leader_crashed_at = self.now
 
     def is_up(self, name: str) -> bool:
         return self.nodes[name].core is not None
@@ -765,7 +775,8 @@ class Simulator:
         self.after_about(self.faults.outage, self._restart, node)
 
     def _take_down(self, node: SimulatedNode) -> None:
-        if self.leads(node):
+        # If another node leads, this one was probably deposed, and nobody waits for a successor.
+        if self.leads(node) and sum(map(self.leads, self.nodes.values())) == 1:
             if not self.former_leaders:
                 self.leader_crashed_at = self.now
             self.former_leaders.add((node.address.name, node.boots))
