@@ -108,7 +108,7 @@ def summarise_cells(
         for name, figure in select_shown([cell], plan).items():
             series = cell.summarise_series(name, True) if figure.is_series else {}
             for time, mean in [(None, cell.summarise(name, True)), *series.items()]:
-                row = {"verdict": verdict, "metric": name, "unit": figure.unit, TIME: time}
+                row: Row = {"verdict": verdict, "metric": name, "unit": figure.unit, TIME: time}
                 row |= _describe_mean(mean, figure)
                 if any(run["key"] in biased for run in cell.rows) and EARLIER not in row["caveat"]:
                     row["caveat"] = ", ".join(filter(None, [row["caveat"], EARLIER]))
