@@ -138,8 +138,8 @@ class Breaks:
 
     def drop_needless(self, steps: Iterator[Step], drained: Stream | None) -> Iterator[Step]:
         """Of breaks that differ only in losses which nothing needs, keeps the one with none."""
-        unread = self._list_unread()
-        free = (self._undrained | unread) - {drained and drained.var}
+        unlogged, unread = self._list_silent_networks()
+        free = (self._undrained | unlogged | unread) - {drained and drained.var}
 
         def count_useful(step: Step) -> int:
             state = step.require_state()
@@ -157,11 +157,11 @@ class Breaks:
             best[key] = max(best.get(key, step), step, key=count_useful)
         yield from best.values()
 
-    def _list_unread(self) -> set[str]:
-        """The networks that the first search expects to lose everything.
+    def _list_silent_networks(self) -> tuple[set[str], set[str]]:
+        """Two sets of networks whose receiver learns of breaks silently, for the first search.
 
-        Their receiver learns of breaks silently, but neither a silent step nor a line so far takes
-        their messages, which would be in its way.
+        It expects the first to lose nothing, as their receiver has logged no line so far. The
+        second lose everything, as nothing has taken their messages, which would be in its way.
         """
         rules = self.rules
         silent = [rule.plan for rule in rules.silent_rules if not self._is_thorough]
@@ -169,7 +169,11 @@ class Breaks:
         noticing = {call.action.origin.ends for call in calls_in(silent) if call.text}
         receipts = (call.action.origin.receive for call in calls_in([*silent, *seen]))
         read = {rules.instance.messages[x.message].var for x in receipts if x}
-        return {x for kinds, x in self._networks.items() if kinds[::-1] in noticing} - read
+        logged = {call.action.process for call in calls_in(seen)}
+        ends = {x: kinds[::-1] for kinds, x in self._networks.items() if kinds[::-1] in noticing}
+        dials = rules.instance.model.dials
+        unlogged = {x for x, kinds in ends.items() if kinds[0] not in logged and not dials(*kinds)}
+        return unlogged, ends.keys() - read
 
 
 @dataclass

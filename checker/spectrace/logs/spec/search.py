@@ -93,6 +93,7 @@ class SpecSearch(LogSearch):
         if self.instance.network == NetworkKind.TCP:
             assert isinstance(self.machine, ConnectedMachine)
             self.breaks = Breaks(rules, self.machine, thorough)
+            self.has_footprints = False
         delivery = StreamDelivery if self.breaks and rules.messages.paired else Delivery
         self.delivery = delivery(rules, self.statistics, self._note)
         self.direct = DirectSteps(self.delivery, self.machine.checker, self.statistics)

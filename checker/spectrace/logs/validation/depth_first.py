@@ -76,7 +76,7 @@ class DepthFirst:
         self._credit = 0.0
         self._allowance = 0
         self._max_hidden = FIRST_HIDDEN
-        self._free_events = FREE_EVENTS
+        self._free_events = FREE_EVENTS if search.has_footprints else inf
         self._prefers_change = True
         self._patience = PATIENCE
         self._dead_ends = 0  # since the last new event or restart

@@ -119,6 +119,7 @@ class LogSearch(PlanRunner):
         self._read_variables: tuple[Hashable, list[str]] = None, []
         self.postponing: Postponing | None = None  # if set, it selects the silent steps to try
         self.spares_silent_steps = False  # even if thorough, it tries them only where it is stuck
+        self.has_footprints = True  # without them, a complete search tries everything everywhere
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
         # Times alone tell when an event can wait no longer, so this needs no `Lookahead`.

@@ -430,6 +430,7 @@ class Validation(ABC):
         other.turns = Turns(other, max_pauses=PATIENT_PAUSES - 1)
         other._max_steps = first.events + BLAMING_STEPS
         other.progress = None
+        other.needs_one_explanation = False  # there is none to look for
         with suppress(Ended, TooManyInstances):
             result = other._search_further(first)
             return first if result.verdict == "inconclusive" else replace(result, validation=self)
