@@ -32,7 +32,7 @@ def winning(method: Method | None, kinds=("safety", "verdict")):
                 child.make_job()(SimpleNamespace(send=send))
 
     def is_due(race):
-        return race.scheduler._polls and not race.rivals
+        return race.poll in race.scheduler.polls and not race.rivals
 
     def report_and_run(self, limits=None, threads=1, progress=None, *rest):
         try:
