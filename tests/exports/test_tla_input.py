@@ -102,6 +102,8 @@ def test_tlc_confirms_the_outcomes_and_counts(name: str, tmp_path: Path) -> None
 def test_random_expressions_have_tlcs_values(seed: int, mistakes: float, tmp_path: Path) -> None:
     generator = RandomTla(random.Random(seed), old_tlc=not CURRENT_JAR, mistakes=mistakes)
     texts = [generator.expression() for _ in range(EXPRESSIONS_PER_SEED)]
+    # The empty tuple is also the empty function, on which TLC too only warns of a missing key.
+    texts = [text for text in texts if "[<<  >> EXCEPT" not in text]
     # with a parameter, because TLC evaluates other definitions before it starts
     definitions = "".join(f"E{n}(u) == {text}\nV{n} == E{n}(0)\n" for n, text in enumerate(texts))
     loaded = load("Random.tla", text=f"{HEADER}{definitions}====\n", config_text=CONSTANTS)

@@ -82,8 +82,9 @@ def test_every_step_is_drawn_and_no_other(chunk: int) -> None:
         expected = {
             (state, step.state)
             for state in inspector.list_initial()
+            if inspector.allows_state(state, 1)
             for step in inspector.list_steps(state, 1)
-            if inspector.allows_state(state, 1) and inspector.allows_step(state, step.state, 1)
+            if inspector.allows_step(state, step.state, 1)
         }
         walks = walk(texts, mode=MODES[seed % 2], traces=5000, depth=1)
         drawn = set()
