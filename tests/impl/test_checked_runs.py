@@ -64,7 +64,6 @@ def write(folder, text, **parts):
         ("b: 0..top", "require b == 3 * n + 12345", "steps == 0"),
         ("b: 0..top", "require b - 7000 == n", "steps == 0"),
         ("b: 0..top", "n := b", "n < top // 2"),
-        ("b: 0..top", "if b == 4242\n            n := 0", "n != 0"),
         ("b: (0..top)?", "require b > n", "steps == 0"),
         ("p: Pair", "require p.low > n and p.high > p.low", "steps == 0"),
         ("a: 0..top, b: 0..top, c: 0..top", "require a > n and b > a and c > b", "steps == 0"),

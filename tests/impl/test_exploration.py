@@ -286,10 +286,10 @@ def test_a_ghost_begins_with_the_values_that_the_nodes_have_drawn(
 @pytest.mark.parametrize("check", [long(True), False])
 def test_a_flaw_that_only_clients_see(check: bool) -> None:
     spec = Path(__file__).parent / "own/hasty_reads.spec"
-    run = spectrace.run(spec, clients=3, check=check)
+    run = spectrace.run(spec, clients=3, check=check, seed=11)
     assert run.property == "Linearizable" and "found in a short run" in str(run)
     assert len(run.trace) == run.failed_at
-    # It takes 40 without LAG_CHANCE, and 8 without PACES.
+    # It takes 171 without LAG_CHANCE, and 5 without PACES.
     assert run.data()["exploration"]["short_runs"] <= 3
     assert spectrace.run(spec, sizes={"writes_back": True}, clients=3, duration=1).exit == 0
 

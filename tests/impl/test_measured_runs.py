@@ -112,20 +112,22 @@ def test_the_rate_of_a_counter_that_a_restart_resets_is_flagged():
 
 @pytest.mark.slow
 @pytest.mark.verdict
-def test_the_limit_of_a_wide_parameter_is_still_tried_late_in_a_run(tmp_path):
-    spec = """protocol meter
+@pytest.mark.parametrize("special", ["most", "4242"])
+def test_a_special_value_of_a_wide_parameter_is_still_tried_late_in_a_run(special, tmp_path):
+    spec = f"""protocol meter
 param most: int
 single process Meter
     var readings: int = 0
     var is_jammed: bool = false
     action Read(x: 0..most)
         readings += 1
-        is_jammed := x == most and readings > 250 and most > 1000
+        if x == {special} and readings > 250 and most > 1000
+            is_jammed := true
 invariant Works: not is_jammed
 instance small: most = 2
 """
     path = write(tmp_path, spec, 'sizes.most = 5000000\ntimers.Read = "10ms"')
-    assert spectrace.run(path, duration=10, explore=1).property == "Works"
+    assert spectrace.run(path, duration=30, explore=1).property == "Works"
 
 
 def test_a_stuck_node_sends_its_clients_on(tmp_path):

@@ -55,13 +55,13 @@ class SkewedNetwork(SimulatedNetwork):
 class BiasedRun(Simulator):
     """The timed run once more, but with the extreme and stored values that uniform draws miss."""
 
-    prefers_extremes = True
+    is_hunting = True
 
 
 class ShortRun(Simulator):
     make_network = SkewedNetwork
     network: SkewedNetwork
-    prefers_extremes = True
+    is_hunting = True
 
     def play(self, duration: float, max_steps: int, max_delay: float | None) -> None:
         """max_delay: the seconds that a message may take, or None for any time."""

@@ -116,7 +116,7 @@ class Simulator:
     make_replica = Replica
     make_client = SimulatedClient
 
-    prefers_extremes = False  # see `Core`
+    is_hunting = False  # does it look for bugs, so that it need not draw uniformly?
     traced_sizes: dict[str, Any] | None = None  # those of the trace, in a replay
 
     def __init__(
@@ -379,7 +379,7 @@ class Simulator:
         core = self.make_core(self.plan, node.address, random.Random(self.rng.getrandbits(64)))
         core.large_choices = self.outcome.large_choices
         core.merges_clocks = self.recorder is not None
-        core.prefers_extremes = self.prefers_extremes
+        core.prefers_extremes = self.is_hunting
         connections = self.network.connections
         numbers = connections.restart(node.address.name) if connections and node.boots > 1 else None
         return core, core.boot(self._stored(node), node.boots, node.clock, numbers)
