@@ -52,9 +52,9 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.tla.run import TlaExploration
 
 # The budget depends on the duration of the search, which is estimated, so that each run audits the
-# same states. This figure is a quarter of what a long search takes, since a unit of work takes
-# the TLA+ evaluator four times as long as planned.
-SECONDS_PER_TRANSITION = 4e-8
+# same states. A long search takes about 300 ns for a transition. But in its large states, a unit
+# of work takes the TLA+ evaluator up to 15 times as long as planned.
+SECONDS_PER_TRANSITION = 2e-8
 UNITS_PER_FALLBACK = 30  # for each time that the machine code calls the reference evaluator
 # Machine code needs its memos to evaluate a LET only once, so without them it can be far slower
 # than the reference. It gets empty ones when it has taken this many times the budget.

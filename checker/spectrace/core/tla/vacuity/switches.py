@@ -92,6 +92,7 @@ class Switches:
     ) -> None:
         self._evaluator = evaluator
         self._is_possible = is_possible
+        self._get_flag = cache(self._find_flag)  # each call walks through all of `Next`
         init = evaluator.model.init
         assert init
         # The variables that the steps may have changed, and the strings and model values that they
@@ -129,7 +130,7 @@ class Switches:
             if switch := self._refute(route, True, at, self._fixed):
                 return switch
         for variable in sort_terms(x for x in route.free if x.kind is Kind.VARIABLE):
-            flag = self._find_flag(variable)
+            flag = self._get_flag(variable)
             if flag and self._is_possible(_negate_flag(route, variable, flag.depth)):
                 return flag.text
         return None
@@ -139,10 +140,12 @@ class Switches:
         model = self._evaluator.model
         assert model.init and model.next
         starts = [x for x in conjuncts(model.init) if x.operands[:1] == (variable,)]
+        if not any(map(self._read_setting, starts)):
+            return None
         formulas = [*starts, *list_assignments([model.next], frozenset([variable]))]
         settings = list(dict.fromkeys(map(self._read_setting, formulas)))
         is_named = [x and self._names_constant(x.text) for x in settings]
-        return settings[-1] if starts and is_named in ([True], [False, True]) else None
+        return settings[-1] if is_named in ([True], [False, True]) else None
 
     def _read_setting(self, formula: Term) -> _Setting | None:
         if formula.kind is not Kind.EQUAL or not formula.location:
