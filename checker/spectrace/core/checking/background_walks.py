@@ -59,7 +59,7 @@ COLD_SECONDS = 3.0
 COLD_SLOWDOWN = 3
 CROWDED_SECONDS = 2.5  # without an idle core, the walks wait so much longer for a better forecast
 NARROW_LEVEL = 8  # with so few states in a level, as in a trace spec, the search outruns the walks
-FIRST_LOOK_SECONDS = 7.0  # of CPU time, in advance; the walks look for hangs only after some work
+FIRST_LOOK_SECONDS = 9.0  # of CPU time, in advance; the walks look for hangs only after some work
 HOPELESS_SECONDS = 300.0  # a depth that takes longer is out of reach
 # After a limit other than time, the walks still get this much CPU time in all.
 LEAST_SECONDS = 4.0
