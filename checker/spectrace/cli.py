@@ -43,7 +43,7 @@ GROUPS = {  # what a user wants: the commands for it, each with a summary
     "More ways to check a spec": {
         "check": "Explore every reachable state of one instance.",
         "test": "Like `check`, for every instance and what it expects.",
-        "simulate": "Take random walks through a spec; unlike `run`, without time.",
+        "simulate": "Take random walks; unlike `run`, with no nodes or timers.",
         "explore": "Step through a spec, in a browser or in the terminal.",
         "scenario": "Check whether some steps are possible, and if not, why.",
         "prove": "Prove properties with a solver, also for any size.",

@@ -199,7 +199,7 @@ class BackgroundWalks:
         if not discovery.is_hang:  # this ends the checks of early_liveness.py, for shorter lassos
             self.scheduler.found = self.scheduler.found or found
         elif not known and self.options.rivals != "first":
-            self.scheduler.announce(f"{found}: random walks have found this hang")
+            self.scheduler.announce(f"{found}: found by walks; --rivals first would stop here")
 
     def _start(self) -> None:
         from spectrace.core.checking.child import Child
