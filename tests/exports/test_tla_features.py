@@ -99,7 +99,8 @@ def test_every_fault_and_network_is_used() -> None:
     assert faults >= untargeted | {
         (f, True) for f in ("crash", "stop", "byzantine", "loss", "duplication")
     }
-    assert {x.kind.name for x in trees if isinstance(x, s.NetworkDecl)} == {"set", "bag", "fifo"}
+    networks = {x.kind.name for x in trees if isinstance(x, s.NetworkDecl)}
+    assert networks == {"set", "bag", "fifo", "tcp"}
 
 
 @pytest.mark.slow
