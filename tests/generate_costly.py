@@ -22,12 +22,13 @@ import spectrace
 sys.path.append(str(Path(__file__).with_name("support")))
 
 from seconds import join_case, name_case, read_seconds, split_case, write_seconds
+from tiers import is_named_by_position
 
 FILE = Path(__file__).with_name("costly.toml")
 # All are seconds on a 2 GHz Xeon with two cores, as CI runs the cases.
-SLOW_ABOVE = 1.0
-DEFAULT_BELOW = 0.25  # between the two, a case stays, so that a busy machine changes little
-SLOW_SECONDS = 7200  # of three workers together
+SLOW_ABOVE = 0.6
+DEFAULT_BELOW = 0.1  # between the two, a case stays, so that a busy machine changes little
+SLOW_SECONDS = 7700  # of three workers together
 WIDTH = 120
 
 MAIN_PROTOCOLS = ("raft", "paxos", "multi_paxos", "zab")
@@ -76,13 +77,15 @@ def read_listing(text):
 
 
 def collect_markers():
-    """Returns the names of the markers of each case."""
+    """Returns the names of the markers of each case, with "fixed" if it cannot be listed."""
     markers = {}
 
     class Collector:
         def pytest_collection_finish(self, session):
             for item in session.items:
-                markers[name_case(item.nodeid)] = {marker.name for marker in item.iter_markers()}
+                names = markers[name_case(item.nodeid)] = {x.name for x in item.iter_markers()}
+                if is_named_by_position(item) or "snapshot" in item.fixturenames:
+                    names.add("fixed")
 
     arguments = [str(FILE.parent), "--collect-only", "-qqq", "-n0", "-m", "long or not long"]
     if pytest.main(arguments, [Collector()]) != pytest.ExitCode.OK:
@@ -92,7 +95,7 @@ def collect_markers():
 
 def choose_slow(listed, markers, seconds):
     """Returns the cases that cost too much for the default tier."""
-    default = {x for x in seconds if not markers[x] & {"slow", "long"}}
+    default = {x for x in seconds if not markers[x] & {"slow", "long", "fixed"}}
     costly = {x for x in default if seconds[x] > SLOW_ABOVE}
     return costly | {x for x in listed["slow"] if seconds.get(x, SLOW_ABOVE) >= DEFAULT_BELOW}
 
@@ -106,7 +109,8 @@ def choose_long(listed, markers, seconds):
     excess = sum(seconds[x] for x in candidates) - SLOW_SECONDS
     chosen = listed["long"] - candidates
     for case in dearest_first:
-        if excess > 0 and not ("verdict" in markers[case] or is_promised(case) or case in cheapest):
+        is_kept = markers[case] & {"verdict", "fixed"} or is_promised(case) or case in cheapest
+        if excess > 0 and not is_kept:
             chosen.add(case)
             excess -= seconds[case]
     if excess > 0:

@@ -13,7 +13,7 @@ import run_touched
 import seconds
 import tiers
 
-MAX_FURTHER = 788
+MAX_FURTHER = 812
 TEST = """import pytest
 @pytest.mark.slow
 @pytest.mark.{}

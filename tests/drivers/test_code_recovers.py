@@ -83,6 +83,7 @@ def lead(tmp_path):
     return drive
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("goal", [OPERATION, REQUEST], ids=["operation", "request"])
 @pytest.mark.parametrize(

@@ -148,6 +148,7 @@ def test_a_timer_may_bring_a_due_reply_but_not_replace_it(late, verdict):
     assert spectrace.drive(vary(get=get), **FAST).verdict == verdict
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("ending", "has_action", "is_listed"),
@@ -217,6 +218,7 @@ def test_a_call_that_was_given_up_does_not_hide_lost_requests():
     assert list_subjects(spectrace.drive(driver, **FAST)) == {"unanswered read"}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("ending", ["refused", "unknown"])
 @pytest.mark.parametrize("is_timed", [False, True])
@@ -275,6 +277,7 @@ def test_a_time_out_that_answers_a_held_read_is_listed():
     assert list_subjects(spectrace.drive(vary(ask_primary=read), **FAST)) == {"time-outs"}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("bug", "text"),

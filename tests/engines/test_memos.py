@@ -72,6 +72,7 @@ def test_guards_and_properties(eager, extracts):
     assert agree(VOTES).result.property == "Low"
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(
     "caller, name", [(actions, "memoise_guard"), (compile, "group_by_footprint")]

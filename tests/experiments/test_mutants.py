@@ -91,6 +91,7 @@ def find_listed_ids(name: str) -> set[int]:
     }
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("name", CONSENSUS_AND_COMMIT)
 def test_an_inverted_rule_is_noticed(name: str) -> None:

@@ -111,6 +111,7 @@ def test_agrees_with_brute_force(check: Any, semantics: Semantics, count: int) -
     assert len(verdicts) == 2
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("count", [20, pytest.param(80, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("semantics", OBJECTS)

@@ -136,6 +136,7 @@ def checks_that_find(
     return out
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=12)
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_bug_is_found(bug: str, tmp_path: Path) -> None:

@@ -154,6 +154,7 @@ def test_the_nodes_hang_after_a_refusal_that_the_client_overlooks(tmp_path):
     assert_checker_follows(spec, [record])
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(("explore", "faults"), [(None, None), (0, "disconnect=0.02")])
 def test_a_handler_that_is_not_fair_may_never_run(tmp_path, explore, faults):

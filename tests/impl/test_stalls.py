@@ -175,6 +175,7 @@ def test_a_replica_has_to_catch_up():
     assert stalls and all("does not catch up" in stall.problem for stall in stalls)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "old", "new"),

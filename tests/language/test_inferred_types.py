@@ -29,6 +29,7 @@ def write(tmp_path):
     return write
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize(
     "claim",

@@ -41,6 +41,7 @@ FOUND_BY = {
 }
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_planted_bug_is_found(bug: str) -> None:

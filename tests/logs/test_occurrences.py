@@ -228,6 +228,7 @@ def test_a_step_that_contradicts_its_line_was_not_taken():
     assert entry.title == "rule Pay of Rest/Pay"
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("binding", ["", 'order.by = "clock"', "order.shuffled = true"])
 def test_a_lost_line_is_listed_exactly_if_a_clock_names_it(binding):

@@ -60,6 +60,7 @@ BROKEN = [
 ]
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize(("spec", "name", "broken", "size"), BROKEN)
 def test_a_broken_variant_is_shown_at_a_small_size(

@@ -131,6 +131,7 @@ LOST = {
 SLOW = {"raft_prevote", "raft_snapshot"}  # they take two crashes and two elections
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=6)
 @pytest.mark.parametrize(
     "name", [pytest.param(n, marks=[pytest.mark.slow] if n in SLOW else []) for n in LOST]

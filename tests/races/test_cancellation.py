@@ -98,6 +98,7 @@ def test_a_cancelled_call_has_its_whole_effect_or_none(undoes, verdict):
     assert race(lambda: [2, 0], move, move, cancel=[move], observe=tuple).verdict == verdict
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("guard", "verdict"), [(lambda x: x, "reject"), (asyncio.shield, "accept")]
 )
@@ -124,6 +125,7 @@ def test_a_cancel_that_cannot_work_is_refused_or_listed():
     assert "cancel" in list_subjects(race(list, len, lambda x: x.append(1), cancel=[len]))
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(("seconds", "patience"), [(0.3, 1), (30, 1), (30, 60)])
 def test_a_timeout_of_a_task_fires_or_is_listed(seconds, patience):
     async def hurry(turnstile):
@@ -185,6 +187,7 @@ async def wait_twice_in_one_line(_):
                 await asyncio.sleep(0.1)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("call", [x for name, x in vars().items() if name.startswith("wait_")])
 def test_any_kind_of_timeout_is_listed(call):
     async def work(jobs):
@@ -268,6 +271,7 @@ def test_only_the_schedule_that_is_shown_logs(capsys, caplog, monkeypatch):
     assert (capsys.readouterr().err, caplog.text.count("leaves")) == ("leaves\n", 1)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("after", ["raise", "return", "retry", "clean up"])
 def test_a_swallowed_cancellation_is_listed(after):
     async def poll(_):

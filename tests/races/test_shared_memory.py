@@ -412,6 +412,7 @@ async def add_by_task(box):
     await asyncio.sleep(0)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("call", [add_by_timer, add_by_task])
 def test_delayed_work_runs_or_is_listed(call):
@@ -438,6 +439,7 @@ async def start_task(box):
     return box
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("start", [start_thread, start_task])
 def test_a_periodic_worker_of_setup_runs_or_is_listed(start):

@@ -137,6 +137,7 @@ def write_in_thread(write):
     thread.join()
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux")
 @pytest.mark.parametrize("route", [lambda write: write(), write_in_thread])
@@ -229,6 +230,7 @@ def starting_worker(kind):
             child.join()
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
 @pytest.mark.parametrize("kind", ["popen", "map", "imap", "pipe", "queue"])

@@ -91,11 +91,15 @@ def _find_listed(cases: list[pytest.Function], tier: str) -> list[pytest.Functio
     if (missing := [x for x in listed if x not in by_id]) and not HAS_OTHER_CASES:
         pytest.fail(f"costly.toml lists {missing}, which {function} lacks", pytrace=False)
     found = [by_id[x] for x in listed if x in by_id]
-    for case in (x for x in found if hasattr(x, "callspec")):
-        # Pytest calls a list `sizes3` by its position, which a new case would change.
-        if any(re.search(rf"\b{name}\d", case.callspec.id) for name in case.callspec.params):
-            pytest.fail(f"costly.toml lists {case.name} by position; give it `ids`", pytrace=False)
+    for case in filter(is_named_by_position, found):
+        pytest.fail(f"costly.toml lists {case.name} by position; give it `ids`", pytrace=False)
     return found
+
+
+def is_named_by_position(case: pytest.Function) -> bool:
+    """Pytest calls a list `sizes3` by its position, which a new case would change."""
+    call = getattr(case, "callspec", None)
+    return bool(call) and any(re.search(rf"\b{name}\d", call.id) for name in call.params)
 
 
 def assign_tiers(cases: list[pytest.Function]) -> None:

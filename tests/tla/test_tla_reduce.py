@@ -275,6 +275,7 @@ def test_each_asymmetry_is_found_and_located(test, tmp_path):
     assert spectrace.check(declared, engine="python", audit=False).verdict == "holds"
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("test", ORDERED + UNATTRIBUTED + HARMLESS)
 def test_machine_code_evaluates_the_guards(test, tmp_path, monkeypatch):

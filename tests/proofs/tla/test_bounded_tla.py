@@ -149,6 +149,7 @@ LARGE = {
 }
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("name", LARGE)
 def test_nothing_large_is_listed(name):
     init, step, claim = LARGE[name]

@@ -81,6 +81,7 @@ def test_a_queue_of_records_is_proved(prove):
     assert prove(QUEUE, NODES).verdict == "holds"
 
 
+@pytest.mark.verdict
 @slow
 @pytest.mark.parametrize(
     ("module", "old", "new", "invariants"),

@@ -217,6 +217,7 @@ def test_an_override_that_adds_elements_stays(prove):
     assert prove(module, "CONSTANT Ids = {0, 1}").verdict == "violated"
 
 
+@pytest.mark.verdict
 @slow
 @pytest.mark.parametrize(
     ("value", "claim", "verdict"),

@@ -90,6 +90,7 @@ def test_a_call_is_cancelled_in_a_close_that_waits(library):
     assert result.verdict == ("accept" if library.name == "psycopg" else "reject"), result
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("patience", [1, 20])
 def test_a_timeout_for_connecting_fires_or_fails_strict(library, patience):
     keywords = {"psycopg": "connect_timeout", "asyncpg": "timeout"}
@@ -103,6 +104,7 @@ def test_a_timeout_for_connecting_fires_or_fails_strict(library, patience):
     assert patience == 1 or "imeout" in type(result.failure.error).__name__
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("connecting", "asking", "code"),
     [
