@@ -117,3 +117,16 @@ def test_strict_passes_once_the_instance_lists_every_entry(tmp_path):
     assert (result.verdict, result.exit, subjects) == ("holds", 20, ["Ends", "deadlock", "network"])
     text += "".join(f'    not_checked "{subject}"\n' for subject in subjects)
     assert prove(write(tmp_path / "listed.spec", text), MODES[0], strict=True).exit == 0
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("unbounded", [False, True])
+@pytest.mark.parametrize("claim", ["b <= a", "b <= most or most < 0"])  # the second needs a lemma
+def test_a_search_for_lemmas_excuses_no_scenario(claim, unbounded):
+    text = "protocol steps\nparam most: int\nvar a: int = 0\nvar b: int = 0\nterminal: true\n"
+    text += "action A\n    require a < most\n    a += 1\naction B\n    require b < a\n    b += 1\n"
+    text += f"invariant Claim: {claim}\nscenario Wrong\n    B\ninstance i: most = 2\n"
+    options = {"unbounded": unbounded, "find_lemmas": True, "jobs": 1, "audit": False}
+    result = spectrace.prove(spectrace.load(text), **options)
+    assert result.verdict == "holds"
+    assert "Wrong" in {entry.subject for entry in result.not_checked if not entry.intended}

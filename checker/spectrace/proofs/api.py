@@ -228,6 +228,8 @@ def prove_and_audit(
             result.mark_interrupted()
     if isinstance(result, Inductive):
         result.proof.encoding = None  # the result must not keep the solver's terms alive
+        # A search for lemmas binds the instance again, which drops its unproved scenarios.
+        result.proof.instance = replace(result.proof.instance, scenarios=requested.scenarios)
     return result
 
 
