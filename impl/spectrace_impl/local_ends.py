@@ -79,11 +79,14 @@ def list_closed(
 def list_current(
     instance: Instance, process: str, find_number: Callable[[str, Value], int]
 ) -> Iterator[tuple[str, Map]]:
-    """Yields the variables for a process's current connections, each with its own part.
+    """Yields the variables for the connections of a restart, each with the process's own part.
 
     find_number: returns the number for a peer's kind and identity.
     """
-    for peer in instance.model.processes:
+    model = instance.model
+    for peer in model.processes:
+        if model.reads_connections and model.dials(peer, process):
+            continue  # a server keeps its number, as it cannot know of those that it has missed
         if var := instance.vars.get(instance.name_used_connections(process, peer)):
             assert isinstance(var.type, types.MapOf) and isinstance(var.type.val, types.MapOf)
             yield var.name, Map((x, find_number(peer, x)) for x in types.values(var.type.val.key))

@@ -57,6 +57,13 @@ def test_a_server_that_has_crashed_refuses_for_a_while():
     assert result.verdict == "violated" and "Client learns that Server is down" in str(result)
 
 
+@pytest.mark.verdict
+def test_a_restart_tells_a_server_of_no_connection_that_it_has_missed():
+    text = RETRIES + "instance i: fault disconnect <= 2, fault crash(Server) <= 1\n"
+    text += "invariant Heard: connection(Server, Client) == 0 or served\n"
+    assert check(text).verdict == "holds"
+
+
 def test_a_refused_message_is_lost_even_if_the_client_never_handles_that():
     text = RETRIES.replace(
         "        waits := false\n", "        require failures == 0\n        waits := false\n"

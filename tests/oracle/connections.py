@@ -247,6 +247,9 @@ def end_process(spec: Spec, state: State, actor: Actor, restarts: bool) -> list[
         leave = _leave_server if dials(actor, peer) else leave
         states = [after for before in states for after in leave(before, actor, peer, restarts)]
         states = [set_end(x, actor, peer, over=frozenset()) for x in states]
+        if dials(peer, actor) and spec.reads_connections:
+            kept = get_end(state, actor, peer).current
+            states = [set_end(x, actor, peer, current=kept) for x in states]
     return states
 
 

@@ -334,7 +334,9 @@ def _is_line(spec, event, after, line: dict) -> bool:
         fits = line["event"] == event.kind.replace("crash", "restart")
         for peer in (x for kind in spec.processes.values() for x in list_actors(kind)):
             number = line.get("connections", {}).get(_name_node(peer))
-            fits &= number in (None, connections.get_end(after, event.actor, peer).unnoticed)
+            unnoticed = connections.get_end(after, event.actor, peer).unnoticed
+            may_have_missed = connections.dials(peer, event.actor) and (number or 0) < unnoticed
+            fits &= number in (None, unnoticed) or may_have_missed
     changed = {name: x for name, x in line.get("state", {}).items() if isinstance(x, int)}
     own = (x for x in spec.variables if x.scope.process is event.actor.process)
     return fits and all(after[x, event.actor] == changed[x.name] for x in own if x.name in changed)

@@ -478,7 +478,7 @@ class _Lowering:
             yield Action("disconnect", (), ())  # a step property must allow it
 
     def _leave(self, process: str) -> Block:
-        """Moves a process that crashes or stops to a new current connection with each peer."""
+        """Ends the connections of a process that crashes or stops. A server keeps its number."""
         body: list[ir.Stmt] = []
         for peer in (peer for kind, peer in self.model.connected if kind == process):
             end = self._make_end(process, peer)
@@ -486,7 +486,7 @@ class _Lowering:
             chosen = ir.Local(t, fresh_name("next connection"))
             new = _apply(NUMBER, "index", chosen, end.other) if end.other else chosen
             where = self._for_peers(end, _all_of(self._restrict_next(end, new)))
-            moves = [self._set(CURRENT, end, new)]
+            moves = [] if self._dials(end.opposite) else [self._set(CURRENT, end, new)]
             if self._has(ENDED, end):
                 op = "span" if self._dials(end.opposite) else "range"  # `range` omits its end
                 moves.append(
@@ -501,7 +501,7 @@ class _Lowering:
         return tuple(body) if process in self.faulty else ()
 
     def _restrict_next(self, end: End, new: ir.Expr) -> Iterator[ir.Expr]:
-        """Yields what is known of the current connection after a crash."""
+        """Yields what is known of the next connection, or for a server of the last that ends."""
         own, others = self._get(CURRENT, end), self._get(CURRENT, end.opposite)
         yield _test("le", own, new)
         if self._dials(end.opposite):  # the client's, unless that is still being dialled
