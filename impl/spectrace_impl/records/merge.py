@@ -29,6 +29,7 @@ class Stream:
         self.lines = iter(lines)
         self.last: tuple[int, ...] = (0, 0)
         self.node: str | None = None
+        self.dialled: dict[str, int] = {}  # by peer, the connection of the last message
         self.head = self._next()
 
     def _next(self) -> LogLine | None:
@@ -47,6 +48,8 @@ class Stream:
         for m in sent if isinstance(sent, list) else ():
             if isinstance(m, dict):
                 self.last = max(self.last, number_of(m.get("id"))[1])
+                if type(m.get("connection")) is int:
+                    self.dialled[str(m.get("to"))] = m["connection"]
         if line.data.get("event") == "restart":  # its earlier starts send no more
             clock = as_dict(line.data.get("clock")).get(str(self.node))
             self.last = max(self.last, (clock >> 32, 0)) if type(clock) is int else self.last
@@ -66,7 +69,7 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
         data = stream.head.data if stream.head else {}
         received = data.get("received")
         if not isinstance(received, dict):
-            return "peer" not in data or not any(_is_cause(x, data) for x in streams)
+            return "peer" not in data or not any(_is_cause(x, stream, data) for x in streams)
         node, number = number_of(received.get("id"))
         sender = next((x for x in streams if x.node == node), None)
         return sender is None or sender is stream or sender.head is None or sender.last >= number
@@ -77,7 +80,7 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
         yield min([stream for stream in heads if is_ready(stream)] or heads, key=_time).take()
 
 
-def _is_cause(stream: Stream, notice: dict[str, Any]) -> bool:
+def _is_cause(stream: Stream, noticing: Stream, notice: dict[str, Any]) -> bool:
     """Does a node restart next, and may its crash precede the break of an `on disconnect`?
 
     In the spec, a crash and its restart are one step, which so comes first.
@@ -86,7 +89,10 @@ def _is_cause(stream: Stream, notice: dict[str, Any]) -> bool:
         return False
     match stream.head.data, notice:
         case {"connections": dict(new)}, {"node": str(node), "params": {"connection": int(old)}}:
-            return old == REFUSED or new.get(node) in range(old + 2)
+            if old != REFUSED:
+                return new.get(node) in range(old + 2)
+            dialled = noticing.dialled.get(str(stream.node))  # a refused connection has not ended
+            return dialled is None or new.get(node) in range(dialled + 1)
     return stream.head.data.get("event") == "run"  # a restart follows
 
 
