@@ -27,6 +27,8 @@ async def perform(operation, number, reader, writer):
     match operation:
         case "write":
             writer.write(b"%d" % number)
+            if writer.is_closing():  # the reader learns of a failure in the loop's next turn
+                await asyncio.sleep(0)
         case "read":
             writer.transport.resume_reading()
             return await reader.read(9)

@@ -101,6 +101,8 @@ def run_tlc(
     text = printed(folder / f"{match[1]}.tla", short=states <= SHORT_RUN_STATES, seconds=seconds)
     if "is violated by the initial state" in text:
         return Tlc(0, None, 0, False, text)
+    if "Temporal formula is a tautology" in text:  # TLC refuses to check one
+        return run_tlc(replace(instance, temporal=()), symmetry, folder, deadlock, states, depth)
     counts = re.findall(r"([\d,]+) distinct states found", text)
     assert counts, text[-2000:]
     levels = re.search(r"depth of the complete state graph search is (\d+)", text)

@@ -124,7 +124,8 @@ def cover_pairs(rng: Random) -> list[Nesting]:
 def draw_nesting(rng: Random) -> Nesting:
     while True:
         nesting = (*rng.choices(list(CONTAINERS), k=rng.randint(1, 3)), rng.choice(list(SCALARS)))
-        if is_legal(nesting):
+        # In TLA+, "red" :> TRUE is a record, which cannot be in one set with None :> TRUE.
+        if is_legal(nesting) and nesting[-3:] != ("key", "option", "enum"):
             return nesting
 
 

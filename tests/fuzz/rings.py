@@ -26,6 +26,7 @@ class Ring:
     settings: list[str] = field(default_factory=list)
     """Of the configuration, or of the instance."""
     modules: dict[str, str] = field(default_factory=dict)
+    drawn_names: int = 0
 
     @staticmethod
     def draw(seed: int, language: str) -> Ring:
@@ -45,7 +46,8 @@ class Ring:
         return self.rng.randrange(self.size)
 
     def draw_name(self) -> str:
-        return f"Item{self.rng.randrange(1000)}"
+        self.drawn_names += 1
+        return f"Item{self.rng.randrange(1000)}x{self.drawn_names}"
 
     def write(self, folder: Path) -> Path:
         folder.mkdir()

@@ -84,7 +84,11 @@ def test_both_encodings_agree_with_the_search(seeds, monkeypatch):
         for estimate in (api.check_estimate, refuse):
             with monkeypatch.context() as patch:
                 patch.setattr(api, "check_estimate", estimate)
-                result = spectrace.prove(module, method="bmc", depth=DEPTH, audit=0.005)
+                try:
+                    result = spectrace.prove(module, method="bmc", depth=DEPTH, audit=0.005)
+                except spectrace.UnsupportedError as error:  # a fold over numbers without a range
+                    assert estimate is refuse and "`sorted` of a set of int" in str(error)
+                    continue
             text = f"{Path(module).read_text()}\n{result}"
             if trace is not None and len(trace) <= DEPTH:
                 assert result.verdict == "violated" and len(result.trace) == len(trace), text

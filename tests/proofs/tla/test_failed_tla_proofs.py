@@ -113,6 +113,7 @@ def test_a_lemma_that_a_step_breaks_is_dropped_and_no_assume_is_blamed(prove, mo
 def test_a_hypothesis_is_about_all_numbers(prove, monkeypatch, hypothesis, verdict):
     """All but the last are inductive."""
     monkeypatch.setattr("spectrace.proofs.tla.api.search_sizes", lambda *_: None)
+    monkeypatch.setattr("spectrace.proofs.walks.WORK", 20_000)  # each step lists many numbers
     result = prove(SEATS + hypothesis, max_states=10)
     assert result.verdict == verdict
     assert ("where the numbers end" in result.doubt) == (verdict == "unknown")
@@ -143,8 +144,11 @@ def test_a_state_is_shown_exactly_if_brute_force_finds_one(prove, seed):
         Next == Delay > 5 /\ ({action}) Safe == {claim}"""
     result = prove(module, LATE, **random.choice([{}, {"time_limit": 600}, {"jobs": 2}]))
     sources = [source for source, target in edges if source not in bad and target in bad]
-    assert result.verdict == ("not_inductive" if sources else "holds")
-    if sources:
+    # The proof may also assume that no variable exceeds all that is ever assigned to it.
+    highest = [max(values) for values in zip(*(target for _, target in edges), strict=True)]
+    is_excluded = all(x > highest[0] or y > highest[1] for x, y in sources)
+    assert result.verdict in ["not_inductive"] * bool(sources) + ["holds"] * is_excluded
+    if result.verdict == "not_inductive":
         assert (result.trace.initial["x"], result.trace.initial["y"]) in sources
 
 
