@@ -147,7 +147,9 @@ class BackgroundWalks:
             progress = replace(progress, seconds=progress.seconds * seconds / real)
         # Compiling does not count, or a first run would start walks that later ones do not need.
         start = share.start + (CROWDED_SECONDS if self._may_wait else 0)
-        if min(progress.seconds, seconds) < start:
+        # But only the walks show a hang early, so for those the first forecast is enough.
+        is_urgent = self._finds_hangs and len(progress.levels) >= MIN_LEVELS
+        if (seconds if is_urgent else min(progress.seconds, seconds)) < start:
             return
         if len(progress.levels) >= MIN_LEVELS and max(progress.levels) <= NARROW_LEVEL:
             return
