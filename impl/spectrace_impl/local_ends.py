@@ -2,7 +2,8 @@
 
 For each kind of peer, a process gets hidden, durable variables. `used P Q` has the current numbers,
 so a step numbers its own messages. `closed P Q` tells the runtime what the last step with a `close`
-has closed. The runtime sets `used P Q` before a restart, and knows which connections have ended.
+has closed. Unless P is a server, the runtime sets `used P Q` before a restart. It also knows which
+connections have ended.
 """
 
 from __future__ import annotations
@@ -83,9 +84,8 @@ def list_current(
 
     find_number: returns the number for a peer's kind and identity.
     """
-    model = instance.model
-    for peer in model.processes:
-        if model.reads_connections and model.dials(peer, process):
+    for peer in instance.model.processes:
+        if instance.model.dials(peer, process):
             continue  # a server keeps its number, as it cannot know of those that it has missed
         if var := instance.vars.get(instance.name_used_connections(process, peer)):
             assert isinstance(var.type, types.MapOf) and isinstance(var.type.val, types.MapOf)

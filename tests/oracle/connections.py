@@ -247,9 +247,6 @@ def end_process(spec: Spec, state: State, actor: Actor, restarts: bool) -> list[
         leave = _leave_server if dials(actor, peer) else leave
         states = [after for before in states for after in leave(before, actor, peer, restarts)]
         states = [set_end(x, actor, peer, over=frozenset()) for x in states]
-        if dials(peer, actor) and spec.reads_connections:
-            kept = get_end(state, actor, peer).current
-            states = [set_end(x, actor, peer, current=kept) for x in states]
     return states
 
 
@@ -258,10 +255,10 @@ def _leave_client(state: State, server: Actor, client: Actor, _: bool) -> Iterat
     n = end.working
     if get_end(state, client, server).current == n:
         for after in _break(_set_channel(state, client, server, ()), server, client):
-            yield set_end(after, server, client, current=n, unnoticed=n + 1, is_down=True)
+            yield set_end(after, server, client, unnoticed=n + 1, is_down=True)
     if end.current < n:
         after = _set_channel(state, client, server, _list_waiting(state, client, server, n))
-        yield set_end(after, server, client, current=n - 1, unnoticed=n, is_down=True)
+        yield set_end(after, server, client, unnoticed=n, is_down=True)
 
 
 def _leave_server(state: State, client: Actor, server: Actor, _: bool) -> Iterator[State]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import Counter
-from itertools import pairwise
 from pathlib import Path
 
 from oracle import channel_ghosts
@@ -43,13 +42,7 @@ def read_spec(path: Path, client: m.Scope | None = None) -> m.Spec:
 def _read_file(path: Path, spec: m.Spec) -> list[Line]:
     lines = split_lines(path.read_text(encoding="utf-8"))
     _note_senders(lines, spec)
-    spec.reads_connections |= _reads_connections(lines)
     return lines
-
-
-def _reads_connections(lines: list[Line]) -> bool:
-    calls = {("connection", "("), ("ended_connections", "(")}
-    return any(calls & {*pairwise(x.tokens)} or _reads_connections(x.block) for x in lines)
 
 
 def _collect_words(lines: list[Line]) -> set[str]:

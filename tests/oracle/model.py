@@ -220,7 +220,6 @@ class Spec:
     processes: dict[str, Process] = field(default_factory=dict)
     messages: dict[str, RecordType] = field(default_factory=dict)
     signed: set[str] = field(default_factory=set)  # the messages whose sender the spec asks for
-    reads_connections: bool = False  # does it call `connection` or `ended_connections`?
     assumptions: list[tuple[Node, Scope]] = field(default_factory=list)
     properties: list[Property] = field(default_factory=list)
     scenarios: list[Scenario] = field(default_factory=list)

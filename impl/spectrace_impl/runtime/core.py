@@ -220,7 +220,7 @@ class Core:
         return replace(ready, connections=connections) if connections else ready
 
     def _begin_connections(self, numbers: Mapping[str, int]) -> State:
-        """Returns the variables for them. A server stays on the last one that has ended."""
+        """Returns the variables for them. Those of a server stay as they are."""
         plan, me = self.plan, self.address
         for peer, number in numbers.items():
             self.finished[peer] = Finished(number)

@@ -184,10 +184,8 @@ class ConnectionFaults(Connections):
             yield choice
             yield self.write_queue(end.opposite, apply("slice", queue, at, apply("len", queue)))
         yield from self._break_until(end, new)
-        if not self.listens(end):
+        if not self.listens(end):  # a server cannot know of the connections that it has missed
             yield self.write(USED, end, new)
-        elif not self.model.reads_connections:  # all ended ones are then alike, which saves states
-            yield self.write(USED, end, apply("sub", new, number(1)))
         yield self.write(NOTICED, end, new)
         if self.has(FINISHED, end):
             yield self.write(FINISHED, end, ir.Const(self.read(FINISHED, end).type, frozenset()))
