@@ -12,6 +12,7 @@ and files can be streamed.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from math import inf
 from typing import Any
 
 from spectrace.core.interface.diagrams import as_dict
@@ -48,8 +49,9 @@ class Stream:
         for m in sent if isinstance(sent, list) else ():
             if isinstance(m, dict):
                 self.last = max(self.last, number_of(m.get("id"))[1])
-                if type(m.get("connection")) is int:
-                    self.dialled[str(m.get("to"))] = m["connection"]
+                # The first name is used if the message has a field `connection` of its own.
+                if type(number := m.get("connection address", m.get("connection"))) is int:
+                    self.dialled[str(m.get("to"))] = number
         if line.data.get("event") == "restart":  # its earlier starts send no more
             clock = as_dict(line.data.get("clock")).get(str(self.node))
             self.last = max(self.last, (clock >> 32, 0)) if type(clock) is int else self.last
@@ -89,10 +91,9 @@ def _is_cause(stream: Stream, noticing: Stream, notice: dict[str, Any]) -> bool:
         return False
     match stream.head.data, notice:
         case {"connections": dict(new)}, {"node": str(node), "params": {"connection": int(old)}}:
-            if old != REFUSED:
-                return new.get(node) in range(old + 2)
-            dialled = noticing.dialled.get(str(stream.node))  # a refused connection has not ended
-            return dialled is None or new.get(node) in range(dialled + 1)
+            # A connection that is refused has not ended.
+            newest = noticing.dialled.get(str(stream.node), inf) if old == REFUSED else old + 1
+            return type(number := new.get(node)) is int and number <= newest
     return stream.head.data.get("event") == "run"  # a restart follows
 
 
