@@ -17,12 +17,14 @@ import spectrace
 from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.loading import load_for_proof
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt import plan
+from spectrace.proofs.smt.timeouts import counting_work
 from spectrace.proofs.smt.unbounded.induction import encode
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
@@ -306,7 +308,7 @@ def test_the_encoding_allows_the_faults_between_peers(chunk):
     assert not any(excluded(encoded, x) for x in rng.sample(steps, 4))
 
 
-@pytest.mark.slow(drafts=True)
+@pytest.mark.long(reason="CI proves the released lemmas of this kind", drafts=True)
 @pytest.mark.parametrize("fault", ["loss", "duplication"])
 def test_lemmas_may_still_take_the_log_for_all_that_was_sent(fault):
     lemmas = (
@@ -320,6 +322,18 @@ def test_lemmas_may_still_take_the_log_for_all_that_was_sent(fault):
     options = {"unbounded": True, "find_lemmas": True, "jobs": 1, "audit": False}
     assert spectrace.prove(harder, fault, time_limit=600, **options).verdict == "holds"
     assert spectrace.prove(load(), fault, unbounded=True, jobs=1).verdict == "violated"
+
+
+@pytest.mark.verdict
+@pytest.mark.slow(drafts=True)
+def test_a_second_try_with_whole_logs_keeps_the_scenarios():
+    text = (
+        SPEC.replace("not gap[p]", "count[p] >= 0") + "scenario Wrong in loss\n    expect false\n"
+    )
+    model = load(text, "lemma All: forall p, q: Node. len(channel_log[p][q]) == count[p]\n")
+    assert spectrace.check(model, "loss", engine="python").property == "Wrong"
+    result = spectrace.prove(model, "loss", method="bmc", depth=3, audit=False)
+    assert "Wrong" in {entry.subject for entry in result.not_checked if not entry.intended}
 
 
 # For each failing variant of zab, an obligation that its bug makes false.
@@ -343,4 +357,5 @@ def test_the_lemmas_of_zab_do_not_prove_its_bugs(monkeypatch, instance):
         _, encoded = prepare(spectrace.bind(model, instance), Settings())
     target, action = ZAB_BUGS[instance]
     query = plan.Query(plan.PRESERVED, target, [step.name for step in encoded.steps].index(action))
-    assert encoded.ask(query, 0.5).status != "proved"
+    with counting_work(perf_counter() + 3600):
+        assert encoded.ask_quickly(query).status != "proved"

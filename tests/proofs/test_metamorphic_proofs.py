@@ -130,3 +130,10 @@ def test_a_search_for_lemmas_excuses_no_scenario(claim, unbounded):
     result = spectrace.prove(spectrace.load(text), **options)
     assert result.verdict == "holds"
     assert "Wrong" in {entry.subject for entry in result.not_checked if not entry.intended}
+
+
+def test_sizes_that_a_proof_chooses_excuse_no_scenario():
+    text = "protocol open\nsort Node\nvar a: bool = false\naction A\n    a := true\n"
+    model = spectrace.load(text + "invariant Any: a or not a\nscenario Wrong\n    expect a\n")
+    result = spectrace.prove(model, unbounded=True, jobs=1, audit=False)
+    assert "Wrong" in {entry.subject for entry in result.not_checked if not entry.intended}

@@ -308,7 +308,8 @@ def _bind_instance(options: ProveArguments) -> Instance:
     missing = [name for name in (*model.sorts, *numbers) if name not in options.sizes]
 
     def bind_at(size: int) -> Instance:
-        return bind(model, options.instance, {**options.sizes, **dict.fromkeys(missing, size)})
+        instance = bind(model, options.instance, {**options.sizes, **dict.fromkeys(missing, size)})
+        return instance if options.sizes else replace(instance, scenarios=model.scenarios)
 
     if missing:
         for size in FALLBACK_SIZES[:-1]:
