@@ -268,6 +268,20 @@ def test_without_an_idle_core_they_wait_unless_they_can_find_a_hang(
     assert (walks._allowance >= background_walks.FIRST_LOOK_SECONDS) == finds_hangs
 
 
+@pytest.mark.parametrize(
+    ("finds_hangs", "levels", "starts"), [(True, 8, True), (True, 2, False), (False, 8, False)]
+)
+def test_time_for_compiling_counts_only_if_they_can_find_a_hang(
+    finds_hangs, levels, starts, monkeypatch
+):
+    monkeypatch.setitem(SHARES, Method.WALKS, SHARES[Method.WALKS]._replace(start=2.0))
+    model = Mock(spec=[], pack=Mock(return_value=None), walks_find_hangs=finds_hangs)
+    walks = make_walks(model, early_liveness=True)
+    walks.scheduler.clock = Mock(real=3.0, elapsed=3.0)
+    walks.watch(Progress(10**6, 0, 0, 9, 0.5, 0, (1000,) * levels))
+    assert model.pack.called == starts
+
+
 @pytest.mark.parametrize(("seconds", "starts"), [(2.0, False), (20.0, True)])
 def test_the_forecast_allows_for_code_that_is_about_to_be_optimised(seconds, starts, monkeypatch):
     """At the speed so far, either search would take 30 s more."""
