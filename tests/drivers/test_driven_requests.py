@@ -242,6 +242,7 @@ def test_held_requests_that_the_code_loses_are_listed():
     assert list_subjects(result) == {"unanswered read", "unanswered write"}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("retries", [False, True])
 def test_a_heartbeat_does_not_hide_lost_requests(retries):

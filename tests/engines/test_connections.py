@@ -105,6 +105,7 @@ def tell(lines, is_possible=True, instance="breaks", spec=SHOP):
     return spec + head + indent("\n".join(lines), "    ") + "\n"
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize("name", [name for stories in INSTANCES.values() for name in stories])
 def test_the_rules_of_the_manual(name):
@@ -178,6 +179,7 @@ instance together: fault disconnect <= 1, jointly fair on Ping
 """
 
 
+@pytest.mark.verdict
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("engine", ["python", "native", "symbolic"])
 def test_endless_traffic_starves_no_older_connection(engine):

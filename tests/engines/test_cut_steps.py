@@ -12,6 +12,8 @@ import spectrace
 from spectrace import Result
 from spectrace.core.spec.semantics.bounds import describes_overflow
 
+pytestmark = pytest.mark.verdict
+
 
 def write(folder: Path, text: str, name: str = "cut") -> Path:
     path = folder / f"{name}.spec"
@@ -373,7 +375,6 @@ def test_a_new_record_that_does_not_fit_gets_a_hint(tmp_path):
     assert "widen that type" in str(spectrace.check(path))
 
 
-@pytest.mark.verdict
 @pytest.mark.parametrize("engine", ["native", "python"])
 def test_random_walks_check_cut_steps(tmp_path: Path, engine: str) -> None:
     text = """

@@ -68,7 +68,7 @@ def test_a_walk_misses_no_choice(condition: str, rest: str, verdict: str, swarm:
     assert result.verdict == verdict
 
 
-@pytest.mark.slow
+@pytest.mark.long(reason="it takes thousands of walks")
 def test_forgeries_do_not_crowd_out_the_real_messages() -> None:
     result = spectrace.simulate(FORGED_LOGS, swarm=True, traces=20_000, seed=0, threads=1)
     assert result.verdict == "violated"

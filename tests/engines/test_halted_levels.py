@@ -10,6 +10,8 @@ import spectrace
 from spectrace.core.engines.native.searching import parallel, search
 from spectrace.core.engines.native.searching.halt import HaltFlag
 
+pytestmark = pytest.mark.verdict
+
 SPEC = """\
 protocol counters
 var x: 0..3 = 0

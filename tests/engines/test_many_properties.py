@@ -59,6 +59,7 @@ FAILURES = {
 QUICK = ("mirrored invariant", "mirrored step")
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(
     "failure",

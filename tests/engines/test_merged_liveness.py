@@ -8,6 +8,8 @@ from spectrace.core.engines.native import carry
 from spectrace.core.engines.reduction import build, fairness, local, sharing
 from spectrace.core.spec.typed import instance
 
+pytestmark = pytest.mark.verdict
+
 HEAD = "single process P\n    var bit: bool = false\n    var done: bool = false"
 ENDS = "liveness Ends: eventually done\n"
 

@@ -8,6 +8,8 @@ import pytest
 
 import spectrace
 
+pytestmark = pytest.mark.verdict
+
 SENDER = """single process A
     var flipped: bool = false
     var done: bool = false

@@ -130,6 +130,7 @@ liveness Done: eventually is_done[1]
 instance lean: hide tries"""
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("more", "wins"),
     [(UNHEARD, 1), (JAMMED, 1), (VACUOUS, 1), (DEEP, 2), (COUNTED, 0), (GHOSTLY, 2), (MEASURED, 0)],

@@ -70,6 +70,7 @@ def test_a_count_beyond_64_bits_is_exact():
     assert json.loads(json.dumps(result.data()))["distinct_states"] == result.distinct_states
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     ("network", "more", "item", "verdict"),
@@ -132,6 +133,7 @@ instance small: k = 1
 ONLY_INSTANCE = {"epaxos_instances": "no_op", "zookeeper": "once"}
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 def test_shipped_instances_have_their_declared_counts():
     compared = 0
@@ -169,6 +171,7 @@ instance two: Node = 2
 """
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "verdict"),

@@ -13,6 +13,8 @@ from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate
 from spectrace.core.spec.typed.traversal import assigned_variables
 from spectrace.core.spec.typed.types import values
 
+pytestmark = pytest.mark.verdict
+
 SPEC = """
 sort Node
 var n: 0..2 = 0

@@ -87,7 +87,7 @@ LARGE = [
 ]
 
 
-@pytest.mark.slow
+@pytest.mark.long(reason="CI has small instances")
 @pytest.mark.parametrize(
     ("name", "instance", "sizes"), [x for x in LARGE if x[0] in shipped_specs()], ids=str
 )

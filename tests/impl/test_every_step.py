@@ -120,6 +120,7 @@ def run_blink(tmp_path: Path, claim: str, **options: Any) -> Any:
     return spectrace.run(tmp_path / "blink.spec", sizes=sizes, duration=80, explore=0, **options)
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(
     "claim",

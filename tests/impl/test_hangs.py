@@ -138,6 +138,7 @@ def test_a_deadlock_calls_no_property_satisfied(tmp_path):
     assert result.exit == 11 and "satisfied" not in str(result)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("claims", [LIVE, "terminal: opened"], ids=["liveness", "terminal"])
 def test_may_block_excuses_only_a_hang_that_needs_a_fault(tmp_path, claims):
     text, settings = DOOR.format(claims=claims), 'may_block = "nobody knocks twice"'
@@ -160,6 +161,7 @@ def test_a_cycle_needs_stated_random_timers_to_be_only_a_note(tmp_path):
     assert run(tmp_path, CORRIDOR, **options).exit == 20
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize("premise", ["eventually", "forall v: Walker. moving[v] leads_to"])
 def test_a_cycle_that_ends_does_not_hide_a_hang_that_lasts(tmp_path, premise):
     text = CORRIDOR.replace("eventually", premise) + "ghost steps: int = 0\n"

@@ -306,6 +306,7 @@ class Nodes:
             await asyncio.sleep(0.01)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("cause", ["reset", "restart"])
 def test_a_message_that_waits_for_a_reconnect_survives_a_crash(tmp_path, cause):

@@ -159,6 +159,7 @@ def write(file: Path, lines: list[dict[str, Any]], renumber: bool = True) -> Pat
     return file
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_an_altered_value_is_found(simulate: Any, tmp_path: Path, name: str) -> None:

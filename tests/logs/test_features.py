@@ -268,7 +268,7 @@ def test_one_line_is_several_steps(run: Any) -> None:
     assert (few.exit, few.result.verdict) == (20, "inconclusive")
 
 
-@pytest.mark.slow
+@pytest.mark.long(reason="it needs a large input")
 def test_a_line_may_send_thousands_of_messages(run: Any) -> None:
     """Only the log gives the receivers.
 

@@ -128,7 +128,7 @@ def test_a_fresh_run_of_pysyncobj_is_accepted(tmp_path: Path) -> None:
     assert answer.coverage.data()["rules"]["restart"] == 1
 
 
-@pytest.mark.slow
+@pytest.mark.long(reason="CI has a shorter fresh run")
 def test_a_fresh_run_with_clients_and_leaders_that_are_cut_off_is_accepted(tmp_path: Path) -> None:
     answer = recorded(
         tmp_path,
@@ -148,7 +148,7 @@ def test_a_fresh_run_with_clients_and_leaders_that_are_cut_off_is_accepted(tmp_p
     assert actions["HandOn"] and actions["on ApplyCommandResponse"] and actions["Answer"]
 
 
-@pytest.mark.slow
+@pytest.mark.long(reason="CI has a shorter fresh run")
 def test_a_fresh_run_with_logs_that_are_compacted_is_accepted(tmp_path: Path) -> None:
     answer = recorded(
         tmp_path,

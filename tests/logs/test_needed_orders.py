@@ -14,6 +14,8 @@ from spectrace.logs.tla.footprints import TlaFootprints
 from spectrace.logs.validation.orders import VISIBLE, AllOrders
 from spectrace.logs.validation.validate import Validation
 
+pytestmark = pytest.mark.verdict
+
 Validate = Callable[..., str]
 
 SPEC = """protocol relay

@@ -110,6 +110,7 @@ def test_a_counterexample_shows_the_records_of_the_log():
         assert "channel_log" in result.draw(form)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("instance", ["loss", "duplication", "unordered"])
 def test_no_order_is_assumed_where_there_is_none(instance):

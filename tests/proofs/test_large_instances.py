@@ -226,7 +226,7 @@ instance five: guards = 5
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long(reason="the search for any size has to fail first")
 def test_lemmas_that_hold_only_at_the_given_sizes_are_found(monkeypatch, short_search):
     monkeypatch.setattr(api, "MAX_TERMS", 1)
     result = spectrace.prove(load(ALARM), jobs=1, find_lemmas=True, audit=False)

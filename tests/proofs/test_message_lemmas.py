@@ -52,6 +52,14 @@ def test_a_design_is_proved_by_few_lemmas_that_hold_in_every_state(seed, folder)
     assert spectrace.prove(path, unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 
+@pytest.mark.long(reason="it can take ten minutes")
+def test_a_search_recovers_from_a_lemma_that_says_too_much():
+    """The search may number the replies exactly, which the shared channel makes hard to prove."""
+    options = {"find_lemmas": True, "jobs": 1, "audit": False, "time_limit": 3000}
+    model = spectrace.load(write_service(11, may_be_hard=True))
+    assert spectrace.prove(model, unbounded=True, **options).verdict == "holds"
+
+
 @pytest.mark.verdict
 @for_seeds(range(3), 30)
 def test_a_flawed_design_is_refuted(seed, folder):
@@ -203,6 +211,7 @@ def test_each_kind_of_lemma_is_found(tmp_path, kind):
     assert result.verdict == "holds" and part in " ".join(result.data()["found_lemmas"])
 
 
+@pytest.mark.long(reason="it takes two searches")
 def test_a_search_goes_on_beside_stored_lemmas_on_order(tmp_path):
     stored = search(tmp_path, MIRROR)[1].data()["found_lemmas"]
     claim = "var a: bool = false\nvar b: bool = false\naction Swap\n    let c = a\n    a := b\n"
@@ -227,12 +236,14 @@ def is_power = a in {1, 4, 16, 23, 10, 40, 37, 25, 18, 31}
 """
 
 
+@pytest.mark.long(reason="its search has to fail first")
 def test_written_lemmas_and_definitions_are_used_beside_channel_ghosts(tmp_path):
     (tmp_path / "service.lemmas").write_text(HINTS)
     _, result = search(tmp_path, MIRROR + POWERS)
     assert result.data()["found_lemmas"] == ["lemma Found1: is_power"]
 
 
+@pytest.mark.long(reason="CI has each kind of its lemmas in a smaller spec")
 def test_the_alternating_bit_protocol_needs_no_written_lemma():
     options = {"find_lemmas": True, "jobs": 1, "time_limit": 600}
     assert (

@@ -92,6 +92,7 @@ def let_the_clock_jump(tmp_path, monkeypatch, case, choose_targets):
     assert len(verdicts) > 1
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("case", "fraction"),
@@ -110,6 +111,7 @@ def test_one_jump_of_the_clock_proves_nothing(tmp_path, monkeypatch, case, fract
     let_the_clock_jump(tmp_path, monkeypatch, case, each_place)
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("case", "count"),

@@ -113,6 +113,7 @@ AGREE = [
 ]
 
 
+@pytest.mark.verdict
 @pytest.mark.mostly_slow(every=4)
 @pytest.mark.parametrize(("spec", "name", "sizes"), AGREE, ids=str)
 def test_what_is_proved_for_any_size_is_proved_for_a_small_one(

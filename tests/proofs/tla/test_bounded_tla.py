@@ -201,6 +201,7 @@ def test_a_fold_is_refused_in_the_module_of_the_user():
         spectrace.prove(module)
 
 
+@pytest.mark.verdict
 @pytest.mark.parametrize(
     ("keys", "quorum"),
     [

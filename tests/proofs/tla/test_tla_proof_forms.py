@@ -37,6 +37,7 @@ def test_other_recursion_is_refused(prove, base, step):
         prove(f"{LOG} F(s) == IF s = <<>> THEN {base} ELSE {step} Safe == F(log) >= 0")
 
 
+@pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("claim", "holds"),

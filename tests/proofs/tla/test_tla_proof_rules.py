@@ -7,6 +7,8 @@ import pytest
 from spectrace.core.base.errors import AssumptionFails, AuditError, UnsupportedError, UsageError
 from spectrace.proofs.tla.translation import formulas, statements, values
 
+pytestmark = pytest.mark.verdict
+
 slow = pytest.mark.slow  # a counterexample needs a compiled search
 NODES = "CONSTANT Node = {a, b, c}"
 COUNTER = r"""
@@ -62,7 +64,6 @@ def test_the_state_that_a_constraint_cuts_off_is_checked(prove, keyword, constra
         assert prove(module, f"{keyword} Within", unbounded=False, method="bmc").verdict == verdict
 
 
-@pytest.mark.verdict
 @slow
 @pytest.mark.parametrize(
     ("claim", "name", "size"), [("Cardinality(x) < 6", "Node", 6), ("x = {} \\/ N # 40", "N", 40)]
@@ -110,7 +111,6 @@ def test_an_assertion_before_a_false_guard_is_checked(prove, guard):
     assert prove(module, audit=False).verdict == "spec_fault"
 
 
-@pytest.mark.verdict
 @slow
 def test_the_verdict_names_an_override_that_it_has_dropped(prove):
     result = prove(
@@ -217,7 +217,6 @@ def test_an_override_that_adds_elements_stays(prove):
     assert prove(module, "CONSTANT Ids = {0, 1}").verdict == "violated"
 
 
-@pytest.mark.verdict
 @slow
 @pytest.mark.parametrize(
     ("value", "claim", "verdict"),
@@ -338,7 +337,6 @@ def test_properties_are_proved_or_listed(prove):
         prove(module, claim="PROPERTY Ends")
 
 
-@pytest.mark.verdict
 def test_the_audit_finds_a_step_that_is_wrong_only_at_another_size(prove, monkeypatch):
     module = "CONSTANT N VARIABLE x Init == x = 2 Next == x = 2 /\\ x' = x * N Safe == TRUE"
     monkeypatch.setitem(values.ARITHMETIC, "*", "+")
@@ -346,7 +344,6 @@ def test_the_audit_finds_a_step_that_is_wrong_only_at_another_size(prove, monkey
         prove(module, "CONSTANT N = 2")
 
 
-@pytest.mark.verdict
 @slow
 @pytest.mark.parametrize("values", [r"{n \in Nat : n > 20}", r"[Node -> SUBSET (Node \X Node)]"])
 def test_the_audit_takes_other_sizes_if_it_cannot_list_the_initial_states(prove, values):
@@ -360,14 +357,12 @@ def test_an_assumption_about_a_family_need_not_hold_of_majorities(prove):
     assert prove(module, PAIRS).verdict == "holds"
 
 
-@pytest.mark.verdict
 def test_the_audit_finds_a_lost_initial_state(prove, monkeypatch):
     monkeypatch.setattr(statements.Writer, "set_value", lambda *_: "{0}")
     with pytest.raises(AuditError, match="lacks an initial state"):
         prove(r"VARIABLE x Init == x \in {0, 2} Next == x' = x Safe == TRUE")
 
 
-@pytest.mark.verdict
 def test_the_audit_finds_a_weakened_invariant_that_is_true(prove, monkeypatch):
     module = r"VARIABLES x, y Init == x = 0 /\ y = 0 Next == x' = x + 1 /\ y' = x' Safe == x <= y"
     monkeypatch.setattr(formulas.Writer, "compare", lambda *_: "true")
@@ -396,7 +391,6 @@ def test_a_proof_that_is_not_compared_says_so(prove):
     assert (result.verdict, result.exit, list_entries(result)[0]) == ("holds", 20, "audit:audit")
 
 
-@pytest.mark.verdict
 @slow
 def test_an_action_that_the_audit_does_not_reach_is_listed(prove):
     module = r"""VARIABLE x Init == x = 0 Up == x' = x + 1 Late == x = 90000 /\ x' = 0
