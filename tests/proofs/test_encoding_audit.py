@@ -228,10 +228,8 @@ def wrong_proof(seed: int) -> bool:
     # `holds` needs this query. The audit also finds contradictions that the solver misses here.
     encoding.small = None
     answer = encoding.ask(Query(PRESERVED, "Deep", len(model.actions) - 1), 0.05)
-    if answer.status == "proved":
-        return True
-    EncodingAuditor(proof, 1e6, 1e5, None).run()
-    return False
+    EncodingAuditor(proof, 1e6, 1e5, None).run()  # whatever the answer, which depends on time
+    return answer.status == "proved"
 
 
 @pytest.mark.slow(drafts=True)
