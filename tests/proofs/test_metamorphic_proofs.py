@@ -58,6 +58,18 @@ ITEMS = {  # the correct and the broken text
     "Ends": ("done == Node", "count > most"),
     "twice": ("1", "2"),
 }
+TCP = """network tcp
+message Hello
+single process Host
+    on Hello
+        pass
+single process Guest
+    var greeted: bool = false
+    action Greet
+        require not greeted
+        greeted := true
+        send Hello
+"""
 TRIVIAL = ["true", "count == count", "forall n in done. n in Node"]
 
 
@@ -130,6 +142,21 @@ def test_a_search_for_lemmas_excuses_no_scenario(claim, unbounded):
     result = spectrace.prove(spectrace.load(text), **options)
     assert result.verdict == "holds"
     assert "Wrong" in {entry.subject for entry in result.not_checked if not entry.intended}
+
+
+@pytest.mark.slow(drafts=True)
+@pytest.mark.parametrize("network", ["", TCP], ids=["none", "tcp"])
+@pytest.mark.parametrize("mode", [*MODES, {"find_lemmas": True}], ids=str)
+def test_a_proof_names_scenarios_and_what_reads_a_hidden_ghost(mode, network):
+    text = f"protocol steps\n{network}param most: int\nvar a: int = 0\nvar b: int = 0\n"
+    text += "ghost g: bool = false\nterminal: true\n"
+    text += "action A\n    require a < most\n    a += 1\n    g := true\n"
+    text += "action B\n    require b < a\n    b += 1\n"
+    text += f"invariant Claim: {'b <= most or most < 0' if 'find_lemmas' in mode else 'b <= a'}\n"
+    text += "invariant Wrong: not g\nscenario Early\n    B\ninstance i: most = 2, hide g\n"
+    result = spectrace.prove(spectrace.load(text), jobs=1, audit=False, **mode)
+    assert result.verdict == "holds"
+    assert {"Wrong", "Early"} <= {x.subject for x in result.not_checked if not x.intended}
 
 
 def test_sizes_that_a_proof_chooses_excuse_no_scenario():

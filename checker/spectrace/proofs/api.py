@@ -228,8 +228,8 @@ def prove_and_audit(
             result.mark_interrupted()
     if isinstance(result, Inductive):
         result.proof.encoding = None  # the result must not keep the solver's terms alive
-        # A search for lemmas binds the instance again, which drops its unproved scenarios.
-        result.proof.instance = replace(result.proof.instance, scenarios=requested.scenarios)
+        # A search for lemmas binds a model again that has already lost its hidden ghosts.
+        result.proof.instance = replace(result.proof.instance, unhidden=requested.unhidden)
     return result
 
 
@@ -308,8 +308,7 @@ def _bind_instance(options: ProveArguments) -> Instance:
     missing = [name for name in (*model.sorts, *numbers) if name not in options.sizes]
 
     def bind_at(size: int) -> Instance:
-        instance = bind(model, options.instance, {**options.sizes, **dict.fromkeys(missing, size)})
-        return instance if options.sizes else replace(instance, scenarios=model.scenarios)
+        return bind(model, options.instance, {**options.sizes, **dict.fromkeys(missing, size)})
 
     if missing:
         for size in FALLBACK_SIZES[:-1]:

@@ -59,7 +59,7 @@ def prove_with_either_log(instance: Instance, prove: Callable[[Instance], T]) ->
 
 def _with_whole_logs(instance: Instance) -> Instance:
     whole = bind(replace(instance.model, has_whole_logs=True), instance.name, instance.sizes)
-    return replace(whole, scenarios=instance.scenarios)
+    return replace(whole, unhidden=instance.unhidden)
 
 
 def _is_refuted(result: object) -> bool:

@@ -21,7 +21,7 @@ from spectrace.core.report import text
 
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.instance import BoundRefinement, Instance, Transition
-    from spectrace.core.spec.typed.model import Model
+    from spectrace.core.spec.typed.model import InstanceDecl, Model
 
 ASKED_ELSEWHERE = "checked only in other instances (-i)"
 MAY_SKIP = "skipped where the bound cuts a step in which a value does not fit its variable"
@@ -144,22 +144,37 @@ def _find_properties(owner: Model | Instance) -> dict[str, Span | None]:
 def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str, str, bool]:
     """Returns why an instance lacks a property, the remedy, and whether that is intended.
 
-    It is intended if the spec leaves the property to another instance, which `asks` for it or lacks
-    the `hide` or `view` that drops it here. So is a scenario that a changed instance has lost.
+    It is intended if the spec leaves the property to another instance, which `asks` for it or has
+    no `hide` or `view` that drops it. So is a scenario that a changed instance has lost.
     """
+    from spectrace.core.spec.instantiate.sizes import find_declared_sizes
     from spectrace.core.spec.typed.model import InstanceDecl
 
     declared = model.instances.get(instance.name, InstanceDecl(instance.name))
     others = [other for other in model.instances.values() if other is not declared]
     if any(name in other.asks for other in others):
         return ASKED_ELSEWHERE, "choose one of them with -i", True
+    is_covered = any(_is_checked_in(model, name, other) for other in others)
     if name not in _find_properties(instance.model):
-        is_covered = any(not set(declared.hidden) & set(other.hidden) for other in others)
         return "it reads a hidden ghost", "check an instance without `hide`", is_covered
     if any(scenario.name == name for scenario in model.scenarios):
+        if find_declared_sizes(model, declared) is None:
+            return "no instance declares its sizes", "declare them in an instance", False
         return "the instance has been changed", "use `spectrace scenario`", True
-    is_covered = bool(declared.view) and any(not other.view for other in others)
+    is_covered &= bool(declared.view)
     return "this instance leaves it out", "check one without a view", is_covered
+
+
+def _is_checked_in(model: Model, name: str, declared: InstanceDecl) -> bool:
+    """Does an instance have a property, in spite of its `hide` and `view`?"""
+    from spectrace.core.spec.instantiate.hiding import list_visible_properties
+
+    if any(x.name == name and declared.name not in x.instances for x in model.scenarios):
+        return False
+    needs_graph = any(x.name == name for x in (*model.temporal, *model.refinements))
+    if needs_graph and not model.checks(name, declared):
+        return False
+    return name in list_visible_properties(model, declared)
 
 
 def list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[NotChecked]:

@@ -39,7 +39,12 @@ from spectrace.core.spec.instantiate.folding import (
 )
 from spectrace.core.spec.instantiate.hiding import check_requests, hide_ghosts, without_properties
 from spectrace.core.spec.instantiate.network import NetworkBuilder
-from spectrace.core.spec.instantiate.sizes import check_assumptions, find_declaration, sizes_of
+from spectrace.core.spec.instantiate.sizes import (
+    check_assumptions,
+    find_declaration,
+    find_declared_sizes,
+    sizes_of,
+)
 from spectrace.core.spec.semantics.initial import NoInitialValue
 from spectrace.core.spec.semantics.interpreter import EvaluationError, evaluate
 from spectrace.core.spec.typed import ir, types
@@ -91,7 +96,8 @@ def bind(
     """Builds an instance of a model. Raises BindError, AssumptionFails.
 
     name: the instance; by default the first.
-    overrides: other sizes and parameters. The counts that the spec expects then no longer apply.
+    overrides: sizes and parameters. If they differ from the declared ones, the scenarios and the
+        counts that the spec expects no longer apply.
     largest: a sort with more identities is refused.
     """
     decl = find_declaration(model, name)
@@ -114,7 +120,8 @@ def bind(
                     raise BindError(text, given.span if given else None)
             binder = Binder(model, sizes)
             check_assumptions(binder)
-            instance = InstanceBuilder(binder, decl, bool(overrides)).instance()
+            is_changed = bool(overrides) and sizes != find_declared_sizes(model, decl)
+            instance = InstanceBuilder(binder, decl, is_changed).instance()
             return instance if model is whole else replace(instance, unhidden=whole)
     except CapacityExceeded as error:
         larger = enlarge_capacities(model.capacities, error.needs)

@@ -92,6 +92,14 @@ def check_requests(whole: Model, hidden: Model, decl: InstanceDecl) -> None:
             raise BindError(text, decl.span, "leave out `hide` for that ghost")
 
 
+def list_visible_properties(model: Model, decl: InstanceDecl) -> set[str]:
+    """Names the properties that read no ghost which an instance hides."""
+    try:
+        return _property_names(hide_ghosts(model, decl.hidden))
+    except BindError:  # a check of that instance reports it
+        return set()
+
+
 def _property_names(model: Model) -> set[str]:
     kinds = (model.properties, model.temporal, model.refinements, model.scenarios)
     return {p.name for properties in kinds for p in properties}

@@ -21,6 +21,7 @@ from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.capacities import has_capacities
 from spectrace.core.spec.typed.model import Def, InstanceDecl, Model
 from spectrace.core.spec.typed.removed_params import removed_sizes
+from spectrace.core.spec.typed.subtyping import TypeMismatch
 from spectrace.core.spec.typed.values import Value
 
 
@@ -85,6 +86,14 @@ def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> d
     for name in model.params:
         _check_range(binder, name, None if name in overrides else decl.sizes.get(name))
     return sizes
+
+
+def find_declared_sizes(model: Model, decl: InstanceDecl) -> dict[str, Value] | None:
+    """Returns the sizes of an instance without overrides, or None if it cannot do without."""
+    try:
+        return sizes_of(model, decl, {})
+    except (BindError, TypeMismatch):
+        return None
 
 
 def used_sizes(e: Any, unvisited: dict[str, Def] | None = None) -> set[str]:
