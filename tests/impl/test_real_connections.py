@@ -411,10 +411,7 @@ def check_random_faults(folder, seed):
     result = spectrace.validate(spec, list_records(data))
     assert result.verdict == "accept", str(result)
     breaks = len(faults) - faults.count("restart")
-    try:
-        assert_oracle_follows(spec, list_records(data), breaks)
-    except AssertionError:  # the merged record may have a restart after the break that it causes
-        assert_oracle_follows(spec, list_records(data), breaks + 1)
+    assert_oracle_follows(spec, list_records(data), breaks)
 
 
 @pytest.mark.verdict
@@ -598,10 +595,30 @@ def test_a_folder_has_a_format_of_its_own(tmp_path, cli):
         prepare_cluster(spec, "plain", data=data)
 
 
-def test_a_refusal_comes_before_the_restart_that_ends_its_connection():
-    def make_lines(node, *lines):
-        return [SimpleNamespace(data={"node": node, **line}) for line in lines]
+def make_lines(node, *lines):
+    return [SimpleNamespace(data={"node": node, **line}) for line in lines]
 
+
+def make_notice(at, peer):
+    return {"at": at, "peer": peer, "params": {"connection": 0}}
+
+
+def test_overlapping_outages_need_no_further_break():
+    """P2 is down from 1 to 5, and the server from 2 to 3."""
+    server = make_lines("Server", make_notice(1, "P2"), {"at": 3, "connections": {"P1": 1}})
+    first = make_lines("P1", make_notice(2, "Server"))
+    second = make_lines("P2", {"at": 5, "connections": {"Server": 1}})
+    assert [line.data["at"] for line in merge_lines([server, first, second])] == [5, 1, 3, 2]
+
+
+def test_a_slow_clock_puts_no_receipt_before_its_send():
+    message = {"id": "Client.1.1", "to": "Server"}
+    client = make_lines("Client", make_notice(8, "Server"), {"at": 9, "sent": [message]})
+    server = make_lines("Server", {"at": 1, "received": message})
+    assert [line.data["at"] for line in merge_lines([client, server])] == [8, 9, 1]
+
+
+def test_a_refusal_comes_before_the_restart_that_ends_its_connection():
     dial = {"at": 1, "sent": [{"id": "Client.1.1", "to": "Server", "connection": 3}]}
     refusal = {"at": 2, "peer": "Server", "params": {"connection": -1}}
     restarts = ({"at": n, "connections": {"Client": n}} for n in (3, 4))

@@ -79,7 +79,18 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
     # If no stream is ready, the records contradict each other. The earliest line is taken then, and
     # left to the validation.
     while heads := [stream for stream in streams if stream.head]:
-        yield min([stream for stream in heads if is_ready(stream)] or heads, key=_time).take()
+        ready = [stream for stream in heads if is_ready(stream)]
+        in_turn = [stream for stream in ready if not _overtakes_peer(stream, heads)]
+        yield min(in_turn or ready or heads, key=_time).take()
+
+
+def _overtakes_peer(stream: Stream, heads: list[Stream]) -> bool:
+    """Is the next line an `on disconnect`, while an earlier line of that peer has to wait?
+
+    The restart that has caused it may be behind that line.
+    """
+    peer = stream.head.data.get("peer") if stream.head else None
+    return peer is not None and any(x.node == peer and _time(x) < _time(stream) for x in heads)
 
 
 def _is_cause(stream: Stream, noticing: Stream, notice: dict[str, Any]) -> bool:
