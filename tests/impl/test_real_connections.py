@@ -480,6 +480,80 @@ def test_nothing_is_delivered_that_a_later_step_sends_on_a_closed_socket(tmp_pat
     assert_valid(spec, data)
 
 
+POST = """protocol post
+param leaves: bool = false
+network tcp
+message Note
+single process Bob
+    var got: bool = false
+    on Note
+        got := true
+    on disconnect(Sender)
+        pass
+single process Sender
+    var has_left: bool = false
+    var has_posted: bool = false
+    on disconnect(Bob)
+        has_left := true
+    action Leave
+        require leaves and not has_left
+        has_left := true
+        close Bob
+    action Post
+        require has_left and not has_posted
+        has_posted := true
+        send Note
+        close Bob
+terminal: true
+instance crash: fault crash(Bob) <= 1
+"""
+
+
+@pytest.mark.verdict
+@pytest.mark.slow
+@pytest.mark.parametrize("is_early", [True, False])
+@pytest.mark.parametrize("sender", ["Alice", "Zoe"])  # the smaller name dials
+def test_a_crash_loses_only_what_was_closed_before_it(tmp_path, sender, is_early):
+    """The note is closed before it has a socket: early, or after the notice of Bob's crash."""
+    timers = '[timers]\nPost = "eager"\nLeave = "eager"'
+    spec, data = prepare(tmp_path, POST.replace("Sender", sender), None, timers, leaves=is_early)
+
+    async def main():
+        async with AsyncExitStack() as stack:
+            nodes = Nodes(data, stack)
+            nodes.blocked = {tuple(sorted((sender, "Bob")))} if is_early else set()
+            await nodes.start("Bob", sender)
+            if not is_early:
+                await nodes.wait_for(lambda: nodes.find_socket(sender, "Bob"))
+                await nodes.stop("Bob")
+            await nodes.wait_for(lambda: nodes.up[sender].read("has_posted"))
+            await nodes.start("Bob")
+            nodes.blocked.clear()
+            await nodes.wait_for(lambda: '"peer"' in (data / "Bob.ndjson").read_text())
+            assert nodes.up["Bob"].read("got") != is_early
+
+    run(main())
+    assert_valid(spec, data, breaks=0)
+
+
+@pytest.mark.slow
+def test_a_failed_dial_of_a_closed_connection_starts_the_next(tmp_path):
+    """Otherwise a client that gives up quickly stays behind, and is never refused."""
+    _, data = prepare(tmp_path, POOL, "closes")
+
+    async def main():
+        async with AsyncExitStack() as stack:
+            nodes = Nodes(data, stack, [("Client", "Server")])
+            await nodes.start("Client")
+            link = nodes.up["Client"]._host.links["Server"]
+            link.number, link._closing = 1, {1: 0.0, 2: 0.0}
+            link.target_is_up.clear()
+            link.on_failure(ConnectionRefusedError())
+            assert link.number == 2 and link.target_is_up.is_set()
+
+    run(main())
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("victim", "peer"), [("Feed", "Reader"), ("Reader", "Feed")])
 def test_a_kill_runs_the_handler_at_the_peer_once(tmp_path, victim, peer):

@@ -15,7 +15,9 @@ The disk has the highest number that has had a socket or a notice, and a restart
 So a crash spares a connection that has had neither, and what the peer has queued for it arrives.
 
 A `close` is a last frame, after which the other end hangs up. Closing the socket at once could
-reset it, and lose messages. A client's failed dial counts only if a message waits for it.
+reset it, and lose messages. A crash does not spare a closed connection, so a node adds the seconds
+since its restart to its first frame, and the other drops the messages that it had closed by then.
+A client's failed dial counts only if a message waits for it.
 """
 
 from __future__ import annotations
@@ -24,7 +26,9 @@ import asyncio
 from collections.abc import Callable
 from contextlib import suppress
 from errno import ECONNREFUSED
-from typing import Any
+from math import inf
+from time import monotonic
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -45,8 +49,22 @@ from spectrace_impl.runtime.wire import (
 
 NOTICE_DELAY = 0.05  # seconds; so the nodes of a cluster that stops do not see each other go
 GOODBYE = -5  # in place of a message's sequence number
-OFFER = msgspec.msgpack.Decoder(tuple[int, int])
-ANSWER = msgspec.msgpack.Decoder(tuple[int, bool])
+
+
+class Offer(NamedTuple):
+    number: int
+    used: int
+    uptime: float = inf
+
+
+class Answer(NamedTuple):
+    number: int
+    is_used: bool
+    uptime: float = inf
+
+
+OFFER = msgspec.msgpack.Decoder(Offer)
+ANSWER = msgspec.msgpack.Decoder(Answer)
 
 
 def find_next_number(disk: Disk, peer: str) -> int:
@@ -79,9 +97,15 @@ class ConnectionLink(PeerLink):
         self.waiting: list[Envelope] = []  # for that connection, or after a `close` for later ones
         self.is_client = codec.plan.dials(self.me, target)
         self.is_server = codec.plan.dials(target, self.me)
-        self._closing: set[int] = set()  # the connections that are to end after their messages
+        self._closing: dict[int, float] = {}  # connections to end after their messages; since when
+        self._restarted_at: float | None = None
+        self._has_lost_socket = False  # has the last one ended without a `close` of this node?
         self._is_refused = False  # until the node has handled that
         self._one_socket = asyncio.Lock()
+
+    def restart_on(self, number: int) -> None:
+        self.number = number
+        self._restarted_at = monotonic()
 
     # messages
 
@@ -105,7 +129,8 @@ class ConnectionLink(PeerLink):
     def hang_up(self, number: int) -> None:
         """Closes a connection after the messages that are queued for it."""
         if number >= self.number:
-            self._closing.add(number)
+            # In the spec, a restart comes before the notice of its crash, and so before this close.
+            self._closing.setdefault(number, inf if self._has_lost_socket else monotonic())
             self.changed.set()
         if self._is_refused:
             self._break_until(number + 1)
@@ -140,6 +165,8 @@ class ConnectionLink(PeerLink):
             self._announce(self.codec.plan.make_refusal(self.me, self.target, self.number))
         else:
             self._break_until(self.number + 1)
+            if self.waiting or self._closing:
+                self.target_is_up.set()  # the next connection has a dial of its own
 
     async def _send(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Uses a socket that this node has dialled, until it ends."""
@@ -147,9 +174,10 @@ class ConnectionLink(PeerLink):
             if self._is_refused:
                 return
             self._commit()  # a crash must not undo the move that it tells of
-            writer.write(encode_frame([self.number, self._used]))
+            writer.write(encode_frame([self.number, self._used, *self._list_uptime()]))
             async with asyncio.timeout(CONNECT_TIMEOUT):
-                number, is_used = await read_frame(reader, MAX_SHORT_FRAME, ANSWER)
+                number, is_used, uptime = await read_frame(reader, MAX_SHORT_FRAME, ANSWER)
+            self._drop_closed_before(monotonic() - uptime)
             if number < self.number:
                 raise BadFrame(f"connection {number} is broken")
             self._break_until(number)
@@ -162,18 +190,28 @@ class ConnectionLink(PeerLink):
 
     async def accept(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Uses a socket that the peer has dialled, until it ends."""
-        offer, used = await read_frame(reader, MAX_SHORT_FRAME, OFFER)
+        offer, used, uptime = await read_frame(reader, MAX_SHORT_FRAME, OFFER)
+        self._drop_closed_before(monotonic() - uptime)
         if self.writer:  # only the peer has seen that the last one is broken
             self.writer.transport.abort()
         async with self._one_socket:
             self._catch_up(offer)
             if is_used := self.number <= max(used, self._used):
                 self._open()
-            writer.write(encode_frame([self.number, is_used]))
+            writer.write(encode_frame([self.number, is_used, *self._list_uptime()]))
             async with asyncio.timeout(CONNECT_TIMEOUT):
                 if not is_used or await read_frame(reader, MAX_SHORT_FRAME, NUMBER) != self.number:
                     return
             await self._exchange(reader, writer)
+
+    def _list_uptime(self) -> list[float]:
+        """Only a spec with `close` needs it, so other nodes can still run an earlier release."""
+        if self._restarted_at is None or not self.codec.plan.nodes.instance.model.closing:
+            return []
+        return [monotonic() - self._restarted_at]
+
+    def _drop_closed_before(self, restart: float) -> None:
+        self.waiting = [e for e in self.waiting if self._closing.get(e.connection, inf) > restart]
 
     def _catch_up(self, offer: int) -> None:
         """A server gets no notice of a connection that it has never seen, except the first."""
@@ -201,10 +239,12 @@ class ConnectionLink(PeerLink):
 
     async def _exchange(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         number = self.number
+        self._has_lost_socket = False
         try:
             with suppress(OSError, asyncio.IncompleteReadError):  # it is no failure of the next
                 await super()._send(reader, writer)
         finally:
+            self._has_lost_socket = number not in self._closing
             self._break_until(number + 1)
 
     def close(self, writer: asyncio.StreamWriter) -> None:
@@ -213,7 +253,7 @@ class ConnectionLink(PeerLink):
     def _break_until(self, number: int) -> None:
         for broken in range(self.number, number):
             self._announce(self.codec.plan.make_notice(self.me, self.target, broken))
-            self._closing.discard(broken)
+            self._closing.pop(broken, None)
             self._is_refused = False
         self.waiting = [e for e in self.waiting if e.connection >= number]
         self.number = max(self.number, number)

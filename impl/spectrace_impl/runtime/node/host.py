@@ -217,7 +217,7 @@ class Host:
         numbers = {peer: find_next_number(self.disk, peer) for peer in peers}
         for peer, link in self.links.items():
             if isinstance(link, ConnectionLink):
-                link.number = numbers[peer]
+                link.restart_on(numbers[peer])
         return numbers
 
     def _on_replacement(self, peer: str) -> None:
