@@ -37,7 +37,7 @@ STORES = {
 }
 
 
-def write_service(seed: int, is_flawed: bool = False, may_be_hard: bool = False) -> str:
+def write_service(seed: int, is_flawed: bool = False) -> str:
     rng = Random(seed)
     network = NETWORKS[seed % 3]
     kind = rng.choice(list(STORES)[: 2 if network == "set" else 4])
@@ -45,8 +45,6 @@ def write_service(seed: int, is_flawed: bool = False, may_be_hard: bool = False)
     # Only channels keep the order of a client's writes, unless it waits for each answer.
     is_waiting = rng.random() < 0.4 or (kind, network) == ("last", "bag")
     hops = rng.randint(0, 1)
-    # The search can lose minutes if clients share a channel, and rely on its order.
-    is_waiting |= (kind, network, hops) == ("last", "fifo", 1) and not may_be_hard
     relay = "single process Relay\n    on Put0(c, n)\n        send Put1(c, n)\n"
     messages = "".join(f"message Put{i}(who: Client, number: Number)\n" for i in range(hops + 1))
     has_loss = network == "bag" and kind != "counter" and rng.random() < 0.5

@@ -52,12 +52,11 @@ def test_a_design_is_proved_by_few_lemmas_that_hold_in_every_state(seed, folder)
     assert spectrace.prove(path, unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 
-@pytest.mark.long(reason="it can take ten minutes")
-def test_a_search_recovers_from_a_lemma_that_says_too_much():
-    """The search may number the replies exactly, which the shared channel makes hard to prove."""
-    options = {"find_lemmas": True, "jobs": 1, "audit": False, "time_limit": 3000}
-    model = spectrace.load(write_service(11, may_be_hard=True))
-    assert spectrace.prove(model, unbounded=True, **options).verdict == "holds"
+def test_replies_are_not_numbered_if_an_inequality_does_as_well(folder):
+    """Clients share a channel here, so an exact numbering would be hard to prove."""
+    _, result = search(folder, write_service(11))
+    assert result.verdict == "holds"
+    assert "acked[c] + i" not in " ".join(result.data()["found_lemmas"])
 
 
 @pytest.mark.verdict

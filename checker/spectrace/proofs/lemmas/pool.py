@@ -23,6 +23,7 @@ from spectrace.proofs.lemmas.costs import (
     LITERAL_COST,
     SCOPE_COSTS,
     Costs,
+    is_counting,
 )
 from spectrace.proofs.lemmas.covers import ALL, ALONE, CHEAP, FIRST_ROWS, BadRow, Truths
 from spectrace.proofs.lemmas.grammar import Grammar
@@ -218,7 +219,9 @@ def _rate(literals: list[tuple[Term, bool]], cost: int, truths: Truths) -> _Cand
     clause = Clause(truths.scope, tuple(literals), cost + CHANCE_COST * is_chance + addresses)
     # A clause with fewer hidden premises says more.
     guards = sum(len(atom.guards) for atom, sign in literals if not sign)
-    return _Candidate(clause, truths, (guards, addresses, len(literals), -evidence))
+    # One that counts comes last, since it often needs far harder lemmas for its own proof.
+    counts = any(is_counting(atom) for atom, _ in literals)
+    return _Candidate(clause, truths, (counts, guards, addresses, len(literals), -evidence))
 
 
 def _choose_level(scope: Scope, budget: int, for_literals: int) -> int:
