@@ -101,8 +101,11 @@ def run_tlc(
     text = printed(folder / f"{match[1]}.tla", short=states <= SHORT_RUN_STATES, seconds=seconds)
     if "is violated by the initial state" in text:
         return Tlc(0, None, 0, False, text)
-    if "Temporal formula is a tautology" in text:  # TLC refuses to check one
-        return run_tlc(replace(instance, temporal=()), symmetry, folder, deadlock, states, depth)
+    if "Temporal formula is a tautology" in text:  # TLC refuses one, but does not name it
+        parts = [(x,) for x in instance.temporal] if instance.temporal[1:] else [()]
+        options = symmetry, folder, deadlock, states, depth
+        runs = [run_tlc(replace(instance, temporal=part), *options) for part in parts]
+        return next((run for run in runs if not run.holds), runs[0])
     counts = re.findall(r"([\d,]+) distinct states found", text)
     assert counts, text[-2000:]
     levels = re.search(r"depth of the complete state graph search is (\d+)", text)

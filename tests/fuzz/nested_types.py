@@ -121,11 +121,12 @@ def cover_pairs(rng: Random) -> list[Nesting]:
     return chosen
 
 
-def draw_nesting(rng: Random) -> Nesting:
+def draw_nesting(rng: Random, language: str) -> Nesting:
     while True:
         nesting = (*rng.choices(list(CONTAINERS), k=rng.randint(1, 3)), rng.choice(list(SCALARS)))
         # In TLA+, "red" :> TRUE is a record, which cannot be in one set with None :> TRUE.
-        if is_legal(nesting) and nesting[-3:] != ("key", "option", "enum"):
+        is_incomparable = language == "tla" and nesting[-3:] == ("key", "option", "enum")
+        if is_legal(nesting) and not is_incomparable:
             return nesting
 
 

@@ -173,7 +173,7 @@ def draw_model(seed: int, language: str) -> Registers:
     rng = Random(seed)
     if seed < COVERING_SEEDS:
         return Registers(cover_pairs(Random(0))[seed::COVERING_SEEDS], language, rng)
-    return Registers([draw_nesting(rng), draw_nesting(rng)], language, rng)
+    return Registers([draw_nesting(rng, language) for _ in range(2)], language, rng)
 
 
 def _write(file: Path, lines: list[str]) -> Path:
