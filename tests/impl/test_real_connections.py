@@ -689,7 +689,8 @@ def test_a_slow_clock_puts_no_receipt_before_its_send():
     message = {"id": "Client.1.1", "to": "Server"}
     client = make_lines("Client", make_notice(8, "Server"), {"at": 9, "sent": [message]})
     server = make_lines("Server", {"at": 1, "received": message})
-    assert [line.data["at"] for line in merge_lines([client, server])] == [8, 9, 1]
+    other = make_lines("Other", {"at": 10})
+    assert [line.data["at"] for line in merge_lines([client, server, other])] == [8, 9, 1, 10]
 
 
 def test_a_refusal_comes_before_the_restart_that_ends_its_connection():

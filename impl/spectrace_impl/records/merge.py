@@ -85,12 +85,17 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
 
 
 def _overtakes_peer(stream: Stream, heads: list[Stream]) -> bool:
-    """Is the next line an `on disconnect`, while an earlier line of that peer has to wait?
+    """Is the next line an `on disconnect`, while an earlier one of that peer has to wait?
 
     The restart that has caused it may be behind that line.
     """
-    peer = stream.head.data.get("peer") if stream.head else None
-    return peer is not None and any(x.node == peer and _time(x) < _time(stream) for x in heads)
+    peer = _get_peer(stream)
+    earlier = (x for x in heads if x.node == peer and _time(x) < _time(stream))
+    return peer is not None and any(map(_get_peer, earlier))
+
+
+def _get_peer(stream: Stream) -> object:
+    return stream.head.data.get("peer") if stream.head else None
 
 
 def _is_cause(stream: Stream, noticing: Stream, notice: dict[str, Any]) -> bool:
