@@ -84,9 +84,12 @@ def list_omitted_properties(instance: Instance, walks: Result | None = None) -> 
     # An instance that hides ghosts (auxiliary variables) has a model without the properties that
     # read them. `unhidden` is the whole one.
     model = instance.unhidden or instance.model
-    # A scenario that is declared for other instances is no omission.
+    # A scenario that is left to other instances is no omission.
     elsewhere = {
-        s.name for s in model.scenarios if s.instances and instance.name not in s.instances
+        s.name
+        for s in model.scenarios
+        if instance.name not in s.instances
+        and any(_may_decide(model.instances.get(x), s.name) for x in s.instances)
     }
     checked = set(_find_properties(instance))
     account = Account()
@@ -151,9 +154,13 @@ def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str,
     from spectrace.core.spec.typed.model import InstanceDecl
 
     declared = model.instances.get(instance.name, InstanceDecl(instance.name))
-    others = [other for other in model.instances.values() if other is not declared]
+    others = [x for x in model.instances.values() if x is not declared and _may_decide(x, name)]
     if any(name in other.asks for other in others):
         return ASKED_ELSEWHERE, "choose one of them with -i", True
+    is_asked = any(name in other.asks for other in model.instances.values())
+    owners = next((x.instances for x in model.scenarios if x.name == name), ())
+    if (is_asked and name not in declared.asks) or (owners and instance.name not in owners):
+        return "its instances expect another failure", "add one that holds", False
     is_covered = any(_is_checked_in(model, name, other) for other in others)
     if name not in _find_properties(instance.model):
         return "it reads a hidden ghost", "check an instance without `hide`", is_covered
@@ -165,13 +172,19 @@ def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str,
     return "this instance leaves it out", "check one without a view", is_covered
 
 
+def _may_decide(declared: InstanceDecl | None, name: str) -> bool:
+    """The search of an instance that expects another failure stops there."""
+    expect = declared.expect if declared else None
+    return not expect or expect.verdict == "holds" or expect.property == name
+
+
 def _is_checked_in(model: Model, name: str, declared: InstanceDecl) -> bool:
     """Does an instance have a property, in spite of its `hide` and `view`?"""
     from spectrace.core.spec.instantiate.hiding import list_visible_properties
 
     if any(x.name == name and declared.name not in x.instances for x in model.scenarios):
         return False
-    needs_graph = any(x.name == name for x in (*model.temporal, *model.refinements))
+    needs_graph = name in [x.name for x in model.temporal] + [x.name for x in model.refinements]
     if needs_graph and not model.checks(name, declared):
         return False
     return name in list_visible_properties(model, declared)

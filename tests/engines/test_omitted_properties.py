@@ -19,7 +19,7 @@ fair action Count
     g := true
     h := true
 terminal: true
-invariant Within: n <= most
+invariant Positive: most > 0
 """
 WRONG = [  # each is false, also at other sizes
     "invariant Wrong: n == 0 or not ({})",
@@ -31,13 +31,20 @@ WRONG = [  # each is false, also at other sizes
 
 
 def draw_spec(rng):
-    """A spec with one false property, and instances that may each leave it out."""
+    """A spec with one false property, and the instances that may each leave it out."""
     text = SPEC + rng.choice(WRONG).format(rng.choice(["g", "g and h", "n > 0"])) + "\n"
-    names = ["first", "middle", "last"][-rng.randint(1, 3) :]
-    for name in names:
+    passing = []
+    for name in ["first", "middle", "last"][-rng.randint(1, 3) :]:
         items = rng.choice([[], ["hide g"], ["hide g"], ["hide h"], ["view n"], ["view n"]])
-        text += f"instance {name}: {', '.join(['most = 2', *items])}\n"
-    return text, names
+        if "liveness" in text and not items and rng.random() < 0.5:
+            items = ["asks Wrong"]
+        if passing and rng.random() < 0.4:  # it fails at once, and so decides nothing else
+            items = ["most = 0", "expect violates Positive", *items]
+        else:
+            items = ["most = 2", *items]
+            passing.append(name)
+        text += f"instance {name}: {', '.join(items)}\n"
+    return text, passing
 
 
 def check(text, instance=None, **sizes):
