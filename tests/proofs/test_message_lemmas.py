@@ -52,9 +52,9 @@ def test_a_design_is_proved_by_few_lemmas_that_hold_in_every_state(seed, folder)
     assert spectrace.prove(path, unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 
-def test_replies_are_not_numbered_if_an_inequality_does_as_well(folder):
+def test_replies_are_not_numbered_if_an_inequality_does_as_well(tmp_path):
     """Clients share a channel here, so an exact numbering would be hard to prove."""
-    _, result = search(folder, write_service(11))
+    _, result = search(tmp_path, write_service(11))
     assert result.verdict == "holds"
     assert "acked[c] + i" not in " ".join(result.data()["found_lemmas"])
 

@@ -150,7 +150,6 @@ def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str,
     It is intended if the spec leaves the property to another instance, which `asks` for it or has
     no `hide` or `view` that drops it. So is a scenario that a changed instance has lost.
     """
-    from spectrace.core.spec.instantiate.sizes import find_declared_sizes
     from spectrace.core.spec.typed.model import InstanceDecl
 
     declared = model.instances.get(instance.name, InstanceDecl(instance.name))
@@ -165,7 +164,7 @@ def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str,
     if name not in _find_properties(instance.model):
         return "it reads a hidden ghost", "check an instance without `hide`", is_covered
     if any(scenario.name == name for scenario in model.scenarios):
-        if find_declared_sizes(model, declared) is None:
+        if not owners and (model.sorts or any(x.default is None for x in model.params.values())):
             return "no instance declares its sizes", "declare them in an instance", False
         return "the instance has been changed", "use `spectrace scenario`", True
     is_covered &= bool(declared.view)
