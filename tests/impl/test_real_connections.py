@@ -9,6 +9,7 @@ import socket
 import struct
 from contextlib import AsyncExitStack, suppress
 from functools import partial
+from itertools import pairwise
 from types import SimpleNamespace
 
 import pytest
@@ -375,6 +376,21 @@ def test_a_crash_ends_a_socket_that_is_ahead_of_the_handler(tmp_path):
     assert_oracle_follows(spec, list_records(data), unseen_breaks=0)
 
 
+def count_losses_in_outages(data):
+    """Counts the connections that were used, while their other end was down, and lost for it."""
+    lines = [x for x in read_lines(*list_records(data)) if "node" in x]
+    received = {x["received"]["id"] for x in lines if x.get("received")}
+    sent = [(x, m) for x in lines for m in x.get("sent", ()) if m["id"] not in received]
+    outages = [(a, b) for a, b in pairwise(lines) if b["event"] == "restart"]
+    lost = {
+        (x["node"], m["to"], m["connection"])
+        for x, m in sent
+        for last, restart in outages
+        if m["to"] == restart["node"] and last["at"] < x["at"] < restart["at"]
+    }
+    return len(lost)
+
+
 def check_random_faults(folder, seed):
     """Three nodes of a random protocol are reset, kept apart and restarted."""
     rng = random.Random(seed)
@@ -411,6 +427,8 @@ def check_random_faults(folder, seed):
     result = spectrace.validate(spec, list_records(data))
     assert result.verdict == "accept", str(result)
     breaks = len(faults) - faults.count("restart")
+    if "close" in text and not protocol.client:
+        breaks += count_losses_in_outages(data)
     assert_oracle_follows(spec, list_records(data), breaks)
 
 
@@ -462,7 +480,8 @@ def check_pool(folder, rng, has_client):
     run(main())
     result = spectrace.validate(spec, list_records(data))
     assert result.verdict == "accept", str(result)
-    assert_oracle_follows(spec, list_records(data), unseen_breaks=2)
+    losses = 0 if has_client else count_losses_in_outages(data)
+    assert_oracle_follows(spec, list_records(data), unseen_breaks=2 + losses)
 
 
 @pytest.mark.verdict
@@ -513,7 +532,7 @@ instance crash: fault crash(Bob) <= 1
 @pytest.mark.slow
 @pytest.mark.parametrize("is_early", [True, False])
 @pytest.mark.parametrize("sender", ["Alice", "Zoe"])  # the smaller name dials
-def test_a_crash_loses_only_what_was_closed_before_it(tmp_path, sender, is_early):
+def test_a_crash_loses_what_was_closed_before_the_restart(tmp_path, sender, is_early):
     """The note is closed before it has a socket: early, or after the notice of Bob's crash."""
     timers = '[timers]\nPost = "eager"\nLeave = "eager"'
     spec, data = prepare(tmp_path, POST.replace("Sender", sender), None, timers, leaves=is_early)
@@ -530,10 +549,11 @@ def test_a_crash_loses_only_what_was_closed_before_it(tmp_path, sender, is_early
             await nodes.start("Bob")
             nodes.blocked.clear()
             await nodes.wait_for(lambda: '"peer"' in (data / "Bob.ndjson").read_text())
-            assert nodes.up["Bob"].read("got") != is_early
+            assert not nodes.up["Bob"].read("got")
 
     run(main())
-    assert_valid(spec, data, breaks=0)
+    # In the spec, the restart precedes the notice, so a later loss is a break.
+    assert_valid(spec, data, breaks=0 if is_early else 1)
 
 
 @pytest.mark.slow

@@ -99,7 +99,6 @@ class ConnectionLink(PeerLink):
         self.is_server = codec.plan.dials(target, self.me)
         self._closing: dict[int, float] = {}  # connections to end after their messages; since when
         self._restarted_at: float | None = None
-        self._has_lost_socket = False  # has the last one ended without a `close` of this node?
         self._is_refused = False  # until the node has handled that
         self._one_socket = asyncio.Lock()
 
@@ -129,8 +128,7 @@ class ConnectionLink(PeerLink):
     def hang_up(self, number: int) -> None:
         """Closes a connection after the messages that are queued for it."""
         if number >= self.number:
-            # In the spec, a restart comes before the notice of its crash, and so before this close.
-            self._closing.setdefault(number, inf if self._has_lost_socket else monotonic())
+            self._closing.setdefault(number, monotonic())
             self.changed.set()
         if self._is_refused:
             self._break_until(number + 1)
@@ -239,12 +237,10 @@ class ConnectionLink(PeerLink):
 
     async def _exchange(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         number = self.number
-        self._has_lost_socket = False
         try:
             with suppress(OSError, asyncio.IncompleteReadError):  # it is no failure of the next
                 await super()._send(reader, writer)
         finally:
-            self._has_lost_socket = number not in self._closing
             self._break_until(number + 1)
 
     def close(self, writer: asyncio.StreamWriter) -> None:
