@@ -80,8 +80,11 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
     # left to the validation.
     while heads := [stream for stream in streams if stream.head]:
         ready = [stream for stream in heads if is_ready(stream)]
-        in_turn = [stream for stream in ready if not _overtakes_peer(stream, heads)]
-        yield min(in_turn or ready or heads, key=_time).take()
+        first = min(ready or heads, key=_time)
+        if _overtakes_peer(first, heads):
+            in_turn = (stream for stream in ready if not _overtakes_peer(stream, heads))
+            first = min(in_turn, key=_time, default=first)
+        yield first.take()
 
 
 def _overtakes_peer(stream: Stream, heads: list[Stream]) -> bool:
