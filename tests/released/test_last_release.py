@@ -17,7 +17,7 @@ from fuzz.registers import draw_model
 from random_tla import RandomTla
 from tiers import chunks
 
-LAST_RELEASE = "df71b5e8"
+LAST_RELEASE = "04777f1b"
 VERDICT_EXITS = {0, 10, 11, 12, 13, 20, 75}
 COUNTS = ["distinct_states", "transitions", "depth", "cut"]
 CHUNKS = 12

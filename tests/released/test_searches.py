@@ -96,6 +96,13 @@ SEARCHES |= {
     "v13_generals": (4, {"spec": "byzantine_generals", "deadlock": False}, ("holds", 576, 1826)),
     "v13_tla_symmetric": (4, {"spec": "Ballots.tla"}, ("holds", 430, 3904)),
 }
+# saved by 0.14.0, which chooses other canonical forms under a large SYMMETRY
+LARGE_BALLOTS = {"spec": "Ballots.tla", "instance": "BallotsLarge"}
+SEARCHES |= {
+    "v14_dialling": SEARCHES["v13_dialling"],
+    "v14_shipped": (4, {"spec": "raft_membership"}, ("holds", 7955, 32059)),
+    "v14_tla_symmetric": (4, LARGE_BALLOTS, ("holds", 7882, 118496)),
+}
 SEARCHED_AGAIN = ("v8_cut_loop", "v8_cut_steps", "v9_cut_steps")  # their rows were different
 SEARCHED_AGAIN += ("v13_dialling",)  # its levels may have a deadlock before a fault
 
