@@ -54,7 +54,7 @@ def test_safety_stands_after_a_limit(claim: str, name: str, tmp_path: Path) -> N
     }
     sentence = "safety holds (Safe, Stays; Finished reachable; no deadlock) in all 2 reachable"
     report = " ".join(str(result).split())
-    assert sentence in report and f"undecided: {name}" in report
+    assert sentence in report and f"property {name}: undecided" in report
     (note,) = [progress.note for progress in heard if progress.is_safe]
     assert note.startswith(sentence) and note.endswith(f"Still to check: {name}.")
 

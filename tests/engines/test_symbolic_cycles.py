@@ -295,7 +295,7 @@ def test_a_limit_keeps_what_holds(monkeypatch):
     text = machine("fair 01", "eventually x == 1\nrecoverable R: x == 1\ninvariant Low: x < 2")
     result = spectrace.check(text, engine="symbolic")
     assert (result.exit, result.data()["safety"]["liveness"]) == (20, ["L"])
-    for words in ("safety holds (Low)", "liveness holds for L", "undecided: R"):
+    for words in ("safety holds (Low)", "liveness holds for L", "property R: undecided"):
         assert words in str(result)
 
 

@@ -141,7 +141,8 @@ def test_an_infinite_spec(tmp_path, eager, fair, exit_code):
     (tmp_path / "sender.spec").write_text(SENDER_SPEC.replace("FAIR", fair))
     result = spectrace.check(tmp_path / "sender.spec", max_states=None if exit_code == 13 else 40)
     assert result.exit == exit_code
-    assert ("Claim" in str(result)) == (exit_code == 13)
+    listed = [entry.subject for entry in result.not_checked]
+    assert result.property == "Claim" if exit_code == 13 else listed == ["Claim", "Far"]
 
 
 @pytest.mark.parametrize("engine", WALK_ENGINES)

@@ -47,6 +47,7 @@ FORGED = "no lemma can say which messages are forged, unless their handlers have
 MAY_FILL = "the proof does not show that it suffices"
 FULL_NETWORK = leave_to_check(Unchecked.CONFIGURATION, "network", reason=MAY_FILL)
 IMPOSSIBLE = "cannot happen where the lemmas and invariants hold"
+HANG_OPEN = "a limit ended the search for a hang"
 
 
 def list_unproved(
@@ -125,6 +126,17 @@ def note_failure(entries: Iterable[NotChecked], failure: SpecReport | None) -> I
                 event = "exceed it" if is_full else "get stuck"
                 found = f"instance `{failure.instance.name}` can {event} after {steps}"
                 entry = replace(entry, reason=found, remedy=USE_CHECK, intended=False)
+        yield entry
+
+
+def note_open_hangs(entries: Iterable[NotChecked], instance: Instance) -> Iterator[NotChecked]:
+    """Says in the entries for temporal properties that the walks were cut short."""
+    names = {x.name for x in instance.temporal}
+    for entry in entries:
+        if entry.kind is Unchecked.PROPERTY and entry.subject in names:
+            entry = replace(
+                entry, reason=HANG_OPEN, remedy=f"raise it, or {USE_CHECK}", intended=False
+            )
         yield entry
 
 

@@ -46,6 +46,7 @@ from spectrace.core.interface.reports import describe_needed_sizes
 from spectrace.core.interface.runtime import (
     Budget,
     Limits,
+    MemoryLimitExceeded,
     Progress,
     TimeLimitExceeded,
     WorkLimitExceeded,
@@ -645,7 +646,10 @@ def _audit(
         if isinstance(result, Inductive) and result.verdict is Verdict.HOLDS:
             proof = result.proof
             if requested.temporal and not (proof.instance_failure or has_large_start(requested)):
-                proof.instance_failure = find_hang(requested, settings_of(options))
+                try:
+                    proof.instance_failure = find_hang(requested, settings_of(options))
+                except (TimeLimitExceeded, MemoryLimitExceeded):
+                    proof.is_hang_open = True
         return audit
     except AuditError as error:
         flags = [*instance_flags(requested, options.sizes, faults), *options.flags()]

@@ -115,6 +115,8 @@ class Proof:
     """In a proof for any size, the expressions that are not proved free of evaluation errors."""
     instance_failure: SpecReport | None = None
     """A hang, a deadlock or a full network of the instance, which the proof says nothing about."""
+    is_hang_open: bool = False
+    """Whether a limit ended the search for a hang."""
     assumed: list[str] = field(default_factory=list)
     """Inferred capacities that are only assumed to suffice."""
     encoding: Any = field(default=None, repr=False, compare=False)

@@ -237,6 +237,8 @@ class Inductive(ProofResult):
         if self._hang:  # it is the verdict
             title = account.describe_hang(self._hang).title
             return (entry for entry in self._list_unproved() if entry.title != title)
+        if self.proof.is_hang_open:
+            return account.note_open_hangs(self._list_unproved(), self._instance)
         return account.note_failure(self._list_unproved(), self.proof.instance_failure)
 
     @property

@@ -42,7 +42,9 @@ MIN_MEMORY = 200 << 20  # bytes; compiling takes about a quarter of that
 
 def find_violation(instance: Instance, settings: Settings) -> SpecReport | None:
     """Returns a violation, an evaluation error or a deadlock. Raises KeyboardInterrupt."""
-    return _walk(replace(instance, temporal=(), refinements=()), settings, WORK)
+    with suppress(TimeLimitExceeded, MemoryLimitExceeded):
+        return _walk(replace(instance, temporal=(), refinements=()), settings, WORK)
+    return None
 
 
 def may_walk(settings: Settings) -> bool:
@@ -51,7 +53,10 @@ def may_walk(settings: Settings) -> bool:
 
 
 def find_hang(instance: Instance, settings: Settings) -> SpecReport | None:
-    """Returns a violation of a liveness property that the instance does not declare unchecked."""
+    """Returns a violation of a liveness property that the instance does not declare unchecked.
+
+    Raises TimeLimitExceeded, MemoryLimitExceeded.
+    """
     names = {x.name for x in instance.temporal}
     wanted = names - find_declared(names, instance.intended)
     temporal = tuple(x for x in instance.temporal if x.name in wanted)
@@ -68,13 +73,15 @@ def find_hang(instance: Instance, settings: Settings) -> SpecReport | None:
 def _walk(instance: Instance, settings: Settings, work: int) -> SpecReport | None:
     from spectrace.core.interface.search import CountedSwarm
 
-    with suppress(BindError, UnsupportedError, TimeLimitExceeded, MemoryLimitExceeded):
+    with suppress(BindError, UnsupportedError):
         end = shares.WALKS.end_before(settings.end)
         seconds_left(end)
         swarm = CountedSwarm(instance, 0, work, settings.deadlock, end)
         result = swarm.run()
         if result.trace is not None:
             return SpecReport(swarm.instance, result, settings.deadlock).explain()
+        if result.stopped_by:
+            raise TimeLimitExceeded
     return None
 
 

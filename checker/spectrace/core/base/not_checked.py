@@ -88,6 +88,9 @@ class DeclaredIn(StrEnum):
     FLAG = "the command line"
 
 
+IN_SPEC = DeclaredIn.INSTANCE, DeclaredIn.NEW_INSTANCE
+
+
 @dataclass(frozen=True)
 class NotChecked:
     """One thing that the user has supplied, and that the verdict does not cover."""
@@ -221,6 +224,9 @@ def mark_intended(
     def mark(entry: NotChecked) -> NotChecked:
         matching = [x for x in names if (entry.subject == x if x in items else entry.matches(x))]
         if entry.declare_as == ():
+            return entry
+        # In the instance, this declaration would also stop `run` and `prove` looking for a hang.
+        if not matching and entry._out_of_scope and where in IN_SPEC:
             return entry
         if not matching:
             return replace(entry, _declare_in=where, _declared=tuple(declarations))
@@ -401,7 +407,7 @@ def _make_pattern(title: str, where: DeclaredIn) -> str:
     becomes `a*`.
     """
     unwritable = ""
-    if where in (DeclaredIn.INSTANCE, DeclaredIn.NEW_INSTANCE):
+    if where in IN_SPEC:
         unwritable = '"'  # the strings of a spec have no escapes
     elif where is DeclaredIn.CONFIGURATION and split_declarations(title) != [title]:
         unwritable = ","

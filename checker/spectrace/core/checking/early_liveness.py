@@ -11,6 +11,8 @@ search, and it does not matter how that stores or merges its states. The clock d
 runs, but not which states it has.
 
 A lasso ends the search and becomes its result. Finding none proves nothing.
+
+The same checks look for failures of a refinement and of `recoverable` (spec/first_states.py).
 """
 
 from __future__ import annotations
@@ -30,6 +32,7 @@ from spectrace.core.checking.scheduler import (
     Method,
     Scheduler,
     SearchAbandoned,
+    Share,
     Stopwatch,
     heeding_interrupts,
 )
@@ -42,16 +45,20 @@ GROWTH = 5  # of the states from one check to the next
 OVERRUN = 3  # a check is given up after this many times the time that is available
 LAST_SECONDS = 20.0  # for the checks after a limit; as long as the search took, if that is more
 GRACE_SECONDS = 2.0  # for those after the time limit, Ctrl-C, or the spec's own request
+WITHOUT_LIVENESS = Share(start=1.5, first=0.06)  # these checks need no search for cycles
 
 
 class TimeShare(Stopwatch):
     """Accounts for the checks of liveness beside a search or walks, from now on."""
 
-    spent = 0.0
+    def __init__(self, has_liveness: bool = True) -> None:
+        super().__init__()
+        self.rule = SHARES[Method.LIVENESS] if has_liveness else WITHOUT_LIVENESS
+        self.spent = 0.0
 
     @property
     def available(self) -> float:
-        return SHARES[Method.LIVENESS].earn(self.elapsed) - self.spent
+        return self.rule.earn(self.elapsed) - self.spent
 
     @contextmanager
     def spending(self) -> Iterator[None]:
@@ -83,9 +90,11 @@ class EarlyLiveness(Generic[C]):
         self.scheduler = scheduler
         self.end = end
         self.found: C | None = None
-        self._is_wanted = options.early_liveness and model.has_liveness
-        self._share = TimeShare()
-        self._is_safety_first = options.reduce and model.reduces_safety_first
+        self._is_wanted = options.early_liveness and (
+            model.has_liveness or model.has_graph_properties
+        )
+        self._share = TimeShare(model.has_liveness)
+        self._is_safety_first = options.reduce and model.reduces_safety_first and model.has_liveness
         self._checked = 0  # the states of the last check
         self._cost = 0.0  # its seconds
         self._expected = 0.0  # the predicted seconds of the next check
@@ -99,7 +108,7 @@ class EarlyLiveness(Generic[C]):
     def watch(self, progress: Progress) -> None:
         """Checks liveness if a check is due. Raises SearchAbandoned if it finds a lasso."""
         if progress.is_safe:
-            self._share = TimeShare()
+            self._share = TimeShare(self.model.has_liveness)
             self._is_safety_first = False
         if not self._is_due(progress):
             return
@@ -109,7 +118,7 @@ class EarlyLiveness(Generic[C]):
             memory -= progress.memory + sum(child.memory for child in self.scheduler.children)
             if memory < progress.memory // GROWTH:
                 return
-        end = shorten_end(self.end, OVERRUN * self._share.available)
+        end = shorten_end(self.end, max(OVERRUN * self._share.available, GRACE_SECONDS))
         self.scheduler.report(self.scheduler.progress, Method.LIVENESS)
         with heeding_interrupts():
             self._check(self._next_states, memory, self.options.engine == "python", end)
@@ -120,7 +129,7 @@ class EarlyLiveness(Generic[C]):
         from spectrace.core.checking.reach import estimate_seconds_to_end
 
         seconds = self._share.elapsed
-        start = SAFETY_SECONDS if self._is_safety_first else SHARES[Method.LIVENESS].start
+        start = SAFETY_SECONDS if self._is_safety_first else self._share.rule.start
         if seconds < start or progress.distinct < self._next_states:
             return False
         if self.scheduler.found or self.scheduler.has_passed:  # a violation of safety comes first
@@ -178,7 +187,7 @@ class EarlyLiveness(Generic[C]):
         has_time: the search was stopped by a limit other than time (LIMITS).
         """
         end = shorten_end(None, GRACE_SECONDS)
-        if has_time:
+        if has_time and self.model.has_liveness:
             end = shorten_end(self.end, max(LAST_SECONDS, self._share.elapsed))
         while not self.found and self._checked < distinct:
             if self._checked and perf_counter() + self._expected > end:

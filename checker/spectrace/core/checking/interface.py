@@ -103,8 +103,10 @@ class CheckedModel(ABC, Generic[C]):
     """Are states told apart only by some expressions, as with VIEW in TLC?"""
     has_liveness = False
     """Has it a property whose counterexamples are lassos?"""
+    has_graph_properties = False
+    """Has it another that `find_lasso` can refute: a refinement, or `recoverable`?"""
     walks_find_hangs = False
-    """Does `run_swarm` look for them?"""
+    """Does `run_swarm` look for lassos?"""
 
     @abstractmethod
     def flags(self) -> list[str]:

@@ -296,11 +296,11 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
         and not case.problems
     ):
         case.status = "unknown"
-        case.problems = [report.format_unknown(result, checked.format_states())]
+        case.problems = [report.format_unknown(result, checked.describe_progress())]
         return
     case.problems += [p for p in find_mismatches(expect, result) if p not in case.problems]
     if result.verdict is Verdict.UNKNOWN and result.stopped_by is None:
-        case.problems.append(report.format_unknown(result, checked.format_states()))
+        case.problems.append(report.format_unknown(result, checked.describe_progress()))
     if case.problems or result.internal_errors:
         case.status = "FAIL"
         _explain(case, checked)

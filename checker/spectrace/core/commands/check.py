@@ -73,7 +73,7 @@ FLAGS: list[Flag | str] = [
     ),
     Flag("--no-swarm", "Run no random walks beside a long search."),
     reword("seed", "Random seed of the walks that run beside a long search."),
-    Flag("--no-early-liveness", "Check liveness only after a complete search."),
+    Flag("--no-early-liveness", "Check liveness and refinement only after a search."),
     "Second checks",
     Flag("--crosscheck", "Cross-check a sample of the states with the SMT solver."),
 ]

@@ -52,6 +52,11 @@ def describe_untaken(name: str, place: str | None, result: Result, walked: bool)
     return NotChecked(Unchecked.ACTION, name, reason, remedy, place)
 
 
+def describe_undecided(name: str) -> NotChecked:
+    reason, remedy = "undecided until a search ends", "raise the limit, or choose smaller sizes"
+    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, declare_as=())
+
+
 def describe_switched_off(name: str, settings: str) -> NotChecked:
     return intend(Unchecked.ACTION, name, f"switched off by {settings}", "give it another value")
 

@@ -31,7 +31,7 @@ from spectrace.core.base.stops import format_bugs, recording_bugs
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.report import text
-from spectrace.core.report.account import NO_DEADLOCK, drop_named_states
+from spectrace.core.report.account import NO_DEADLOCK, describe_undecided, drop_named_states
 from spectrace.core.report.audit import format_audit
 from spectrace.core.report.explanations.reasons import BlockedAction, Reason
 from spectrace.core.report.forecast import forecast
@@ -163,6 +163,27 @@ class SearchReport(CommandResult, ABC):
     def list_warnings(self) -> list[str]:
         return self.result.warnings
 
+    @abstractmethod
+    def list_postponed(self) -> list[str]:
+        """The properties that a search decides only once it has ended, such as liveness."""
+
+    def list_undecided(self) -> list[str]:
+        """Those of them that a limit has kept from being decided."""
+        result = self.result
+        has_ended = result.stopped_by in (None, StopCause.BOUND, StopCause.VIEW, StopCause.EFFECTS)
+        if has_ended or self.walked or result.verdict is not Verdict.UNKNOWN:
+            return []
+        holding = result.safety.holding if result.safety else ()
+        return [name for name in self.list_postponed() if name not in holding]
+
+    def describe_progress(self) -> str:
+        """Says how far a stopped search has come, as in `no violation in 80 states`."""
+        if self.result.property:  # a signal has come before the trace was rebuilt
+            return f"searched {self.format_states()}"
+        if self.list_undecided():
+            return f"no invariant fails in {self.format_states()}"
+        return f"no violation in {self.format_states()}"
+
     @cached_property
     def not_checked(self) -> list[NotChecked]:
         """The parts of the user's model that the verdict does not cover, with the reasons."""
@@ -172,6 +193,7 @@ class SearchReport(CommandResult, ABC):
             # not skipped, since they can have the same subject for different reasons.
             known = {(each.kind, each.subject) for each in entries if each.kind != Unchecked.STATES}
             entries += [x for x in self.list_omissions() if (x.kind, x.subject) not in known]
+        entries += map(describe_undecided, self.list_undecided())
         if not self.checks_deadlock and self.result.verdict is not Verdict.DEADLOCK:
             entries.append(NO_DEADLOCK)
         return mark_intended(dict.fromkeys(entries), self.intended, self.declared_in)
@@ -290,7 +312,7 @@ class SearchReport(CommandResult, ABC):
                 yield "the decision diagram is unfinished, so no property was checked"
         elif result.verdict is Verdict.UNKNOWN and result.stopped_by:
             depth = "" if result.depth_first else f", to depth {result.depth}"
-            yield f"{verdicts.describe_progress(result)} {self.format_states()}{depth}"
+            yield f"{self.describe_progress()}{depth}"
             if result.message:
                 yield result.message
             estimate = None

@@ -235,10 +235,8 @@ class SpecReport(SearchReport):
         elif safety and result.verdict is Verdict.UNKNOWN:
             if safety.holding:
                 yield f"liveness holds for {verdicts.join_properties([*safety.holding], verbose)}"
-            names = verdicts.list_beyond_safety(instance) + [x.name for x in instance.scenarios]
-            names = [name for name in names if name not in safety.holding]
-            heading = "undecided" if len(names) == 1 else "not all decided"
-            yield f"{heading}: {verdicts.join_properties(names, verbose) or 'what --strict asks'}"
+            if not self.list_undecided():
+                yield "undecided: what --strict asks"
         yield from verdicts.list_conditions(instance, result, verbose)
         if result.verdict is Verdict.HOLDS and not self.walked:
             yield from describe_redelivery(instance, self.deadlock)
@@ -249,6 +247,10 @@ class SpecReport(SearchReport):
             yield from (line.plain.strip() for line in text.format_witnesses(result))
         if result.verdict is not Verdict.UNKNOWN and (verbose or self.has_failed or self.problems):
             yield from verdicts.describe_expectation(instance.expect, self.problems, result)
+
+    def list_postponed(self) -> list[str]:
+        scenarios = [each.name for each in self.instance.scenarios]
+        return verdicts.list_beyond_safety(self.instance) + scenarios
 
     def list_omissions(self) -> Iterator[NotChecked]:
         instance = self.instance

@@ -15,12 +15,14 @@ that needs another layout is explored by itself, and its states are not compared
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from spectrace.core.base.deadline import cap_timeout
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, cap_timeout
 from spectrace.core.base.errors import AssumptionFails, BindError, UsageError
 from spectrace.core.checking.api import explore
+from spectrace.core.checking.spec.first_states import search_first_states
 from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.interface.errors import StopCause
 from spectrace.core.models.spec.scenarios import follow_scenario
@@ -137,6 +139,15 @@ class MutantRunner:
         if findings.stopped == StopCause.INTERRUPT:
             raise KeyboardInterrupt
 
+    def _find_early_failures(self, instance: Instance) -> list[str]:
+        """A refinement or `recoverable` may fail among the states that a limit has allowed."""
+        temporal = tuple(x for x in instance.temporal if x.kind == "recoverable")
+        if temporal or instance.refinements:
+            with suppress(TimeLimitExceeded, MemoryLimitExceeded):
+                _, found = search_first_states(replace(instance, temporal=temporal), self._limits())
+                return [failure_name(found)] if found else []
+        return []
+
     def run(self, change: SpecMutant) -> MutantOutcome:
         """Checks one mutant, and returns its outcome."""
         if breaks_assumption(change, self.instance):
@@ -173,6 +184,8 @@ class MutantRunner:
         if not (findings.false or findings.stopped):
             # Even with the same steps: fairness and scenarios depend on which action takes them.
             self._check_other_properties(variant.instance, findings)
+        if findings.stopped and not findings.false:
+            findings.false += self._find_early_failures(variant.instance)
         if findings.false:
             return MutantOutcome(change, "noticed", findings.false)
         if findings.stopped:
@@ -196,7 +209,8 @@ class MutantRunner:
         """
         result = explore(replace(instance, view=()), self._limits(), deadlock=self.deadlock)
         if result.verdict is Verdict.UNKNOWN:
-            return MutantOutcome(change, "undecided")
+            failed = self._find_early_failures(replace(instance, view=()))
+            return MutantOutcome(change, "noticed" if failed else "undecided", failed)
         if result.verdict is Verdict.HOLDS:
             return MutantOutcome(change, "unnoticed", less=True)
         return MutantOutcome(change, "noticed", [failure_name(result)])

@@ -311,7 +311,7 @@ class InstanceJudge:
         # With a declared count, the limit on states lies above that count, so the comparisons below
         # can notice that it was exceeded.
         if changed.stopped_by and declared is None:
-            return self._outcome(mutant, "undecided")
+            return self._outcome(mutant, POSTPONED if self.instance.refinements else "undecided")
         # A count may notice a change only if the original has it. The search uses symmetry, so its
         # rows are the orbits.
         for name, actual in (("orbits", len(original.rows)), ("depth", original.depth)):

@@ -19,7 +19,7 @@ search tell states apart only by some expressions.
 from __future__ import annotations
 
 from collections.abc import Callable
-from contextlib import AbstractContextManager, closing, nullcontext, suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -228,34 +228,6 @@ def _search_once(
     shown = native.reduced.plain if native.reduced and result.reduced and has_trace else None
     result.omit(*map(describe_saved_search, doubts))
     return SpecConclusion(result, instance, shown, end), native.checkpoints
-
-
-def search_for_lasso(
-    instance: Instance, options: SearchOptions, end: float
-) -> tuple[Instance, Result]:
-    """Searches the first states within the limits, and checks liveness on those it has expanded.
-
-    It serves ../early_liveness.py. Returns the widened instance and the result.
-    """
-    from spectrace.core.engines.native.liveness.properties import check_liveness
-    from spectrace.core.engines.native.run import Exploration
-
-    def attempt(instance: Instance, limits: Limits, _is_trial: bool) -> Result:
-        with (
-            reporting_unsupported(),
-            closing(Exploration(instance, options.symmetry, False)) as exploration,
-        ):
-            result = exploration.run(limits)
-            if result.stopped_by not in (None, StopCause.STATES, StopCause.DEPTH):
-                return result
-            assert exploration.search
-            has_expanded = exploration.search.partition.source > 0  # the next state to expand
-            return check_liveness(exploration, result) if has_expanded else result
-
-    # A part of the graph cannot refute `recoverable`: the way back may lie beyond the limits.
-    temporal = tuple(prop for prop in instance.temporal if prop.kind != "recoverable")
-    limits = shorten_limits(options.limits, end)
-    return widening.explore_with_widening(replace(instance, temporal=temporal), limits, attempt)
 
 
 def _describe_settings(instance: Instance, options: SearchOptions) -> dict[str, object]:

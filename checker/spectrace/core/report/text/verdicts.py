@@ -120,21 +120,15 @@ def describe_stop(result: Result) -> str:
     return f"stopped by {name_stop_cause(result.stopped_by)}, not exhaustive"
 
 
-def format_unknown(result: Result, states: str) -> str:
+def format_unknown(result: Result, progress: str) -> str:
     """Says why a search ended without a verdict, and what it has covered until then.
 
-    states: the number of states, as `format_states` words it.
+    progress: as `SearchReport.describe_progress` words it.
     """
     if result.stopped_by is None:
         return describe_stop(result)
     remark = f" ({result.message})" if result.message else ""
-    progress = f"{describe_progress(result)} {states} to depth {result.depth}"
-    return f"{describe_stop(result)}{remark}; {progress}"
-
-
-def describe_progress(result: Result) -> str:
-    """A signal may stop a search that has found a failure, before its trace is rebuilt."""
-    return "searched" if result.property else "no violation in"
+    return f"{describe_stop(result)}{remark}; {progress} to depth {result.depth}"
 
 
 def format_properties(instance: Instance, deadlock: bool, verbose: bool = True) -> str:

@@ -304,6 +304,9 @@ class TlaReport(SearchReport):
             yield "searched depth first"
         yield from self.caveats
 
+    def list_postponed(self) -> list[str]:
+        return list(dict.fromkeys(formula.name for formula in self.model.temporal_properties))
+
     def list_omissions(self) -> Iterator[NotChecked]:
         model = self.model
         result = self.result
