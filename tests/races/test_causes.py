@@ -119,3 +119,19 @@ def test_no_cause_is_sought_after_the_time_limit(monkeypatch):
     monkeypatch.setattr(Stopwatch, "has_run_out", lambda self: "search" in self._seconds)
     result = race(lambda: [0], add, add, observe=list)
     assert (result.verdict, result.cause) == ("reject", None)
+
+
+def test_a_call_that_stays_waiting_is_no_false_invariant():
+    async def take(queue):
+        await asyncio.sleep(0)
+        await queue.get()
+
+    async def put(queue):
+        queue.put_nowait(1)
+
+    def invariant(queue):
+        return queue.qsize() == 1
+
+    result = spectrace.race(asyncio.Queue, put, take, take, invariant=invariant, saved=False)
+    assert result.verdict == "reject" and "stays waiting" in str(result), result
+    assert "invariant is false" not in str(result)

@@ -37,9 +37,19 @@ SERVER_TIMEOUT = re.compile(r"(lock|lock_wait|statement|transaction|session)_tim
 # SQL that mentions the time, and the commands of Redis for expiries, ages, scripts and modules.
 SERVER_CLOCK = re.compile(
     r"\b(now\s*\(|'(now|today|tomorrow|yesterday)'|(age|unixepoch|timeofday|sysdate)\s*\("
-    r"|(current|local|clock|statement|transaction|utc|unix)_?(timestamp|time|date)\b)"
+    r"|(current_(timestamp|time|date)|localtime(stamp)?)\b"
+    r"|(clock|statement|transaction|utc|unix)_(timestamp|time|date)\s*\()"
     r"|(^|; )(\w*(expire|ttl|setex|getex|eval|fcall|claim)\w*|time|restore|object|xpending|xinfo"
     r"|\w+\.\w+)( |;|$)| [ep]x(at)? ",
+    re.IGNORECASE,
+)
+NOW = r"(now\(\)|current_(timestamp|date)|localtimestamp|\w+_timestamp\(\)|\w+\('now'\))"
+# To store the time is not to depend on it. These are `SET at = now()`, an inserted row in which no
+# other value has brackets or compares, and a trigger's `NEW.at := now()`.
+STORED_TIME = re.compile(
+    rf"""(\bset|,)\s*[\w."]+\s*=\s*{NOW}(?=\s*(,|;|$|where\b|returning\b))"""
+    rf"|\binsert\s+into\s[^;()]*(\([^()]*\))?\s*values\s*\(({NOW}|%\(\w+\)|[^()<>+-])*+\)"
+    r"|(?:(?<=;)|\b(begin|then|else))\s*new\.\w+\s*:?=(?![^;]*\b(age|between)\b)[^;<>=-]*(?=;)",
     re.IGNORECASE,
 )
 REAL_SECONDS = 10.0  # how long a test may really sleep, for the sake of a server's clock
@@ -199,7 +209,8 @@ def uses_server_clock(statement: str) -> bool:
 @lru_cache(maxsize=1_000)  # the patterns are slow, and most statements come again
 def _find_uses_of_time(statement: str) -> tuple[bool, bool]:
     """Returns whether a statement names a server's timeout, and whether it uses its clock."""
-    return bool(SERVER_TIMEOUT.search(statement)), bool(SERVER_CLOCK.search(statement))
+    uses_clock = SERVER_CLOCK.search(STORED_TIME.sub(" ", statement))
+    return bool(SERVER_TIMEOUT.search(statement)), bool(uses_clock)
 
 
 class SwitchSite(NamedTuple):

@@ -10,6 +10,7 @@ import threading
 import time
 from contextlib import ExitStack, closing, suppress
 from functools import partial
+from itertools import product
 from unittest import mock
 
 import pytest
@@ -192,11 +193,112 @@ def test_what_a_statement_runs_without_naming_it(connect):
     for text, routine in routines.items():
         effects = catalogue.find_effects(text)
         assert routine in effects.routines and effects.may_write, text
-    clocks = {"TABLE leases": True, "INSERT INTO stamped VALUES (NULL)": True}
+    clocks = {"TABLE leases": True, "INSERT INTO stamped VALUES (NULL)": False}
     clocks |= {"TABLE owned, stamped, tickets": False, "SELECT FROM notes FOR UPDATE": False}
     for text, has_clock in clocks.items():
         effects = catalogue.find_effects(text)
         assert not effects.routines and uses_server_clock(effects.definitions) == has_clock, text
+
+
+FIRING = """
+    CREATE TABLE fired (n int);
+    CREATE FUNCTION fire() RETURNS trigger LANGUAGE plpgsql AS
+        'BEGIN INSERT INTO fired VALUES (1); RETURN NULL; END';
+    CREATE TABLE owners (id int PRIMARY KEY); INSERT INTO owners VALUES (1), (2);
+    CREATE TABLE pets (owner int REFERENCES owners ON UPDATE CASCADE ON DELETE {}, age int, kg int)
+        PARTITION BY LIST (age);
+    CREATE TABLE young PARTITION OF pets FOR VALUES IN (0);
+    CREATE TABLE old PARTITION OF pets DEFAULT;
+    CREATE VIEW shown AS SELECT kg AS weight FROM pets;
+    INSERT INTO pets VALUES (1, 0, 0), (1, 5, 0);
+    CREATE TRIGGER t AFTER {} ON {} FOR EACH ROW EXECUTE FUNCTION fire()"""
+WRITES = [
+    *("INSERT INTO pets VALUES (2, 0, 0)", "DELETE FROM pets", "UPDATE young SET kg = 1"),
+    *("UPDATE pets SET age = 5 - age", "UPDATE shown SET weight = 2", "DELETE FROM owners"),
+    *("UPDATE owners SET id = id + 2", "INSERT INTO owners VALUES (7)"),
+    "INSERT INTO owners VALUES (1) ON CONFLICT (id) DO UPDATE SET id = 9",
+]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("on_delete", ["CASCADE", "SET NULL"])
+def test_a_trigger_is_listed_if_it_really_fires(connect, on_delete):
+    events = "INSERT", "DELETE", "UPDATE", "UPDATE OF kg", "UPDATE OF owner"
+    with connect() as db:
+        for event, table in product(events, ["pets", "young"]):
+            with db.transaction(force_rollback=True):
+                db.execute(FIRING.format(on_delete, event, table))
+                catalogue = Catalogue(db.execute(ASK_CATALOGUE).fetchall())
+                for text in WRITES:
+                    with db.transaction(force_rollback=True):
+                        db.execute(text)
+                        has_fired = bool(db.execute("TABLE fired").rowcount)
+                    is_listed = "fire" in catalogue.find_effects(text).routines
+                    is_plain = text.startswith(("INSERT INTO pets", "DELETE FROM pets"))
+                    is_exact = is_plain or text.startswith("UPDATE young")
+                    assert is_listed == has_fired or (is_listed and not is_exact), (event, text)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("library", ["psycopg", "psycopg2"])
+@pytest.mark.parametrize("encoding", ["SQL_ASCII", "LATIN1"])
+def test_an_ordinary_schema_in_any_encoding(connect, postgresql, encoding, library):
+    schema = """
+        CREATE TABLE rows (n int, made timestamptz DEFAULT now(), day date DEFAULT current_date);
+        CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN -- für alle
+            IF NEW IS DISTINCT FROM OLD THEN NEW.made := clock_timestamp(); END IF;
+            RETURN NEW; END $$;
+        CREATE TRIGGER t BEFORE INSERT OR UPDATE ON rows FOR EACH ROW EXECUTE FUNCTION touch()"""
+    module = pytest.importorskip(library)
+
+    def run(text):
+        with closing(module.connect(postgresql, dbname="coded")) as own:
+            own.cursor().execute(text)
+
+    with connect() as admin:
+        admin.execute(f"CREATE DATABASE coded ENCODING '{encoding}' TEMPLATE template0")
+        try:
+            with connect(dbname="coded", client_encoding="LATIN1") as db:
+                db.execute(schema)
+            assert not notes_clock(partial(run, "INSERT INTO rows VALUES (1)"))
+            assert notes_clock(partial(run, "DELETE FROM rows WHERE made < now()"))
+        finally:
+            admin.execute("DROP DATABASE coded WITH (FORCE)")
+
+
+@pytest.mark.slow
+def test_a_cursor_a_capital_and_a_locked_view(connect):
+    with connect() as db, db.transaction(force_rollback=True):
+        db.execute("CREATE FUNCTION Übertrag() RETURNS int LANGUAGE sql AS 'SELECT 1'")
+        catalogue = Catalogue(db.execute(ASK_CATALOGUE).fetchall())
+    assert catalogue.find_effects("SELECT Übertrag()").routines
+    assert catalogue.find_effects("DECLARE c CURSOR FOR SELECT claim()").routines == ("claim",)
+    with connect() as db, connect() as other:
+        db.execute("CREATE VIEW claimed AS SELECT n FROM claims")
+        with db.transaction():
+            db.execute("LOCK claims")
+            other.execute("SET lock_timeout = 1000")
+            assert other.execute(ASK_CATALOGUE).rowcount
+
+
+def test_storing_the_time_is_not_depending_on_it():
+    for text in [
+        "SELECT transaction_date, local_time, current_date_of_birth FROM t",
+        "UPDATE t SET n = 1, seen = now() WHERE id = 3",
+        "INSERT INTO t (a, b, c) VALUES (%(a)s, CURRENT_TIMESTAMP, 2)",
+        "BEGIN new.seen = timezone('utc', now()); RETURN new; END",
+    ]:
+        assert not uses_server_clock(text), text
+    for text in [
+        "UPDATE t SET seen = now() WHERE ends < now()",
+        "UPDATE t SET ends = now() + interval '1 s'",
+        "UPDATE t SET n = 1 WHERE day = current_date",
+        "INSERT INTO t VALUES (now() > '2030-01-01')",
+        "INSERT INTO t VALUES (now()) ON CONFLICT (a) DO UPDATE SET n = 1 WHERE t.a < now()",
+        "BEGIN new.is_late := new.due < now(); RETURN new; END",
+        "BEGIN IF new.due < transaction_timestamp() THEN RETURN NULL; END IF; END",
+    ]:
+        assert uses_server_clock(text), text
 
 
 @pytest.mark.slow
@@ -237,6 +339,24 @@ def test_each_database_has_its_catalogue_and_can_be_dropped(connect):
         result = spectrace.race(setup, call, call, observe=lambda _: 0, **OPTIONS | FEW)
         admin.execute("DROP DATABASE further")
     assert list_steps(result) == {"routine:own"}, result
+
+
+@pytest.mark.slow
+def test_the_cause_of_a_lost_update_is_no_function_of_the_client(connect):
+    def add(db):
+        (n,) = db.execute("SELECT n FROM claims").fetchone()
+        db.execute("UPDATE claims SET n = %s", [n + 1])
+        db.commit()
+
+    with connect() as admin, connect() as one, connect() as other:
+        one.autocommit = other.autocommit = False
+        result = spectrace.race(
+            lambda: admin.execute("DELETE FROM claims; INSERT INTO claims VALUES (0)"),
+            *(lambda _: add(one), lambda _: add(other)),
+            observe=lambda _: admin.execute("TABLE claims").fetchone(),
+            saved=False,
+        )
+    assert result.verdict == "reject" and result.cause.subject == "`claims`", result
 
 
 def notes_clock(use):
@@ -360,7 +480,7 @@ def test_two_transactions_in_one_pipeline_are_listed(redis_url):
 
 
 def test_only_a_plain_read_is_harmless():
-    catalogue = Catalogue([("nextval(", True, "", False), ("total(", False, "select 1", False)])
+    catalogue = Catalogue([(b"nextval(", True, b"", b""), (b"total(", False, b"select 1", b"")])
     for text in ["SELECT total(), 'update' FROM t", "/* x */ (VALUES (1))", "SET a = 1", ""]:
         assert not catalogue.find_effects(text).may_write, text
     for text in ["SELECT NEXTVAL ('s')", "SELECT 1 FOR SHARE", "EXECUTE p", "CREATE TABLE t ()"]:

@@ -224,6 +224,7 @@ class Server(ABC):
             findings.server_clock = findings.server_clock or describe(text)
         for name in effects.routines:
             remedy = "send its statements one by one, or declare it if it holds a lock throughout"
+            remedy += "; make a function without a query IMMUTABLE"
             findings.omit_parts(f"routine:{name}", name, remedy)
         must_delay = effects.may_write and (commits or effects.commits)
         is_delayed = must_delay and can_delay and effects.fits_transaction
@@ -335,7 +336,7 @@ class Server(ABC):
             # A new monitor first asks which timeouts the server has set, since a wait can then end
             # by itself. They are noted as if a statement of the code had set them.
             for (name,) in () if self._monitor else monitor(ASK_TIMEOUTS):
-                self._scheduler.findings.note_statement(name)
+                self._scheduler.findings.note_statement(str(name))  # it may be bytes
             self._monitor = None  # it is of no further use if the watchdog interrupts the query
             rows = monitor(text)
             self._monitor = monitor

@@ -137,8 +137,14 @@ def _remove_switches(failure: Run, replay: Replay) -> Iterator[list[Pair]]:
 
 
 def _list_touches(run: Run) -> list[Touch]:
-    # A lock orders the calls, but holds no data.
-    return [x for x in run.recording.touches if x.kind is not asyncio.Lock] if run.recording else []
+    # A lock orders the calls, but holds no data. Nor does a function, although a call of one of
+    # Cython counts as a write.
+    touches = run.recording.touches if run.recording else []
+    return [x for x in touches if x.kind is not asyncio.Lock and not _is_cython(x.kind)]
+
+
+def _is_cython(kind: type | None) -> bool:
+    return kind is not None and "cython_function" in kind.__name__
 
 
 def _list_pairs(touches: Sequence[Touch]) -> list[Pair]:

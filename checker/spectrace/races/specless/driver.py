@@ -62,6 +62,7 @@ class Outcome:
     state: Any = None
     cancelled: set[int] = field(default_factory=set)
     """The calls that have ended without a result, because the schedule has cancelled them."""
+    running: set[int] = field(default_factory=set)
 
 
 @dataclass
@@ -116,6 +117,8 @@ class CallsDriver(Driver):
         if self._is_at_start:  # that would hide the races of whatever is created on first use
             self._is_at_start = False
             return {}
+        if self.subject.outcome.running:  # a call stays waiting, and that is the failure
+            return {}
         return self._apply(self.subject.observe or _identity, self._made, self._inspect)
 
     def teardown(self) -> Any:
@@ -151,6 +154,7 @@ class CallsDriver(Driver):
     def _calling(self, step: Input) -> Iterator[int]:
         """Surrounds a call. Without an invariant, its exception is a result like any other."""
         position = step.arguments["number"] - 1
+        (running := self.subject.outcome.running).add(position)
         try:
             yield position
         except Exception as error:
@@ -163,6 +167,8 @@ class CallsDriver(Driver):
                 raise
             self.subject.outcome.results[position] = Raised(describe_exception(error), error)
             traceback.clear_frames(error.__traceback__)  # they may hold cursors and locks
+        finally:
+            running.discard(position)
 
     @uncontrolled()
     def _record(self, position: int, result: Any) -> None:
