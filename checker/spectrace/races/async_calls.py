@@ -122,7 +122,7 @@ class _DriverLoop(asyncio.SelectorEventLoop):
 class _Controls(controls.Scheduler):
     """The driver's controls of time and tasks. Despite its base, it schedules no threads."""
 
-    def patch_time(self) -> None:
+    def patch_time(self, wait: object = None) -> None:
         """Does nothing, since the clocks follow the scheduler already."""
 
 

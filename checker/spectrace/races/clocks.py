@@ -21,7 +21,7 @@ from functools import partial
 from stat import ST_CTIME, ST_MTIME
 from typing import Any, cast
 
-from spectrace.drivers.aio.clock import patching_dates
+from spectrace.drivers.aio.clock import CALENDAR, patching_dates
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.races.patching import Replacement
 from spectrace.races.primitives import find_site
@@ -75,14 +75,6 @@ def _read_any_clock(original: Callable[..., float], clock: int) -> float:
     return _read_clock(clock == time.CLOCK_REALTIME, original, clock)
 
 
-def _convert(original: Callable[..., Any], seconds: float | None = None) -> Any:
-    return original(time.time() if seconds is None else seconds)
-
-
-def _format(original: Callable[..., str], form: str, *moment: Any) -> str:
-    return original(form, *(moment or [time.localtime()]))
-
-
 def shift_file_times(status: os.stat_result) -> os.stat_result:
     """Returns the status with the virtual time of the last change, or a new file would look old."""
     ahead = SKIPPED.files.get((status.st_dev, status.st_ino))
@@ -99,8 +91,7 @@ def shift_file_times(status: os.stat_result) -> os.stat_result:
 
 def wrap_clocks() -> dict[str, Replacement]:
     """Returns the replacements for the functions of `time`, by name."""
-    wrappers: dict[str, Callable[..., Any]] = {"sleep": _sleep, "strftime": _format}
-    wrappers |= dict.fromkeys(("gmtime", "localtime", "ctime"), _convert)
+    wrappers = CALENDAR | {"sleep": _sleep}
     wrappers |= dict.fromkeys(
         vars(time).keys() & {"clock_gettime", "clock_gettime_ns"}, _read_any_clock
     )

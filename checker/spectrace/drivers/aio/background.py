@@ -220,6 +220,15 @@ class Scope:
         self.started.append(work)
         self.background.running[work] = self.step
 
+    def let_run(self, seconds: float) -> float:
+        """Waits at most so long for its threads and jobs to end, and returns how long it has."""
+        if not (running := [work for work in self.started if not _has_ended(work)]):
+            return 0
+        began = perf_counter()
+        for work in running:
+            _wait_for(work, max(0, began + seconds - perf_counter()))
+        return perf_counter() - began
+
 
 def _has_ended(work: Work) -> bool:
     if isinstance(work, threading.Thread):
@@ -236,7 +245,7 @@ def _wait_for(work: Work, seconds: float) -> None:
         wait([work], seconds)
 
 
-def _find_scope() -> Scope | None:
+def find_scope() -> Scope | None:
     """The behaviour for which this thread runs code."""
     scope = _local.scope
     return None if scope is None or scope.background.is_over else scope
@@ -247,7 +256,7 @@ def _find_starter() -> Scope | None:
 
     There is none while the spec runs, whose compiler has threads, too.
     """
-    scope = _find_scope()
+    scope = find_scope()
     if scope is None or not scope.background.follows_threads:
         return None
     if threading.current_thread() is scope.background.thread:
@@ -432,7 +441,7 @@ def _handle_loop_error(
     handle: Callable[..., None], loop: asyncio.AbstractEventLoop, context: dict[str, Any]
 ) -> None:
     """Wraps `call_exception_handler` of the event loops that the code runs itself."""
-    scope = _find_scope()
+    scope = find_scope()
     is_taken = False
     if scope and (error := find_loop_error(scope, context)) is not None:
         is_taken = _add_unless_foreign(scope, error)
@@ -441,7 +450,7 @@ def _handle_loop_error(
 
 
 def _log_shielded(log: Callable[[Any], None], future: Any) -> None:
-    if _find_scope() is None:
+    if find_scope() is None:
         log(future)
 
 
@@ -458,7 +467,7 @@ def _leave_shielded_errors() -> AbstractContextManager[object]:
 
 def _handle_unraisable(hook: Callable[[Any], object], unraisable: Any) -> None:
     """Wraps `sys.unraisablehook`, which gets the errors of finalizers and missing `await`s."""
-    scope = _find_scope()
+    scope = find_scope()
     error = unraisable.exc_value
     is_taken = False
     if scope and isinstance(error, RuntimeWarning) and str(error).endswith(NEVER_AWAITED):
@@ -526,7 +535,7 @@ class _InScope(type):
     """
 
     def __subclasscheck__(cls, category: type) -> bool:
-        return category is RuntimeWarning and _find_scope() is not None
+        return category is RuntimeWarning and find_scope() is not None
 
 
 class _DriverWarning(RuntimeWarning, metaclass=_InScope):

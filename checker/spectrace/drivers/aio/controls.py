@@ -14,7 +14,7 @@ from collections.abc import Callable, Coroutine, Hashable, Iterator
 from contextlib import ExitStack, contextmanager
 from typing import Any, TypeVar
 
-from spectrace.drivers.aio.clock import virtual_time
+from spectrace.drivers.aio.clock import Clock, virtual_time
 from spectrace.drivers.aio.gates import Gates, HeldCall
 from spectrace.drivers.aio.loop import INCARNATION, VirtualLoop
 from spectrace.drivers.errors import DriverError, Malfunction, NothingWaits
@@ -30,7 +30,7 @@ class Scheduler:
         self.gates = Gates()
         self._is_in_code = is_in_code
         self._names: dict[asyncio.Task[Any], tuple[Any, ...]] = {}
-        self._patched_time: ExitStack | None = None
+        self._patched_time = ExitStack()
 
     def name_task(self, task: asyncio.Task[Any], name: tuple[Any, ...]) -> None:
         if not task.done():
@@ -74,14 +74,13 @@ class Scheduler:
             self.settle(max_turns)
         loop.now = max(loop.now, end)
 
-    def patch_time(self) -> None:
-        if self._patched_time is None:
-            self._patched_time = ExitStack()
-            self._patched_time.enter_context(virtual_time(self.loop, self._is_in_code))
+    def patch_time(self, wait: Callable[[float], float] | None = None) -> None:
+        """wait: as in `Clock`."""
+        self.restore_time()
+        self._patched_time.enter_context(virtual_time(Clock(self.loop, self._is_in_code, wait)))
 
     def restore_time(self) -> None:
-        if self._patched_time is not None:
-            self._patched_time.close()
+        self._patched_time.close()
 
 
 class AsyncControls:
@@ -192,7 +191,8 @@ class AsyncControls:
     def patch_time(self) -> None:
         """Makes `time.time`, `time.monotonic`, `time.sleep` and `datetime` use the virtual clock.
 
-        Call it in `setup`, unless the code leads. It misses names imported with `from time`.
+        Call it in `setup`. They then show the same times in each run, with a date in 2023. Unless
+        the code leads, it misses names imported with `from time`.
         """
         self._scheduler.patch_time()
 

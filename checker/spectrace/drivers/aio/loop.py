@@ -87,6 +87,8 @@ class VirtualLoop(asyncio.BaseEventLoop):
         """How far each reading moves the code's clock. On a real one no two are equal, and a timer
         is never exactly on time."""
         self.drift = 0.0  # the sum of those, by which the code's clock is ahead of `now`
+        self.origin = 0.0
+        """What the code's clock shows at the start."""
         self.is_in_turn = False
         # the tasks and calls of executors whose outcome has not been looked at, oldest first
         self.tasks: list[asyncio.Future[Any]] = []
@@ -103,7 +105,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
         self._parked: list[_Callback | _Timer] = []
 
     def time(self) -> float:
-        return self.read_clock(sys._getframe(1))
+        return self.origin + self.read_clock(sys._getframe(1))
 
     def read_clock(self, caller: FrameType) -> float:
         package = caller.f_globals.get("__name__", "").partition(".")[0]
@@ -138,7 +140,9 @@ class VirtualLoop(asyncio.BaseEventLoop):
         context: Context | None = None,
     ) -> asyncio.TimerHandle:
         context = copy_context() if context is None else context
-        timer = _Timer(when - self.drift, callback, args, self, context)
+        # How a sum with the origin is rounded must not decide the order of two timers.
+        due = round(when - self.origin - self.drift, 6) if self.origin else when - self.drift
+        timer = _Timer(due, callback, args, self, context)
         self._fill(timer, callback, args, context)
         timer.number = next(self._timer_numbers)
         if when != math.inf:
@@ -321,6 +325,10 @@ class VirtualLoop(asyncio.BaseEventLoop):
 
     def remove_signal_handler(self, sig: Any) -> bool:
         return False
+
+    def _stop_serving(self, sock: Any) -> None:
+        """What `asyncio.Server.close` calls."""
+        sock.close()
 
     def refuse(self, text: str, hint: str) -> NoReturn:
         self.refusal = self.refusal or DriverError(text, hint)

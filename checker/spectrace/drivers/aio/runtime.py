@@ -43,6 +43,7 @@ T = TypeVar("T")
 CANCEL_ROUNDS = 10  # a task may wait again while it cleans up
 CLEANUP_TURNS = 100
 UNAWAITED = "no code awaits the task with this error; if that is right, list it in `allowed_errors`"
+THREAD_SECONDS = 2.0  # after so long a wait in vain, the code's threads seem never to end
 READING_SECONDS = 1e-6  # the least that `datetime` shows
 
 
@@ -66,6 +67,7 @@ class Runtime:
         self.background = Background(self._is_in_code)
         self._patches = ExitStack()
         self._skips_sleeps = True
+        self._idled = 0.0  # the seconds that it has waited for threads, since they last ended
 
     def __enter__(self) -> Runtime:
         self.watchdog.__enter__()
@@ -117,8 +119,18 @@ class Runtime:
         if self._skips_sleeps:
             self._skips_sleeps = False
             self._patches.enter_context(IMPORTED_CLOCKS)
-        self._scheduler.patch_time()
+        self._scheduler.patch_time(self.let_threads_run)
         self._loop.reading_time = READING_SECONDS
+
+    def let_threads_run(self, seconds: float, least: float = 0.05) -> float:
+        """Really waits for the code's threads, for at most `seconds`. Returns how long it has.
+
+        least: what they still get once they seem never to end.
+        """
+        seconds = min(seconds, max(least, THREAD_SECONDS - self._idled))
+        waited = self.scope.let_run(seconds)
+        self._idled = 0 if 0 < waited < seconds else self._idled + waited
+        return waited
 
     @property
     def _settles(self) -> bool:

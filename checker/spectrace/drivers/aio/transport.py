@@ -75,9 +75,13 @@ class MemoryTransport(asyncio.Transport):
         self._limits = HIGH_WATER // 4, HIGH_WATER
         self._is_closing = self._is_lost = self._has_sent_end = False
         self._has_end = self._has_read_end = False
-        self.lost = asyncio.Event()
+        self.on_lost: Callable[[], object] = bool  # tells its server
         self._error = 0  # why the connection has failed
         self._has_begun = self._pauses_reading = self._pauses_writing = False
+
+    def __hash__(self) -> int:
+        """A server closes its clients in the order of a set, which a replay has to repeat."""
+        return int(self.get_extra_info("peername")[1])
 
     def start(self, protocol: asyncio.BaseProtocol) -> None:
         """As in asyncio, the protocol is told in the next turn, and gets input after that."""
@@ -234,7 +238,7 @@ class MemoryTransport(asyncio.Transport):
         if self._protocol is not None:
             self._loop.call_soon(self._protocol.connection_lost, error)
         self._loop.call_soon(self._socket.close)
-        self.lost.set()
+        self._loop.call_soon(self.on_lost)
 
 
 def make_error(number: int) -> OSError:

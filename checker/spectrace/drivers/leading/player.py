@@ -373,6 +373,8 @@ class SimulatedRun(Run):
                 seconds = round(self.runtime.now - began, 3)
                 if seconds and (self.tcp or event is not TIMER):
                     self.behaviour.effects[-1].replies.append(f"takes {seconds:g} s")
+            if self.runtime.loop.drift:  # the code may poll a thread until a deadline
+                self.runtime.let_threads_run(seconds, least=1e-3 if self.waiting else 0)
         else:
             self._begin_step(taken, taken.tag, find_process(event))
             try:
@@ -398,7 +400,7 @@ class SimulatedRun(Run):
             least, most = PAUSES
             first = least * (most / least) ** random.Random(self.behaviour.plan.seed).random()
             self._pause = min(2 * self._pause or first, most)
-            loop.now = min(loop.now + self._pause, self._find_horizon())
+            loop.now = min(round(loop.now + self._pause, 6), self._find_horizon())
             return
         if event is LATE_OVERLAP:
             loop.now = max(loop.now, self._find_horizon())

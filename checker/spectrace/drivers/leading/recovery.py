@@ -8,7 +8,7 @@ A network that may lose messages loses those in transit. From then on, messages 
 random actions, which here include requests and timers, come only when none waits. Needless
 time-outs may keep a slow follower from ever catching up, so after a while each kind of action is
 avoided in turn. The code has *stalled* if no goal comes nearer in any of these turns, nor in a
-time that is long compared with its timers.
+time that is long compared with its timers. Code that reads the clock gets many more timers.
 
 Where the test itself may be to blame, as with a bound that stops all elections, the recovery is
 inconclusive. All choices follow from the walk's seed, so a stall can be saved and shrunk.
@@ -53,6 +53,7 @@ IDLE_COST = 0.1  # of an action without a visible effect, such as most ticks of 
 CLIENT_PAUSE = 8  # a store that does not get on is offered a command once in so many actions
 SHOWN_STEPS = 15  # of a recovery that has failed
 MAX_STEPS = 30_000  # of one recovery
+MAX_POLLS = 40_000  # further timers, for code that may be polling until a deadline
 MAX_BURST = 200  # deliveries in a row; messages may circulate for ever
 BURSTS = 15  # of those fill a turn
 PERIOD = 20  # actions with the same weights
@@ -212,6 +213,7 @@ class _RecoveringRun(SimulatedRun):
         self._judges_liveness = False  # has the wait for the liveness properties begun?
         self._weights: dict[Signature | None, float] = {}
         self._has_waited = False
+        self._polls = 0
         # Without timers or such actions, the test gives the code no occasion to repeat a message.
         can_repeat = self.runtime.has_timers or not self._goals.lacks_actions
         loses = self.player.loses_messages and can_repeat and self.may_lose
@@ -249,6 +251,7 @@ class _RecoveringRun(SimulatedRun):
         self._looked_at: dict[str, Any] | None = None  # these two are for `list_following`
         self._served: list[object] = []
         self._clock = 0  # counts the actions
+        self._drift = self.runtime.loop.drift  # it grows whenever the code reads a clock
         self._take_steps(self._choose)
         self._has_waited |= bool(self._seen)
 
@@ -311,7 +314,7 @@ class _RecoveringRun(SimulatedRun):
             if must_stay and offer.deliveries and self._burst < MAX_BURST:
                 return offer.find_delivery(next(iter(offer.deliveries.values())))
             return None
-        if len(self.inputs) - self._walked > MAX_STEPS:
+        if len(self.inputs) - self._walked - self._polls > MAX_STEPS:
             self.player.was_cut_short = True
             raise Inconclusive("it takes too many steps")
         self.network.redeliveries.clear()
@@ -342,11 +345,20 @@ class _RecoveringRun(SimulatedRun):
             self._tried_without.add(self._avoided)
             others = [kind for kind in self._kinds if kind not in self._tried_without]
             if not (others and may_stall):
-                is_early = self.runtime.now < self._deadline and self.player.patience == PATIENCE
-                return TIMER if is_early and TIMER in actions else None
+                if TIMER not in actions or self.player.patience != PATIENCE:
+                    return None
+                is_early = self.runtime.now < self._deadline
+                return TIMER if is_early or (may_stall and self._polls_again()) else None
             self._avoided = others[0]
             self._spent = 0
         return self._draw_action(actions) if actions else waiting
+
+    def _polls_again(self) -> bool:
+        """May the code be waiting for a deadline that is no timer? Counts a further timer then."""
+        self._polls += 1
+        is_quiet = not self._reacted_at
+        reads_clock = self.runtime.loop.drift > self._drift
+        return reads_clock and self._polls <= MAX_POLLS and bool(self.waiting or is_quiet)
 
     def _list_allowed(self, offer: Offer) -> list[Event]:
         self._clock += 1

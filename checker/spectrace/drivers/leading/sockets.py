@@ -198,7 +198,7 @@ class SocketNetwork(TcpNetwork):
             raise make_error(errno.EADDRINUSE)
         self._on_any_host.update(x for x, given in zip(addresses, hosts) if given in ANY_HOST)
         server = MemoryServer(self._loop, addresses[0], protocol_factory)
-        self._opened.callback(server.sockets[0].close)
+        self._opened.callback(server.socket.close)
         for name in names:
             self._add_listener(name, port, server)
         if options.get("start_serving", True):
