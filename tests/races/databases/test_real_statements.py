@@ -286,6 +286,7 @@ def test_storing_the_time_is_not_depending_on_it():
         "SELECT transaction_date, local_time, current_date_of_birth FROM t",
         "UPDATE t SET n = 1, seen = now() WHERE id = 3",
         "INSERT INTO t (a, b, c) VALUES (%(a)s, CURRENT_TIMESTAMP, 2)",
+        "INSERT INTO t VALUES (gen_random_uuid(), 'a-b', now()), (NULL, '', now()) RETURNING id",
         "BEGIN new.seen = timezone('utc', now()); RETURN new; END",
     ]:
         assert not uses_server_clock(text), text
