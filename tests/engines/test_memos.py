@@ -24,9 +24,7 @@ from spectrace.core.engines.native.run import Exploration
 from spectrace.core.spec.instantiate.bind import bind
 
 EAGER = {
-    "MIN_COST": 0,
     "SCREEN_LINES": 0,
-    "TABLE_WORDS": 32,
     "SCREEN_WORDS": 128,
     "MAX_KEY_SHARE": 1,
 }
@@ -73,12 +71,9 @@ def test_guards_and_properties(eager, extracts):
 
 
 @pytest.mark.verdict
-@pytest.mark.mostly_slow(every=3)
-@pytest.mark.parametrize(
-    "caller, name", [(actions, "memoise_guard"), (compile, "group_by_footprint")]
-)
-def test_a_key_that_lacks_bits_is_noticed(eager, extracts, caller, name, monkeypatch):
-    whole = getattr(memos, name)
+@pytest.mark.mostly_slow(every=2)
+def test_a_key_that_lacks_bits_is_noticed(eager, extracts, monkeypatch):
+    whole = memos.group_by_footprint
     footprint = memos.footprint
 
     def careless(*args):
@@ -88,7 +83,7 @@ def test_a_key_that_lacks_bits_is_noticed(eager, extracts, caller, name, monkeyp
             )
             return whole(*args)
 
-    monkeypatch.setattr(caller, name, careless)
+    monkeypatch.setattr(compile, "group_by_footprint", careless)
     with pytest.raises(AssertionError):
         agree(VOTES)
 
@@ -114,7 +109,7 @@ def test_equal_keys_of_different_footprints_are_not_confused(eager, extracts):
 
 def test_footprints_with_the_same_slots_are_noticed(eager, extracts, monkeypatch):
     entry = memos._find_entry
-    monkeypatch.setattr(memos, "_find_entry", lambda *args: entry(*args[:5]))
+    monkeypatch.setattr(memos, "_find_entry", lambda *args: entry(*args[:2]))
     with pytest.raises(AssertionError):
         agree(TWINS)
 

@@ -224,15 +224,13 @@ def check_forms(seed, rng, sorts, variables, draw_value=random_value):
 @pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(10, 50, 16), ids=str)
-def test_random_types_with_a_memo_of_few_entries(seeds, monkeypatch):
-    module = "spectrace.core.engines.native.codegen.canonical.first_round"
-    monkeypatch.setattr(f"{module}.RANK_MEMO_WORDS", 128)
+def test_random_types(seeds):
     for seed in seeds:
         check_random_types(seed)
 
 
 @pytest.mark.parametrize("words", [2, 8, 9])
-def test_the_memo_tells_apart_values_that_differ_in_one_word(words):
+def test_values_that_differ_in_one_word_are_told_apart(words):
     sort = types.Sort("A", 5)
     word = types.Tuple((sort,) * 4 + (types.Int(0, 1 << 40),))
     identities = list(types.values(sort))

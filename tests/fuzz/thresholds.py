@@ -108,7 +108,6 @@ GROUPS: list[Values] = [
     {f"{CODE}.domains.MAX_BUILT_SET": 1},
     {f"{CODE}.filters.STRAIGHT_LINES": 0, f"{CODE}.filters.MAX_SCALAR_SLOTS": 0},
     {
-        f"{CODE}.memos.MIN_COST": 0,
         f"{CODE}.memos.SCREEN_LINES": 0,
         f"{CODE}.memos.MAX_KEY_SHARE": 1,
     },

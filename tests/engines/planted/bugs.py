@@ -133,13 +133,10 @@ PACKING = {
 }
 
 MEMOS = {
-    "the key of a guard lacks its parameters": Bug(
-        f"{SPEC}.memos", "key.append(fn.add(case, 1))", "key.append(1)"
-    ),
     "only the last word of a key is compared": Bug(
         f"{SPEC}.memos", "fn.or_(difference, fn.xor(word", "fn.or_(0, fn.xor(word"
     ),
-    "footprints share their slots": Bug(f"{SPEC}.memos", "SCREEN_WORDS, i))", "SCREEN_WORDS))"),
+    "footprints share their slots": Bug(f"{SPEC}.memos", "padded, i))", "padded))"),
     "a group keeps its first footprint": Bug(f"{SPEC}.memos", "masks = union", "masks = group"),
     "a footprint has the first entry of a map": Bug(
         "core.spec.lower.footprints", "array.at(rank(t.key, key.value))", "array.at(0)"

@@ -18,8 +18,8 @@ Further terms:
 - The *bound* is the state constraint of the instance. A successor outside it is *cut*: it is
   counted in `%event` (events.py), but not kept.
 - A *filter* is an assignment that only removes elements from a set (filters.py).
-- The *memo* is a cache of the thread for costly guards (memos.py). Only optimised code has it, so
-  `has_memo` also switches on other optimisations, such as dropping self-loops.
+- The *memo* is a cache of the thread for properties (memos.py), and its first word counts dropped
+  self-loops. Only optimised code has it, so `has_memo` also switches on other optimisations.
 - A value is *narrow* if it fits in one word, and otherwise *wide*.
 """
 
@@ -53,7 +53,6 @@ from spectrace.core.engines.native.codegen.events import (
 from spectrace.core.engines.native.codegen.expressions import Env, ExpressionEmitter
 from spectrace.core.engines.native.codegen.filters import get_filter_function, is_filter
 from spectrace.core.engines.native.codegen.llvm.emit import UNROLLED_WORDS, Bit, Num, signed
-from spectrace.core.engines.native.codegen.memos import memoise_guard
 from spectrace.core.engines.native.codegen.unaffected import find_affected, is_unaffected
 from spectrace.core.engines.native.codegen.values.compounds import get_part
 from spectrace.core.engines.native.codegen.values.operands import Val, element_type, locate_variable
@@ -172,7 +171,7 @@ class ActionEmitter:
             rest = body[i + 1 :]
             match s:
                 case ir.Require():
-                    self._emit_guard(s.cond, env, backtrack)
+                    gen.continue_if(s.cond, backtrack, env)
                 case ir.Check():
                     emit_runtime_check(gen, self.sites, s, env, backtrack)
                 case ir.LetStmt():
@@ -204,14 +203,6 @@ class ActionEmitter:
                     raise AssertionError(s)
         then(env)
         self.fn.jump(backtrack)
-
-    def _emit_guard(self, cond: ir.Expr, env: Env, backtrack: str) -> None:
-        """Emits a jump to `backtrack` if the guard is false. A costly one may use the memo."""
-        bit = memoise_guard(self.gen, cond, env) if self.options.has_memo else None
-        if bit is None:
-            self.gen.continue_if(cond, backtrack, env)
-        else:
-            self.fn.continue_if(bit, backtrack)
 
     def _emit_if(
         self,

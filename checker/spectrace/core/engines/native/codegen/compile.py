@@ -347,7 +347,7 @@ class ProgramCompiler:
         if has_exact_keys(self.program.vars, self.sorts):
             functions.append(("key", KEY, emit_key))
         elif is_rank_useful(self.layout, identities) and not self.unoptimised:
-            fn = FunctionBuilder("rank", [*RANK, MEMO], "i64", SCALAR_ATTRIBUTES)
+            fn = FunctionBuilder("rank", RANK, "i64", SCALAR_ATTRIBUTES)
             self.functions.append(fn)
             emit_rank(Emitter(fn, self.module), self.layout, identities)
         for name, params, emit_body in functions:

@@ -1,13 +1,9 @@
-"""Emits code that caches results which depend on a small part of the state: guards and properties.
+"""Emits code that caches which properties have nothing to report.
 
-Millions of states agree in the few bits that a costly guard or invariant reads, its *footprint*. So
-the generated code uses these bits as the key of a cache. Each thread of a search has a *memo*, a
-block of memory with a direct-mapped cache for each memoised guard, and a larger one for properties.
-A key has all the bits that the result depends on, so a hit is exact. Word 0 of the memo is not part
-of a table (`Kernel.successors` in ../searching/worker.py).
-
-A guard's entry holds its truth value. A guard with parameters has a footprint for each *case*, each
-combination of their values, and the number of the case is part of the key.
+Millions of states agree in the few bits that a costly invariant reads, its *footprint*. So the
+generated code uses these bits as the key of a cache. Each thread of a search has a *memo*, a block
+of memory with a direct-mapped table. A key has all the bits that the result depends on, so a hit is
+exact. Word 0 of the memo is not part of the table (`Kernel.successors` in ../searching/worker.py).
 
 A property is compiled as a *predicate* that is true if there is something to report, such as a
 violation. It is split into *pieces* whose disjunction it is: `not P(a)` for each a, for the
@@ -22,39 +18,31 @@ of predicates, such as `want`, bit k stands for predicate k. The generated `chec
 evaluates without a cache: it returns the mask of the wanted predicates that are true in the row
 `src`. `old` is null, or a predecessor in which they were all false.
 
-Keys have at most 63 bits, because larger ones rarely repeat. The table for properties is the
-largest, since a miss evaluates all of them; short ones are cheaper to evaluate than to look up.
+Keys have at most 63 bits, because larger ones rarely repeat. Short properties are cheaper to
+evaluate than to look up.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from functools import reduce
-from itertools import product
-from math import prod
 from operator import or_
 
 from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.engines.native.codegen.expressions import Env, ExpressionEmitter
 from spectrace.core.engines.native.codegen.llvm.emit import Bit, FunctionBuilder, Num
 from spectrace.core.engines.native.codegen.llvm.module import Emitter
-from spectrace.core.engines.native.codegen.values.ranks import to_rank
 from spectrace.core.engines.native.kernels.fields import MEMO_WORDS
 from spectrace.core.spec.lower.footprints import footprint, split_disjunction
 from spectrace.core.spec.lower.layout import WORD
-from spectrace.core.spec.lower.packing import StateLayout, unrank
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.traversal import free_names, subst
+from spectrace.core.spec.lower.packing import StateLayout
+from spectrace.core.spec.typed import ir
 
-TABLE_WORDS = 1 << 12  # the size of the table for a guard
 SCREEN_WORDS = 1 << 17  # the size of the table for properties, at the end of the memo
 KEY_WORDS = 6  # the most words of a state that a key is taken from
 KEY_BITS = 63  # the most bits of a state in a key
 MAX_KEY_SHARE = 0.5  # the largest fraction of a state's bits in a key
-MIN_COST = 150  # the least cost of a guard that is worth a look-up
 SCREEN_LINES = 100  # the least lines of code for properties that are worth a look-up in every state
 MAX_GROUPS = 100  # the most footprints that `screen` looks up
-MAX_CASES = 64  # the most combinations of the parameters of a guard
 MULTIPLIER = 0x9E3779B97F4A7C15  # 2**64 divided by the golden ratio, for Fibonacci hashing
 
 Footprint = tuple[int, ...]  # some bits of a state, as a mask for each word
@@ -63,7 +51,7 @@ Groups = dict[Footprint, int]  # the mask of the predicates that have a piece wi
 
 @dataclass(frozen=True)
 class MemoEntry:
-    """The slot for a key in a table. The results follow the key."""
+    """The slot for a key in the table."""
 
     fn: FunctionBuilder
     ptr: str
@@ -80,29 +68,21 @@ class MemoEntry:
             difference = fn.or_(difference, fn.xor(word, fn.load(self.ptr, i)))
         return difference
 
-    def fill(self, *results: Num) -> None:
-        for i, word in enumerate((*self.key, *results)):
+    def fill(self) -> None:
+        for i, word in enumerate(self.key):
             self.fn.store(word, self.ptr, i)
 
 
-def _find_entry(
-    fn: FunctionBuilder, key: Sequence[Num], results: int, start: int, words: int, rotation: int = 0
-) -> MemoEntry:
-    """The slot for a key in a table of the memo.
-
-    results: the number of words that follow the key.
-    start: the first word of the table.
-    words: its size, a power of 2.
-    rotation: the slot lies this many after the one that the hash selects.
-    """
-    log_entry_words = (len(key) + results - 1).bit_length()
-    log_slots = words.bit_length() - 1 - log_entry_words
+def _find_entry(fn: FunctionBuilder, key: Sequence[Num], rotation: int = 0) -> MemoEntry:
+    """The slot for a key. It lies `rotation` slots after the one that the hash selects."""
+    log_entry_words = (len(key) - 1).bit_length()
+    log_slots = SCREEN_WORDS.bit_length() - 1 - log_entry_words
     # A multiplicative hash, whose top bits select the slot. Entries are padded to a power of 2.
     hashed: Num = 0
     for i, word in enumerate(key):
         hashed = fn.add(hashed, fn.mul(word, pow(MULTIPLIER, i + 1, 1 << WORD)))
     slot = fn.lshr(fn.add(hashed, rotation << (WORD - log_slots)), WORD - log_slots)
-    index = fn.add(fn.shl(slot, log_entry_words), start)
+    index = fn.add(fn.shl(slot, log_entry_words), MEMO_WORDS - SCREEN_WORDS)
     ptr = fn.emit(f"getelementptr i64, ptr %memo, i64 {index}")  # not `inbounds`: it may be null
     return MemoEntry(fn, ptr, key)
 
@@ -115,96 +95,6 @@ def _is_small(state: StateLayout, masks: Footprint) -> bool:
     """Is the footprint small enough for a key, so that many states agree in it?"""
     max_bits = min(KEY_BITS, count_bits(state.mask(state.types)) * MAX_KEY_SHARE)
     return count_bits(masks) <= max_bits and sum(map(bool, masks)) <= KEY_WORDS
-
-
-# guards
-
-
-def memoise_guard(gen: ExpressionEmitter, cond: ir.Expr, env: Env) -> Bit | None:
-    """Emits a cached evaluation of a guard, and returns its truth value.
-
-    Returns None, and emits nothing, if the guard is cheap, reads too many bits, has too many cases,
-    or no table is left. The caller must then emit the guard itself.
-    """
-    # The tables of guards are numbered from 1, and must end before the table for properties.
-    is_memo_full = (gen.module.memo_tables + 2) * TABLE_WORDS > MEMO_WORDS - SCREEN_WORDS
-    if gen.costs(cond) < MIN_COST or is_memo_full:
-        return None
-    constants: dict[str, ir.Expr] = {}
-    varying: dict[str, types.Type] = {}
-    # The free names are the guard's parameters, except for "", which stands for the state.
-    for name in sorted(free_names(cond) - {""}):
-        const = env[name].const
-        if const is None:
-            varying[name] = env[name].type
-        else:
-            constants[name] = const
-    footprints = _find_case_footprints(gen.state, cond, constants, varying)
-    if footprints is None:
-        return None
-    # For each word that is read, its mask in each case.
-    columns = enumerate(zip(*footprints, strict=True))
-    masks_by_word = {word: list(masks) for word, masks in columns if any(masks)}
-    if len(masks_by_word) > KEY_WORDS:
-        return None
-
-    fn = gen.fn
-    # The number of the case: its index in `footprints`, computed from the parameters at run time.
-    case: Num = 0
-    for name, t in varying.items():
-        case = fn.add(fn.mul(case, types.card(t)), to_rank(gen, env[name]))
-    # The key is the words of the state, each masked for this case by a table of constants, and then
-    # the case.
-    key = [
-        fn.and_(fn.load(gen.row, word), fn.load(gen.module.add_constant(masks), case))
-        for word, masks in masks_by_word.items()
-    ]
-    key.append(fn.add(case, 1))  # never 0, which marks an empty slot
-    return fn.is_nonzero(_memoise(gen, key, lambda: fn.zext(gen.condition(cond, env))))
-
-
-def _find_case_footprints(
-    state: StateLayout, cond: ir.Expr, constants: dict[str, ir.Expr], varying: dict[str, types.Type]
-) -> list[Footprint] | None:
-    """Returns a guard's footprint for each case; None if they are too many, or one is too large.
-
-    constants, varying: the parameters whose values are known at compile time, and the others.
-    """
-    if not all(map(types.is_scalar, varying.values())):
-        return None
-    if prod(map(types.card, varying.values())) > MAX_CASES:
-        return None
-    choices = [[ir.Const(t, unrank(t, i)) for i in range(types.card(t))] for t in varying.values()]
-    footprints = []
-    for values in product(*choices):
-        masks = footprint(state, subst(cond, constants | dict(zip(varying, values, strict=True))))
-        if not _is_small(state, masks):
-            return None
-        footprints.append(masks)
-    return footprints
-
-
-def _memoise(gen: Emitter, key: list[Num], compute: Callable[[], Num]) -> Num:
-    """Looks a key up in a new table, and runs `compute` on a miss. `%memo` may be null."""
-    fn = gen.fn
-    result = fn.alloca()
-    gen.module.memo_tables += 1
-    entry = _find_entry(fn, key, 1, gen.module.memo_tables * TABLE_WORDS, TABLE_WORDS)
-    miss, done = fn.fresh_labels("miss", "done")
-    has_memo = fn.emit("icmp ne ptr %memo, null")
-    fn.continue_if(fn.likely(has_memo), miss)
-    fn.continue_if(fn.likely(entry.is_hit()), miss)
-    fn.store(fn.load(entry.ptr, len(key)), result)
-    fn.jump(done)
-    fn.label(miss)
-    fn.store(compute(), result)
-    fn.continue_if(has_memo, done)
-    entry.fill(fn.load(result))
-    fn.label(done)
-    return fn.load(result)
-
-
-# properties
 
 
 def group_by_footprint(state: StateLayout, predicates: list[ir.Expr]) -> Groups:
@@ -272,7 +162,7 @@ def _find_screen_entries(gen: Emitter, row: str, groups: Groups) -> list[MemoEnt
     entries = []
     for i, key in enumerate(keys):
         padded = key + [0] * (key_words - len(key))
-        entries.append(_find_entry(gen.fn, padded, 0, MEMO_WORDS - SCREEN_WORDS, SCREEN_WORDS, i))
+        entries.append(_find_entry(gen.fn, padded, i))
     return entries
 
 

@@ -4,7 +4,7 @@ The code consists of one or more LLVM *modules*. Each is replaced on its own, an
 rebuild of a module with more effort.
 
 For most instances LLVM would take longer than the search, so the first build has no optimisation,
-no memos (caches for guards and properties), and only short loops unrolled. A search that lasts gets
+no memos (caches for properties), and only short loops unrolled. A search that lasts gets
 better code step by step. All versions compute the same functions. The *efforts* after the first
 build are:
 

@@ -12,7 +12,7 @@ kernel reads it. The first constants here are the indices of its fields. A comme
     batch       successors that are collected, and then looked up together
     predicate   a condition to report, such as a violated invariant; a bit in a mask
     event       a true predicate, a violated step property, a deadlock or an evaluation error
-    memo        the thread's cache for the results of guards and properties
+    memo        the thread's cache for the results of properties
     plan        the thread's data for computing canonical forms under symmetry
 """
 
@@ -104,7 +104,7 @@ NARROW_WORDS = 4  # up to this many words, a row is cheaper to compare and copy 
 PARENTS_AT_ONCE = 24  # parents that are written with one vector store
 BATCH_WORK = 4096  # expanded states and successors per batch, duplicates included
 RECENT_ROWS = 1 << 15  # the size of the cache of recent successors; fewer if they are wide
-MEMO_WORDS = 1 << 20  # the size of the memo for guards and properties; only used pages take memory
+MEMO_WORDS = 1 << 20  # the size of the memo for properties; only used pages take memory
 MAX_ENDS = 1 << 14  # levels that one call may finish
 NO_PARENT = 0xFFFFFFFF  # the entry of an initial state in PARENTS, which has 32 bits for each row
 

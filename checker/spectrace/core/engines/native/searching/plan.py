@@ -18,7 +18,6 @@ from spectrace.core.engines.native.searching.memory import Region, address_of
 
 # words for the messages in networks that are lists: see ../reduction_tables.py
 LIST_MASK_WORDS = 64
-RANK_MEMO_WORDS = 1 << 16  # see ../codegen/canonical/first_round.py
 
 
 class CanonicalPlan:
@@ -55,7 +54,6 @@ class CanonicalPlan:
             f.LEAF_IMAGE: f.LEAVES * words,
             f.LEAF_PERM: f.LEAVES * n,
             f.REDUCED: 2 * words + LIST_MASK_WORDS,
-            f.MEMO: RANK_MEMO_WORDS if sorts else 0,
         }
         ends = np.cumsum([f.FIELDS, *sizes.values()])
         # memory that is never touched costs nothing

@@ -8,5 +8,5 @@ process variables first, and the messages only if there is a tie. A search tree 
 remaining ties (McKay, Practical graph isomorphism, 1981; kernels/search/canon.py). A renaming
 (symmetry.py) moves all entries of a word with a few shifts (moves.py), and sorts sets and bags
 again (slots.py). For few identities, optimised code sorts them itself, and leaves only the tree to
-the kernel (ranking.py). It remembers the hashes of messages and local states (first_round.py).
+the kernel (ranking.py).
 """

@@ -9,7 +9,7 @@ all pairs instead of by loops that the processor mispredicts.
 Ties are common, as among clients that have not yet started. They need no tree if the tied
 identities are *twins*, so that exchanging them changes nothing.
 
-`rank(src, colours, perm, image, memo)` writes the permutation, and returns 1 if that moves an
+`rank(src, colours, perm, image)` writes the permutation, and returns 1 if that moves an
 identity, or else 0. If it returns -1, the tree is needed, and `colours` are those of its root.
 """
 
@@ -18,8 +18,11 @@ from __future__ import annotations
 from functools import reduce
 from itertools import combinations
 
-from spectrace.core.engines.native.codegen.canonical.first_round import FirstRoundHasher
-from spectrace.core.engines.native.codegen.canonical.signatures import MULTIPLIER, are_few
+from spectrace.core.engines.native.codegen.canonical.signatures import (
+    MULTIPLIER,
+    RoleHasher,
+    are_few,
+)
 from spectrace.core.engines.native.codegen.canonical.symmetry import Identities
 from spectrace.core.engines.native.codegen.llvm.emit import FunctionBuilder, Num
 from spectrace.core.engines.native.codegen.llvm.module import Emitter
@@ -80,7 +83,7 @@ def _refine_colours(
     fn.zero(sketches, count)
     fn.emit_void(f"call void @sketch(ptr %src, ptr {sketches}) noinline")
     fn.copy(signatures, sketches, count, count)
-    FirstRoundHasher(gen, identities, signatures).add_variables(state)
+    RoleHasher(gen, identities, signatures).add_variables(state)
     earlier_ties = fn.variable(count)
     again = fn.fresh("again")
     fn.label(again)

@@ -71,7 +71,7 @@ def are_few(identities: Identities) -> bool:
     return sum(comb(n, 2) for n in identities.sizes.values()) <= MAX_PAIRS
 
 
-def is_plain_map(t: types.Type) -> bool:
+def _is_plain_map(t: types.Type) -> bool:
     """Is this a short map whose entries are narrow, and hold no identities?"""
     if not isinstance(t, types.MapOf) or types.card(t.key) > MAX_UNROLLED:
         return False
@@ -254,7 +254,7 @@ class RoleHasher:
             if are_few(self.identities) and (i == 0 or is_large):
                 self.fn.jump_if(self._do_all_differ(), done)
             # The context is at first a constant for the variable, which is always present.
-            self.add_variable(variable, _derive_salt(0, i), _derive_salt(1, i))
+            self.add_roles(variable, _derive_salt(0, i), True, _derive_salt(1, i))
         self.fn.label(done)
 
     def _do_all_differ(self) -> Bit:
@@ -266,9 +266,6 @@ class RoleHasher:
             for a, b in combinations(new_colours, 2):
                 all_differ = fn.and1(all_differ, fn.icmp("ne", a, b))
         return all_differ
-
-    def add_variable(self, variable: Val, context: int, salt: int) -> None:
-        self.add_roles(variable, context, True, salt)
 
     def add_roles(self, value: Val, context: Num, present: Bit, salt: int) -> None:
         """Adds to the signature of each identity in a value a hash of its position and `context`.
@@ -295,12 +292,12 @@ class RoleHasher:
             case types.Union(records):
                 for name, record in each_variant(gen, value, [r.name for r in records]):
                     self.add_roles(record, context, present, _derive_salt(salt, t.index(name)))
-            case types.MapOf(key, _) if is_plain_map(t) and not gen.module.unoptimised:
+            case types.MapOf(key, _) if _is_plain_map(t) and not gen.module.unoptimised:
                 for i in range(types.card(key)):
-                    self.add_entry(value, i, context, present, salt)
+                    self._add_entry(value, i, context, present, salt)
             case types.MapOf():
                 with fn.loop(types.card(t.key)) as (position, _, _):
-                    self.add_entry(value, position, context, present, salt)
+                    self._add_entry(value, position, context, present, salt)
             case types.Seq():
                 with fn.loop(get_length(gen, value)) as (position, _, _):
                     element = get_element(gen, value, position)
@@ -308,9 +305,9 @@ class RoleHasher:
                     self.add_roles(element, inner, present, _derive_salt(salt, 0))
             case _:
                 with each_element(gen, value) as (element, _):
-                    self.add_element(load_if_small(gen, element), context, present, salt)
+                    self._add_element(load_if_small(gen, element), context, present, salt)
 
-    def add_entry(self, value: Val, position: Num, context: Num, present: Bit, salt: int) -> None:
+    def _add_entry(self, value: Val, position: Num, context: Num, present: Bit, salt: int) -> None:
         """Adds the roles in one entry of a map."""
         assert isinstance(value.type, types.MapOf)
         key = from_rank(self.gen, position, value.type.key)
@@ -319,7 +316,7 @@ class RoleHasher:
         self.add_roles(key, inner, present, _derive_salt(salt, 5))
         self.add_roles(entry, inner, present, _derive_salt(salt, 6))
 
-    def add_element(self, element: Val, context: Num, present: Bit, salt: int) -> None:
+    def _add_element(self, element: Val, context: Num, present: Bit, salt: int) -> None:
         """Adds the roles in one element of a set or bag."""
         inner = self._mix(self.fn.add(context, self._hash(element, _derive_salt(salt, 0))))
         self.add_roles(element, inner, present, _derive_salt(salt, 1))

@@ -43,7 +43,6 @@ class ModuleBuilder:
     needs_branches: set[str] = field(default_factory=set)
     iterations: IterationBounds = field(default_factory=IterationBounds)
     polls_halt: bool = False  # some loop reads the global flag `halt`
-    memo_tables: int = 0  # the caches for guards that are allocated so far (../memos.py)
 
     def add_constant(self, words: list[int]) -> str:
         """Returns the address of a global array with these words."""

@@ -442,8 +442,7 @@ def canonical(row, out, plan):
     else:
         if load(plan, fields.RANK):
             colours, perm = load(plan, fields.COLOURS), load(plan, fields.PERM)
-            memo = load(plan, fields.MEMO)
-            moves = call_at(load(plan, fields.RANK), row, colours, perm, image, memo)
+            moves = call_at(load(plan, fields.RANK), row, colours, perm, image)
         else:
             colour_root(plan, row)
             moves = rank_root(plan)

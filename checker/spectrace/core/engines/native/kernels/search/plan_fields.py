@@ -47,7 +47,6 @@ LAST = next(_index)  # its end
 NEXT = next(_index)  # the position in it to try next
 
 REDUCED = next(_index)  # the output of FORGET
-MEMO = next(_index)  # what RANK remembers about the parts of states
 FIELDS = next(_index)  # the number of fields
 
 LEAVES = 2  # stored leaves of the search tree: the first, to find automorphisms, and the least

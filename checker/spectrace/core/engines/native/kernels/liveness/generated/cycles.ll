@@ -1,4 +1,4 @@
-; made from fcb91e29327d38202646d9c1e211e55a03240910a1f0adaefdaa5b838f91b860
+; made from ae2818a90edcc307b54a7f3d5cf0ec25231b78fd604ca99ad9c40f9620e4d871
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

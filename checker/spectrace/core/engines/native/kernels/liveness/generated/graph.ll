@@ -1,4 +1,4 @@
-; made from 994f033d3d3d83ff19d0f19b6d321079d489123f634d6f17e720cc3b4a655367
+; made from 506afcf13f0bf61f12cd77cab0e0cbd8eff23c3c947c6a54ee51e17e708e764f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr readonly %7, i64 %8, i64 %9, ptr writeonly %10, i64 %11, i64 %12) nounwind {
   %14 = icmp slt i64 %11, 1

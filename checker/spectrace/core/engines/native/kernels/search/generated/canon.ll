@@ -1,4 +1,4 @@
-; made from 7f268d94899f2b09ea59687b4e18d2ff7e03e52635644507b0718277a6e757eb
+; made from d533323d44e080c055817c3427a6fed92bebab781d1292d9ae1b5e94ec4df424
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8
@@ -897,7 +897,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %39, label %40, label %52
 40:
   %41 = icmp slt i64 %16, 1
-  br i1 %41, label %802, label %42
+  br i1 %41, label %799, label %42
 42:
   %43 = phi i64 [ %44, %42 ], [ 0, %40 ]
   %44 = add nuw nsw i64 %43, 1
@@ -909,7 +909,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %50 = inttoptr i64 %49 to ptr
   store i64 %48, ptr %50, align 8
   %51 = icmp eq i64 %16, %44
-  br i1 %51, label %802, label %42
+  br i1 %51, label %799, label %42
 52:
   %53 = add i64 %2, 16
   %54 = inttoptr i64 %53 to ptr
@@ -923,7 +923,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %61 = icmp slt i64 %55, 1
   %62 = add i64 %2, 144
   %63 = inttoptr i64 %62 to ptr
-  br i1 %61, label %66, label %692
+  br i1 %61, label %66, label %689
 64:
   %65 = load i64, ptr %57, align 8
   br label %66
@@ -938,7 +938,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %74 = load i64, ptr %63, align 8
   store i64 0, ptr %14, align 8
   call fastcc void @0(ptr %14, i64 %2, i64 %73, i64 %74)
-  br label %616
+  br label %613
 75:
   %76 = add i64 %2, 48
   %77 = inttoptr i64 %76 to ptr
@@ -973,7 +973,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %101 = inttoptr i64 %100 to ptr
   %102 = tail call i64 %101(i64 %35, i64 %82, i64 %97)
   %103 = icmp slt i64 %94, 1
-  br i1 %103, label %700, label %104
+  br i1 %103, label %697, label %104
 104:
   %105 = phi i64 [ %106, %104 ], [ 0, %93 ]
   %106 = add nuw nsw i64 %105, 1
@@ -997,7 +997,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   store i64 %123, ptr %109, align 8
   store i64 0, ptr %113, align 8
   %124 = icmp eq i64 %94, %106
-  br i1 %124, label %700, label %104
+  br i1 %124, label %697, label %104
 125:
   %126 = phi i64 [ 0, %86 ], [ %127, %89 ]
   %127 = add nuw nsw i64 %126, 1
@@ -1036,788 +1036,785 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2) nounwind {
   %157 = add i64 %2, 88
   %158 = inttoptr i64 %157 to ptr
   %159 = load i64, ptr %158, align 8
-  %160 = add i64 %2, 200
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i64, ptr %161, align 8
-  %163 = inttoptr i64 %78 to ptr
-  %164 = tail call i64 %163(i64 %35, i64 %82, i64 %159, i64 %19, i64 %162)
-  %165 = icmp slt i64 %164, 0
-  br i1 %165, label %166, label %665
-166:
-  %167 = load i64, ptr %54, align 8
-  %168 = load i64, ptr %81, align 8
-  %169 = add i64 %2, 144
-  %170 = inttoptr i64 %169 to ptr
-  %171 = load i64, ptr %170, align 8
-  %172 = icmp slt i64 %167, 1
-  br i1 %172, label %178, label %173
-173:
-  %174 = phi i64 [ %707, %704 ], [ %171, %166 ]
-  %175 = phi ptr [ %706, %704 ], [ %170, %166 ]
-  %176 = phi i64 [ %701, %704 ], [ %167, %166 ]
-  %177 = phi i64 [ %703, %704 ], [ %168, %166 ]
-  br label %231
-178:
-  %179 = phi i64 [ %171, %166 ], [ %174, %231 ]
-  %180 = phi ptr [ %170, %166 ], [ %175, %231 ]
-  %181 = phi i64 [ %168, %166 ], [ %177, %231 ]
+  %160 = inttoptr i64 %78 to ptr
+  %161 = tail call i64 %160(i64 %35, i64 %82, i64 %159, i64 %19)
+  %162 = icmp slt i64 %161, 0
+  br i1 %162, label %163, label %662
+163:
+  %164 = load i64, ptr %54, align 8
+  %165 = load i64, ptr %81, align 8
+  %166 = add i64 %2, 144
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = icmp slt i64 %164, 1
+  br i1 %169, label %175, label %170
+170:
+  %171 = phi i64 [ %704, %701 ], [ %168, %163 ]
+  %172 = phi ptr [ %703, %701 ], [ %167, %163 ]
+  %173 = phi i64 [ %698, %701 ], [ %164, %163 ]
+  %174 = phi i64 [ %700, %701 ], [ %165, %163 ]
+  br label %228
+175:
+  %176 = phi i64 [ %168, %163 ], [ %171, %228 ]
+  %177 = phi ptr [ %167, %163 ], [ %172, %228 ]
+  %178 = phi i64 [ %165, %163 ], [ %174, %228 ]
   store i64 0, ptr %13, align 8
-  call fastcc void @0(ptr %13, i64 %2, i64 %181, i64 %179)
-  %182 = load i64, ptr %13, align 8
-  %183 = load i64, ptr %77, align 8
-  %184 = icmp eq i64 %183, 0
-  br i1 %184, label %185, label %238
+  call fastcc void @0(ptr %13, i64 %2, i64 %178, i64 %176)
+  %179 = load i64, ptr %13, align 8
+  %180 = load i64, ptr %77, align 8
+  %181 = icmp eq i64 %180, 0
+  br i1 %181, label %182, label %235
+182:
+  %183 = load i64, ptr %54, align 8
+  %184 = icmp slt i64 %179, %183
+  br i1 %184, label %185, label %226
 185:
-  %186 = load i64, ptr %54, align 8
-  %187 = icmp slt i64 %182, %186
-  br i1 %187, label %188, label %229
-188:
-  %189 = add i64 %2, 80
-  %190 = inttoptr i64 %189 to ptr
-  %191 = add i64 %2, 24
-  %192 = inttoptr i64 %191 to ptr
-  br label %195
-193:
-  %194 = load i64, ptr %54, align 8
-  br label %195
-195:
-  %196 = phi i64 [ %194, %193 ], [ %186, %188 ]
-  %197 = phi i64 [ %227, %193 ], [ %182, %188 ]
-  %198 = load i64, ptr %190, align 8
-  %199 = load i64, ptr %192, align 8
-  %200 = inttoptr i64 %199 to ptr
-  %201 = tail call i64 %200(i64 %35, i64 %181, i64 %198)
-  %202 = icmp slt i64 %196, 1
-  br i1 %202, label %226, label %203
-203:
-  %204 = phi i64 [ %205, %203 ], [ 0, %195 ]
-  %205 = add nuw nsw i64 %204, 1
-  %206 = shl i64 %204, 3
-  %207 = add i64 %206, %181
-  %208 = inttoptr i64 %207 to ptr
-  %209 = load i64, ptr %208, align 8
-  %210 = mul i64 %209, -7046029254386353131
-  %211 = add i64 %206, %198
-  %212 = inttoptr i64 %211 to ptr
-  %213 = load i64, ptr %212, align 8
-  %214 = add i64 %210, %213
+  %186 = add i64 %2, 80
+  %187 = inttoptr i64 %186 to ptr
+  %188 = add i64 %2, 24
+  %189 = inttoptr i64 %188 to ptr
+  br label %192
+190:
+  %191 = load i64, ptr %54, align 8
+  br label %192
+192:
+  %193 = phi i64 [ %191, %190 ], [ %183, %185 ]
+  %194 = phi i64 [ %224, %190 ], [ %179, %185 ]
+  %195 = load i64, ptr %187, align 8
+  %196 = load i64, ptr %189, align 8
+  %197 = inttoptr i64 %196 to ptr
+  %198 = tail call i64 %197(i64 %35, i64 %178, i64 %195)
+  %199 = icmp slt i64 %193, 1
+  br i1 %199, label %223, label %200
+200:
+  %201 = phi i64 [ %202, %200 ], [ 0, %192 ]
+  %202 = add nuw nsw i64 %201, 1
+  %203 = shl i64 %201, 3
+  %204 = add i64 %203, %178
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load i64, ptr %205, align 8
+  %207 = mul i64 %206, -7046029254386353131
+  %208 = add i64 %203, %195
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load i64, ptr %209, align 8
+  %211 = add i64 %207, %210
+  %212 = lshr i64 %211, 32
+  %213 = xor i64 %212, %211
+  %214 = mul i64 %213, -2960836687051489901
   %215 = lshr i64 %214, 32
   %216 = xor i64 %215, %214
   %217 = mul i64 %216, -2960836687051489901
   %218 = lshr i64 %217, 32
   %219 = xor i64 %218, %217
-  %220 = mul i64 %219, -2960836687051489901
-  %221 = lshr i64 %220, 32
-  %222 = xor i64 %221, %220
-  store i64 %222, ptr %208, align 8
-  store i64 0, ptr %212, align 8
-  %223 = icmp eq i64 %196, %205
-  br i1 %223, label %226, label %203
-224:
-  %225 = icmp slt i64 %227, %186
-  br i1 %225, label %193, label %229
-226:
+  store i64 %219, ptr %205, align 8
+  store i64 0, ptr %209, align 8
+  %220 = icmp eq i64 %193, %202
+  br i1 %220, label %223, label %200
+221:
+  %222 = icmp slt i64 %224, %183
+  br i1 %222, label %190, label %226
+223:
   store i64 0, ptr %12, align 8
-  call fastcc void @0(ptr %12, i64 %2, i64 %181, i64 %179)
-  %227 = load i64, ptr %12, align 8
-  %228 = icmp sgt i64 %227, %197
-  br i1 %228, label %224, label %229
-229:
-  %230 = phi i64 [ %182, %185 ], [ %227, %224 ], [ %197, %226 ]
-  br label %238
-231:
-  %232 = phi i64 [ %233, %231 ], [ 0, %173 ]
-  %233 = add nuw nsw i64 %232, 1
-  %234 = shl i64 %232, 3
-  %235 = add i64 %234, %174
-  %236 = inttoptr i64 %235 to ptr
-  store i64 %232, ptr %236, align 8
-  %237 = icmp eq i64 %176, %233
-  br i1 %237, label %178, label %231
+  call fastcc void @0(ptr %12, i64 %2, i64 %178, i64 %176)
+  %224 = load i64, ptr %12, align 8
+  %225 = icmp sgt i64 %224, %194
+  br i1 %225, label %221, label %226
+226:
+  %227 = phi i64 [ %179, %182 ], [ %224, %221 ], [ %194, %223 ]
+  br label %235
+228:
+  %229 = phi i64 [ %230, %228 ], [ 0, %170 ]
+  %230 = add nuw nsw i64 %229, 1
+  %231 = shl i64 %229, 3
+  %232 = add i64 %231, %171
+  %233 = inttoptr i64 %232 to ptr
+  store i64 %229, ptr %233, align 8
+  %234 = icmp eq i64 %173, %230
+  br i1 %234, label %175, label %228
+235:
+  %236 = phi i64 [ %227, %226 ], [ %179, %175 ]
+  %237 = icmp slt i64 %236, %55
+  br i1 %237, label %238, label %613
 238:
-  %239 = phi i64 [ %230, %229 ], [ %182, %178 ]
-  %240 = icmp slt i64 %239, %55
-  br i1 %240, label %241, label %616
-241:
   store i64 0, ptr %9, align 8
   store i8 0, ptr %10, align 1
   store i64 0, ptr %11, align 8
-  %242 = add i64 %2, 112
-  %243 = inttoptr i64 %242 to ptr
-  %244 = load i64, ptr %243, align 8
-  %245 = load i64, ptr %180, align 8
-  %246 = load i64, ptr %37, align 8
-  %247 = icmp slt i64 %246, 1
-  br i1 %247, label %415, label %248
-248:
-  %249 = add i64 %2, 72
-  %250 = inttoptr i64 %249 to ptr
-  %251 = add i64 %2, 88
-  %252 = inttoptr i64 %251 to ptr
-  br label %339
-253:
-  %254 = icmp eq i64 %341, %246
-  br i1 %254, label %255, label %339
+  %239 = add i64 %2, 112
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = load i64, ptr %177, align 8
+  %243 = load i64, ptr %37, align 8
+  %244 = icmp slt i64 %243, 1
+  br i1 %244, label %412, label %245
+245:
+  %246 = add i64 %2, 72
+  %247 = inttoptr i64 %246 to ptr
+  %248 = add i64 %2, 88
+  %249 = inttoptr i64 %248 to ptr
+  br label %336
+250:
+  %251 = icmp eq i64 %338, %243
+  br i1 %251, label %252, label %336
+252:
+  %253 = load i64, ptr %37, align 8
+  %254 = icmp slt i64 %253, 1
+  br i1 %254, label %412, label %255
 255:
-  %256 = load i64, ptr %37, align 8
-  %257 = icmp slt i64 %256, 1
-  br i1 %257, label %415, label %258
+  %256 = add i64 %2, 32
+  %257 = inttoptr i64 %256 to ptr
+  br label %364
 258:
-  %259 = add i64 %2, 32
-  %260 = inttoptr i64 %259 to ptr
-  br label %367
-261:
-  %262 = phi i64 [ %382, %335 ], [ %374, %379 ]
-  %263 = load i64, ptr %81, align 8
-  %264 = load i64, ptr %180, align 8
-  %265 = shl i64 %262, 3
-  %266 = add i64 %264, %265
-  %267 = inttoptr i64 %266 to ptr
-  %268 = load i64, ptr %267, align 8
-  %269 = shl i64 %268, 3
-  %270 = add i64 %269, %263
-  %271 = inttoptr i64 %270 to ptr
-  %272 = load i64, ptr %271, align 8
-  %273 = add nsw i64 %262, 1
-  %274 = icmp slt i64 %273, %377
-  br i1 %274, label %275, label %381
-275:
-  %276 = shl i64 %273, 3
-  %277 = add i64 %264, %276
-  %278 = inttoptr i64 %277 to ptr
-  %279 = load i64, ptr %278, align 8
-  %280 = shl i64 %279, 3
-  %281 = add i64 %280, %263
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i64, ptr %282, align 8
-  %284 = icmp eq i64 %283, %272
-  br i1 %284, label %285, label %381
+  %259 = phi i64 [ %379, %332 ], [ %371, %376 ]
+  %260 = load i64, ptr %81, align 8
+  %261 = load i64, ptr %177, align 8
+  %262 = shl i64 %259, 3
+  %263 = add i64 %261, %262
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load i64, ptr %264, align 8
+  %266 = shl i64 %265, 3
+  %267 = add i64 %266, %260
+  %268 = inttoptr i64 %267 to ptr
+  %269 = load i64, ptr %268, align 8
+  %270 = add nsw i64 %259, 1
+  %271 = icmp slt i64 %270, %374
+  br i1 %271, label %272, label %378
+272:
+  %273 = shl i64 %270, 3
+  %274 = add i64 %261, %273
+  %275 = inttoptr i64 %274 to ptr
+  %276 = load i64, ptr %275, align 8
+  %277 = shl i64 %276, 3
+  %278 = add i64 %277, %260
+  %279 = inttoptr i64 %278 to ptr
+  %280 = load i64, ptr %279, align 8
+  %281 = icmp eq i64 %280, %269
+  br i1 %281, label %282, label %378
+282:
+  %283 = phi i64 [ %286, %285 ], [ %270, %272 ]
+  %284 = icmp eq i64 %283, %377
+  br i1 %284, label %378, label %285
 285:
-  %286 = phi i64 [ %289, %288 ], [ %273, %275 ]
-  %287 = icmp eq i64 %286, %380
-  br i1 %287, label %381, label %288
-288:
-  %289 = add nsw i64 %286, 1
-  %290 = shl i64 %289, 3
-  %291 = add i64 %290, %264
-  %292 = inttoptr i64 %291 to ptr
-  %293 = load i64, ptr %292, align 8
-  %294 = shl i64 %293, 3
-  %295 = add i64 %294, %263
-  %296 = inttoptr i64 %295 to ptr
-  %297 = load i64, ptr %296, align 8
-  %298 = icmp eq i64 %297, %272
-  br i1 %298, label %285, label %381
-299:
-  %300 = load i64, ptr %252, align 8
-  %301 = add i64 %300, %410
+  %286 = add nsw i64 %283, 1
+  %287 = shl i64 %286, 3
+  %288 = add i64 %287, %261
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load i64, ptr %289, align 8
+  %291 = shl i64 %290, 3
+  %292 = add i64 %291, %260
+  %293 = inttoptr i64 %292 to ptr
+  %294 = load i64, ptr %293, align 8
+  %295 = icmp eq i64 %294, %269
+  br i1 %295, label %282, label %378
+296:
+  %297 = load i64, ptr %249, align 8
+  %298 = add i64 %297, %407
+  %299 = inttoptr i64 %298 to ptr
+  store i64 %397, ptr %299, align 8
+  %300 = sub nsw i64 %406, %371
+  %301 = add i64 %297, %391
   %302 = inttoptr i64 %301 to ptr
-  store i64 %400, ptr %302, align 8
-  %303 = sub nsw i64 %409, %374
-  %304 = add i64 %300, %394
-  %305 = inttoptr i64 %304 to ptr
-  store i64 %303, ptr %305, align 8
-  %306 = load i64, ptr %260, align 8
+  store i64 %300, ptr %302, align 8
+  %303 = load i64, ptr %257, align 8
+  %304 = load i64, ptr %18, align 8
+  %305 = inttoptr i64 %303 to ptr
+  %306 = tail call i64 %305(i64 %35, i64 %297, i64 %304)
+  store i64 %300, ptr %299, align 8
+  store i64 %397, ptr %302, align 8
   %307 = load i64, ptr %18, align 8
-  %308 = inttoptr i64 %306 to ptr
-  %309 = tail call i64 %308(i64 %35, i64 %300, i64 %307)
-  store i64 %303, ptr %302, align 8
-  store i64 %400, ptr %305, align 8
-  %310 = load i64, ptr %18, align 8
-  %311 = load i64, ptr %15, align 8
-  %312 = tail call i64 @llvm.smax.i64(i64 %311, i64 0)
-  br label %313
-313:
-  %314 = phi i64 [ 0, %299 ], [ %319, %317 ]
-  %315 = phi i64 [ %312, %299 ], [ %318, %317 ]
-  %316 = icmp eq i64 %314, %312
-  br i1 %316, label %330, label %317
-317:
-  %318 = add nsw i64 %315, -1
-  %319 = add nuw i64 %314, 1
-  %320 = shl i64 %314, 3
-  %321 = add i64 %320, %35
+  %308 = load i64, ptr %15, align 8
+  %309 = tail call i64 @llvm.smax.i64(i64 %308, i64 0)
+  br label %310
+310:
+  %311 = phi i64 [ 0, %296 ], [ %316, %314 ]
+  %312 = phi i64 [ %309, %296 ], [ %315, %314 ]
+  %313 = icmp eq i64 %311, %309
+  br i1 %313, label %327, label %314
+314:
+  %315 = add nsw i64 %312, -1
+  %316 = add nuw i64 %311, 1
+  %317 = shl i64 %311, 3
+  %318 = add i64 %317, %35
+  %319 = inttoptr i64 %318 to ptr
+  %320 = load i64, ptr %319, align 8
+  %321 = add i64 %317, %307
   %322 = inttoptr i64 %321 to ptr
   %323 = load i64, ptr %322, align 8
-  %324 = add i64 %320, %310
-  %325 = inttoptr i64 %324 to ptr
-  %326 = load i64, ptr %325, align 8
-  %327 = icmp eq i64 %323, %326
-  br i1 %327, label %313, label %328
+  %324 = icmp eq i64 %320, %323
+  br i1 %324, label %310, label %325
+325:
+  %326 = icmp sgt i64 %312, 0
+  br i1 %326, label %328, label %327
+327:
+  store i64 %406, ptr %393, align 8
+  br label %330
 328:
-  %329 = icmp sgt i64 %315, 0
-  br i1 %329, label %331, label %330
+  %329 = icmp sgt i64 %399, 1
+  br i1 %329, label %398, label %330
 330:
-  store i64 %409, ptr %396, align 8
-  br label %333
-331:
-  %332 = icmp sgt i64 %402, 1
-  br i1 %332, label %401, label %333
-333:
-  %334 = icmp sgt i64 %386, 1
-  br i1 %334, label %385, label %335
-335:
-  %336 = icmp slt i64 %382, %377
-  br i1 %336, label %261, label %337
-337:
-  %338 = icmp eq i64 %369, %256
-  br i1 %338, label %415, label %367
-339:
-  %340 = phi i64 [ 0, %248 ], [ %341, %253 ]
-  %341 = add nuw nsw i64 %340, 1
-  %342 = shl i64 %340, 3
-  %343 = load i64, ptr %250, align 8
-  %344 = add i64 %343, %342
+  %331 = icmp sgt i64 %383, 1
+  br i1 %331, label %382, label %332
+332:
+  %333 = icmp slt i64 %379, %374
+  br i1 %333, label %258, label %334
+334:
+  %335 = icmp eq i64 %366, %253
+  br i1 %335, label %412, label %364
+336:
+  %337 = phi i64 [ 0, %245 ], [ %338, %250 ]
+  %338 = add nuw nsw i64 %337, 1
+  %339 = shl i64 %337, 3
+  %340 = load i64, ptr %247, align 8
+  %341 = add i64 %340, %339
+  %342 = inttoptr i64 %341 to ptr
+  %343 = load i64, ptr %342, align 8
+  %344 = add i64 %341, 8
   %345 = inttoptr i64 %344 to ptr
   %346 = load i64, ptr %345, align 8
-  %347 = add i64 %344, 8
-  %348 = inttoptr i64 %347 to ptr
-  %349 = load i64, ptr %348, align 8
-  %350 = sub i64 %349, %346
-  %351 = icmp slt i64 %350, 1
-  br i1 %351, label %253, label %352
-352:
-  %353 = phi i64 [ %355, %352 ], [ %350, %339 ]
-  %354 = phi i64 [ %356, %352 ], [ %346, %339 ]
-  %355 = add nsw i64 %353, -1
-  %356 = add i64 %354, 1
-  %357 = load i64, ptr %252, align 8
-  %358 = load i64, ptr %250, align 8
-  %359 = add i64 %358, %342
-  %360 = inttoptr i64 %359 to ptr
-  %361 = load i64, ptr %360, align 8
-  %362 = sub nsw i64 %354, %361
-  %363 = shl i64 %354, 3
-  %364 = add i64 %357, %363
-  %365 = inttoptr i64 %364 to ptr
-  store i64 %362, ptr %365, align 8
-  %366 = icmp samesign ugt i64 %353, 1
-  br i1 %366, label %352, label %253
-367:
-  %368 = phi i64 [ 0, %258 ], [ %369, %337 ]
-  %369 = add nuw nsw i64 %368, 1
-  %370 = shl i64 %368, 3
-  %371 = load i64, ptr %250, align 8
-  %372 = add i64 %371, %370
+  %347 = sub i64 %346, %343
+  %348 = icmp slt i64 %347, 1
+  br i1 %348, label %250, label %349
+349:
+  %350 = phi i64 [ %352, %349 ], [ %347, %336 ]
+  %351 = phi i64 [ %353, %349 ], [ %343, %336 ]
+  %352 = add nsw i64 %350, -1
+  %353 = add i64 %351, 1
+  %354 = load i64, ptr %249, align 8
+  %355 = load i64, ptr %247, align 8
+  %356 = add i64 %355, %339
+  %357 = inttoptr i64 %356 to ptr
+  %358 = load i64, ptr %357, align 8
+  %359 = sub nsw i64 %351, %358
+  %360 = shl i64 %351, 3
+  %361 = add i64 %354, %360
+  %362 = inttoptr i64 %361 to ptr
+  store i64 %359, ptr %362, align 8
+  %363 = icmp samesign ugt i64 %350, 1
+  br i1 %363, label %349, label %250
+364:
+  %365 = phi i64 [ 0, %255 ], [ %366, %334 ]
+  %366 = add nuw nsw i64 %365, 1
+  %367 = shl i64 %365, 3
+  %368 = load i64, ptr %247, align 8
+  %369 = add i64 %368, %367
+  %370 = inttoptr i64 %369 to ptr
+  %371 = load i64, ptr %370, align 8
+  %372 = add i64 %369, 8
   %373 = inttoptr i64 %372 to ptr
   %374 = load i64, ptr %373, align 8
-  %375 = add i64 %372, 8
-  %376 = inttoptr i64 %375 to ptr
-  %377 = load i64, ptr %376, align 8
-  %378 = icmp slt i64 %374, %377
-  br i1 %378, label %379, label %337
-379:
-  %380 = add nsw i64 %377, -1
-  br label %261
-381:
-  %382 = phi i64 [ %273, %275 ], [ %273, %261 ], [ %289, %288 ], [ %377, %285 ]
-  %383 = sub i64 %382, %262
-  %384 = icmp slt i64 %383, 1
-  br i1 %384, label %335, label %385
-385:
-  %386 = phi i64 [ %388, %333 ], [ %383, %381 ]
-  %387 = phi i64 [ %389, %333 ], [ %262, %381 ]
-  %388 = add nsw i64 %386, -1
-  %389 = add i64 %387, 1
-  %390 = shl i64 %387, 3
-  %391 = add i64 %390, %245
-  %392 = inttoptr i64 %391 to ptr
-  %393 = load i64, ptr %392, align 8
-  %394 = shl i64 %393, 3
-  %395 = add i64 %394, %244
-  %396 = inttoptr i64 %395 to ptr
-  store i64 %393, ptr %396, align 8
-  %397 = sub i64 %387, %262
-  %398 = icmp eq i64 %397, 0
-  br i1 %398, label %333, label %399
-399:
-  %400 = sub nsw i64 %393, %374
-  br label %401
-401:
-  %402 = phi i64 [ %397, %399 ], [ %404, %331 ]
-  %403 = phi i64 [ %262, %399 ], [ %405, %331 ]
-  %404 = add nsw i64 %402, -1
-  %405 = add i64 %403, 1
-  %406 = shl i64 %403, 3
-  %407 = add i64 %406, %245
-  %408 = inttoptr i64 %407 to ptr
-  %409 = load i64, ptr %408, align 8
-  %410 = shl i64 %409, 3
-  %411 = add i64 %410, %244
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load i64, ptr %412, align 8
-  %414 = icmp eq i64 %413, %409
-  br i1 %414, label %299, label %331
-415:
-  %416 = load i64, ptr %243, align 8
-  %417 = add i64 %2, 152
-  %418 = inttoptr i64 %417 to ptr
-  %419 = load i64, ptr %418, align 8
-  %420 = load i64, ptr %54, align 8
-  %421 = icmp slt i64 %420, 1
-  br i1 %421, label %592, label %582
-422:
+  %375 = icmp slt i64 %371, %374
+  br i1 %375, label %376, label %334
+376:
+  %377 = add nsw i64 %374, -1
+  br label %258
+378:
+  %379 = phi i64 [ %270, %272 ], [ %270, %258 ], [ %286, %285 ], [ %374, %282 ]
+  %380 = sub i64 %379, %259
+  %381 = icmp slt i64 %380, 1
+  br i1 %381, label %332, label %382
+382:
+  %383 = phi i64 [ %385, %330 ], [ %380, %378 ]
+  %384 = phi i64 [ %386, %330 ], [ %259, %378 ]
+  %385 = add nsw i64 %383, -1
+  %386 = add i64 %384, 1
+  %387 = shl i64 %384, 3
+  %388 = add i64 %387, %242
+  %389 = inttoptr i64 %388 to ptr
+  %390 = load i64, ptr %389, align 8
+  %391 = shl i64 %390, 3
+  %392 = add i64 %391, %241
+  %393 = inttoptr i64 %392 to ptr
+  store i64 %390, ptr %393, align 8
+  %394 = sub i64 %384, %259
+  %395 = icmp eq i64 %394, 0
+  br i1 %395, label %330, label %396
+396:
+  %397 = sub nsw i64 %390, %371
+  br label %398
+398:
+  %399 = phi i64 [ %394, %396 ], [ %401, %328 ]
+  %400 = phi i64 [ %259, %396 ], [ %402, %328 ]
+  %401 = add nsw i64 %399, -1
+  %402 = add i64 %400, 1
+  %403 = shl i64 %400, 3
+  %404 = add i64 %403, %242
+  %405 = inttoptr i64 %404 to ptr
+  %406 = load i64, ptr %405, align 8
+  %407 = shl i64 %406, 3
+  %408 = add i64 %407, %241
+  %409 = inttoptr i64 %408 to ptr
+  %410 = load i64, ptr %409, align 8
+  %411 = icmp eq i64 %410, %406
+  br i1 %411, label %296, label %328
+412:
+  %413 = load i64, ptr %240, align 8
+  %414 = add i64 %2, 152
+  %415 = inttoptr i64 %414 to ptr
+  %416 = load i64, ptr %415, align 8
+  %417 = load i64, ptr %54, align 8
+  %418 = icmp slt i64 %417, 1
+  br i1 %418, label %589, label %579
+419:
   call fastcc void @1(ptr %9, i64 %2, i64 %35, i64 0, i64 0)
-  br label %606
-423:
-  %424 = phi i64 [ %580, %578 ], [ 0, %595 ]
-  %425 = phi i64 [ %579, %578 ], [ 0, %595 ]
-  %426 = load i64, ptr %54, align 8
-  %427 = load i64, ptr %597, align 8
-  %428 = shl i64 %424, 3
-  %429 = add i64 %427, %428
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i64, ptr %430, align 8
-  %432 = load i64, ptr %599, align 8
-  %433 = add i64 %432, %428
-  %434 = inttoptr i64 %433 to ptr
-  %435 = load i64, ptr %434, align 8
-  %436 = icmp slt i64 %431, %435
-  br i1 %436, label %437, label %449
-437:
+  br label %603
+420:
+  %421 = phi i64 [ %577, %575 ], [ 0, %592 ]
+  %422 = phi i64 [ %576, %575 ], [ 0, %592 ]
+  %423 = load i64, ptr %54, align 8
+  %424 = load i64, ptr %594, align 8
+  %425 = shl i64 %421, 3
+  %426 = add i64 %424, %425
+  %427 = inttoptr i64 %426 to ptr
+  %428 = load i64, ptr %427, align 8
+  %429 = load i64, ptr %596, align 8
+  %430 = add i64 %429, %425
+  %431 = inttoptr i64 %430 to ptr
+  %432 = load i64, ptr %431, align 8
+  %433 = icmp slt i64 %428, %432
+  br i1 %433, label %434, label %446
+434:
   store i8 0, ptr %5, align 1
-  call fastcc void @3(ptr %5, i64 %2, i64 %424, i64 %431)
-  %438 = load i8, ptr %5, align 1
-  %439 = icmp eq i8 %438, 0
-  br i1 %439, label %449, label %440
-440:
-  %441 = add nsw i64 %435, -1
-  br label %442
+  call fastcc void @3(ptr %5, i64 %2, i64 %421, i64 %428)
+  %435 = load i8, ptr %5, align 1
+  %436 = icmp eq i8 %435, 0
+  br i1 %436, label %446, label %437
+437:
+  %438 = add nsw i64 %432, -1
+  br label %439
+439:
+  %440 = phi i64 [ %443, %442 ], [ %428, %437 ]
+  %441 = icmp eq i64 %440, %438
+  br i1 %441, label %446, label %442
 442:
-  %443 = phi i64 [ %446, %445 ], [ %431, %440 ]
-  %444 = icmp eq i64 %443, %441
-  br i1 %444, label %449, label %445
-445:
-  %446 = add nsw i64 %443, 1
+  %443 = add nsw i64 %440, 1
   store i8 0, ptr %6, align 1
-  call fastcc void @3(ptr %6, i64 %2, i64 %424, i64 %446)
-  %447 = load i8, ptr %6, align 1
-  %448 = icmp eq i8 %447, 0
-  br i1 %448, label %449, label %442
-449:
-  %450 = phi i64 [ %431, %437 ], [ %431, %423 ], [ %435, %442 ], [ %446, %445 ]
-  %451 = add nsw i64 %450, 1
-  store i64 %451, ptr %430, align 8
-  %452 = load i64, ptr %599, align 8
-  %453 = add i64 %452, %428
-  %454 = inttoptr i64 %453 to ptr
-  %455 = load i64, ptr %454, align 8
-  %456 = icmp slt i64 %450, %455
-  br i1 %456, label %457, label %569
-457:
-  %458 = load i64, ptr %81, align 8
-  %459 = shl nsw i64 %426, 3
-  %460 = mul nsw i64 %459, %424
-  %461 = add nsw i64 %458, %460
-  %462 = load i64, ptr %180, align 8
-  %463 = add nsw i64 %462, %460
-  %464 = add nsw i64 %461, %459
-  %465 = icmp slt i64 %426, 1
-  br i1 %465, label %466, label %468
-466:
-  %467 = add nsw i64 %463, %459
-  br label %506
-468:
-  %469 = phi i64 [ %470, %468 ], [ 0, %457 ]
-  %470 = add nuw nsw i64 %469, 1
-  %471 = shl i64 %469, 3
-  %472 = add i64 %471, %461
+  call fastcc void @3(ptr %6, i64 %2, i64 %421, i64 %443)
+  %444 = load i8, ptr %6, align 1
+  %445 = icmp eq i8 %444, 0
+  br i1 %445, label %446, label %439
+446:
+  %447 = phi i64 [ %428, %434 ], [ %428, %420 ], [ %432, %439 ], [ %443, %442 ]
+  %448 = add nsw i64 %447, 1
+  store i64 %448, ptr %427, align 8
+  %449 = load i64, ptr %596, align 8
+  %450 = add i64 %449, %425
+  %451 = inttoptr i64 %450 to ptr
+  %452 = load i64, ptr %451, align 8
+  %453 = icmp slt i64 %447, %452
+  br i1 %453, label %454, label %566
+454:
+  %455 = load i64, ptr %81, align 8
+  %456 = shl nsw i64 %423, 3
+  %457 = mul nsw i64 %456, %421
+  %458 = add nsw i64 %455, %457
+  %459 = load i64, ptr %177, align 8
+  %460 = add nsw i64 %459, %457
+  %461 = add nsw i64 %458, %456
+  %462 = icmp slt i64 %423, 1
+  br i1 %462, label %463, label %465
+463:
+  %464 = add nsw i64 %460, %456
+  br label %503
+465:
+  %466 = phi i64 [ %467, %465 ], [ 0, %454 ]
+  %467 = add nuw nsw i64 %466, 1
+  %468 = shl i64 %466, 3
+  %469 = add i64 %468, %458
+  %470 = inttoptr i64 %469 to ptr
+  %471 = load i64, ptr %470, align 8
+  %472 = add i64 %468, %461
   %473 = inttoptr i64 %472 to ptr
-  %474 = load i64, ptr %473, align 8
-  %475 = add i64 %471, %464
-  %476 = inttoptr i64 %475 to ptr
-  store i64 %474, ptr %476, align 8
-  %477 = icmp eq i64 %426, %470
-  br i1 %477, label %478, label %468
-478:
-  %479 = add nsw i64 %463, %459
-  br label %480
-480:
-  %481 = phi i64 [ %482, %480 ], [ 0, %478 ]
-  %482 = add nuw nsw i64 %481, 1
-  %483 = shl i64 %481, 3
-  %484 = add i64 %483, %463
+  store i64 %471, ptr %473, align 8
+  %474 = icmp eq i64 %423, %467
+  br i1 %474, label %475, label %465
+475:
+  %476 = add nsw i64 %460, %456
+  br label %477
+477:
+  %478 = phi i64 [ %479, %477 ], [ 0, %475 ]
+  %479 = add nuw nsw i64 %478, 1
+  %480 = shl i64 %478, 3
+  %481 = add i64 %480, %460
+  %482 = inttoptr i64 %481 to ptr
+  %483 = load i64, ptr %482, align 8
+  %484 = add i64 %480, %476
   %485 = inttoptr i64 %484 to ptr
-  %486 = load i64, ptr %485, align 8
-  %487 = add i64 %483, %479
-  %488 = inttoptr i64 %487 to ptr
-  store i64 %486, ptr %488, align 8
-  %489 = icmp eq i64 %426, %482
-  br i1 %489, label %490, label %480
-490:
-  %491 = load i64, ptr %243, align 8
-  %492 = load i64, ptr %418, align 8
-  %493 = add nuw nsw i64 %424, 1
-  %494 = mul nuw nsw i64 %459, %493
-  %495 = add nsw i64 %492, %494
-  br label %496
-496:
-  %497 = phi i64 [ %498, %496 ], [ 0, %490 ]
-  %498 = add nuw nsw i64 %497, 1
-  %499 = shl i64 %497, 3
-  %500 = add i64 %499, %491
+  store i64 %483, ptr %485, align 8
+  %486 = icmp eq i64 %423, %479
+  br i1 %486, label %487, label %477
+487:
+  %488 = load i64, ptr %240, align 8
+  %489 = load i64, ptr %415, align 8
+  %490 = add nuw nsw i64 %421, 1
+  %491 = mul nuw nsw i64 %456, %490
+  %492 = add nsw i64 %489, %491
+  br label %493
+493:
+  %494 = phi i64 [ %495, %493 ], [ 0, %487 ]
+  %495 = add nuw nsw i64 %494, 1
+  %496 = shl i64 %494, 3
+  %497 = add i64 %496, %488
+  %498 = inttoptr i64 %497 to ptr
+  %499 = load i64, ptr %498, align 8
+  %500 = add i64 %492, %496
   %501 = inttoptr i64 %500 to ptr
-  %502 = load i64, ptr %501, align 8
-  %503 = add i64 %495, %499
-  %504 = inttoptr i64 %503 to ptr
-  store i64 %502, ptr %504, align 8
-  %505 = icmp eq i64 %426, %498
-  br i1 %505, label %506, label %496
-506:
-  %507 = phi i64 [ %467, %466 ], [ %479, %496 ]
-  %508 = shl i64 %450, 3
-  %509 = add i64 %463, %508
-  %510 = inttoptr i64 %509 to ptr
-  %511 = load i64, ptr %510, align 8
-  %512 = load i64, ptr %601, align 8
-  %513 = add i64 %512, %428
+  store i64 %499, ptr %501, align 8
+  %502 = icmp eq i64 %423, %495
+  br i1 %502, label %503, label %493
+503:
+  %504 = phi i64 [ %464, %463 ], [ %476, %493 ]
+  %505 = shl i64 %447, 3
+  %506 = add i64 %460, %505
+  %507 = inttoptr i64 %506 to ptr
+  %508 = load i64, ptr %507, align 8
+  %509 = load i64, ptr %598, align 8
+  %510 = add i64 %509, %425
+  %511 = inttoptr i64 %510 to ptr
+  store i64 %508, ptr %511, align 8
+  %512 = shl i64 %508, 3
+  %513 = add i64 %512, %458
   %514 = inttoptr i64 %513 to ptr
-  store i64 %511, ptr %514, align 8
-  %515 = shl i64 %511, 3
-  %516 = add i64 %515, %461
-  %517 = inttoptr i64 %516 to ptr
-  %518 = load i64, ptr %517, align 8
-  %519 = xor i64 %518, -7046029254386353131
+  %515 = load i64, ptr %514, align 8
+  %516 = xor i64 %515, -7046029254386353131
+  %517 = lshr i64 %516, 32
+  %518 = xor i64 %517, %516
+  %519 = mul i64 %518, -2960836687051489901
   %520 = lshr i64 %519, 32
   %521 = xor i64 %520, %519
   %522 = mul i64 %521, -2960836687051489901
   %523 = lshr i64 %522, 32
   %524 = xor i64 %523, %522
-  %525 = mul i64 %524, -2960836687051489901
-  %526 = lshr i64 %525, 32
-  %527 = xor i64 %526, %525
-  %528 = add i64 %515, %464
-  %529 = inttoptr i64 %528 to ptr
-  store i64 %527, ptr %529, align 8
+  %525 = add i64 %512, %461
+  %526 = inttoptr i64 %525 to ptr
+  store i64 %524, ptr %526, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @0(ptr %7, i64 %2, i64 %464, i64 %507)
-  %530 = load i64, ptr %7, align 8
+  call fastcc void @0(ptr %7, i64 %2, i64 %461, i64 %504)
+  %527 = load i64, ptr %7, align 8
+  %528 = load i64, ptr %54, align 8
+  %529 = icmp slt i64 %527, %528
+  br i1 %529, label %532, label %568
+530:
   %531 = load i64, ptr %54, align 8
-  %532 = icmp slt i64 %530, %531
-  br i1 %532, label %535, label %571
-533:
-  %534 = load i64, ptr %54, align 8
-  br label %535
-535:
-  %536 = phi i64 [ %534, %533 ], [ %531, %506 ]
-  %537 = phi i64 [ %565, %533 ], [ %530, %506 ]
-  %538 = load i64, ptr %603, align 8
-  %539 = load i64, ptr %605, align 8
-  %540 = inttoptr i64 %539 to ptr
-  %541 = tail call i64 %540(i64 %35, i64 %464, i64 %538)
-  %542 = icmp slt i64 %536, 1
-  br i1 %542, label %564, label %543
-543:
-  %544 = phi i64 [ %545, %543 ], [ 0, %535 ]
-  %545 = add nuw nsw i64 %544, 1
-  %546 = shl i64 %544, 3
-  %547 = add i64 %546, %464
-  %548 = inttoptr i64 %547 to ptr
-  %549 = load i64, ptr %548, align 8
-  %550 = mul i64 %549, -7046029254386353131
-  %551 = add i64 %546, %538
-  %552 = inttoptr i64 %551 to ptr
-  %553 = load i64, ptr %552, align 8
-  %554 = add i64 %550, %553
+  br label %532
+532:
+  %533 = phi i64 [ %531, %530 ], [ %528, %503 ]
+  %534 = phi i64 [ %562, %530 ], [ %527, %503 ]
+  %535 = load i64, ptr %600, align 8
+  %536 = load i64, ptr %602, align 8
+  %537 = inttoptr i64 %536 to ptr
+  %538 = tail call i64 %537(i64 %35, i64 %461, i64 %535)
+  %539 = icmp slt i64 %533, 1
+  br i1 %539, label %561, label %540
+540:
+  %541 = phi i64 [ %542, %540 ], [ 0, %532 ]
+  %542 = add nuw nsw i64 %541, 1
+  %543 = shl i64 %541, 3
+  %544 = add i64 %543, %461
+  %545 = inttoptr i64 %544 to ptr
+  %546 = load i64, ptr %545, align 8
+  %547 = mul i64 %546, -7046029254386353131
+  %548 = add i64 %543, %535
+  %549 = inttoptr i64 %548 to ptr
+  %550 = load i64, ptr %549, align 8
+  %551 = add i64 %547, %550
+  %552 = lshr i64 %551, 32
+  %553 = xor i64 %552, %551
+  %554 = mul i64 %553, -2960836687051489901
   %555 = lshr i64 %554, 32
   %556 = xor i64 %555, %554
   %557 = mul i64 %556, -2960836687051489901
   %558 = lshr i64 %557, 32
   %559 = xor i64 %558, %557
-  %560 = mul i64 %559, -2960836687051489901
-  %561 = lshr i64 %560, 32
-  %562 = xor i64 %561, %560
-  store i64 %562, ptr %548, align 8
-  store i64 0, ptr %552, align 8
-  %563 = icmp eq i64 %536, %545
-  br i1 %563, label %564, label %543
-564:
+  store i64 %559, ptr %545, align 8
+  store i64 0, ptr %549, align 8
+  %560 = icmp eq i64 %533, %542
+  br i1 %560, label %561, label %540
+561:
   store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %2, i64 %464, i64 %507)
-  %565 = load i64, ptr %4, align 8
-  %566 = icmp sgt i64 %565, %537
-  %567 = icmp slt i64 %565, %531
-  %568 = and i1 %566, %567
-  br i1 %568, label %533, label %571
-569:
-  %570 = add nsw i64 %424, -1
-  br label %578
-571:
-  %572 = add nuw nsw i64 %424, 1
+  call fastcc void @0(ptr %4, i64 %2, i64 %461, i64 %504)
+  %562 = load i64, ptr %4, align 8
+  %563 = icmp sgt i64 %562, %534
+  %564 = icmp slt i64 %562, %528
+  %565 = and i1 %563, %564
+  br i1 %565, label %530, label %568
+566:
+  %567 = add nsw i64 %421, -1
+  br label %575
+568:
+  %569 = add nuw nsw i64 %421, 1
   store i8 0, ptr %10, align 1
-  call fastcc void @2(ptr %10, i64 %2, i64 %572)
-  %573 = load i8, ptr %10, align 1
-  %574 = icmp eq i8 %573, 0
-  br i1 %574, label %575, label %578
-575:
+  call fastcc void @2(ptr %10, i64 %2, i64 %569)
+  %570 = load i8, ptr %10, align 1
+  %571 = icmp eq i8 %570, 0
+  br i1 %571, label %572, label %575
+572:
   store i64 0, ptr %11, align 8
-  call fastcc void @1(ptr %11, i64 %2, i64 %35, i64 %572, i64 %425)
-  %576 = load i64, ptr %11, align 8
-  %577 = add nsw i64 %425, 1
-  br label %578
-578:
-  %579 = phi i64 [ %425, %569 ], [ %577, %575 ], [ %425, %571 ]
-  %580 = phi i64 [ %570, %569 ], [ %576, %575 ], [ %572, %571 ]
-  %581 = icmp sgt i64 %580, -1
-  br i1 %581, label %423, label %606
-582:
-  %583 = phi i64 [ %584, %582 ], [ 0, %415 ]
-  %584 = add nuw nsw i64 %583, 1
-  %585 = shl i64 %583, 3
-  %586 = add i64 %585, %416
+  call fastcc void @1(ptr %11, i64 %2, i64 %35, i64 %569, i64 %422)
+  %573 = load i64, ptr %11, align 8
+  %574 = add nsw i64 %422, 1
+  br label %575
+575:
+  %576 = phi i64 [ %422, %566 ], [ %574, %572 ], [ %422, %568 ]
+  %577 = phi i64 [ %567, %566 ], [ %573, %572 ], [ %569, %568 ]
+  %578 = icmp sgt i64 %577, -1
+  br i1 %578, label %420, label %603
+579:
+  %580 = phi i64 [ %581, %579 ], [ 0, %412 ]
+  %581 = add nuw nsw i64 %580, 1
+  %582 = shl i64 %580, 3
+  %583 = add i64 %582, %413
+  %584 = inttoptr i64 %583 to ptr
+  %585 = load i64, ptr %584, align 8
+  %586 = add i64 %582, %416
   %587 = inttoptr i64 %586 to ptr
-  %588 = load i64, ptr %587, align 8
-  %589 = add i64 %585, %419
-  %590 = inttoptr i64 %589 to ptr
-  store i64 %588, ptr %590, align 8
-  %591 = icmp eq i64 %420, %584
-  br i1 %591, label %592, label %582
-592:
+  store i64 %585, ptr %587, align 8
+  %588 = icmp eq i64 %417, %581
+  br i1 %588, label %589, label %579
+589:
   store i8 0, ptr %8, align 1
   call fastcc void @2(ptr %8, i64 %2, i64 0)
-  %593 = load i8, ptr %8, align 1
-  %594 = icmp eq i8 %593, 0
-  br i1 %594, label %422, label %595
-595:
-  %596 = add i64 %2, 184
-  %597 = inttoptr i64 %596 to ptr
-  %598 = add i64 %2, 176
-  %599 = inttoptr i64 %598 to ptr
-  %600 = add i64 %2, 160
-  %601 = inttoptr i64 %600 to ptr
-  %602 = add i64 %2, 80
-  %603 = inttoptr i64 %602 to ptr
-  %604 = add i64 %2, 24
+  %590 = load i8, ptr %8, align 1
+  %591 = icmp eq i8 %590, 0
+  br i1 %591, label %419, label %592
+592:
+  %593 = add i64 %2, 184
+  %594 = inttoptr i64 %593 to ptr
+  %595 = add i64 %2, 176
+  %596 = inttoptr i64 %595 to ptr
+  %597 = add i64 %2, 160
+  %598 = inttoptr i64 %597 to ptr
+  %599 = add i64 %2, 80
+  %600 = inttoptr i64 %599 to ptr
+  %601 = add i64 %2, 24
+  %602 = inttoptr i64 %601 to ptr
+  br label %420
+603:
+  %604 = add i64 %2, 128
   %605 = inttoptr i64 %604 to ptr
-  br label %423
-606:
-  %607 = add i64 %2, 128
-  %608 = inttoptr i64 %607 to ptr
-  %609 = load i64, ptr %608, align 8
-  %610 = shl nsw i64 %55, 3
-  %611 = add nsw i64 %609, %610
-  %612 = add i64 %2, 88
-  %613 = inttoptr i64 %612 to ptr
-  %614 = load i64, ptr %613, align 8
-  %615 = icmp slt i64 %55, 1
-  br i1 %615, label %785, label %775
-616:
-  %617 = phi ptr [ %63, %66 ], [ %180, %238 ]
-  %618 = load i64, ptr %617, align 8
-  %619 = load i64, ptr %37, align 8
-  %620 = icmp slt i64 %619, 1
-  br i1 %620, label %677, label %621
-621:
-  %622 = add i64 %2, 72
-  %623 = inttoptr i64 %622 to ptr
-  %624 = add i64 %2, 88
-  %625 = inttoptr i64 %624 to ptr
-  br label %632
+  %606 = load i64, ptr %605, align 8
+  %607 = shl nsw i64 %55, 3
+  %608 = add nsw i64 %606, %607
+  %609 = add i64 %2, 88
+  %610 = inttoptr i64 %609 to ptr
+  %611 = load i64, ptr %610, align 8
+  %612 = icmp slt i64 %55, 1
+  br i1 %612, label %782, label %772
+613:
+  %614 = phi ptr [ %63, %66 ], [ %177, %235 ]
+  %615 = load i64, ptr %614, align 8
+  %616 = load i64, ptr %37, align 8
+  %617 = icmp slt i64 %616, 1
+  br i1 %617, label %674, label %618
+618:
+  %619 = add i64 %2, 72
+  %620 = inttoptr i64 %619 to ptr
+  %621 = add i64 %2, 88
+  %622 = inttoptr i64 %621 to ptr
+  br label %629
+623:
+  %624 = phi i64 [ %630, %629 ], [ %660, %643 ]
+  %625 = icmp eq i64 %632, %616
+  br i1 %625, label %626, label %629
 626:
-  %627 = phi i64 [ %633, %632 ], [ %663, %646 ]
-  %628 = icmp eq i64 %635, %619
-  br i1 %628, label %629, label %632
+  %627 = icmp ne i64 %624, 0
+  %628 = zext i1 %627 to i64
+  br label %662
 629:
-  %630 = icmp ne i64 %627, 0
-  %631 = zext i1 %630 to i64
-  br label %665
-632:
-  %633 = phi i64 [ 0, %621 ], [ %627, %626 ]
-  %634 = phi i64 [ 0, %621 ], [ %635, %626 ]
-  %635 = add nuw nsw i64 %634, 1
-  %636 = shl i64 %634, 3
-  %637 = load i64, ptr %623, align 8
-  %638 = add i64 %637, %636
+  %630 = phi i64 [ 0, %618 ], [ %624, %623 ]
+  %631 = phi i64 [ 0, %618 ], [ %632, %623 ]
+  %632 = add nuw nsw i64 %631, 1
+  %633 = shl i64 %631, 3
+  %634 = load i64, ptr %620, align 8
+  %635 = add i64 %634, %633
+  %636 = inttoptr i64 %635 to ptr
+  %637 = load i64, ptr %636, align 8
+  %638 = add i64 %635, 8
   %639 = inttoptr i64 %638 to ptr
   %640 = load i64, ptr %639, align 8
-  %641 = add i64 %638, 8
-  %642 = inttoptr i64 %641 to ptr
-  %643 = load i64, ptr %642, align 8
-  %644 = sub i64 %643, %640
-  %645 = icmp slt i64 %644, 1
-  br i1 %645, label %626, label %646
-646:
-  %647 = phi i64 [ %663, %646 ], [ %633, %632 ]
-  %648 = phi i64 [ %650, %646 ], [ %644, %632 ]
-  %649 = phi i64 [ %651, %646 ], [ %640, %632 ]
-  %650 = add nsw i64 %648, -1
-  %651 = add i64 %649, 1
-  %652 = load i64, ptr %625, align 8
-  %653 = shl i64 %649, 3
-  %654 = add i64 %653, %618
-  %655 = inttoptr i64 %654 to ptr
-  %656 = load i64, ptr %655, align 8
-  %657 = sub nsw i64 %649, %640
-  %658 = shl i64 %656, 3
-  %659 = add i64 %658, %652
-  %660 = inttoptr i64 %659 to ptr
-  store i64 %657, ptr %660, align 8
-  %661 = load i64, ptr %655, align 8
-  %662 = xor i64 %661, %649
-  %663 = or i64 %662, %647
-  %664 = icmp samesign ugt i64 %648, 1
-  br i1 %664, label %646, label %626
+  %641 = sub i64 %640, %637
+  %642 = icmp slt i64 %641, 1
+  br i1 %642, label %623, label %643
+643:
+  %644 = phi i64 [ %660, %643 ], [ %630, %629 ]
+  %645 = phi i64 [ %647, %643 ], [ %641, %629 ]
+  %646 = phi i64 [ %648, %643 ], [ %637, %629 ]
+  %647 = add nsw i64 %645, -1
+  %648 = add i64 %646, 1
+  %649 = load i64, ptr %622, align 8
+  %650 = shl i64 %646, 3
+  %651 = add i64 %650, %615
+  %652 = inttoptr i64 %651 to ptr
+  %653 = load i64, ptr %652, align 8
+  %654 = sub nsw i64 %646, %637
+  %655 = shl i64 %653, 3
+  %656 = add i64 %655, %649
+  %657 = inttoptr i64 %656 to ptr
+  store i64 %654, ptr %657, align 8
+  %658 = load i64, ptr %652, align 8
+  %659 = xor i64 %658, %646
+  %660 = or i64 %659, %644
+  %661 = icmp samesign ugt i64 %645, 1
+  br i1 %661, label %643, label %623
+662:
+  %663 = phi i64 [ %732, %729 ], [ %161, %156 ], [ %628, %626 ]
+  %664 = icmp eq i64 %663, 0
+  br i1 %664, label %674, label %665
 665:
-  %666 = phi i64 [ %735, %732 ], [ %164, %156 ], [ %631, %629 ]
-  %667 = icmp eq i64 %666, 0
-  br i1 %667, label %677, label %668
-668:
-  %669 = add i64 %2, 32
+  %666 = add i64 %2, 32
+  %667 = inttoptr i64 %666 to ptr
+  %668 = load i64, ptr %667, align 8
+  %669 = add i64 %2, 88
   %670 = inttoptr i64 %669 to ptr
   %671 = load i64, ptr %670, align 8
-  %672 = add i64 %2, 88
-  %673 = inttoptr i64 %672 to ptr
-  %674 = load i64, ptr %673, align 8
-  %675 = inttoptr i64 %671 to ptr
-  %676 = tail call i64 %675(i64 %35, i64 %674, i64 %19)
-  br label %677
-677:
-  %678 = phi i64 [ %19, %668 ], [ %35, %665 ], [ %35, %616 ], [ %35, %708 ]
-  %679 = icmp ne i64 %678, %1
-  %680 = icmp sgt i64 %16, 0
-  %681 = select i1 %679, i1 %680, i1 false
-  br i1 %681, label %682, label %802
-682:
-  %683 = phi i64 [ %684, %682 ], [ 0, %677 ]
-  %684 = add nuw nsw i64 %683, 1
-  %685 = shl i64 %683, 3
-  %686 = add i64 %685, %678
+  %672 = inttoptr i64 %668 to ptr
+  %673 = tail call i64 %672(i64 %35, i64 %671, i64 %19)
+  br label %674
+674:
+  %675 = phi i64 [ %19, %665 ], [ %35, %662 ], [ %35, %613 ], [ %35, %705 ]
+  %676 = icmp ne i64 %675, %1
+  %677 = icmp sgt i64 %16, 0
+  %678 = select i1 %676, i1 %677, i1 false
+  br i1 %678, label %679, label %799
+679:
+  %680 = phi i64 [ %681, %679 ], [ 0, %674 ]
+  %681 = add nuw nsw i64 %680, 1
+  %682 = shl i64 %680, 3
+  %683 = add i64 %682, %675
+  %684 = inttoptr i64 %683 to ptr
+  %685 = load i64, ptr %684, align 8
+  %686 = add i64 %682, %1
   %687 = inttoptr i64 %686 to ptr
-  %688 = load i64, ptr %687, align 8
-  %689 = add i64 %685, %1
-  %690 = inttoptr i64 %689 to ptr
-  store i64 %688, ptr %690, align 8
-  %691 = icmp eq i64 %16, %684
-  br i1 %691, label %802, label %682
-692:
-  %693 = phi i64 [ %694, %692 ], [ 0, %60 ]
-  %694 = add nuw nsw i64 %693, 1
-  %695 = load i64, ptr %63, align 8
-  %696 = shl i64 %693, 3
-  %697 = add i64 %695, %696
-  %698 = inttoptr i64 %697 to ptr
-  store i64 %693, ptr %698, align 8
-  %699 = icmp eq i64 %694, %55
-  br i1 %699, label %64, label %692
-700:
-  %701 = load i64, ptr %54, align 8
-  %702 = icmp sgt i64 %701, 12
-  %703 = load i64, ptr %81, align 8
-  br i1 %702, label %704, label %708
-704:
-  %705 = add i64 %2, 144
-  %706 = inttoptr i64 %705 to ptr
-  %707 = load i64, ptr %706, align 8
-  br label %173
-708:
-  %709 = add i64 %2, 88
-  %710 = inttoptr i64 %709 to ptr
-  %711 = load i64, ptr %710, align 8
-  %712 = load i64, ptr %37, align 8
-  %713 = icmp slt i64 %712, 1
-  br i1 %713, label %677, label %714
+  store i64 %685, ptr %687, align 8
+  %688 = icmp eq i64 %16, %681
+  br i1 %688, label %799, label %679
+689:
+  %690 = phi i64 [ %691, %689 ], [ 0, %60 ]
+  %691 = add nuw nsw i64 %690, 1
+  %692 = load i64, ptr %63, align 8
+  %693 = shl i64 %690, 3
+  %694 = add i64 %692, %693
+  %695 = inttoptr i64 %694 to ptr
+  store i64 %690, ptr %695, align 8
+  %696 = icmp eq i64 %691, %55
+  br i1 %696, label %64, label %689
+697:
+  %698 = load i64, ptr %54, align 8
+  %699 = icmp sgt i64 %698, 12
+  %700 = load i64, ptr %81, align 8
+  br i1 %699, label %701, label %705
+701:
+  %702 = add i64 %2, 144
+  %703 = inttoptr i64 %702 to ptr
+  %704 = load i64, ptr %703, align 8
+  br label %170
+705:
+  %706 = add i64 %2, 88
+  %707 = inttoptr i64 %706 to ptr
+  %708 = load i64, ptr %707, align 8
+  %709 = load i64, ptr %37, align 8
+  %710 = icmp slt i64 %709, 1
+  br i1 %710, label %674, label %711
+711:
+  %712 = add i64 %2, 72
+  %713 = inttoptr i64 %712 to ptr
+  br label %733
 714:
-  %715 = add i64 %2, 72
-  %716 = inttoptr i64 %715 to ptr
-  br label %736
-717:
-  %718 = phi i64 [ %738, %736 ], [ %730, %721 ]
-  %719 = phi i64 [ %737, %736 ], [ %728, %721 ]
-  %720 = icmp eq i64 %740, %712
-  br i1 %720, label %732, label %736
-721:
-  %722 = add nsw i64 %756, -1
-  %723 = add i64 %755, 1
-  %724 = add i64 %757, %711
-  %725 = inttoptr i64 %724 to ptr
-  store i64 %773, ptr %725, align 8
-  %726 = sub nsw i64 %755, %745
-  %727 = xor i64 %773, %726
-  %728 = or i64 %727, %753
-  %729 = add i64 %726, %754
-  %730 = sub i64 %729, %773
-  %731 = icmp sgt i64 %756, 1
-  br i1 %731, label %752, label %717
-732:
-  %733 = icmp eq i64 %718, 0
-  %734 = icmp ne i64 %719, 0
-  %735 = zext i1 %734 to i64
-  br i1 %733, label %665, label %166
-736:
-  %737 = phi i64 [ 0, %714 ], [ %719, %717 ]
-  %738 = phi i64 [ 0, %714 ], [ %718, %717 ]
-  %739 = phi i64 [ 0, %714 ], [ %740, %717 ]
-  %740 = add nuw nsw i64 %739, 1
-  %741 = shl i64 %739, 3
-  %742 = load i64, ptr %716, align 8
-  %743 = add i64 %742, %741
+  %715 = phi i64 [ %735, %733 ], [ %727, %718 ]
+  %716 = phi i64 [ %734, %733 ], [ %725, %718 ]
+  %717 = icmp eq i64 %737, %709
+  br i1 %717, label %729, label %733
+718:
+  %719 = add nsw i64 %753, -1
+  %720 = add i64 %752, 1
+  %721 = add i64 %754, %708
+  %722 = inttoptr i64 %721 to ptr
+  store i64 %770, ptr %722, align 8
+  %723 = sub nsw i64 %752, %742
+  %724 = xor i64 %770, %723
+  %725 = or i64 %724, %750
+  %726 = add i64 %723, %751
+  %727 = sub i64 %726, %770
+  %728 = icmp sgt i64 %753, 1
+  br i1 %728, label %749, label %714
+729:
+  %730 = icmp eq i64 %715, 0
+  %731 = icmp ne i64 %716, 0
+  %732 = zext i1 %731 to i64
+  br i1 %730, label %662, label %163
+733:
+  %734 = phi i64 [ 0, %711 ], [ %716, %714 ]
+  %735 = phi i64 [ 0, %711 ], [ %715, %714 ]
+  %736 = phi i64 [ 0, %711 ], [ %737, %714 ]
+  %737 = add nuw nsw i64 %736, 1
+  %738 = shl i64 %736, 3
+  %739 = load i64, ptr %713, align 8
+  %740 = add i64 %739, %738
+  %741 = inttoptr i64 %740 to ptr
+  %742 = load i64, ptr %741, align 8
+  %743 = add i64 %740, 8
   %744 = inttoptr i64 %743 to ptr
   %745 = load i64, ptr %744, align 8
-  %746 = add i64 %743, 8
-  %747 = inttoptr i64 %746 to ptr
-  %748 = load i64, ptr %747, align 8
-  %749 = sub i64 %748, %745
-  %750 = tail call i64 @llvm.smax.i64(i64 %749, i64 0)
-  %751 = icmp slt i64 %749, 1
-  br i1 %751, label %717, label %752
-752:
-  %753 = phi i64 [ %728, %721 ], [ %737, %736 ]
-  %754 = phi i64 [ %730, %721 ], [ %738, %736 ]
-  %755 = phi i64 [ %723, %721 ], [ %745, %736 ]
-  %756 = phi i64 [ %722, %721 ], [ %750, %736 ]
-  %757 = shl i64 %755, 3
-  %758 = add i64 %757, %703
-  %759 = inttoptr i64 %758 to ptr
-  %760 = load i64, ptr %759, align 8
-  br label %761
-761:
-  %762 = phi i64 [ 0, %752 ], [ %773, %761 ]
-  %763 = phi i64 [ %750, %752 ], [ %765, %761 ]
-  %764 = phi i64 [ %745, %752 ], [ %766, %761 ]
-  %765 = add nsw i64 %763, -1
-  %766 = add i64 %764, 1
-  %767 = shl i64 %764, 3
-  %768 = add i64 %767, %703
-  %769 = inttoptr i64 %768 to ptr
-  %770 = load i64, ptr %769, align 8
-  %771 = icmp ult i64 %770, %760
-  %772 = zext i1 %771 to i64
-  %773 = add nuw nsw i64 %762, %772
-  %774 = icmp sgt i64 %763, 1
-  br i1 %774, label %761, label %721
-775:
-  %776 = phi i64 [ %777, %775 ], [ 0, %606 ]
-  %777 = add nuw nsw i64 %776, 1
-  %778 = shl i64 %776, 3
-  %779 = add i64 %611, %778
+  %746 = sub i64 %745, %742
+  %747 = tail call i64 @llvm.smax.i64(i64 %746, i64 0)
+  %748 = icmp slt i64 %746, 1
+  br i1 %748, label %714, label %749
+749:
+  %750 = phi i64 [ %725, %718 ], [ %734, %733 ]
+  %751 = phi i64 [ %727, %718 ], [ %735, %733 ]
+  %752 = phi i64 [ %720, %718 ], [ %742, %733 ]
+  %753 = phi i64 [ %719, %718 ], [ %747, %733 ]
+  %754 = shl i64 %752, 3
+  %755 = add i64 %754, %700
+  %756 = inttoptr i64 %755 to ptr
+  %757 = load i64, ptr %756, align 8
+  br label %758
+758:
+  %759 = phi i64 [ 0, %749 ], [ %770, %758 ]
+  %760 = phi i64 [ %747, %749 ], [ %762, %758 ]
+  %761 = phi i64 [ %742, %749 ], [ %763, %758 ]
+  %762 = add nsw i64 %760, -1
+  %763 = add i64 %761, 1
+  %764 = shl i64 %761, 3
+  %765 = add i64 %764, %700
+  %766 = inttoptr i64 %765 to ptr
+  %767 = load i64, ptr %766, align 8
+  %768 = icmp ult i64 %767, %757
+  %769 = zext i1 %768 to i64
+  %770 = add nuw nsw i64 %759, %769
+  %771 = icmp sgt i64 %760, 1
+  br i1 %771, label %758, label %718
+772:
+  %773 = phi i64 [ %774, %772 ], [ 0, %603 ]
+  %774 = add nuw nsw i64 %773, 1
+  %775 = shl i64 %773, 3
+  %776 = add i64 %608, %775
+  %777 = inttoptr i64 %776 to ptr
+  %778 = load i64, ptr %777, align 8
+  %779 = add i64 %775, %611
   %780 = inttoptr i64 %779 to ptr
-  %781 = load i64, ptr %780, align 8
-  %782 = add i64 %778, %614
-  %783 = inttoptr i64 %782 to ptr
-  store i64 %781, ptr %783, align 8
-  %784 = icmp eq i64 %55, %777
-  br i1 %784, label %785, label %775
-785:
-  %786 = add i64 %2, 120
-  %787 = inttoptr i64 %786 to ptr
-  %788 = load i64, ptr %787, align 8
-  %789 = shl nsw i64 %16, 3
-  %790 = add nsw i64 %788, %789
-  %791 = icmp slt i64 %16, 1
-  br i1 %791, label %802, label %792
-792:
-  %793 = phi i64 [ %794, %792 ], [ 0, %785 ]
-  %794 = add nuw nsw i64 %793, 1
-  %795 = shl i64 %793, 3
-  %796 = add i64 %790, %795
+  store i64 %778, ptr %780, align 8
+  %781 = icmp eq i64 %55, %774
+  br i1 %781, label %782, label %772
+782:
+  %783 = add i64 %2, 120
+  %784 = inttoptr i64 %783 to ptr
+  %785 = load i64, ptr %784, align 8
+  %786 = shl nsw i64 %16, 3
+  %787 = add nsw i64 %785, %786
+  %788 = icmp slt i64 %16, 1
+  br i1 %788, label %799, label %789
+789:
+  %790 = phi i64 [ %791, %789 ], [ 0, %782 ]
+  %791 = add nuw nsw i64 %790, 1
+  %792 = shl i64 %790, 3
+  %793 = add i64 %787, %792
+  %794 = inttoptr i64 %793 to ptr
+  %795 = load i64, ptr %794, align 8
+  %796 = add i64 %792, %1
   %797 = inttoptr i64 %796 to ptr
-  %798 = load i64, ptr %797, align 8
-  %799 = add i64 %795, %1
-  %800 = inttoptr i64 %799 to ptr
-  store i64 %798, ptr %800, align 8
-  %801 = icmp eq i64 %16, %794
-  br i1 %801, label %802, label %792
-802:
+  store i64 %795, ptr %797, align 8
+  %798 = icmp eq i64 %16, %791
+  br i1 %798, label %799, label %789
+799:
   ret i64 0
 }
 declare i64 @llvm.smax.i64(i64, i64)
