@@ -58,6 +58,8 @@ SWITCHES: dict[str, dict[str, object]] = {
     "moves": {
         "canonical.moves.is_movable": lambda _: False,
         "canonical.symmetry.is_movable": lambda _: False,
+        "canonical.moves.is_guardable": lambda _: False,
+        "canonical.symmetry.is_guardable": lambda _: False,
     },
 }
 SWITCHES["all"] = {name: value for switch in SWITCHES.values() for name, value in switch.items()}
