@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 from guards.campaign import CAUGHT, Campaign, Limits
+from guards.changes import select_changed
 from guards.conditions import install_switches
 from guards.rule import Mutant, find_mutants
 
@@ -26,6 +27,7 @@ NOT_PRELOADED = re.compile(r"/(kernels|distributed|editors|clients|old_name)/|__
 def parse_arguments() -> tuple[argparse.Namespace, list[str]]:
     parser = argparse.ArgumentParser(description=__doc__, allow_abbrev=False)
     parser.add_argument("--only", default="", metavar="REGEX", help="mutants with such a name")
+    parser.add_argument("--since", metavar="COMMIT", help="only guards that this commit lacks")
     parser.add_argument("--output", type=Path, default=Path("findings/guards"), metavar="FOLDER")
     parser.add_argument("--each", type=float, default=10.0, metavar="SECONDS", help="for a mutant")
     parser.add_argument("--cpu", type=float, default=float("inf"), metavar="SECONDS", help="in all")
@@ -90,6 +92,8 @@ def run(arguments: argparse.Namespace, selection: list[str]) -> int:
     install_switches(files, {mutant.condition for mutant in mutants})
 
     chosen = [mutant for mutant in mutants if re.search(arguments.only, mutant.name)]
+    if arguments.since:
+        chosen = select_changed(chosen, arguments.since, ROOT)
     limits = Limits(arguments.each, arguments.cpu)
     campaign = Campaign(chosen, output, limits, partial(prepare, output))
     options = ["-n0", "--tb=no", "-p", "no:cacheprovider", f"--basetemp={output / 'tmp'}"]

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from guards.changes import select_changed
 from guards.rule import find_mutants
 
 TESTS = Path(__file__).parent.parent
@@ -90,6 +91,18 @@ def test_guards_that_withhold_a_pass(body: str, changes: list[str], tmp_path: Pa
 )
 def test_guards_that_prune(body: str, changes: list[str], tmp_path: Path) -> None:
     assert list_changes(tmp_path, body, "part/footprints.py") == changes
+
+
+def test_only_new_and_changed_guards_are_taken_since_a_commit(tmp_path: Path) -> None:
+    (tmp_path / "judge.py").write_text(JUDGE)
+    identity = ["-c", "user.name=test", "-c", "user.email=test@example.org"]
+    for words in (["init"], ["add", "."], [*identity, "commit", "--no-gpg-sign", "-m", "first"]):
+        subprocess.run(["git", *words], cwd=tmp_path, check=True, capture_output=True)
+    (tmp_path / "judge.py").write_text("import os\n" + JUDGE.replace("if is_odd", "if is_even"))
+    (tmp_path / "new.py").write_text("def f(a):\n    if a:\n        return 'reject'\n")
+    mutants = [x for name in ("judge.py", "new.py") for x in find_mutants(tmp_path / name, name)]
+    changed = [mutant.name for mutant in select_changed(mutants, "HEAD", tmp_path)]
+    assert changed == ["judge.py judge: is_even -> False", "new.py f: a -> False"]
 
 
 @pytest.mark.slow
