@@ -18,6 +18,8 @@ import tiers
 from hypothesis import core, settings
 from hypothesis.internal.conjecture import providers
 
+collect_ignore = ["corpus"]  # its programs are inputs of run_corpus.py
+
 ROOT = Path(__file__).parent.parent
 os.environ["PYTHONPATH"] = os.pathsep.join([str(ROOT / "checker"), str(ROOT / "impl")])
 

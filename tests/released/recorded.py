@@ -31,6 +31,7 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
+LAST_RELEASE = "04777f1b"
 HERE = Path(__file__).resolve().parent
 Ask = Callable[..., Any]  # calls a function of this module in another process
 VERDICTS = (

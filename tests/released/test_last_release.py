@@ -17,7 +17,6 @@ from fuzz.registers import draw_model
 from random_tla import RandomTla
 from tiers import chunks
 
-LAST_RELEASE = "04777f1b"
 VERDICT_EXITS = {0, 10, 11, 12, 13, 20, 75}
 COUNTS = ["distinct_states", "transitions", "depth", "cut"]
 CHUNKS = 12
@@ -30,7 +29,7 @@ in_chunks = pytest.mark.parametrize("chunk", chunks(CHUNKS))
 def source(tmp_path_factory):
     """The folder with the files of the release."""
     folder = tmp_path_factory.mktemp("release")
-    command = ["git", "archive", LAST_RELEASE, "checker", "impl", "specs"]
+    command = ["git", "archive", recorded.LAST_RELEASE, "checker", "impl", "specs"]
     archive = subprocess.check_output(command, cwd=recorded.HERE.parents[1])
     subprocess.run(["tar", "-xf", "-"], input=archive, cwd=folder, check=True)
     return folder

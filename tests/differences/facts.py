@@ -1,0 +1,107 @@
+"""Reduces an answer to what is worth comparing, in the same terms for every release."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import Any
+
+from differences.versions import Answer
+
+VERDICT_WORDS = re.compile(
+    r"\b(holds|violated|unknown|ACCEPT|REJECT|INCONCLUSIVE|STALLED|accept|reject|inconclusive"
+    r"|exit \d+|\d+ (?:passed|failed))\b"
+)
+# After a failure, these depend on the engine, which the clock may choose.
+COUNTS_OF_A_PASS = ["distinct_states", "transitions", "depth", "cut", "exhaustive", "events"]
+COUNTS = ["place", "explained", "operations", "changes", "noticed", "unnoticed", "undecided"]
+FIGURES = ["throughput", "unanswered", "latency_median", "latency_mean", "latency_99"]
+TIMES = re.compile(
+    r"[\d.,]+ ?(?:s|ms|min|[kMG]i?B|[kM]? ?(?:states|lines|steps)(?:/s| per second))\b"
+)
+
+
+@dataclass
+class Facts:
+    verdicts: list[str] = field(default_factory=list)
+    counts: dict[str, Any] = field(default_factory=dict)
+    figures: dict[str, float | None] = field(default_factory=dict)
+    sets: dict[str, set[str]] = field(default_factory=dict)
+
+
+def read_facts(answer: Answer) -> Facts:
+    facts = Facts()
+    for number, result in enumerate(answer.results):
+        _add_result(facts, result["data"], f"command {number + 1}, " if number else "")
+        for kind, item in _read_diagram(result["diagram"]):
+            facts.sets.setdefault(kind, set()).add(item)
+    if not answer.results:  # a program, or a command that prints by itself
+        facts.verdicts = VERDICT_WORDS.findall(answer.text)
+
+    assumptions = re.findall(r"\bassuming (?:that )?(.*)", answer.text)
+    facts.sets["assumptions"] = {x for line in assumptions for x in re.split(r"; ", line)}
+    facts.sets["changes"] = set(re.findall(r"^ +(\S+:? .*(?:→|gains|loses).*)", answer.text, re.M))
+    # A report may count an omission without naming it.
+    remarks = "\n".join(re.findall(r"^ *(?:not checked|without).*", answer.text, re.M))
+    faults = (x for x in facts.sets.get("omissions", ()) if re.search("crash|stop|loss|dupl", x))
+    facts.sets["named faults"] = {x for x in faults if x.split()[1] in remarks}
+    return facts
+
+
+def _add_result(facts: Facts, data: dict[str, Any], prefix: str) -> None:
+    facts.verdicts.append(" ".join(str(data[x]) for x in ("verdict", "property") if data.get(x)))
+    keys = COUNTS + (COUNTS_OF_A_PASS if data.get("verdict") in ("holds", "accept") else [])
+    counts = {key: data[key] for key in keys if isinstance(data.get(key), int | str)}
+    if data.get("shortest"):
+        counts["steps of the counterexample"] = len(data["trace"])
+    if anomaly := (data.get("witness") or {}).get("anomaly") if "history" in data else None:
+        counts["anomaly"] = anomaly
+    if isinstance(data.get("all"), dict):  # of `mutate`
+        counts["mutants"] = data["all"]
+    facts.counts |= {prefix + key: value for key, value in counts.items()}
+    facts.figures |= {prefix + key: value for key, value in _list_figures(data)}
+
+    omissions = facts.sets.setdefault("omissions", set())
+    for entry in data.get("not_checked", ()):
+        omissions.add(f"{entry['kind']} {entry['subject']}{' (intended)' * entry['intended']}")
+
+
+def _list_figures(data: dict[str, Any]) -> Iterator[tuple[str, float | None]]:
+    if data.get("requests"):
+        figures = {key: data[key] for key in FIGURES if key in data}
+        yield from (figures | {"unanswered": data["unanswered"] / data["requests"]}).items()
+    for kind in ("final", "time_to"):
+        yield from ((f"{kind}.{name}", value) for name, value in data.get(kind, {}).items())
+    for row in data.get("compared", ()) if "tolerates" in data else ():
+        for name, figure in row["protocols"].items():
+            yield f"{name}, {row['condition']}: {row['figure']}", figure["mean"]
+    if isinstance(data.get("runs"), list):
+        yield from _average_runs(data["runs"], is_comparison="tolerates" in data)
+
+
+def _average_runs(runs: list[dict[str, Any]], is_comparison: bool) -> Iterator[tuple[str, float]]:
+    values: dict[str, list[float]] = {}
+    for run in runs:
+        measured = [key for key in run if key in FIGURES or key.startswith(("final.", "time_to."))]
+        for key in ["answers"] if is_comparison else measured:
+            if isinstance(run.get(key), int | float):
+                group = ", ".join(str(run[x]) for x in ("spec", "condition") if x in run)
+                values.setdefault(f"{group}: {key}", []).append(run[key])
+    return ((key, sum(xs) / len(xs)) for key, xs in values.items())
+
+
+def _read_diagram(mermaid: str) -> Iterator[tuple[str, str]]:
+    """The lane of each step, and the ends of each arrow."""
+    names = dict(re.findall(r"^ *participant (\w+) as (.*)", mermaid, re.M))
+    for lanes, number in re.findall(r"^ *Note over ([\w,]+): (\d+)\b", mermaid, re.M):
+        lane = "all lanes" if "," in lanes else names.get(lanes, lanes)
+        yield "lanes", f"step {number} in {lane}"
+    arrows = re.findall(r"^ *(\w+) ?-+(?:>>|\)|x) ?(\w+):", mermaid, re.M)
+    for position, (sender, receiver) in enumerate(arrows):
+        count = arrows[: position + 1].count((sender, receiver))
+        yield "arrows", f"{names.get(sender)} to {names.get(receiver)} ({count})"
+
+
+def hide_times(text: str) -> str:
+    return TIMES.sub("…", text)
