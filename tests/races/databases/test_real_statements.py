@@ -285,7 +285,7 @@ def test_storing_the_time_is_not_depending_on_it():
     for text in [
         "SELECT transaction_date, local_time, current_date_of_birth FROM t",
         "UPDATE t SET n = 1, seen = now() WHERE id = 3",
-        "INSERT INTO t (a, b, c) VALUES (%(a)s, CURRENT_TIMESTAMP, 2)",
+        "INSERT INTO t (a, b, c) VALUES (2031-05-06, CURRENT_TIMESTAMP, -2)",
         "INSERT INTO t VALUES (gen_random_uuid(), 'a-b', now()), (NULL, '', now()) RETURNING id",
         "BEGIN new.seen = timezone('utc', now()); RETURN new; END",
     ]:
@@ -294,6 +294,7 @@ def test_storing_the_time_is_not_depending_on_it():
         "UPDATE t SET seen = now() WHERE ends < now()",
         "UPDATE t SET ends = now() + interval '1 s'",
         "UPDATE t SET n = 1 WHERE day = current_date",
+        "INSERT INTO t VALUES (now(), 1 + current_date)",
         "INSERT INTO t VALUES (now() > '2030-01-01')",
         "INSERT INTO t VALUES (now()) ON CONFLICT (a) DO UPDATE SET n = 1 WHERE t.a < now()",
         "BEGIN new.is_late := new.due < now(); RETURN new; END",
