@@ -44,8 +44,8 @@ SERVER_CLOCK = re.compile(
     re.IGNORECASE,
 )
 NOW = r"(now\(\)|current_(timestamp|date)|localtimestamp|\w+_timestamp\(\)|\w+\('now'\))"
-# To store the time is not to depend on it. These are `SET at = now()`, inserted rows in which it is a
-# whole value, and a trigger's `NEW.at := now()`.
+# To store the time is not to depend on it. These are `SET at = now()`, inserted rows in which it
+# is a whole value, and a trigger's `NEW.at := now()`.
 STORED_TIME = re.compile(
     rf"""(\bset|,)\s*[\w."]+\s*=\s*{NOW}(?=\s*(,|;|$|where\b|returning\b))"""
     r"|\binsert\s+into\s[^;()]*(\([^()]*\))?\s*values"
