@@ -50,6 +50,7 @@ class Check(msgspec.Struct, forbid_unknown_fields=True):
     view: str | None
     needed: dict[str, int | list[int]]
     faults: list[str]
+    assumptions: list[str]
     symmetry: bool
     symmetric_sorts: list[str]
     reduced: bool

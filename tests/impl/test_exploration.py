@@ -90,7 +90,7 @@ def test_an_invariant_on_an_unwritten_ghost_is_not_listed_as_checked(tmp_path: P
     )
     run = explore(spec, explore=0, strict=True, record=tmp_path / "r")
     assert "held" not in str(spectrace.validate(spec, tmp_path / "r"))
-    assert run.exit == 0 and "checked: no property" in str(run)
+    assert run.exit == 20 and "checked: no property" in str(run)
     assert "switched off" in {x.subject: x.reason for x in run.not_checked}["Claim"]
 
 
@@ -462,4 +462,4 @@ def test_a_counterexample_that_no_node_can_show_is_no_pass(tmp_path: Path) -> No
         "invariant Little: left <= 1\nterminal: 1 // left == 1\n"
     )
     run = explore(spec)
-    assert run.exit == 20 and "the checker has a counterexample" in str(run)
+    assert run.exit == 75 and "the nodes cannot replay it" in str(run)

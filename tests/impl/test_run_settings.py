@@ -159,7 +159,7 @@ def test_what_had_no_effect_is_listed(
     tmp_path: Path, settings: str, options: dict[str, Any], subject: str
 ) -> None:
     result = spectrace.run(write_dial(tmp_path, settings), duration=0.5, explore=0, **options)
-    assert [entry.subject for entry in result.not_checked] == [subject]
+    assert [x.subject for x in result.not_checked if x.kind != "property"] == [subject]
 
 
 @pytest.mark.parametrize("choice", ['{"too": 1}', '{"to": "1"}'])

@@ -120,7 +120,12 @@ def test_an_idle_run_names_its_bound(tmp_path, settings, clients):
 def test_restarts_do_not_hide_the_bound(tmp_path):
     greeting = "    var is_up: bool = false\n    action Boot\n        is_up := true\n    on Pong"
     spec = write_spec(tmp_path, ECHO.replace("    on Pong", greeting))
-    options = {"faults": "crash=0.3", "duration": 6, "strict": True}
+    options = {
+        "faults": "crash=0.3",
+        "duration": 6,
+        "strict": True,
+        "not_checked": ["property any"],
+    }
     run = spectrace.run(spec, sizes={"most": 2, "repeats": True}, explore=0, **options)
     assert (run.exit, run.progress.bounds) == (20, {"most": 2})
     assert spectrace.run(spec, sizes={"repeats": True}, explore=0, **options).exit == 0
@@ -134,8 +139,9 @@ def test_handlers_that_never_ran_are_listed(tmp_path, send, unused, exit):
     text = ECHO.replace(send, f"if speaks\n            {send}")
     for process in ("process Wall\n", "process Caller\n"):
         text = text.replace(process, f"{process}    var speaks: bool = false\n")
-    run = spectrace.run(write_spec(tmp_path, text), duration=1, strict=True, explore=0)
-    assert ([entry.subject for entry in run.not_checked], run.exit) == (unused, exit)
+    spec = write_spec(tmp_path, text)
+    run = spectrace.run(spec, duration=1, strict=True, explore=0, not_checked=["property any"])
+    assert ([x.subject for x in run.not_checked if x.kind == "action"], run.exit) == (unused, exit)
 
 
 @pytest.mark.slow

@@ -23,6 +23,7 @@ from spectrace.core.interface.reports import (
     leave_to_check,
     list_omitted_properties,
     list_unbroken,
+    text,
 )
 from spectrace.core.interface.spec import (
     Instance,
@@ -48,6 +49,11 @@ MAY_FILL = "the proof does not show that it suffices"
 FULL_NETWORK = leave_to_check(Unchecked.CONFIGURATION, "network", reason=MAY_FILL)
 IMPOSSIBLE = "cannot happen where the lemmas and invariants hold"
 HANG_OPEN = "a limit ended the search for a hang"
+
+
+def list_assumed(instance: Instance, deadlock: bool) -> list[str]:
+    """What a proof assumes of the network. It claims nothing about liveness."""
+    return text.list_assumptions(replace(instance, temporal=(), refinements=()), deadlock)
 
 
 def list_unproved(

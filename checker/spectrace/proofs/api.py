@@ -227,6 +227,14 @@ def prove_and_audit(
                 result.audit = _audit(result, requested, budget, faults)
         except KeyboardInterrupt:
             result.mark_interrupted()
+    if isinstance(result, Inductive | Bounded) and result.verdict is Verdict.HOLDS:
+        from spectrace.proofs.walks import list_cut_faults
+
+        try:
+            if not (result.is_general or has_large_start(requested)):
+                result.cut_faults.extend(list_cut_faults(requested, options.end))
+        except KeyboardInterrupt:
+            result.mark_interrupted()
     if isinstance(result, Inductive):
         result.proof.encoding = None  # the result must not keep the solver's terms alive
         # A search for lemmas binds a model again that has already lost its hidden ghosts.

@@ -22,6 +22,7 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.core.interface.search import Result, Verdict
 from spectrace.core.interface.spec import Instance, SpecReport
+from spectrace.proofs.account import list_assumed
 
 
 def format_report(
@@ -86,8 +87,10 @@ def _list_scope(report: SpecReport, seeks_witnesses: bool) -> Iterator[str]:
         yield f"checked: {text.format_properties(safety, has_no_deadlock)}"
     if result.verdict is Verdict.VIOLATED and result.trace is None:
         yield f"searched {_format_coverage(report)}"
-    if conditions := text.format_conditions(instance, not report.has_failed):
+    if conditions := text.format_conditions(instance):
         yield conditions
+    if not report.has_failed:
+        yield from text.describe_assumptions(list_assumed(instance, report.deadlock))
     unreached = text.unreached_properties(instance, result) if seeks_witnesses else []
     if result.verdict is Verdict.UNKNOWN and unreached and result.stopped_by != StopCause.BOUND:
         yield f"not reached so far: {', '.join(unreached)}"

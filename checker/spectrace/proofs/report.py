@@ -52,7 +52,7 @@ from spectrace.core.interface.spec import (
     messages_in_network,
 )
 from spectrace.proofs.abstraction import OF_BOUND
-from spectrace.proofs.account import describe_recursion
+from spectrace.proofs.account import describe_recursion, list_assumed
 from spectrace.proofs.proof import Proof, Reachability
 from spectrace.proofs.sizes import format_sizes
 from spectrace.proofs.smt import plan as p
@@ -248,7 +248,7 @@ def _list_conditions(proof: Proof, verbose: bool) -> Iterator[str]:
     """Yields the parameters, faults and assumptions. Most of them only qualify a pass."""
     is_pass = verbose or proof.verdict is Verdict.HOLDS
     if proof.scope is None:
-        if conditions := text.format_conditions(proof.instance, is_pass):
+        if conditions := text.format_conditions(proof.instance):
             yield conditions
     else:
         if proof.switches:
@@ -257,6 +257,9 @@ def _list_conditions(proof: Proof, verbose: bool) -> Iterator[str]:
             yield from (x for x in proof.scope if verbose or not x.startswith(OF_METHOD))
         if bound := text.format_bound(proof.instance):
             yield f"not assuming the bound {bound}"
+    if is_pass:
+        assumed = list_assumed(proof.original or proof.instance, proof.plan.deadlock)
+        yield from text.describe_assumptions(assumed)
     if lemma_file := _lemma_file(proof):
         yield f"with the lemmas in {lemma_file}"
 

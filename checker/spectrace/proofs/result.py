@@ -61,6 +61,11 @@ class ProofResult(CommandResult):
     def audit_errors(self) -> dict[str, str]:
         return {}
 
+    @cached_property
+    def cut_faults(self) -> list[NotChecked]:
+        """The faults that were seen only in steps that the bound or a capacity cuts."""
+        return []
+
     @property
     def internal_errors(self) -> dict[str, str]:
         """The internal errors of the audit and of the search, as in the result of `check`."""
@@ -70,6 +75,8 @@ class ProofResult(CommandResult):
     def not_checked(self) -> list[NotChecked]:
         ignored = map(account.describe_ignored, self.options.warnings)
         entries = [*ignored, *self._list_omissions(), *account.list_audit_gaps(self.audit)]
+        listed = {entry.title for entry in entries}
+        entries += [entry for entry in self.cut_faults if entry.title not in listed]
         return mark_intended(entries, self._instance.intended, self._instance.declared_in)
 
     @property
@@ -101,7 +108,7 @@ class ProofResult(CommandResult):
             return [f"{work}, {total}: {phases}", *(audit.lines() if audit else []), *notes]
         return [f"{work}, {total}", *notes]
 
-    def _common_data(self, instance: Instance) -> dict[str, Any]:
+    def _common_data(self, instance: Instance, deadlock: bool) -> dict[str, Any]:
         """The instance, the method and the audit, as JSON."""
         encoder = JsonEncoder(instance)
         data: dict[str, Any] = {
@@ -110,6 +117,7 @@ class ProofResult(CommandResult):
             "instance": instance.name,
             "sizes": {name: encoder.value(value) for name, value in instance.sizes.items()},
             "method": self.options.method,
+            "assumptions": account.list_assumed(instance, deadlock),
             "audit": asdict(self.audit) if self.audit else None,
             "internal_errors": self.internal_errors,
             "not_checked": self.not_checked_data(),
@@ -191,7 +199,7 @@ class Bounded(ProofResult):
 
     def data(self) -> dict[str, Any]:
         return {
-            **self._common_data(self.report.instance),
+            **self._common_data(self.report.instance, self.report.deadlock),
             **bmc_report.to_json(self.report, self.total),
             "warnings": list(self.options.warnings),
         }
@@ -335,7 +343,7 @@ class Inductive(ProofResult):
 
         hang = self._hang
         return {
-            **self._common_data(self._instance),
+            **self._common_data(self._instance, self.proof.plan.deadlock),
             **report.to_json(self.proof, self.total, self.not_checked, hang),
             "hang": hang and {"property": hang.result.property, "trace": hang.data()["trace"]},
             "cvc5": self.confirmation and asdict(self.confirmation),

@@ -105,7 +105,9 @@ def list_missing_faults(
             missing = "no such node has restarted before the run ended"
         reason = f"the instance declares this fault, and {missing}"
         place = instance.model.place(fault)
-        yield NotChecked(Unchecked.ACTION, name, reason, remedy, place, not is_requested)
+        yield NotChecked(
+            Unchecked.ACTION, name, reason, remedy, place, not is_requested, _is_fault=True
+        )
 
 
 def list_uncrashable(plan: ClusterPlan) -> list[str]:
@@ -120,7 +122,9 @@ def find_spared(plan: ClusterPlan, declarations: Iterable[str]) -> dict[str, Not
     reason = "the instance has no such fault"
     spared = {}
     for name in list_uncrashable(plan):
-        entry = NotChecked(Unchecked.ACTION, f"crash {name}", reason, "declare the fault")
+        entry = NotChecked(
+            Unchecked.ACTION, f"crash {name}", reason, "declare the fault", _is_fault=True
+        )
         (entry,) = mark_intended([entry], declared)
         if entry.intended and not entry.covered_by:  # a wildcard must not hide a violation
             spared[name] = entry

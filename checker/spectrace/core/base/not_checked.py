@@ -44,6 +44,7 @@ UNCOUNTED = {
 # These subjects are no names of the user's, so their titles would be misread.
 PLAIN_TITLES = {
     "property vacuity": "whether a property is trivially true",
+    "property any": "any property",
     "configuration network": "network capacity",
     "action refused": "inputs that the spec refuses",
 }
@@ -126,6 +127,8 @@ class NotChecked:
     """Can the command never check it? A report names such entries as left to `check`."""
     is_declared: bool = field(default=False, repr=False, compare=False)
     """Has a declaration made it intended? A report names such a property even without `-v`."""
+    _is_fault: bool = field(default=False, repr=False, compare=False)
+    """Is the action a fault? A report names it even without `-v`."""
 
     @property
     def title(self) -> str:
@@ -323,7 +326,10 @@ def _summarise_intended(entries: list[NotChecked]) -> str:
     parts = [f"only `check` covers {_list_subjects(left)}"] if left else []
     if others:
         items = [_format_names(group, MAX_SUBJECTS) for group in _group_by_kind(declared)]
-        items += map(_count_group, _group_by_kind([x for x in others if x not in declared]))
+        if faults := [x for x in others if x._is_fault]:
+            items.append(f"the {'faults' if len(faults) > 1 else 'fault'} {_list_subjects(faults)}")
+        counted = [x for x in others if x not in declared and not x._is_fault]
+        items += map(_count_group, _group_by_kind(counted))
         covered = "".join(f"; {count}" for count in _count_covered(others))
         parts.append(f"{INTENDED}: {', '.join(items)}{covered} (see -v)")
     return one_line("; ".join(parts))

@@ -39,6 +39,7 @@ SHARED_KEYS = (
     "witnesses",
     "bound",
     "faults",
+    "assumptions",
     "trace",
     "reason",
     "stopped_by",

@@ -189,5 +189,13 @@ def is_deadlock(instance: Instance, state: State) -> bool:
     """Is the state a deadlock: only faults can happen, and it is not terminal?"""
     own = (action for action in instance.actions if action.is_own)
     targets = (outcome.state for action in own for outcome in successors(instance, action, state))
-    enabled = any(not instance.model.is_idle_stuck or target != state for target in targets)
+
+    def counts(target: State | None) -> bool:
+        if target is None or not (
+            instance.model.is_idle_stuck and is_within_bound(instance, target)
+        ):
+            return True
+        return instance.has_progressed(state, target)
+
+    enabled = any(map(counts, targets))
     return not enabled and not evaluate(instance.terminal, {}, EvaluationScope(instance, state))

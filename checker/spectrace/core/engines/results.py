@@ -266,7 +266,7 @@ class Result(LazilyReported):
     witness_traces: dict[str, Trace] = field(default_factory=dict)
     """The traces to the witnesses that were requested."""
     fired: dict[str, int] = field(default_factory=dict)
-    """The number of transitions of each action."""
+    """The number of transitions of each action; for a fault, without those that were cut."""
     warnings: list[str] = field(default_factory=list)
     """Hints that the spec may not say what was meant, such as an action that never happens."""
     seconds: dict[str, float] = field(default_factory=dict)

@@ -15,6 +15,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked, demand_check, leave_to_check
 from spectrace.core.base.source import Span
 from spectrace.core.engines.results import Result
@@ -87,9 +88,6 @@ def list_spec_omissions(
         yield from list_unwritten(instance, {x.subject: x.reason for x in untaken if x.intended})
     if result.cut and instance.limits_backlog:
         yield _describe_backlog(instance)
-    elif result.cut and _cuts_every_fault(instance, result):
-        reason = "the network's capacity leaves no room for any duplicate or forgery"
-        yield NotChecked(Unchecked.STATES, "states", reason, "raise the network's capacity")
     elif result.cut or result.excluded:
         limit = text.name_bound(instance)
         reason = f"{limit} cut {text.format_cut(result)} (TLC checks one step further)"
@@ -182,13 +180,6 @@ def _find_declaration(model: Model, instance: Instance) -> InstanceDecl:
     return model.instances.get(instance.name, InstanceDecl(instance.name))
 
 
-def _cuts_every_fault(instance: Instance, result: Result) -> bool:
-    """Then the verdict is that without these faults. `fired` also counts the steps that are cut."""
-    adding = {x.name for x in instance.actions if x.kind in ("duplication", "byzantine")}
-    has_bound = text.format_bound(instance) or result.engine == "symbolic"
-    return not has_bound and result.cut == sum(result.fired.get(name, 0) for name in adding)
-
-
 def _describe_backlog(instance: Instance) -> NotChecked:
     backlog = instance.model.get_backlog(instance.name)
     reason = f"those with more than {backlog} closed connections of a client at a server"
@@ -279,11 +270,30 @@ def list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[N
     for name, action in untaken.items():
         if params := disabled.get(name):
             settings = (f"{param} = {display.value(instance.sizes[param])}" for param in params)
-            yield describe_switched_off(name, ", ".join(settings))
+            entry = describe_switched_off(name, ", ".join(settings))
         elif name in unbroken:
-            yield unbroken[name]
+            entry = unbroken[name]
+        elif result.cut and action.is_fault and not (walked or instance.limits_backlog):
+            entry = describe_cut_fault(instance, action)
         else:
-            yield describe_untaken(name, instance.model.source.locate(action.span), result, walked)
+            entry = describe_untaken(
+                name, instance.model.source.locate(action.span), result, walked
+            )
+        yield replace(entry, _is_fault=action.is_fault)
+
+
+def describe_cut_fault(instance: Instance, fault: Transition) -> NotChecked:
+    """The entry for a fault of which no step is within the bound, or the network's capacity."""
+    from spectrace.core.spec.semantics.bounds import FULL
+
+    limit = text.name_bound(instance)
+    reason, remedy = f"never happens within {limit}", f"raise {limit}"
+    place = instance.model.source.locate(fault.span)
+    # These steps lead to the states that a capacity leaves out.
+    is_accepted = FULL in instance.vars and "states" in instance.intended
+    return NotChecked(
+        Unchecked.ACTION, fault.name, reason, remedy, place, is_accepted, _is_fault=True
+    )
 
 
 def _can_break(instance: Instance, handler: Transition) -> bool:

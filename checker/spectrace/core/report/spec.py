@@ -45,7 +45,6 @@ from spectrace.core.report.named_values import strip_names
 from spectrace.core.report.needed_sizes import needed_sizes_data
 from spectrace.core.report.search import SearchReport, blocked_data, paragraph, reason_data
 from spectrace.core.report.text import verdicts
-from spectrace.core.report.text.instances import describe_redelivery
 from spectrace.core.report.text.verdicts import temporal_property_names
 from spectrace.core.report.vacuity import list_trivial
 from spectrace.core.report.watch import WatchedExpressions
@@ -174,6 +173,10 @@ class SpecReport(SearchReport):
         return text.format_view(self.instance) if self.result.viewed else None
 
     @property
+    def assumptions(self) -> list[str]:
+        return text.list_assumptions(self.instance, self.deadlock)
+
+    @property
     def declared_in(self) -> DeclaredIn:
         return self.instance.declared_in
 
@@ -237,9 +240,7 @@ class SpecReport(SearchReport):
                 yield f"liveness holds for {verdicts.join_properties([*safety.holding], verbose)}"
             if not self.list_undecided():
                 yield "undecided: what --strict asks"
-        yield from verdicts.list_conditions(instance, result, verbose)
-        if result.verdict is Verdict.HOLDS and not self.walked:
-            yield from describe_redelivery(instance, self.deadlock)
+        yield from verdicts.list_conditions(instance, result, self.assumptions, verbose)
         if verbose or result.verdict is Verdict.UNKNOWN:
             yield from verdicts.describe_capacities(instance, result)
         if verbose:
@@ -323,7 +324,7 @@ class SpecReport(SearchReport):
         return None
 
     def describe_walks(self, verbose: bool = False) -> list[str]:
-        return text.describe_walks(self._drop_unchecked(), self.result, verbose)
+        return text.describe_walks(self._drop_unchecked(), self.result, self.assumptions, verbose)
 
     def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
         from spectrace.core.report.trace import to_itf  # slow to import
@@ -402,6 +403,9 @@ class SpecReport(SearchReport):
         encoder = JsonEncoder(instance)
         witness = result.witness_traces.get(self.witnesses[0]) if self.witnesses else None
         is_comparable = instance.expect is not None and result.verdict is not Verdict.UNKNOWN
+        assumptions = self.assumptions
+        if result.cut and instance.limits_backlog:  # the text has it in the headline
+            assumptions.append(verdicts.describe_backlog(instance))
         fairness = []
         with recording_bugs(result.internal_errors, "explanation"):
             fairness = explain_fairness(instance, result.trace) if result.trace else []
@@ -410,6 +414,7 @@ class SpecReport(SearchReport):
             "beyond_bound": "not checked" if result.cut or result.excluded else None,
             "needed": needed_sizes_data(instance, result.needed),
             "faults": text.format_faults(instance),
+            "assumptions": assumptions,
             "symmetric_sorts": text.symmetric_sorts(instance) if result.symmetry else [],
             "hint": self._find_hint(),
             "expected": expectation_data(instance.expect),

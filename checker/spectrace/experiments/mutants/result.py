@@ -102,11 +102,13 @@ class Weakening(CommandResult):
             groups += [model.temporal, model.refinements]
         late = [each.name for group in groups for each in group]
         names = [*(x.name for x in instance.properties), *late]
+        assumed = report.describe_assumptions(report.list_assumptions(instance, deadlock=False))
+        conditions = [report.format_conditions(instance), *assumed]
         return Subject(
             # The report is used only for its title, names and declarations, so any verdict does.
             SpecReport(instance, Result(Verdict.UNKNOWN)),
             model.source.name,
-            "" if self.instances else report.format_conditions(instance),
+            "" if self.instances else "; ".join(filter(None, conditions)),
             names,
             names if self.instances else late,
         )

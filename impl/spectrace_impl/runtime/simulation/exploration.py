@@ -4,6 +4,7 @@ A timed run starts once and keeps one pace, while most flaws need a certain orde
 steps. The compiled walks of `simulate --swarm` try a million steps in the time of one run. They
 walk the instance, and then copies with what the settings and `--faults` change in it. A
 counterexample counts once it keeps the stated timers (timing.py), and fails on the nodes too.
+One that no node can show, such as a forgery, is reported as the checker has found it.
 
 The walks tend to the same short counterexample, so one that is dismissed could hide another. They
 are therefore repeated without its cause (`_search`).
@@ -35,6 +36,7 @@ from spectrace.core.interface.spec import (
     FaultDecl,
     Instance,
     NetworkKind,
+    SpecReport,
     Value,
     bind,
     find_declaration,
@@ -101,6 +103,7 @@ class Explorer:
         self._plan = player.plan
         self._sizes = dict(sizes)
         self._declared_sizes: dict[str, Value] = {}
+        self._bind_byzantine: Callable[[], Instance] | None = None  # if the instance has that fault
         self._keywords = keywords
         self._timing = timing
         self._declared = declared
@@ -114,6 +117,8 @@ class Explorer:
             for number, (instance, may_hang) in enumerate(self._list_instances()):
                 if failed := self._search(instance, COPY_WORK if number else WALK_WORK, may_hang):
                     break
+            if not failed and self._bind_byzantine:
+                self._walk_with_forgeries(self._bind_byzantine())
         except (BindError, UnsupportedError) as why:
             self._omit(f"short runs replace the checker's walks: {why.text}", is_intended=True)
         except (TimeLimitExceeded, MemoryLimitExceeded):
@@ -175,6 +180,8 @@ class Explorer:
 
         declared = bind_with({})
         self._declared_sizes = declared.sizes
+        if len(faults) < len(read_budgets(local)):
+            self._bind_byzantine = partial(bind_with, {}, read_budgets(local))
         names = sorted(plan.protocol.sizes.keys() & local.sizes.keys())
         settings = {x: local.sizes[x] for x in names if not _is_lifted(local.sizes[x])}
         is_changed = not settings.items() <= declared.sizes.items()
@@ -254,8 +261,7 @@ class Explorer:
             elif is_often or name in self.hangs.escaped:
                 swarm.ignore(name)
             swarm.set_weights((weights or {}) | switched_off)
-        summary.walks += swarm.hunt.tally.walks
-        summary.steps += swarm.hunt.tally.steps
+        self._count_walks(swarm, result, is_own)
         if result.stopped_by and not failed:
             raise TimeLimitExceeded
         has_idled = any(x.kind == Unchecked.DEADLOCK for x in result.omissions)
@@ -264,14 +270,40 @@ class Explorer:
             summary.omissions += [x for x in idle if x not in summary.omissions]
         if swarm.skips_choices:
             self._omit("the walks try only some choices of an action that has thousands", True)
+        return failed or self._replay_samples(swarm)
+
+    def _walk_with_forgeries(self, instance: Instance) -> None:
+        """No node is Byzantine, so only the checker can show a failure that needs one."""
+        summary, model = self.summary, instance.model
+        skipped = find_declared((x.name for x in instance.temporal), self._declared)
+        for name in sorted(skipped | summary.dismissed.keys()):
+            instance = instance.without(name)
+        may_hang = self.hangs.would_fail and DEADLOCK not in summary.dismissed
+        may_hang &= bool(model.terminal or model.temporal)  # otherwise it may simply have finished
+        if not may_hang:
+            instance = replace(instance, temporal=())
+        work = WALK_WORK * summary.runs
+        swarm = CountedSwarm(instance, self._player.seed, work, may_hang, self._end)
+        swarm.set_weights(dict.fromkeys(self._timing.list_switched_off(), 0.0))
+        result = swarm.run()
+        self._count_walks(swarm, result, is_own=True)
+        if result.trace is not None:
+            summary.unplayed = SpecReport(swarm.instance, result).explain()
+        elif result.stopped_by:
+            raise TimeLimitExceeded
+
+    def _count_walks(self, swarm: CountedSwarm, result: Result, is_own: bool) -> None:
+        summary = self.summary
+        summary.walks += swarm.hunt.tally.walks
+        summary.steps += swarm.hunt.tally.steps
         (summary.reached if is_own else summary.reached_outside).update(result.witnesses)
-        taken = {name for name, n in result.fired.items() if n and name not in switched_off}
+        taken = {name for name, n in result.fired.items() if n}
+        taken.difference_update(self._timing.list_switched_off())
         summary.counts.update(x for x in taken if not self._plan.protocol.needs_client(x))
-        spans = {action.span for action in instance.actions if action.name in taken}
+        spans = {action.span for action in swarm.instance.actions if action.name in taken}
         summary.injected.update(
             x for x in read_budgets(self._plan.nodes.instance) if x.span in spans
         )
-        return failed or self._replay_samples(swarm)
 
     def _try(self, instance: Instance, result: Result) -> Simulator | None:
         """Returns the cluster that a counterexample makes fail. Notes any other outcome."""
@@ -305,6 +337,13 @@ class Explorer:
                 reason = f"the checker has a counterexample ({name}) that nodes do not show"
                 self._omit(reason, False)
                 self.summary.unshown = "--explore"
+                own_faults = set(read_budgets(self._plan.nodes.instance))
+                if instance.sizes == self._declared_sizes and own_faults >= {
+                    *read_budgets(instance)
+                }:
+                    self.summary.unplayed = (
+                        self.summary.unplayed or SpecReport(instance, result).explain()
+                    )
                 return None
         self._delayed |= schedule.delayed
         if reason:

@@ -54,6 +54,11 @@ class HangJudge:
         """Would no other hang be worse?"""
         return self._summary.hang_lasts and not self.is_excused
 
+    @property
+    def would_fail(self) -> bool:
+        """Has a hang after a fault no excuse?"""
+        return not (self._protocol.may_block or self._stall.intended)
+
     def judge(
         self, instance: Instance, hang: Result, played: Trace, exact: Replay, real: Replay
     ) -> str | None:

@@ -36,6 +36,7 @@ class Exploration:
     claimed: str | None = None  # the property that the trace of `--replay` violates, or "deadlock"
     has_other_trace: bool = False  # the failure of `--replay` remains, but not after its steps
     unshown: str | None = None  # the flag whose entry names a counterexample that nodes do not show
+    unplayed: SpecReport | None = None  # such a counterexample, if the instance allows it
     reached: set[str] = field(default_factory=set)  # `reachable` properties, within the instance
     reached_outside: set[str] = field(default_factory=set)
     dismissed: dict[str, str] = field(default_factory=dict)  # property → why that is no failure

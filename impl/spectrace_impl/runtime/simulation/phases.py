@@ -54,6 +54,7 @@ from spectrace_impl.runtime.simulation.player import KeptRecord, Player
 from spectrace_impl.runtime.simulation.progress import check_progress
 from spectrace_impl.runtime.simulation.result import (
     Run,
+    adopt_unplayed,
     find_departure,
     find_other_sizes,
     result_of,
@@ -313,7 +314,9 @@ def report(setup: Setup, played: Played) -> Run:
         result.omissions = [  # the user has not written that declaration
             replace(x, covered_by=None) if x.covered_by == "action" else x for x in result.omissions
         ]
-    return replace(result, replayed=None if options.replay is None else str(options.replay))
+    return replace(
+        adopt_unplayed(result), replayed=None if options.replay is None else str(options.replay)
+    )
 
 
 def _list_unreached(plan: ClusterPlan, outcome: RunOutcome) -> Iterator[NotChecked]:

@@ -58,6 +58,9 @@ from spectrace_impl.runtime.simulation.traces import has_fault
 
 MAX_LINE = 400  # characters of a line that shows a step
 BY_TIMERS = "the stated timers rule it out"
+NOTHING_CHECKED = NotChecked(
+    Unchecked.PROPERTY, "any", "the run has evaluated none", "give it one to check"
+)
 MAX_STALLS = 5  # that are shown without --verbose
 VERDICTS = {  # kind of a finding → verdict
     "invariant": "violated",
@@ -117,6 +120,8 @@ class Run(CommandResult):
     raised: dict[str, int] = field(default_factory=dict)
     # The run at those sizes, if it has failed. The instance does not allow that failure.
     beyond: Run | None = None
+    # The failure, if only the checker can show it.
+    unplayed: SpecReport | None = field(default=None, repr=False)
 
     is_prose = True
 
@@ -135,6 +140,8 @@ class Run(CommandResult):
 
     @builtins.property
     def verdict_exit(self) -> int:
+        if self.unplayed:
+            return self.unplayed.verdict_exit
         is_hang = self.verdict == "violated" and not self.outcome.has_failed
         return Exit.NEVER if is_hang else super().verdict_exit
 
@@ -152,11 +159,16 @@ class Run(CommandResult):
     def lines(self, verbose: bool = False) -> list[str]:
         outcome = self.outcome
         instance = self.plan.nodes.instance
+        title = report.make_title(instance.model.name, instance.name, "")
+        title += f": {', '.join(self.plan.addresses)}"
+        if found := self.unplayed:
+            origin = f"  found by the checker; the nodes cannot replay it; {self._format_seed()}"
+            steps = [Text(), *found.behaviour(), *found.why(), *found.format_footer()]
+            return to_lines([title, report.format_walk_failure(found.result), origin, *steps])
         is_pass = self.verdict == "nothing_found" and not self._is_stalled()
         details = self._describe_pass(verbose) if is_pass else self._describe_failure(verbose)
         lines: list[str | Text] = [
-            report.make_title(instance.model.name, instance.name, "")
-            + f": {', '.join(self.plan.addresses)}",
+            title,
             self._format_verdict(self.count_steps()),
             *(f"  {line}" for line in details),
         ]
@@ -268,23 +280,25 @@ class Run(CommandResult):
         """The faults and the bound of the random runs, and the failures that were excused."""
         instance, explored = self.plan.nodes.instance, self.outcome.exploration
         declared = report.format_faults(instance)
-        traitors = [x for x in declared if x.startswith("byzantine")]
-        faults = [*(x for x in declared if x not in traitors), *explored.added_faults]
+        faults = [*declared, *explored.added_faults]
         limits = [f"under {', '.join(faults)}"] if faults else []
-        if traitors:
-            limits.append("without Byzantine processes")
         if bound := report.format_bound(instance):
             limits.append(f"within the bound {bound}")
         if not self.is_followed:
             yield "with --no-check"
         if limits and explored.walks:
             yield f"random runs {', '.join(limits)}"
+        yield from report.describe_assumptions(self._list_assumptions())
         for name, reason in explored.dismissed.items():
             yield f"the checker has a counterexample ({name}), but {reason}"
         for stall in self.progress.stalls[-1:]:
             excuse = next((x for x in self.omissions if x.subject == STALL), None)
             why = f" ({excuse.reason})" if excuse and not excuse.is_declared else ""
             yield f"{stall.node} {stall.problem}, which is declared as intended{why}"
+
+    def _list_assumptions(self) -> list[str]:
+        explored = self.outcome.exploration
+        return report.list_assumptions(self.plan.nodes.instance, True) if explored.walks else []
 
     def _describe_timed_run(self) -> str:
         outcome, progress, protocol = self.outcome, self.progress, self.plan.protocol
@@ -319,14 +333,16 @@ class Run(CommandResult):
 
     def _is_allowed(self) -> bool | None:
         """Does the instance allow the failure or hang? None without one, or if that is unknown."""
+        if self.unplayed:
+            return True
         if self.verdict == "diverged" or not (self.outcome.has_failed or self._is_stalled()):
             return None
         return False if self.departure else (self.is_followed and not self.bug) or None
 
     @builtins.property
     def _traced(self) -> Instance:
-        hang = self._get_hang()
-        return hang.instance if hang else self.plan.nodes.instance
+        found = self.unplayed or self._get_hang()
+        return found.instance if found else self.plan.nodes.instance
 
     def _is_stalled(self) -> bool:
         """Is there a stall that the user has not declared as intended?"""
@@ -471,6 +487,7 @@ class Run(CommandResult):
             "lost_write": outcome.lost_write,
             "failed_at": self.failed_at,
             "caveats": self.caveats,
+            "assumptions": self._list_assumptions(),
             "witnesses": outcome.witnesses,
             "final": outcome.final,
             "time_to": outcome.time_to,
@@ -631,6 +648,12 @@ def result_of(
         plan, outcome.all_counts, outcome.answered, outcome.seconds, omissions, is_simulated=True
     )
     omissions += mark_intended(untried, intended, DeclaredIn.FLAG)
+    claims = {x.name for x in local.properties} | {x.name for x in local.temporal}
+    has_checked = claims - {x.subject for x in omissions} or explored.reached
+    has_checked_more = outcome.counts["invoke"] or (has_deadlocks and not skipped)
+    is_clean = not progress.stalls and all(x.intended for x in omissions)
+    if shadow and is_timed and is_clean and not (has_checked or has_checked_more):
+        omissions += mark_intended([NOTHING_CHECKED], [*intended, *local.intended], DeclaredIn.FLAG)
     is_stalled = bool(progress.stalls) and any(
         x.subject == STALL and not x.intended for x in omissions
     )
@@ -673,6 +696,19 @@ def result_of(
         reason=shadow.explain(finding.name)
         if shadow and finding and in_spec and verdict == "violated"
         else None,
+    )
+
+
+def adopt_unplayed(run: Run) -> Run:
+    """Makes a counterexample that no node can show the verdict, unless the nodes have failed."""
+    found = run.outcome.exploration.unplayed
+    if not found or run.verdict != "nothing_found":
+        return run
+    result = found.result
+    trace = TraceNamer(found.instance).trace(result.trace)
+    run = replace(run, verdict=result.verdict.value, property=result.property, trace=trace)
+    return replace(
+        run, message=result.message or None, place=result.place, omissions=[], unplayed=found
     )
 
 

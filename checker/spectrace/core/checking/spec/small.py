@@ -90,9 +90,9 @@ class _SmallSearch(ReferenceSearch):
         self._is_audited = options.audit is not None
         self._symmetry = options.symmetry and any(n > 1 for n in instance.sorts.values())
         self._meter = Meter(WORK)
-        # For each expanded state: the number of its transitions by action, and the number that were
-        # *cut* because they leave the spec's bound.
-        self._counts: dict[Key, tuple[Counter[str], int]] = {}
+        # For each expanded state: the number of its transitions by action, the number that were
+        # *cut* because they leave the spec's bound, and the number in all.
+        self._counts: dict[Key, tuple[Counter[str], int, int]] = {}
         self._depths: dict[Key, int] = {}
         self._edges: list[tuple[Key, Key]] = []  # the steps that lie on shortest paths
 
@@ -129,9 +129,13 @@ class _SmallSearch(ReferenceSearch):
         return self._count_orbits(result)
 
     def _expand(self, state: State) -> list[State]:
-        fired, cut = self.fired.copy(), self.cut
+        fired, cut, transitions = self.fired.copy(), self.cut, self.transitions
         new = super()._expand(state)
-        self._counts[self.key(state)] = self.fired - fired, self.cut - cut
+        self._counts[self.key(state)] = (
+            self.fired - fired,
+            self.cut - cut,
+            self.transitions - transitions,
+        )
         expanded = len(self._counts)
         # The work so far is extrapolated to the waiting states and their descendants.
         predicted = expanded + DESCENDANTS * (len(self.states) - expanded)
@@ -166,15 +170,15 @@ class _SmallSearch(ReferenceSearch):
         """Returns the result with the counts of a search that stores one state of each orbit."""
         firsts = set(self._representatives.values())
         counts = [self._counts[key] for key in firsts if key in self._counts]
-        fired = {name: sum(own[name] for own, _ in counts) for name in result.fired}
+        fired = {name: sum(own[name] for own, _, _ in counts) for name in result.fired}
         levels = Counter(self._depths[key] for key in firsts)
         return result.with_(
             symmetry=self._symmetry,
             distinct_states=len(firsts),
-            transitions=sum(fired.values()),
+            transitions=sum(transitions for _, _, transitions in counts),
             fired=fired,
             levels=[levels[depth] for depth in sorted(levels)],
-            cut=sum(cut for _, cut in counts),
+            cut=sum(cut for _, cut, _ in counts),
             witness_traces={},
         )
 

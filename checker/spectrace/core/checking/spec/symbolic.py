@@ -274,6 +274,7 @@ class SymbolicCheck:
         result.exhaustive = not (result.cut or result.excluded)
         for name in (action.name for action in self.instance.actions):
             own = [run for run in runs if run.action.name == name]
+            own = [run for run in own if run.action.is_own or run.end != CUT]
             result.fired[name] = int(self._happens(own, states))
         goals = {x.name: x.expr for x in self.instance.properties if x.kind == "reachable"}
         witnesses = {name: self._select(goal, states, True) for name, goal in goals.items()}
@@ -293,7 +294,7 @@ class SymbolicCheck:
         return result
 
     def _has_idle_state(self, states: int) -> bool:
-        graph = Graph(self.search, states)
+        graph = Graph(self.search, states, self.instance.idle_ghosts)
         own = (step for step in (*graph.steps, *graph.cut) if step.run.action.is_own)
         idle = self.forest.reject(states, graph.unite(own, GUARD))
         return bool(self._select(self.instance.terminal, idle, False))

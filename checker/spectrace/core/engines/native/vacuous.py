@@ -27,6 +27,7 @@ from spectrace.core.engines.results import Result
 from spectrace.core.engines.vacuity import describe_scope, describe_vacuous
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.semantics.bounds import FULL
 from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.spec.typed.antecedents import Antecedent, list_antecedents
 from spectrace.core.spec.typed.instance import Instance
@@ -118,7 +119,10 @@ def describe_dead(
     places = {each.name: instance.model.source.locate(each.span) for each in instance.actions}
     truth = "not true in any state there" if scope else "never true"
     notices = {each.name for each in instance.actions if each.kind == "handler" and each.ends}
+    faults = {each.name for each in instance.actions if each.is_fault}
     for name in names:
+        if name in faults and result.cut and FULL in instance.vars:
+            continue  # the report names the capacity
         if name in notices and name not in false_guards:
             continue  # the report names the fault that it waits for
         reason = f"cannot happen {scope}" if scope else "never happens"

@@ -179,18 +179,22 @@ class ReferenceSearch:
         for action in self.instance.actions:
             for outcome in successors(self.instance, action, state):
                 has_step |= action.is_own
-                has_change |= action.is_own and outcome.state != state
                 if outcome.state is None:  # the action has an evaluation error
+                    has_change |= action.is_own
                     error = outcome.fault
                     assert error
                     step = state, action, outcome
                     self._add_finding("fault", 0, self.depth, step, error.text, error)
                     continue
                 self.transitions += 1
-                self.fired[action.name] += 1
+                is_cut = not is_within_bound(self.instance, outcome.state)
+                if action.is_own or not is_cut:  # a fault that is cut has not happened
+                    self.fired[action.name] += 1
+                if action.is_own and not has_change:
+                    has_change = is_cut or self.instance.has_progressed(state, outcome.state)
                 if self.step_properties:
                     self._check_step(state, action, outcome)
-                if not is_within_bound(self.instance, outcome.state):
+                if is_cut:
                     self.cut += 1
                     continue
                 if self._visit(outcome.state, source, (action, outcome), self.depth + 1):

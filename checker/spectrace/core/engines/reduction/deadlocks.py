@@ -67,7 +67,7 @@ def _require_changes(instance: Instance, action: Transition) -> Iterator[Transit
     guards = tuple(takewhile(lambda s: isinstance(s, ir.Require), action.body))
     for i, s in enumerate(action.body):
         match s:
-            case ir.Assign(path=(ir.Local(name="self") as me,)):
+            case ir.Assign(path=(ir.Local(name="self") as me,)) if not instance.vars[s.var].ghost:
                 old = apply("index", ir.Read(instance.vars[s.var].type, s.var), me)
                 differs = apply("ne", s.value, old)
                 others = assigned_variables(action.body[:i] + action.body[i + 1 :])

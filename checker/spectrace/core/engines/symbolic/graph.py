@@ -12,7 +12,7 @@ Each step here changes the state, since one that stutters does not count for fai
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from functools import cache
 from itertools import zip_longest
 
@@ -42,9 +42,13 @@ class Step:
 
 
 class Graph:
-    """The `steps` between the reachable `states`, and those that the bound has `cut`."""
+    """The `steps` between the reachable `states`, and those that the bound has `cut`.
 
-    def __init__(self, search: Search, states: int) -> None:
+    A step that changes only `ignored` variables counts as stuttering.
+    """
+
+    def __init__(self, search: Search, states: int, ignored: Container[str] = ()) -> None:
+        self._ignored = ignored
         self.search = search
         self.forest = search.forest
         self.states = states
@@ -103,8 +107,9 @@ class Graph:
 
     def _drop_stuttering(self, step: Step) -> list[Step]:
         """Unless some cell is sure to change, returns a step for each one that may."""
-        changes = {cell: self.changes(moves) for cell, moves in step.moves.items()}
-        if any(len(changes[cell]) == len(moves) for cell, moves in step.moves.items()):
+        cells = [cell for cell in step.moves if cell.variable not in self._ignored]
+        changes = {cell: self.changes(step.moves[cell]) for cell in cells}
+        if any(len(changes[cell]) == len(step.moves[cell]) for cell in cells):
             return [step]
         parts = (step.moves | {cell: own} for cell, own in changes.items() if own)
         return [Step(step.run, step.conditions, moves) for moves in parts]

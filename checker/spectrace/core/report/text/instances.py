@@ -28,9 +28,6 @@ def make_title(spec: str, instance: str, sizes: str) -> Text:
     return Text.assemble((spec, BOLD), f" · {instance}", f" ({sizes})" if sizes else "")
 
 
-SURVIVAL = " (a crash loses no message)"
-
-
 def format_sizes(instance: Instance, defaults: bool = True) -> str:
     """Returns the sizes of the sorts and the parameters, such as `RM = 3, max_ballot = 2`.
 
@@ -91,17 +88,14 @@ def format_view(instance: Instance) -> str | None:
     return ", ".join(texts) or None
 
 
-def format_conditions(instance: Instance, has_caveats: bool = True) -> str:
+def format_conditions(instance: Instance) -> str:
     """Returns the faults, bound and hidden variables of an instance as a phrase, or "".
 
     An example is `under crash(Shop) <= 1, within the bound x <= 3`.
-
-    has_caveats: also say where the model is kinder than a real system, which only qualifies a pass.
     """
     parts = []
     if faults := format_faults(instance):
-        note = SURVIVAL if has_caveats and _survives_crashes(instance) else ""
-        parts.append(f"under {', '.join(faults)}{note}")
+        parts.append(f"under {', '.join(faults)}")
     if bound := format_bound(instance):
         parts.append(f"within the bound {bound}")
     if hidden := _declaration(instance).hidden:
@@ -113,12 +107,9 @@ def format_conditions(instance: Instance, has_caveats: bool = True) -> str:
 
 
 def describe_connections(instance: Instance) -> Iterator[str]:
-    """Yields what a tcp network assumes, where real systems often differ."""
+    """Yields who connects in a tcp network, and what does not end its connections."""
     if names := ", ".join(map(" and ".join, instance.model.list_peers())):
         yield f"peers, either of which may connect: {names}"
-    servers = instance.model.list_pushing_servers()
-    if servers and (instance.has_faults or instance.model.closing):
-        yield f"assuming that {' or '.join(servers)} sends on the newest socket, except to reply"
     if instance.model.closing and all(x.kind != "disconnect" for x in instance.actions):
         if format_faults(instance):
             yield "the network breaks no connection"
@@ -126,22 +117,45 @@ def describe_connections(instance: Instance) -> Iterator[str]:
             yield "without faults: connections end only by `close`"
 
 
-def describe_redelivery(instance: Instance, deadlock: bool) -> Iterator[str]:
-    """Yields what a set network assumes, if progress may depend on it."""
+def list_assumptions(instance: Instance, deadlock: bool) -> list[str]:
+    """What a pass assumes where real systems often differ, if the instance can be affected.
+
+    instance: with the temporal properties and refinements that the verdict covers.
+    deadlock: it also covers deadlocks.
+    """
+    model = instance.model
+    faults = _declaration(instance).faults
+    targets = {fault.target for fault in faults if fault.kind == "crash"}
+    crashing = set(model.processes) if None in targets else targets
+    assumptions = []
+    if crashing and instance.messages and instance.network in ("bag", "fifo"):
+        assumptions.append("a crash loses no message")
+    if _may_need_redelivery(instance, deadlock and bool(crashing)):
+        assumptions.append("old messages are delivered again")
+    if instance.network != "tcp":
+        return assumptions
+    # A real client that first dials after the restart learns nothing of the crash.
+    if any(crashing.intersection(process.dials) for process in model.processes.values()):
+        assumptions.append("clients are connected from the start")
+    servers = model.list_pushing_servers()
+    if servers and (faults or model.closing):
+        assumptions.append(f"{' or '.join(servers)} sends on the newest socket, except to reply")
+    return assumptions
+
+
+def describe_assumptions(assumptions: list[str]) -> list[str]:
+    """The line of a report about them, or none."""
+    return [f"assuming that {' and that '.join(assumptions)}"] if assumptions else []
+
+
+def _may_need_redelivery(instance: Instance, may_forget: bool) -> bool:
+    """Can progress depend on a set network? may_forget: a crash could lead to a deadlock."""
     handlers = [action for action in instance.actions if action.receive]
     kinds = {prop.kind for prop in instance.temporal}
     has_liveness = bool(kinds - {"recoverable"}) or instance.refines_fairly
     relies = "recoverable" in kinds or (has_liveness and any(x.fair for x in handlers))
-    may_forget = any(action.kind == "crash" for action in instance.actions)
-    relies |= deadlock and instance.may_idle and may_forget
-    if instance.network == "set" and handlers and relies:
-        yield "assuming that old messages are delivered again"
-
-
-def _survives_crashes(instance: Instance) -> bool:
-    """Does a crash keep messages that the network is bound to deliver?"""
-    has_crashes = any(fault.kind == "crash" for fault in _declaration(instance).faults)
-    return has_crashes and bool(instance.messages) and instance.network in ("bag", "fifo")
+    relies |= may_forget and instance.may_idle
+    return instance.network == "set" and bool(handlers) and relies
 
 
 def symmetric_sorts(instance: Instance) -> list[str]:

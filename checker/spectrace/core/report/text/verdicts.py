@@ -28,6 +28,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import NO_PROCESSES, Result, Trace, Verdict
 from spectrace.core.report.text.instances import (
+    describe_assumptions,
     describe_connections,
     format_conditions,
     format_view,
@@ -223,9 +224,7 @@ def _format_coverage(instance: Instance, result: Result) -> str:
     (`cut`) and no initial state (`excluded`).
     """
     if result.cut and instance.limits_backlog:
-        closed = format_count(instance.model.get_backlog(instance.name), "closed connection")
-        assumed = f"a server has at most {closed} of a client left to finish"
-        return f"in {format_states(instance, result)}, assuming that {assumed}"
+        return f"in {format_states(instance, result)}, assuming that {describe_backlog(instance)}"
     if result.cut or result.excluded:
         return f"in {format_states(instance, result)} within {name_bound(instance)}"
     if result.viewed:
@@ -234,6 +233,11 @@ def _format_coverage(instance: Instance, result: Result) -> str:
         return "the one reachable state, exhaustive"
     word = "in" if result.distinct_states == 1 else "all"
     return f"{word} {format_states(instance, result, 'reachable state')}, exhaustive"
+
+
+def describe_backlog(instance: Instance) -> str:
+    closed = format_count(instance.model.get_backlog(instance.name), "closed connection")
+    return f"a server has at most {closed} of a client left to finish"
 
 
 def format_cut(result: Result) -> str:
@@ -264,7 +268,9 @@ def fit_pass(lines: Lines) -> Lines:
     return [title, headline, *details]
 
 
-def list_conditions(instance: Instance, result: Result, verbose: bool) -> Iterator[str]:
+def list_conditions(
+    instance: Instance, result: Result, assumptions: list[str], verbose: bool
+) -> Iterator[str]:
     """Yields the lines that say under which conditions a verdict was reached.
 
     They name the allowed faults, the bound, the view, and what has hindered the reduction. A
@@ -272,10 +278,10 @@ def list_conditions(instance: Instance, result: Result, verbose: bool) -> Iterat
     """
     if result.verdict is Verdict.VIOLATED and result.trace is None:
         yield f"explored: {_format_coverage(instance, result)}"
-    has_caveats = verbose or result.verdict in (Verdict.HOLDS, Verdict.UNKNOWN)
-    if conditions := format_conditions(instance, has_caveats):
+    if conditions := format_conditions(instance):
         yield conditions
-    if has_caveats:
+    if verbose or result.verdict in (Verdict.HOLDS, Verdict.UNKNOWN):
+        yield from describe_assumptions(assumptions)
         yield from describe_connections(instance)
     if result.viewed:
         yield f"with the view {format_view(instance)}"
@@ -383,7 +389,9 @@ def describe_stepwise(names: list[str]) -> list[str]:
     return [f"checked: {join_properties(names, verbose=False) or 'no invariant'}"]
 
 
-def describe_walks(instance: Instance, result: Result, verbose: bool = False) -> list[str]:
+def describe_walks(
+    instance: Instance, result: Result, assumptions: list[str], verbose: bool = False
+) -> list[str]:
     """What random walks without a failure have covered."""
     checked = describe_stepwise([p.name for p in instance.properties if p.kind != "reachable"])
     if verbose:
@@ -391,8 +399,9 @@ def describe_walks(instance: Instance, result: Result, verbose: bool = False) ->
             checked.append(f"{name} reached after as few as {format_count(depth, 'step')}")
     elif result.witnesses:
         checked.append(f"{join_properties(list(result.witnesses), verbose)} reachable")
-    conditions = filter(None, [format_conditions(instance), *describe_connections(instance)])
-    return [*join_lines(checked, verbose), *join_lines(conditions, verbose)]
+    conditions = [format_conditions(instance), *describe_assumptions(assumptions)]
+    conditions += describe_connections(instance)
+    return [*join_lines(checked, verbose), *join_lines(filter(None, conditions), verbose)]
 
 
 def temporal_property_names(instance: Instance) -> list[str]:

@@ -505,6 +505,7 @@ class TlaReport(SearchReport):
             "beyond_bound": "one step checked" if result.cut or result.excluded else None,
             "needed": {},
             "faults": [],
+            "assumptions": [],
             "symmetric_sorts": list(self.symmetric_sets),
             "hint": error.hint if error else None,
             "warnings": [*result.warnings, *self.caveats],

@@ -34,7 +34,13 @@ from spectrace.core.spec.typed.model import (
     Temporal,
 )
 from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.traversal import reads, subst
+from spectrace.core.spec.typed.traversal import (
+    assigned_variables,
+    expressions_of,
+    reads,
+    statements,
+    subst,
+)
 from spectrace.core.spec.typed.values import Value
 
 ADDRESS_SUFFIX = " address"  # see `address_field`
@@ -198,6 +204,10 @@ class Transition(ir.Node):
         return self.kind in ("action", "handler") and not self.is_forged
 
     @property
+    def is_fault(self) -> bool:
+        return not (self.is_own or self.is_forged)
+
+    @property
     def is_implicit(self) -> bool:
         """Does it stand for an `on disconnect` that the spec lacks, or for a server's listening?"""
         is_missing = self.kind == "handler" and bool(self.ends) and self.span is None
@@ -307,6 +317,26 @@ class Instance:
         """Could receiving an old message again hide a deadlock (checking/spec/idle_states.py)?"""
         has_handlers = any(action.receive for action in self.actions)
         return self.network == "set" and has_handlers and self.may_deadlock
+
+    @cached_property
+    def idle_ghosts(self) -> frozenset[str]:
+        """The ghosts whose change is no progress: all on which `terminal` does not depend."""
+        ghosts = {name for name, var in self.vars.items() if var.ghost}
+        needed = ghosts & reads(self.terminal)
+        while True:
+            writers = (x.body for x in self.actions if needed & assigned_variables(x.body))
+            parts = (e for body in writers for s in statements(body) for e in expressions_of(s))
+            read = {name for e in parts for name in ghosts & reads(e)}
+            if read <= needed:
+                return frozenset(ghosts - needed)
+            needed |= read
+
+    def has_progressed(self, before: dict[str, Value], after: dict[str, Value]) -> bool:
+        if not (self.may_idle and self.idle_ghosts):
+            return before != after
+        return any(
+            before.get(x) != value for x, value in after.items() if x not in self.idle_ghosts
+        )
 
     @property
     def intended(self) -> tuple[str, ...]:

@@ -261,7 +261,7 @@ class ProgramCompiler:
             if self.walking:
                 _store_walk_statistics(fn, totals)
             else:
-                _add_search_statistics(fn, totals)
+                _add_search_statistics(fn, totals, self.program)
             merge_into_result(fn, totals.event)
 
             # A state without steps is no deadlock if the spec declares it terminal.
@@ -282,9 +282,11 @@ class ProgramCompiler:
         has_idle_states = program.counts_idle and bool(own)
         if has_idle_states:
             words = self.layout.words
+            ignored = self.layout.mask(program.instance.idle_ghosts)
             with fn.loop(totals.rows[own[-1] + 1]) as (i, _, _):
                 diff = StateDiff(fn, fn.word("%out", fn.mul(i, words)), "%src", words)
-                fn.continue_if(fn.is_zero(diff.within((-1,) * words)), done)
+                compared = tuple(~bits % (1 << 64) for bits in ignored)
+                fn.continue_if(fn.is_zero(diff.within(compared)), done)
         else:
             fn.continue_if(fn.is_zero(own_steps), done)
         is_terminal = self._make_emitter(fn).condition(program.terminal, {})
@@ -395,12 +397,13 @@ def _store_self_loop_count(fn: FunctionBuilder, totals: _Totals) -> None:
         fn.store(fn.sub(totals.steps[-1], totals.rows[-1]), "%memo")
 
 
-def _add_search_statistics(fn: FunctionBuilder, totals: _Totals) -> None:
-    """Adds the transitions of each action to `%stats`."""
+def _add_search_statistics(fn: FunctionBuilder, totals: _Totals, program: Program) -> None:
+    """Adds the transitions of each action to `%stats`. A fault that is cut has not happened."""
     steps = _split_by_action(fn, totals.steps)
     cut = _split_by_action(fn, totals.cut)
     for i in range(len(steps)):
-        fn.store(fn.add(fn.load("%stats", i), fn.add(steps[i], cut[i])), "%stats", i)
+        taken = fn.add(steps[i], cut[i]) if program.actions[i].is_own else steps[i]
+        fn.store(fn.add(fn.load("%stats", i), taken), "%stats", i)
 
 
 def _store_walk_statistics(fn: FunctionBuilder, totals: _Totals) -> None:
