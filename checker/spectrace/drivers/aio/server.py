@@ -21,7 +21,6 @@ class MemoryServer(asyncio.Server):
     def __init__(self, loop: Any, address: Address, make_protocol: Any) -> None:
         self.socket = MemorySocket(address)
         super().__init__(loop, [cast(Any, self.socket)], make_protocol, None, 0, None)
-        self._make_protocol = make_protocol
 
     def _start_serving(self) -> None:
         self._serving = True
@@ -30,4 +29,4 @@ class MemoryServer(asyncio.Server):
         client = [transport] if sys.version_info >= (3, 13) else []
         self._attach(*client)
         transport.on_lost = partial(self._detach, *client)
-        self._loop.call_soon(lambda: transport.start(self._make_protocol()))
+        self._loop.call_soon(lambda: transport.start(self._protocol_factory()))

@@ -356,9 +356,8 @@ class _RecoveringRun(SimulatedRun):
     def _polls_again(self) -> bool:
         """May the code be waiting for a deadline that is no timer? Counts a further timer then."""
         self._polls += 1
-        is_quiet = not self._reacted_at
-        reads_clock = self.runtime.loop.drift > self._drift
-        return reads_clock and self._polls <= MAX_POLLS and bool(self.waiting or is_quiet)
+        is_polling = self.runtime.loop.drift > self._drift and self._polls <= MAX_POLLS
+        return is_polling and bool(self.waiting or not self._reacted_at)
 
     def _list_allowed(self, offer: Offer) -> list[Event]:
         self._clock += 1
