@@ -5,7 +5,9 @@ import gzip
 import json
 import lzma
 import random
+import sys
 from functools import partial
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -127,6 +129,48 @@ def test_what_follows_a_compressed_member_is_never_dropped(module):
             read("ndjson", ["app.log"])
 
 
+@pytest.mark.verdict
+@pytest.mark.parametrize("seed", range(5))
+def test_a_zstandard_file_is_read_whole_or_refused(seed):
+    library = pytest.importorskip(
+        "compression.zstd" if sys.version_info >= (3, 14) else "zstandard"
+    )
+    rng = random.Random(seed)
+    rows = [f'{{"word": "take", "n": {rng.randrange(10**9)}}}\n' for _ in range(3000)]
+    at = rng.randrange(1, len(rows))
+    frames = [library.compress("".join(x).encode()) for x in (rows[:at], rows[at:])]
+    skipped = bytes([0x50 + seed]) + b"\x2a\x4d\x18\x02\0\0\0ab"
+    whole = b"".join(skipped * (seed % 2) + x for x in frames)
+    Path("app.log").write_bytes(whole)
+    assert [line.data for line in Log("app.log")] == list(map(json.loads, rows))
+    for damaged in whole[: -rng.randrange(1, len(frames[1]))], whole + rows[0].encode():
+        Path("app.log").write_bytes(damaged)
+        with pytest.raises(spectrace.UsageError, match=r"app\.log"):
+            list(Log("app.log"))
+
+
+@pytest.mark.verdict
+def test_lines_that_a_container_has_split_anywhere_are_joined():
+    rule = "[[event]]\nmatch = { text = '^take (?P<n>\\d+)$' }\ngive = { n = 'int(n)' }"
+    Path("rules.toml").write_text(f"line = '^(?P<time>\\S+) \\w+ [FP] (?P<text>.*)$'\n{rule}")
+    for seed in range(30):
+        rng = random.Random(seed)
+        streams = {"stdout": [], "stderr": []}
+        for n in range(100, 110):
+            text = f"take {n}"
+            cuts = [0, *sorted(rng.sample(range(1, 9), rng.randrange(3)))]
+            parts = [f"P {text[x:y]}" for x, y in pairwise(cuts)] + [f"F {text[cuts[-1] :]}"]
+            rng.choice([*streams.values()]).extend(parts)
+        turns = [name for name, parts in streams.items() for _ in parts]
+        rng.shuffle(turns)
+        rows = [f"2026-07-01T10:00:{n:02}Z {x} {streams[x].pop(0)}\n" for n, x in enumerate(turns)]
+        is_cut = seed % 3 == 0
+        Path("0.log").write_text("".join(rows) + "2026-07-01T10:01:00Z stdout P tak\n" * is_cut)
+        found = spectrace.extract("rules.toml", "0.log")
+        assert sorted(x["n"] for x in found.events) == list(range(100, 110)), rows
+        assert [x.subject for x in found.not_checked if not x.intended] == ["truncated"] * is_cut
+
+
 def wrap(*texts, **fields):
     fields |= {"stream": "stdout", "time": "2026-07-01T10:00:00Z"}
     return "\n".join(json.dumps({"log": x} | fields) for x in texts)
@@ -140,6 +184,16 @@ def wrap(*texts, **fields):
         ("", "10:00:01 a free=1; since 10:00:01 b free=2;", 1, []),
         ("line = '\\S+ (?P<line>.*)'", "10:00:01 a free=1;10:00:01 b free=2;", 1, ["joined"]),
         ("", "message repeated 2 times: [ a free=1;]", 1, ["dropped"]),
+        ("", "a free=1;\njournald[1]: Suppressed 12 messages from a.service", 1, ["dropped"]),
+        ("", "a free=1;\nimjournal: 31 messages lost due to rate-limiting", 1, ["dropped"]),
+        ("", "a free=1;\nlast message repeated 3 times", 1, ["dropped"]),
+        ("", "a free=1;\nidle\nlast message repeated 3 times", 1, []),
+        (
+            "json = 'line'",
+            wrap("a free=1;\n", MESSAGE="b fr", _LINE_BREAK="line-max", __REALTIME_TIMESTAMP="1"),
+            1,
+            ["truncated"],
+        ),
         ("", "a \x1b[38:5:9mfree\x1b(B\x1b[m=1;\nb free=#033[31m2;", 2, []),
         ("json = 'line'", wrap("a free=\x1b[31m1;\n"), 1, []),
         ("json = 'line'", wrap("a free=1;\n", "b fr", "ee=2;\n"), 1, ["truncated"]),
@@ -164,6 +218,13 @@ def test_a_history_whose_last_row_is_cut_off_is_not_rejected():
     Path("h.csv").write_text("client,op,start,end,value\na,write,0,10,7\nb,read,20,30")
     result = spectrace.linearizable("h.csv")
     assert result.verdict == "accept" and "truncated" in [x.subject for x in result.not_checked]
+
+
+@pytest.mark.parametrize("prefix", ["[main] INFO jepsen.util - ", "[2026-07-01 10:00:00,123] "])
+def test_a_line_of_jepsen_may_have_any_prefix_and_error(prefix):
+    text = f"{prefix}1\t:invoke\t:write\t2\n{prefix}1\t:fail\t:write\t2\tDélai dépassé\n"
+    Path("h.txt").write_text(text, encoding="latin-1")
+    assert [line.data["type"] for line in read_lines(Log("h.txt"))] == ["invoke", "fail"]
 
 
 def test_the_error_column_of_jepsen_is_free_text():

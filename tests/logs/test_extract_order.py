@@ -81,3 +81,18 @@ def test_an_event_that_receives_and_sends_keeps_all_its_ids(tmp_path):
         ("d", "m3", None),
         ("c", "m2", None),
     ]
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("newer", "older", "order", "listed"),
+    [
+        ("app.log.gz", "app.log.1.gz", "ab", []),
+        ("app.log.xz", "app.log-20260701", "ab", []),
+        ("app.log.1", "app.log.2", "ba", ["rotated"]),
+        ("node.1", "node.2", "ba", []),
+    ],
+)
+def test_rotated_files_are_one_log_or_listed(extract, newer, older, order, listed):
+    events, subjects = extract(CLOCK, {newer: "10:00:00 b\n", older: "10:00:00 a\n"})
+    assert ("".join(ev for ev, _ in events), subjects) == (order, listed)

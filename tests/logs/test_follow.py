@@ -140,3 +140,13 @@ def test_coverage_counts_guards_and_finds_no_unread_field() -> None:
     assert held == data["actions"]["Prepare"] + data["actions"]["ChooseToAbort"] == 3
     assert "guards (steps in which it held" in "\n".join(answer.lines(True))
     assert data["unread"] == []
+
+
+def test_ctrl_c_hides_no_line_that_an_earlier_pass_has_read(tmp_path: Path) -> None:
+    (path := tmp_path / "log.ndjson").write_text('{"n": 1}\n{"n": 2}\n{"n": 3}\n')
+    with closing(FollowedLog(str(path))) as log:
+        log.follow = True
+        first = iter(log)
+        assert [next(first).number, next(first).number] == [1, 2]
+        log.interrupted = True
+        assert [line.number for line in log] == [1, 2]

@@ -26,6 +26,7 @@ from spectrace.core.interface.files import TOO_DEEP
 from spectrace.histories.objects.cells import table_lines
 from spectrace.histories.objects.fields import CLIENTS
 from spectrace.logs.files.edn import COLUMNS, Notations, NotEdn, parse_columns, parse_forms
+from spectrace.logs.files.encodings import LATIN
 from spectrace.logs.files.layouts import FRAME
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.numbers import JSON_DECODER
@@ -40,7 +41,8 @@ def read_lines(log: Log) -> Iterator[LogLine]:
     data = log.bytes()
     first = data.lstrip()[:1]
     # `{'` begins the text of a Python dict, which is left to the reader of JSON lines.
-    if first in (b"{", b"[") and not _is_json(data) and not data.lstrip().startswith(b"{'"):
+    is_edn = first in (b"{", b"[") and not _is_json(data) and not data.lstrip().startswith(b"{'")
+    if is_edn or _has_bracketed_prefix(data):
         yield from _edn(log, data)
     elif first == b"[":
         yield from _array(log, data)
@@ -78,6 +80,11 @@ def _indented_object(log: Log, data: bytes) -> list[LogLine]:
         return []
     log.warn_of_repeated_fields(data, whole)
     return [LogLine(log.name, 1, whole)] if any(map(_is_object_list, whole.values())) else []
+
+
+def _has_bracketed_prefix(data: bytes) -> bool:
+    """Does it begin like `[main] INFO jepsen.util - 3 :invoke :read nil`? No vector does."""
+    return re.match(rb"\s*\[[^][{}\n]+\][^\n;]*\w", data) is not None
 
 
 def _is_object_list(x: Any) -> bool:
@@ -119,9 +126,13 @@ def _is_cut_off(last: str, has_columns: bool) -> bool:
 
 def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
     notations = Notations() if b'"' in data or b"#{" in data else None
-    parse = parse_forms if data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";") else parse_columns
+    begins_form = data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";")
+    parse = parse_forms if begins_form and not _has_bracketed_prefix(data) else parse_columns
+    # The free text of an error may have any encoding.
+    errors = LATIN if parse is parse_columns and b":invoke" in data else "strict"
     try:
-        text = codecs.getincrementaldecoder("utf-8")().decode(data)  # it may end in a character
+        decoder = codecs.getincrementaldecoder("utf-8")(errors)  # the data may end in a character
+        text = decoder.decode(data)
         text = re.sub(r"\r\n?", "\n", text)
         whole, _, last = text.rpartition("\n")
         if whole.strip() and _is_cut_off(last, parse is parse_columns):

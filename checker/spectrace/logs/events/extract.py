@@ -48,6 +48,7 @@ from spectrace.logs.events.extract_rules import ExtractionRule, ExtractionRules,
 from spectrace.logs.events.line_groups import (
     DROPPED,
     JOINING_MARK,
+    LOSS_NOTICE,
     LineGroups,
     PlainLine,
     TextRecord,
@@ -57,7 +58,14 @@ from spectrace.logs.events.line_groups import (
 )
 from spectrace.logs.events.mismatch import NoLineMatches
 from spectrace.logs.events.regex import WATCHDOG, TooCostly, limit_search_time
-from spectrace.logs.files.encodings import DAMAGED, LATIN, UNREADABLE, LineCleaner, open_clean
+from spectrace.logs.files.encodings import (
+    DAMAGED,
+    LATIN,
+    SUFFIXES,
+    UNREADABLE,
+    LineCleaner,
+    open_clean,
+)
 from spectrace.logs.files.lines import GIVEN, NOT_EXTRACTED, TIED_LOGS, Log, json_text
 from spectrace.logs.files.times import DAY, FIRST_DATE, MAX_JITTER, ZONE_NAME, tiebreak
 
@@ -67,9 +75,7 @@ REPEATED = re.compile(r"message repeated \d+ times: \[ ?(.*)\]")  # by rsyslog
 STAMP_LENGTH = 6  # so many first characters change seldom from line to line
 FRACTION = re.compile(r"(?:^(?=\d+[.,]\d+$)|:)\d+[.,](\d+)")  # of a second
 # the name of a rotated file, such as `app.log.2.gz` or `app.log-20260304`
-ROTATED = re.compile(
-    r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?"
-)
+ROTATED = re.compile(r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))")
 
 
 @dataclass(eq=False)
@@ -102,7 +108,7 @@ def extract_events(
     readers = [
         _LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)
     ]
-    by_log = _group_rotated(readers)
+    by_log = _group_rotated(readers, report)
     with limit_search_time():
         logs = [_events_of(pieces, report) for pieces in by_log]
         are_dated = _complete_dates(logs, report)
@@ -301,27 +307,40 @@ def _log_names(paths: list[Path]) -> list[str]:
     ]
 
 
-def _group_rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
+def _group_rotated(readers: list[_LogReader], report: ExtractionReport) -> list[list[_LogReader]]:
     """Groups rotated files by log, oldest first: `app.log.2.gz`, `app.log.1`, `app.log`.
 
-    They share the tables of `learn`.
+    They share the tables of `learn`. Without the log itself, they stay apart: `node.1` and `node.2`
+    may be two nodes.
     """
     # `pieces` has the files of each log, each with a key to sort by. The log itself has (1, "").
     given = {r.path.absolute(): r for r in readers}
     pieces: dict[Path, list[tuple[tuple[int, str], _LogReader]]] = {
         path: [((1, ""), r)] for path, r in given.items()
     }
+    by_plain_name = {_remove_compression(x): x for x in given} | {x: x for x in given}
+    lacking = set[Path]()  # the logs of which only rotated files are given
     for path, reader in given.items():
-        match = ROTATED.fullmatch(path.name)
-        main_log = path.with_name(match["log"]) if match else path
-        if match and main_log in given:
+        if not (match := ROTATED.fullmatch(_remove_compression(path).name)):
+            continue
+        log = path.with_name(match["log"])
+        if main_log := by_plain_name.get(log):
             # Numbered files sort first, from the highest number, then dated ones, then the log.
             age = (-int(match["n"]), "") if match["n"] else (0, match["date"])
             pieces[main_log].append((age, reader))
             del pieces[path]
             reader.main_log = given[main_log].path
             reader.tables = given[main_log].tables
+        elif match["date"] or log.suffix[1:].isalpha():
+            if log in lacking:
+                problem = f"rotated files that count as different logs, since {log.name} is missing"
+                report.note("rotated", problem, reader.name)
+            lacking.add(log)
     return [[r for _, r in sorted(match, key=lambda x: x[0])] for match in pieces.values()]
+
+
+def _remove_compression(path: Path) -> Path:
+    return path.with_suffix("") if path.suffix in SUFFIXES else path
 
 
 class _LogReader:
@@ -353,6 +372,7 @@ class _LogReader:
         self.tables: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
         self.time = 0.0  # of the last event
         self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
+        self.was_used = False  # a rule has matched the record before
         self.open_line = 0  # the number of a last line without a line end
 
     def events(self) -> Iterator[ExtractedEvent]:
@@ -365,6 +385,10 @@ class _LogReader:
                     self.sample.append((record.number, record.text))
                 yield from self._record_events(record, {**self.tables, **named})
                 WATCHDOG.pattern = ""
+            is_cut = self.open_line and self.open_line == records.last_part
+            for number in records.unfinished or [self.open_line] * bool(is_cut):
+                problem = "split lines whose end is missing"
+                self.report.note("truncated", problem, f"{self.name}:{number}")
         except ExpressionError as why:
             raise UsageError(f"{self.name}:{records.number}: {why}", why.hint) from None
         except TooCostly as why:
@@ -423,6 +447,11 @@ class _LogReader:
             self.report.note("joined", "lines in the middle of which another one begins", place)
         if "message repeated" in record.text and would_match(REPEATED.sub(r"\1", record.text)):
             self.report.note(*DROPPED, place)
+        elif "message" in record.text and self.groups.loss != DROPPED:
+            repeats_event = self.was_used and "last message repeated" in record.text
+            if repeats_event or LOSS_NOTICE.search(record.text):
+                self.report.note(*DROPPED, place)
+        self.was_used = is_used
         if is_used:
             return
         # No rule applies. Report it if one would, after a small change of the line.

@@ -25,6 +25,7 @@ from spectrace.logs.events.tally import Tally
 REMEDIES = {
     "midnight": "log the dates",
     "autumn": "log the offsets",
+    "rotated": "give that file too, even if it is empty",
     "sorted": "set `sort` in the rules",
 }
 REMEDIES |= dict.fromkeys(("zeros", "null", "joined", "truncated", "dropped"), "correct the log")

@@ -44,6 +44,12 @@ WRAPPERS = ("log", "stream"), ("MESSAGE", "__REALTIME_TIMESTAMP")
 JOINING_MARK = re.compile(r'(?<!"log":")(?<!"MESSAGE":")(?<!"MESSAGE": ")(?<!"log": ")\ufeff')
 MAX_INNER_OBJECTS = 16  # that are looked for in one line
 DOCKER_PART_BYTES = 16_384
+# Kubernetes writes the time, the stream, and whether a part of a line is the last (F) or not (P).
+CONTAINER_LINE = re.compile(r"(\d{4}-\S+ (stdout|stderr) )([FP])(?: |$)(.*)", re.S)
+LOSS_NOTICE = re.compile(
+    r"Suppressed \d+ messages from |syslog missed \d+ messages|Missed \d+ kernel messages"
+    r"|messages (?:from .{1,200} )?(?:lost )?due to rate-limiting"
+)
 DROPPED = "dropped", "lines that stand for others, which syslog or the journal has left out"
 
 
@@ -133,6 +139,8 @@ class LineGroups:
                 self.loss = "null", "lines whose text is null, as without `journalctl --all`"
             elif "N_DROPPED" in fields:
                 self.loss = DROPPED
+            elif fields.get("_LINE_BREAK") == "line-max":
+                self.loss = "truncated", "long lines that the journal has split"
             elif name == "log" and as_text(text).endswith("\n"):
                 self._has_line_ends = True
             elif self._has_line_ends:
@@ -226,9 +234,12 @@ class TextRecords:
         self.rules = rules
         self.groups = LineGroups(rules)
         self.number = 0
+        self.unfinished: list[int] = []  # the first parts of split lines that lack their last
+        self.last_part = 0  # the latest line that was joined to an earlier one
 
     def read(self, lines: Iterable[str]) -> Iterator[TextRecord]:
         """Yields the records in the lines of a text log. Raises TooCostly."""
+        lines = lines if self.rules.csv else self._join_container_parts(lines)
         lines = (
             COLOUR.sub("", x) if "\x1b" in x or "#033" in x or "u001b" in x else x for x in lines
         )
@@ -247,6 +258,31 @@ class TextRecords:
             if text and not text.isspace():
                 WATCHDOG.number += 1
                 yield TextRecord(self.number, text, self.groups.split(text))
+
+    def _join_container_parts(self, lines: Iterable[str]) -> Iterator[str]:
+        """Moves the parts of a split line to the first one, and leaves the others empty."""
+        held: list[list[str]] = []  # the pieces of each line since the first that is open
+        begun: dict[str, tuple[int, list[str]]] = {}  # by the stream
+        for number, text in enumerate(lines, 1):
+            if not begun and " P" not in text:
+                yield text
+                continue
+            match = CONTAINER_LINE.match(text)
+            if match and match[2] in begun:
+                _, pieces = begun.pop(match[2]) if match[3] == "F" else begun[match[2]]
+                pieces.append(match[4])
+                held.append([])
+                self.last_part = number
+            elif match and match[3] == "P":
+                held.append([match[1], "F ", match[4]])
+                begun[match[2]] = number, held[-1]
+            else:
+                held.append([text])
+            if not begun:
+                yield from map("".join, held)
+                held = []
+        self.unfinished = [number for number, _ in begun.values()]
+        yield from map("".join, held)
 
     def _matches(self, lines: list[str]) -> Iterator[TextRecord]:
         """The records if a pattern spans lines. A record ends with the last line of its match."""

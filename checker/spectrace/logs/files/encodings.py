@@ -17,6 +17,8 @@ import io
 import lzma
 import re
 from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any, BinaryIO
@@ -32,7 +34,10 @@ DECOMPRESSORS: dict[bytes, Callable[[Path], Any]] = {
     b"BZh": lambda path: io.BufferedReader(_Members(path, bz2.BZ2Decompressor)),
     b"\xfd7zXZ\x00": lambda path: io.BufferedReader(_Members(path, lzma.LZMADecompressor)),
 }
-ZSTD = b"\x28\xb5\x2f\xfd"
+# A file may also begin with a frame that is to be skipped, as those of `pzstd` do.
+ZSTD = b"\x28\xb5\x2f\xfd", *(bytes([n]) + b"\x2a\x4d\x18" for n in range(0x50, 0x60))
+ZSTD_PIECE = 1 << 10  # compressed bytes, which may stand for 40 MiB
+SUFFIXES = ".gz", ".bz2", ".xz", ".zst"
 MAX_LINE_BYTES = 1 << 28
 DAMAGED = (OSError, EOFError, lzma.LZMAError)  # raised while a damaged file is read
 CHUNK_BYTES = 1 << 16
@@ -57,7 +62,7 @@ def _first_bytes(path: Path) -> bytes:
 
 
 def is_compressed(path: Path) -> bool:
-    return _first_bytes(path).startswith((ZSTD, *DECOMPRESSORS))
+    return _first_bytes(path).startswith((*ZSTD, *DECOMPRESSORS))
 
 
 def check_line_length(length: int, name: str, number: int) -> None:
@@ -168,9 +173,11 @@ class _CleanFile(io.RawIOBase):
 
 
 class _Members(io.RawIOBase):
-    """Reads xz or bzip2. The library's readers end silently at a later member that is damaged."""
+    """Reads the members of a compressed file. Libraries may end silently at a damaged one."""
 
-    def __init__(self, path: Path, start_member: Callable[[], Any]) -> None:
+    def __init__(self, path: Path, start_member: Callable[[], Any], error: Any = ()) -> None:
+        """error: what the library raises, unless that is in DAMAGED."""
+        self._error = error
         self._file = path.open("rb")
         self._start_member = start_member
         self._member = start_member()
@@ -191,13 +198,39 @@ class _Members(io.RawIOBase):
                 self._member = self._start_member()
             elif self._member.needs_input and not (packed := self._file.read(CHUNK_BYTES)):
                 raise EOFError("Compressed file ended before the end-of-stream marker was reached")
-            data = self._member.decompress(packed, len(buffer))
+            try:
+                data = self._member.decompress(packed, len(buffer))
+            except self._error as why:
+                raise OSError(str(why)) from None
         buffer[: len(data)] = data
         return len(data)
 
     def close(self) -> None:
         self._file.close()
         super().close()
+
+
+class _ZstandardFrame:
+    """Gives a decompressor of `zstandard` the interface of those in the standard library."""
+
+    def __init__(self, library: Any) -> None:
+        self._frame = library.ZstdDecompressor().decompressobj()
+        self._packed = b""
+        self._ready = memoryview(b"")
+        self.eof = False
+        self.needs_input = True
+        self.unused_data = b""
+
+    def decompress(self, packed: bytes, size: int) -> bytes:
+        self._packed += packed
+        while self._packed and not (self._ready or self._frame.eof):
+            self._ready = memoryview(self._frame.decompress(self._packed[:ZSTD_PIECE]))
+            self._packed = self._packed[ZSTD_PIECE:]
+        data, self._ready = bytes(self._ready[:size]), self._ready[size:]
+        self.needs_input = not (self._packed or self._ready)
+        if self._frame.eof and not self._ready:
+            self.eof, self.unused_data = True, self._frame.unused_data + self._packed
+        return data
 
 
 def open_clean(path: Path, cleaner: LineCleaner, encoding: str | None = None) -> BinaryIO:
@@ -215,11 +248,12 @@ def _open(path: Path) -> BinaryIO:
 
 def _zstd(path: Path) -> Any:
     """Opens a Zstandard file, with the standard library (Python 3.14) or `zstandard`."""
-    for module in ("compression.zstd", "zstandard"):
-        try:
-            return import_module(module).open(path, "rb")
-        except ImportError:
-            continue
+    with suppress(ImportError):
+        library = import_module("compression.zstd")
+        return _Members(path, library.ZstdDecompressor, library.ZstdError)
+    with suppress(ImportError):
+        library = import_module("zstandard")
+        return _Members(path, partial(_ZstandardFrame, library), library.ZstdError)
     raise UsageError(
         f"{path} is compressed with Zstandard",
         f"`{suggest_install('zstandard')}`, or decompress it with `zstd -d`",

@@ -72,6 +72,7 @@ class FollowedLog(Log):
         # returning true.
         self.on_idle: Callable[[], bool] | None = None
         self._recent = deque[LogLine](maxlen=RECENT_LINES)
+        self._most_rows = 0  # of any pass: Ctrl-C must not hide a line at which one has failed
         self._partial = b""  # the start of a line that goes on in the next file
         self._cleaner = LineCleaner(self.name, self._warn_of_hole)
         self._first_bytes = b""  # of the current file
@@ -137,9 +138,11 @@ class FollowedLog(Log):
 
     def _numbered_rows(self) -> Iterator[tuple[int, Raw]]:
         number = 0
-        for row in self._rows():
-            if self.interrupted and self.follow:
-                return
+        for position, row in enumerate(self._rows()):
+            if position >= self._most_rows:
+                if self.interrupted and self.follow:
+                    return
+                self._most_rows = position + 1
             if row == NEXT_FILE:
                 number = 0
             else:
@@ -187,7 +190,7 @@ class FollowedLog(Log):
             return None
         rows = self._end_file() if chunk.starts_file else []
         self._first_bytes += chunk.data[: START_BYTES - len(self._first_bytes)]
-        if self._first_bytes.startswith((ZSTD, *DECOMPRESSORS)):
+        if self._first_bytes.startswith((*ZSTD, *DECOMPRESSORS)):
             raise UsageError("--follow takes a file that is not compressed")
         data = self._cleaner.feed(chunk.data, self.source.has_ended)
         *lines, self._partial = (self._partial + data).split(b"\n")
