@@ -36,7 +36,9 @@ def test_fmt_keeps_the_line_ends(tmp_path):
 def test_a_compressed_trace_is_refused_by_name(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     Path("t.itf.json.gz").write_bytes(gzip.compress(b'{"states": []}'))
-    assert run(["show", "t.itf.json.gz"]) == 1
-    assert "compressed with gzip" in capsys.readouterr().err
-    assert run(["run", "two_phase_commit", "--simulate", "--record", "r.itf.json.gz"]) == 1
-    assert "not written compressed" in capsys.readouterr().err
+    for flags in [], ["--as", "svg"]:
+        assert run(["show", "t.itf.json.gz", *flags]) == 1
+        assert "compressed with gzip" in capsys.readouterr().err
+    for name, flags in ("r.itf.json.gz", ["--simulate"]), ("r.ndjson.gz", []), ("r.xz", []):
+        assert run(["run", "two_phase_commit", *flags, "--record", name]) == 1
+        assert "not written compressed" in capsys.readouterr().err

@@ -163,8 +163,6 @@ def command(
     definitions = parse_definitions(sizes or ())
     record = keywords.get("record")
     aside = str(record) == "-"
-    if str(record).endswith(".json.gz"):
-        raise UsageError(f"{record}: a record is not written compressed", "leave out `.gz`")
     if record and not keeps_records:
         raise UsageError("--no-record and --record cannot both be given")
     if printer.json and aside:

@@ -19,7 +19,7 @@ import msgspec
 
 from spectrace.core.interface.errors import UsageError, describe_error
 from spectrace.core.interface.files import TOO_DEEP, limit_json
-from spectrace.logs.files.encodings import DAMAGED
+from spectrace.logs.files.encodings import DAMAGED, SUFFIXES
 from spectrace.logs.files.lines import Log, LogLine
 
 RECORDER_START = b'{"n":1,"at":'  # the beginning of a recorder's first line
@@ -117,3 +117,9 @@ class CountingWriter:
 
     def close(self) -> None:
         write_count(self._file, COUNT.search(self._header), self._lines)
+
+
+def refuse_compressed_name(record: object) -> None:
+    """Raises UsageError for the name of a new record, if other programs would decompress it."""
+    if suffix := next(filter(str(record).endswith, SUFFIXES), None):
+        raise UsageError(f"{record}: a record is not written compressed", f"leave out `{suffix}`")

@@ -46,7 +46,7 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace.core.interface.spec import NetworkKind
 from spectrace.logs.api.validation_results import describe_goal
-from spectrace_impl.records.lines import CountingWriter
+from spectrace_impl.records.lines import CountingWriter, refuse_compressed_name
 from spectrace_impl.runtime.account import list_missing_faults, list_untried_actions
 from spectrace_impl.runtime.checking import VALIDATE, RunCheck, check_records, skip_check
 from spectrace_impl.runtime.folder import (
@@ -398,6 +398,7 @@ def run_cluster(
         text = f"{count:,} nodes, and a real cluster has at most {MAX_PROCESSES} processes"
         raise UsageError(text, "--simulate runs more")
     if options.record:
+        refuse_compressed_name(options.record)
         check_writable(options.record)
     with contextlib.ExitStack() as stack:
         folder = options.data

@@ -75,6 +75,8 @@ def show(
         lines += [Text(line) for line in ("", *diagram.why)] if diagram and diagram.why else []
         return document_from_lines(to_lines(lines), {"file": str(path), "states": states})
     if form:
+        if path is not None:
+            spec_files.refuse_gzip(spec_files.load_bytes(path), str(path))
         raise UsageError(
             f"--as draws a trace, and {spec} is not one",
             "`spectrace check SPEC --html FILE` draws what it finds",

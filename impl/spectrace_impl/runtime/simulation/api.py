@@ -15,6 +15,7 @@ from spectrace.core.interface.errors import BindError, arguments
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.loading import locating_errors, model_of
 from spectrace.core.interface.spec import Model
+from spectrace_impl.records.lines import refuse_compressed_name
 from spectrace_impl.runtime.detector import check_used, takes_detector
 from spectrace_impl.runtime.plan import MAX_NODES
 
@@ -127,6 +128,7 @@ def run(
         not_checked=not_checked,
     )
     rates = options.validate()
+    refuse_compressed_name(record)
     options = replace(options, seed=arguments.choose_seed(seed))  # one for both simulations
     model = model_of(spec)
     itf = None

@@ -126,7 +126,7 @@ def _flatten(path: str, value: Any) -> Iterator[tuple[str, Any]]:
         case {"#map": [*entries]} if _are_pairs(entries):
             for key, entry in entries:
                 yield from _flatten(f"{path}[{itf_text(key)}]", entry)
-        case dict() if value and "tag" not in value and _is_record(value):
+        case dict() if value and not _is_variant(value) and _is_record(value):
             for name, field in value.items():
                 yield from _flatten(f"{path}.{name}", field)
         case _:
@@ -146,6 +146,8 @@ def itf_text(value: Any) -> str:
             return "(" + ", ".join(map(itf_text, elements)) + ")"
         case {"#map": [*entries]} if _are_pairs(entries):
             return "{" + ", ".join(f"{itf_text(k)}: {itf_text(v)}" for k, v in entries) + "}"
+        case dict() if not _is_variant(value):
+            return "{" + ", ".join(f"{k}: {itf_text(v)}" for k, v in value.items()) + "}"
         case {"tag": "None"}:
             return "none"
         case {"tag": "Some", "value": content}:
@@ -158,9 +160,12 @@ def itf_text(value: Any) -> str:
             return f"{tag}({itf_text(content)})"
         case list():
             return "[" + ", ".join(map(itf_text, value)) + "]"
-        case dict():
-            return "{" + ", ".join(f"{k}: {itf_text(v)}" for k, v in value.items()) + "}"
     return str(value)
+
+
+def _is_variant(fields: dict[str, Any]) -> bool:
+    """A record may have a field `tag` too."""
+    return isinstance(fields.get("tag"), str) and fields.keys() <= {"tag", "value"}
 
 
 def _are_pairs(entries: list[Any]) -> bool:
