@@ -398,3 +398,30 @@ def test_odd_metadata_and_huge_numbers_are_no_crash(tmp_path: Path) -> None:
     (tmp_path / "b.txt").write_text("State 1: <Init>\n/\\ x = " + "9" * 5000)
     with pytest.raises(spectrace.UsageError, match="too many digits"):
         spectrace.show(tmp_path / "b.txt")
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("name", "verdict", "listed"),
+    [
+        *((name, "accept", []) for name in ("Inc", "inc", "main::INC")),
+        *((name, "reject", []) for name in ("Free", "free", "main::FREE")),
+        ("step", "accept", ["step"]),
+    ],
+)
+def test_the_name_of_an_action_is_used_or_listed(
+    name: str, verdict: str, listed: list[str], tmp_path: Path
+) -> None:
+    rows = {"x": 0, "mbt::actionTaken": "init"}, {"x": 1, "mbt::actionTaken": name}
+    (trace := tmp_path / "t.itf.json").write_text(json.dumps(states(*rows)))
+    result = spectrace.validate(SPEC, trace)
+    assert result.verdict == verdict
+    assert [x.subject for x in result.not_checked if x.kind == "action"] == listed
+
+
+def test_a_record_with_a_tag_is_shown_as_a_record(cli: Any, tmp_path: Path) -> None:
+    rows = [{"page": {"tag": tag, "size": n(size)}} for tag, size in [("a", 1), ("a", 2)]]
+    rows += [{"page": {"#set": [{"tag": n(7), "value": n(8)}]}}]
+    (trace := tmp_path / "t.itf.json").write_text(json.dumps(states(*rows)))
+    shown = cli("show", trace).out
+    assert "page.size: 1 → 2" in shown and "{tag: 7, value: 8}" in shown

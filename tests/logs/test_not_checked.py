@@ -9,6 +9,7 @@ import spectrace
 from spectrace.core.base.errors import UsageError
 from spectrace.core.interface.loading import LoadOptions
 from spectrace.logs.api.new_binding import draft_binding
+from spectrace.logs.validation import survey
 
 MODULE = r"""---- MODULE Lamp ----
 EXTENDS Naturals
@@ -309,3 +310,17 @@ def test_a_compared_field_that_no_line_of_one_rule_has_is_listed(table):
     on = {"ev": "On", "n": 1}
     assert "comparison uses = n of Off" in list_open(validate([on, {"ev": "Off"}], binding))
     assert "comparison" not in str(list_open(validate([on, {"ev": "Off", "n": 1}], binding)))
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize("value", [1, {"n": 1}], ids=["plain", "nested"])
+@pytest.mark.parametrize(("limit", "listed"), [(5000, "watts"), (10, "(further keys)")])
+def test_no_number_of_keys_hides_an_unread_field(limit, listed, value, monkeypatch):
+    monkeypatch.setattr(survey, "MAX_FIRST_KEYS", limit)
+    gauges = {f"g{n}": value for n in range(300)}
+    line = gauges | {"room": "hall", "bulb": {"lit": True}, "watts": value}
+    Path("log").write_text(json.dumps(line) + "\n")
+    Path("binding.toml").write_text(SPEC_RULES + 'not_checked = ["field g*"]')
+    result = spectrace.validate("lamps.spec", "log", strict=True)
+    subjects = [x.subject for x in result.not_checked if x.kind == "field" and not x.intended]
+    assert [x.removesuffix(".n") for x in subjects] == [listed] and result.exit == 20

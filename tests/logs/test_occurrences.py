@@ -148,8 +148,8 @@ def test_a_line_without_its_clock_is_no_gap():
 def test_the_lines_that_are_kept_do_not_grow_with_the_log():
     lines = [rest("x", seen={f"id{n}": [n]}) for n in range(600)]
     result = validate([{"ev": "Note"}, *lines], """ignore = ["ev == 'Note'"]""")
-    assert len(result.result.survey.samples) == 201
-    assert "1,200 of 1,800 values compared; 1 of 601 lines dropped" in str(result)
+    assert len(result.result.survey.samples) == 202
+    assert "1,200 of 1,800 values compared; 1 line dropped" in str(result)
 
 
 def test_a_field_can_be_declared_for_one_rule():

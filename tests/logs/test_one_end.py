@@ -158,3 +158,9 @@ def test_a_key_at_the_bottom_is_to_be_moved_up(run, table):
     with pytest.raises(spectrace.UsageError, match="at_end") as error:
         run([("send", 1)], f'{table}at_end = ["last == 1"]')
     assert "move it up" in error.value.hint
+
+
+def test_a_break_may_lose_more_replies_than_silent_steps_could_receive(run):
+    puts = [("put", n) for n in range(12)]
+    result = run([*puts, ("closed", 0), *puts], SILENT + '[[silent]]\ndo = "on Done"\n')
+    assert result.verdict == "accept" and not result.result.thorough

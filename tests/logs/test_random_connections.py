@@ -8,7 +8,7 @@ import random
 import re
 from collections import Counter
 from contextlib import suppress
-from functools import cache
+from functools import cache, partial
 from itertools import chain, product
 from math import inf
 from typing import NamedTuple
@@ -221,6 +221,7 @@ class Case:
     protocol = Protocol
     names = ()
     max_lines = 9
+    generous_share = 0.3  # of the walks, which may take steps that the spec forbids
     silent_steps = [], [], [], ["Server.on Request"], ["Server.on disconnect"]
 
     def __init__(self, seed, folder):
@@ -302,7 +303,7 @@ class Case:
 
     def walk(self):
         rng = self.random
-        spec = self.generous if rng.random() < 0.3 else self.spec
+        spec = self.generous if rng.random() < self.generous_share else self.spec
         (state,) = transitions.list_initial_states(spec)
         lines = []
         for _ in range(MAX_WALKED_STEPS):
@@ -454,7 +455,8 @@ def is_missed_leniently(result):
     if not isinstance(result.search, ClientSearch) or result.search.reorders:
         return False
     lenient = result.validation.fork()
-    lenient._lenient_until, lenient.budget, lenient.needs_one_explanation = inf, None, False
+    lenient._method = partial(ClientSearch, lenient_until=inf)
+    lenient.budget, lenient.needs_one_explanation = None, False
     with suppress(EndlessSteps):
         found = lenient._search(thorough=True)
         is_kept = any(isinstance(x, RefusedMessage) for x in lenient.refusals)
@@ -462,18 +464,26 @@ def is_missed_leniently(result):
     return False
 
 
-def compare(seeds, folder, monkeypatch, draw=Case):
+def allow_late_dials(monkeypatch):
     monkeypatch.setattr(network, "send", send_labelled)
     monkeypatch.setattr(connections, "give_up", lambda *x: note_dial(give_up_plainly(*x), *x[1:3]))
     monkeypatch.setattr(connections, "receive", receive)
     monkeypatch.setattr(connections, "_leave_client", leave_client)
     monkeypatch.setattr(connections, "close", close)
+
+
+def skip_narrow_search(monkeypatch, skips):
+    """Few small logs would otherwise get as far as the search by clients."""
+    first = (lambda *_: None) if skips else RUN_NARROWLY
+    monkeypatch.setattr(SpecValidation, "_run_narrowly", first)
+
+
+def compare(seeds, folder, monkeypatch, draw=Case):
+    allow_late_dials(monkeypatch)
     found = Counter()
     for seed in seeds:
         case = draw(seed, folder)
-        # Few of these small logs would otherwise get as far as the search by clients.
-        first = RUN_NARROWLY if seed % 4 == 3 else lambda *_: None
-        monkeypatch.setattr(SpecValidation, "_run_narrowly", first)
+        skip_narrow_search(monkeypatch, seed % 4 != 3)
         walks = [lines for lines in (case.walk(), case.walk()) if len(lines) > 1]
         for lines in [*walks, *map(case.spoil, walks * 2)]:
             result = case.validate(lines)
@@ -499,20 +509,20 @@ def test_a_few_logs_agree_with_brute_force(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(10, 60, in_ci=13), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(10, 60, in_ci=16), ids=str)
 def test_logs_agree_with_brute_force(seeds, tmp_path, monkeypatch):
     compare(seeds, tmp_path, monkeypatch)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(10, 10, in_ci=4), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(10, 20, in_ci=12), ids=str)
 def test_logs_with_restarts_agree_with_brute_force(seeds, tmp_path, monkeypatch):
     found = compare(seeds, tmp_path, monkeypatch, RestartingCase)
     assert found["accept by clients"] and found["reject by clients"]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", split_seeds(10, 20, in_ci=4), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(10, 20, in_ci=10), ids=str)
 def test_logs_with_silent_servers_agree_with_brute_force(seeds, tmp_path, monkeypatch):
     found = compare(seeds, tmp_path, monkeypatch, SessionCase)
     assert found["accept by clients"] and found["reject by clients"]

@@ -1,15 +1,19 @@
 """A server's restart costs what the log shows of it, however many clients there are."""
 
 import json
+import re
 import signal
 import time
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
 import spectrace
 from spectrace.cli import run
+from spectrace.logs.api import validate as api
 from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.diagnosis.diagnose import describe_suspect
 from spectrace.logs.spec.clients import ClientSearch
 from spectrace.logs.spec.supply import Supply
 from spectrace.logs.spec.validation import SpecValidation
@@ -70,11 +74,11 @@ def by_clients(monkeypatch):
     monkeypatch.setattr(SpecValidation, "_run_narrowly", lambda *_: None)
 
 
-def validate(lines, binding=BINDING, spec=ECHO):
+def validate(lines, binding=BINDING, spec=ECHO, **options):
     Path("echo.spec").write_text(spec)
     Path("binding.toml").write_text(binding)
     Path("log.ndjson").write_text("".join(json.dumps(line) + "\n" for line in lines))
-    return spectrace.validate("echo.spec", "log.ndjson", "binding.toml")
+    return spectrace.validate("echo.spec", "log.ndjson", "binding.toml", **options)
 
 
 def ask(client, n):
@@ -278,6 +282,85 @@ single process Server
     lines = [*of_one_client("start", "open"), *ask("a", 1), *of_one_client("leave", "closed")]
     assert validate(lines, binding, spec).verdict == "accept"
     assert validate(lines[:-2] + lines[-1:], binding, spec).verdict == "reject"
+
+
+def validate_notes(lines, silent='[[silent]]\ndo = "on Note"\n', **options):
+    """The server counts notes, which get no answer."""
+    spec = ECHO.replace("single process", "message Note\nsingle process")
+    spec = spec.replace("    on Ask", "    on Note from c\n        served += 1\n    on Ask")
+    spec += "    action Tell\n        send Note\n"
+    binding = 'after = { served = "served" }\n' + add_rules(BINDING, tell="Tell", note="on Note")
+    return validate(lines, binding + silent, spec, **options)
+
+
+@pytest.mark.parametrize(("served", "verdict"), [(1, "accept"), (2, "reject")])
+def test_a_silent_handler_does_not_receive_what_a_crash_has_lost(served, verdict):
+    tell, reset = of_one_client("tell", "reset")
+    lines = [*ask("a", 1), tell, RESTART | {"served": 1}, reset | {"served": served}]
+    assert validate_notes(lines).verdict == verdict
+
+
+def give_up_without_clients(monkeypatch):
+    """Stands for an ordinary search that takes too long."""
+    search = Validation._search
+
+    def search_by_clients(self, *arguments):
+        if self._method is None:
+            raise KeyboardInterrupt
+        return search(self, *arguments)
+
+    monkeypatch.setattr(Validation, "_search", search_by_clients)
+
+
+def test_the_line_that_the_search_by_clients_has_reached_stays_the_suspect(monkeypatch):
+    give_up_without_clients(monkeypatch)
+    tell, reset = of_one_client("tell", "reset")
+    lines = [*ask("a", 1), tell, RESTART | {"served": 1}, reset | {"served": 2}]
+    result = validate_notes(lines)
+    assert (result.verdict, result.suspect.place) == ("inconclusive", "log.ndjson:6")
+    assert "silent `on Note`" in result.hints[0] and "hint: silent" in str(result)
+    assert validate_notes(lines, silent="").place == "log.ndjson:6"  # as the hint says
+
+
+def test_a_suspect_is_dropped_once_the_ordinary_search_has_passed_it(monkeypatch):
+    monkeypatch.setattr(ClientSearch, "happen", lambda *_: [])
+    monkeypatch.setattr(SpecValidation, "_is_certain", lambda *_: False)
+    validation = validate(ask("a", 1)).result.validation
+    assert validation.abandoned and describe_suspect(validation) is None
+
+
+def test_the_hints_name_a_silent_close_and_a_process_that_never_logs(monkeypatch):
+    monkeypatch.setattr(Validation, "_search", Mock(side_effect=KeyboardInterrupt))
+    binding = re.sub(r".*'(call|answer|reset)'.*\n", "", OF_SERVER).replace(
+        "Call |", "Call | Quit |"
+    )
+    result = validate(ask("a", 1)[1:2], binding, ECHO + "    action Quit\n        close Server\n")
+    alone, closing = result.data()["hints"]
+    assert "no line is a step of Client" in alone and "silent `Quit` may close" in closing
+
+
+@pytest.mark.parametrize("presses", [1, 2])
+def test_ctrl_c_ends_a_search_of_a_followed_log_that_does_not_end(presses, monkeypatch):
+    def search_for_ever(*_):
+        for _ in range(presses):
+            signal.raise_signal(signal.SIGINT)
+        while presses == 1:
+            time.sleep(0.01)
+        pytest.fail("the second Ctrl-C was ignored")
+
+    monkeypatch.setattr(api, "FINISHING_SECONDS", 0 if presses == 1 else 3600)
+    monkeypatch.setattr(Validation, "_search", search_for_ever)
+    assert validate(ask("a", 1), follow=True).exit == 130
+
+
+def test_a_line_takes_the_fewest_silent_steps():
+    """Any of the 2^16 sets of marks could precede each line."""
+    mark = "    var marks: set[1..16] = {}\n    action Mark(k: 1..16)\n        marks += {k}\n"
+    spec = ECHO.replace("    on Ask", mark + "    on Ask")
+    binding = OF_SERVER + '[[silent]]\ndo = "Mark"\nrun = 16\n'
+    lines = [line for line in write_rounds(2, 1) if line["ev"] in ("serve", "restart")]
+    result = validate(lines, binding, spec)
+    assert result.verdict == "accept" and result.result.search.enabled_steps < 10_000
 
 
 def test_a_rejection_needs_one_thorough_search(monkeypatch):

@@ -189,3 +189,16 @@ def test_a_cut_trail_changes_no_verdict(watch: Any, monkeypatch: Any, initial, o
         monkeypatch.setattr(keys, "MIN_TRAIL", 2)
         may_give_up = last != ("Close",) and (initial, other) != ("{0, 1, 2}", "pass")
         assert judge(watch(text), reports) in (expected, may_give_up and "UnsupportedError"), last
+
+
+@pytest.mark.verdict
+def test_a_bound_does_not_grow_if_an_earlier_step_needs_the_smaller_one(watch: Any) -> None:
+    wrap = "action Wrap(l: Lock)\n    require token[l] == most\n    token[l] := 0\n"
+    grant = "    choose t in 0..most where t == token[l] + 1\n    token[l] := t\n"
+    text = COUNTERS.replace("    require token[l] < most\n    token[l] += 1\n", grant)
+    watcher = watch(text + wrap, per="Lock")
+    for step in "Grant", "Grant", "Wrap", "Grant", "Grant":
+        watcher.did(step, "x")
+    with pytest.raises((spectrace.Rejection, spectrace.UnsupportedError)):
+        watcher.did("Grant", "x")
+    assert watcher.verdict != "accept"

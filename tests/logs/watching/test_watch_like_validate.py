@@ -187,7 +187,12 @@ def test_one_run(tmp_path: Path) -> None:
     compare(0, tmp_path, 2)
 
 
+@pytest.mark.parametrize("seed", [1, 2, 3])
+def test_a_few_more_runs(seed: int, tmp_path: Path) -> None:
+    compare(seed, tmp_path, 6)
+
+
 @pytest.mark.slow
-@for_seeds(range(3, 21), 300)
+@for_seeds(range(4, 28), 300)
 def test_both_give_the_same_verdict(seed: int, tmp_path: Path) -> None:
     compare(seed, tmp_path, 12)

@@ -11,8 +11,9 @@ A candidate is a state with whatever its user adds, such as the messages in flig
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Hashable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import islice
 from typing import Generic, TypeVar
 
 C = TypeVar("C")
@@ -71,6 +72,20 @@ class Tracker(Generic[C]):
                     size += growth
                     queue.append(after)
         return self._list_within_limit(kept) if kept else list(candidates)
+
+    def list_layers(self, layer: list[C], silent: Callable[[C], Iterable[C]]) -> Iterator[list[C]]:
+        """Yields the new candidates after one silent step, then those after two, and so on."""
+        kept: dict[Hashable, list[C]] = {}
+        size = sum(self._add(kept, candidate) or 0 for candidate in layer)
+        while layer and size <= self.limit:
+            successors = (after for candidate in layer for after in silent(candidate))
+            new = (after for after in successors if self._add(kept, after) is not None)
+            layer = list(islice(new, self.limit + 1 - size))
+            size += len(layer)
+            self.most = max(self.most, size)
+            yield layer
+        if size > self.limit:
+            self.on_limit()
 
     def _add(self, kept: dict[Hashable, list[C]], new: C) -> int | None:
         """Adds a candidate to those `kept` by key, and removes the ones that it subsumes.

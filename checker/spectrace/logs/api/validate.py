@@ -14,10 +14,12 @@ log is read while it is written (`--follow`) and these sizes grow, the validatio
 
 from __future__ import annotations
 
+from _thread import interrupt_main
 from collections.abc import Callable, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
+from threading import Timer
 from typing import Unpack
 
 from spectrace.core.interface.commands import hooks
@@ -61,6 +63,7 @@ from spectrace.logs.validation.validate import Validation
 INTERRUPTED = "it was interrupted"
 PROGRESS_SECONDS = 5
 STOPS = KeyboardInterrupt, TimeLimitExceeded, MemoryLimitExceeded
+FINISHING_SECONDS = 10  # after Ctrl-C, for the lines of a followed log that were read
 SUSPECT_SECONDS = 2  # after a limit, to find why the suspect fails
 SUSPECT_BYTES = 50 << 20
 
@@ -88,10 +91,11 @@ class Progress:
         self._show_suspect(validation)
 
     def _show_suspect(self, validation: Validation) -> None:
-        event, _ = validation.furthest.find_shown()
+        event, _ = validation.find_furthest().furthest.find_shown()
         if self.show and event is not self._shown and (suspect := describe_suspect(validation)):
             self._shown = event
-            self.show("\n".join(suspect.lines()))
+            hints = [f"hint: {x}" for x in validation.list_costly() if x != validation.growth]
+            self.show("\n".join([*suspect.lines(), *hints]))
 
 
 @dataclass(frozen=True)
@@ -214,6 +218,7 @@ def validate(
         running.validation.furthest.suspect_first()
         end = perf_counter() + SUSPECT_SECONDS
         with suppress(*STOPS), enforce_limits(end, memory_in_use() + SUSPECT_BYTES):
+            unfinished.hints = running.validation.list_costly()
             unfinished.suspect = describe_suspect(running.validation)
     return unfinished
 
@@ -310,13 +315,23 @@ def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
     """Reads a growing log until Ctrl-C, until a line is rejected, or until a pipe ends."""
     if binding.per:  # before the wait for a first line
         check_sort(options.spec.require_model("`per`"), binding.per)
+    # The first Ctrl-C ends the log. The search may still finish the lines so far, if that is quick.
+    repetition = Timer(FINISHING_SECONDS, interrupt_main)
     with closing(FollowedLog(options.traces[0])) as log:
 
         def end(*_: object) -> None:
+            validation = options.progress.validation
+            is_stuck = validation and validation.find_furthest().furthest.find_shown()[0]
+            if log.interrupted or is_stuck:
+                raise KeyboardInterrupt
             log.interrupted = True
+            repetition.start()
 
         with handle_signal(SIGINT, end):
-            return _validate_logs(binding, [log], options)
+            try:
+                return _validate_logs(binding, [log], options)
+            finally:
+                repetition.cancel()
 
 
 def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:

@@ -71,6 +71,7 @@ class Validated(ReportedResult):
     audit: how much of an accepted log the reference interpreter has replayed, or None.
     explanation: with `explain`, the steps up to the end or the rejected line; otherwise None.
     suspect: without a verdict, the `place` and `reasons` of the furthest line reached, or None.
+    hints: without a verdict, the features that make the search costly, each with a remedy.
     """
 
     traces: list[str]
@@ -78,6 +79,7 @@ class Validated(ReportedResult):
     audit: LogAudit | None = None
     explanation: Explanation | None = None
     suspect: Suspect | None = None
+    hints: Sequence[str] = ()
     shows_steps = False  # in the text and in JSON
 
     @property
@@ -138,6 +140,7 @@ class Validated(ReportedResult):
             "coverage": None,
             "diagnosis": None,
             "suspect": self.suspect and self.suspect._asdict(),
+            "hints": list(self.hints),
             "instance": self.instance and self.instance._asdict(),
             "audit": self.audit and self.audit._asdict(),
             "explanation": shown and shown.data(),
@@ -193,6 +196,7 @@ class LogReport(Validated):
             self.unfinished = result.validation.list_unfinished(result.search, last)
         if result.verdict == "inconclusive":
             self.suspect = describe_suspect(result.validation)
+            self.hints = result.validation.list_costly()
         if result.validation.explains:
             self.explanation = result.validation.explain(result.search)
 
@@ -352,6 +356,7 @@ class LogReport(Validated):
         is_short = result.verdict == "accept" and not verbose
         if self.suspect and self.diagnosis and self.suspect.place != self.diagnosis.place:
             details[:0] = self.suspect.lines()
+        details += (f"hint: {x}" for x in self.hints)
         if result.is_impossible:
             details.append(
                 "its message is received more often than the lines before it can send it"
@@ -363,7 +368,10 @@ class LogReport(Validated):
         partly = {x.subject for x in self.not_checked if x.kind is Unchecked.PROPERTY}
         held = [x for x in result.validation.list_held() if x not in partly]
         if held and result.verdict == "accept" and result.events:
-            shown.append(f"checked: {join_properties(held, verbose)}")
+            lemmas = [] if verbose else [x for x in result.validation.list_lemmas() if x in held]
+            names = join_properties([x for x in held if x not in lemmas], verbose)
+            counted = format_count(len(lemmas), "lemma") if lemmas else ""
+            shown.append(f"checked: {', '.join(filter(None, [names, counted]))}")
         if result.has_end and result.verdict == "accept":
             shown.append("`at_end` holds")
         shown += [describe_goal(goal, verbose) for goal in self.unfinished]
@@ -386,13 +394,17 @@ class LogReport(Validated):
             values = f"{totals['compared']:,} of {format_count(totals['values'], 'value')}"
             work.append(f"{values} compared")
             if totals["dropped"] or verbose:
-                work[-1] += f"; {totals['dropped']:,} of {lines} dropped"
-        work += describe_absent(self._absent, "event")
+                work[-1] += f"; {format_count(totals['dropped'], 'line')} dropped"
+        if is_short and self._absent:
+            work.append(f"{format_count(len(self._absent), 'field')} absent")
+        else:
+            work += describe_absent(self._absent, "event")
         work += describe_idle(result) if result.verdict == "accept" else []
         instance = wrap(self.instance.describe(), MAX_WIDTH - 2)
         notes = result.validation.list_notes()
         if is_short:
-            groups = shown, [" ".join(instance), *scope, *notes, *details], work
+            used = self.instance.describe(result.validation.list_defaults())
+            groups = [*shown, used, *scope, *notes, *details], work
             return ["; ".join(truncate(x, MAX_WIDTH) for x in group) for group in groups if group]
         audit = [self.audit.describe()] if self.audit else []
         return list(dict.fromkeys([*scope, *shown, *details, *work, *instance, *notes, *audit]))
@@ -504,4 +516,5 @@ class Unfinished(Validated):
             f"the last line read was {self.line}" if self.line else "before the first line was read"
         )
         details = [where, *(self.suspect.lines() if self.suspect else ())]
+        details += (f"hint: {x}" for x in self.hints)
         return Report(self.spec, ", ".join(self.traces), self.verdict, self.why, details)

@@ -530,6 +530,7 @@ def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
 
 def describe_suspect(validation: Validation) -> Suspect | None:
     """It uses a search of its own, so that those at work are not disturbed."""
+    validation = validation.find_furthest()
     event, configs = validation.furthest.find_shown()
     if event is None:
         return None

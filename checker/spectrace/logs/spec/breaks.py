@@ -23,6 +23,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from dataclasses import dataclass
+from math import inf
 
 from spectrace.core.interface.machine import Action, Step
 from spectrace.core.interface.spec import LOSS, REFUSED, Env, Value
@@ -149,10 +150,13 @@ class Breaks:
         """Of breaks that differ only in losses which nothing needs, keeps the one with none."""
         unlogged, unread = self._list_silent_networks()
         free = (self._undrained | unlogged | unread) - {drained and drained.var}
+        # A longer queue would be in the way of its receiver's `on disconnect`.
+        room = dict.fromkeys(free, inf) | {x: self._count_silent_receipts(x) for x in unlogged}
+        room |= dict.fromkeys(unread, 0)
 
         def count_useful(step: Step) -> int:
             state = step.require_state()
-            return sum(_count_messages(state[x]) * (-1 if x in unread else 1) for x in free)
+            return sum(n if n <= room[x] else -n for x in free for n in _list_lengths(state[x]))
 
         best: dict[Hashable, Step] = {}
         for step in steps:
@@ -165,6 +169,16 @@ class Breaks:
             key = step.sent, *rest
             best[key] = max(best.get(key, step), step, key=count_useful)
         yield from best.values()
+
+    def _count_silent_receipts(self, network: str) -> int:
+        """How many messages of a network the silent rules can receive before one line."""
+        messages = self.rules.instance.messages
+        count = 0
+        for rule in self.rules.silent_rules:
+            receipts = (call.action.origin.receive for call in calls_in([rule.plan]))
+            if any(x and messages[x.message].var == network for x in receipts):
+                count += rule.silent.run
+        return count
 
     def _list_silent_networks(self) -> tuple[set[str], set[str]]:
         """Two sets of networks whose receiver learns of breaks silently, for the first search.
@@ -259,8 +273,8 @@ class BreakRunner:
         self.note("call", self.config, f"{call.text or call.action.name}: {why}")
 
 
-def _count_messages(network: Value) -> int:
-    return sum(len(queue) for row in network.values() for queue in row.values())
+def _list_lengths(network: Value) -> Iterator[int]:
+    return (len(queue) for row in network.values() for queue in row.values())
 
 
 def is_about_break(call: ActionCall) -> bool:

@@ -63,6 +63,7 @@ class ClientCells:
         self._instance = instance = rules.instance
         self._steps = steps
         self._is_lenient = is_lenient
+        self.visible: set[str] = set()  # variables in which the alternatives must not differ
         self._servers = {name: steps.find_resetting(name) for name in steps.private}
         self._identify = identify
         self._networks = rules.machine.list_networks()
@@ -209,7 +210,9 @@ class ClientCells:
             # A server's step can read its own counter, whichever client is in the focus.
             ends = self._list_ends(client) if self._spec_reads_numbers else ()
             seen = tuple(self._machine.read_used(config.state, *x) for x in ends)
-            groups[self._identify(rest), seen].append((found, config))
+            cells = zip(self._list_cells(client), found.values)
+            shown = tuple(value for cell, value in cells if cell[0] in self.visible)
+            groups[self._identify(rest), seen, shown].append((found, config))
         return [_merge(x if guide is None else x[:1], client) for x in groups.values()]
 
     def join(self, configs: list[Config]) -> list[Config]:

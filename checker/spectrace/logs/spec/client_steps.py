@@ -24,7 +24,7 @@ from math import prod
 from typing import NamedTuple
 
 from spectrace.core.interface.machine import Action, Expression
-from spectrace.core.interface.spec import Rec, State, Value, assigned_variables, ir, types
+from spectrace.core.interface.spec import Map, Rec, State, Value, assigned_variables, ir, types
 from spectrace.logs.compiled.connections import ConnectedMachine
 from spectrace.logs.compiled.restarts import CONTACTS, PENDING, list_client_kinds
 from spectrace.logs.compiled.start import start_states
@@ -172,8 +172,16 @@ class ClientSteps:
             name: kind
             for name, (kind, *more) in kinds.items()
             if kind and not (more or name in seen or self._is_connection(name))
-            if name in self._written and self._can_reset(name, kind)
+            if name in self._written and self._can_reset(name, kind) and self._has_all(name, kind)
         }
+
+    def _has_all(self, name: str, kind: str) -> bool:
+        """Has a variable an entry for each client? A map may range over only some of them."""
+        value = self.start[name]
+        if isinstance(value, Map):
+            keys = types.children(self._instance.vars[name].type)[0]
+            return all(types.is_member(x.identity, keys) for x in self.list_clients(kind))
+        return isinstance(value, frozenset)
 
     def _list_postponed(self, silent: list[Action]) -> list[Action]:
         """A step that cannot wait makes its variables shared, and then others may not either."""

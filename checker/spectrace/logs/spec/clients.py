@@ -18,6 +18,10 @@ one client is independent of the others. So this search does two things:
 
 A later line may thus choose an alternative that the trail does not have. So the search runs again
 with a `guide`, which names the right one after each line. Only that trail is audited and shown.
+It is also the only one whose properties are certain, since a step sees just the first alternative
+of other clients. A followed log cannot wait for that, so there the alternatives of a client must
+agree in all that a property reads (`keeps_visible`). That may multiply the configurations, so for
+a file it is tried only after a property has left a doubt.
 
 Inferred steps change nothing but connections, so they can always wait. Those of a [[silent]] rule
 may then exceed its budgets, or be on the wrong side of a crash. As in ../validation/postponing.py,
@@ -48,7 +52,7 @@ from spectrace.logs.validation.configs import Attempt, Config, EventProgress
 from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.logs.validation.postponing import SilentPlans
 from spectrace.logs.validation.rules import DecodedEvent, calls_in
-from spectrace.logs.validation.search import Counts, HiddenRun
+from spectrace.logs.validation.search import FEW_CANDIDATES, Counts, HiddenRun
 
 MAX_LENIENT_STATES = 2_000  # before one line: without budgets, silent steps may never end
 SENDER = "#sender"  # stands for the client in the arguments of a server's handler
@@ -65,7 +69,10 @@ class ManyCandidates(Exception):
 class NarrowSearch(SpecSearch):
     """The ordinary search, while a log leaves so little open that it is the cheaper one."""
 
-    gives_up = True
+    def __init__(self, rules: SpecRules, order: Ordering, thorough: bool) -> None:
+        super().__init__(rules, order, thorough)
+        self.gives_up = True
+        self.keep_few(min(FEW_CANDIDATES, self.binding.states))
 
     def _cut(self, why: str) -> None:
         if self.gives_up:
@@ -90,10 +97,14 @@ class ClientSearch(SpecSearch):
         rules: SpecRules,
         order: Ordering,
         thorough: bool,
-        guide: Guide | None,
-        lenient_until: float | None,
+        guide: Guide | None = None,
+        lenient_until: float | None = None,
+        keeps_visible: bool = False,
     ) -> None:
-        """lenient_until: makes the search lenient. It gives up once it is past this position."""
+        """lenient_until: makes the search lenient. It gives up once it is past this position.
+
+        keeps_visible: it does not merge what a property can tell apart.
+        """
         self.steps = ClientSteps(rules)
         self._roles = self.steps.roles
         super().__init__(rules, order, thorough)
@@ -107,11 +118,26 @@ class ClientSearch(SpecSearch):
         self._is_lenient = lenient_until is not None
         self._last_position = inf if lenient_until is None else lenient_until
         self._cells = ClientCells(rules, self.steps, self._key, self._is_lenient)
+        self._cells.visible = self._list_visible() if keeps_visible else set()
         self._focus: list[Client] = []
         self._reached: list[State] = []  # by silent steps before the current line
         if self._is_lenient:
             self._free_postponed()
             self.hidden_tracker.limit = MAX_LENIENT_STATES
+
+    def _list_visible(self) -> set[str]:
+        """The private variables that a property may read while their client is not in the focus.
+
+        `forall c. waits[c] implies tries[c] > 0` changes only with the steps of c, and has none.
+        """
+        private = self.steps.private
+        own = {name for name in private if not self.steps.find_resetting(name)}
+        visible = set[str]()
+        for clause in self.machine.checker.clauses:
+            is_own = all(name in own and keys for name, keys in clause.cells.items())
+            if not (is_own and len(clause.binders) == 1):
+                visible |= clause.cells.keys() & private
+        return visible
 
     def _numbers_other_sends(self) -> bool:
         """May a line give the connection of a message to a client outside its focus?

@@ -17,6 +17,7 @@ before the steps, those after them, and the settings of the initial state. Only 
 from __future__ import annotations
 
 import contextlib
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from operator import itemgetter
@@ -30,6 +31,7 @@ from spectrace.core.interface.diagrams import (
 )
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Expression
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import Model, Var, ir
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.binding import Binding, EventSection
@@ -66,7 +68,7 @@ class ItfRules(SpecRules):
     """Rules that read each state as an event: a step, after which the variables must be equal.
 
     `first` is for the initial state and takes no step. `named` has a rule for each action, and
-    `any` is for a state that names none.
+    `any` is for a state that names none or an unknown one.
     """
 
     def __init__(self, file: ItfValidation) -> None:
@@ -91,6 +93,12 @@ class ItfRules(SpecRules):
             n: self._step(ir.base_name(n), [a for a in self.machine.actions if a.name == n], after)
             for n in actions
         }
+        alike = defaultdict[str, list[Any]](list)
+        for action in self.machine.actions:
+            for name in {_normalise(action.name), _normalise(action.name.partition("#")[0])}:
+                alike[name].append(action)
+        self.alike = {n: self._step(ir.base_name(x[0].name), x, after) for n, x in alike.items()}
+        self.unknown: dict[str, str] = {}  # the names of no action, each with its first place
         self.kinds = [self.first, self.any]
 
     def _comparison(self, v: Var, name: str) -> StateComparison:
@@ -114,8 +122,11 @@ class ItfRules(SpecRules):
         meta = e.data.get("#meta")
         named = meta.get("action") if isinstance(meta, dict) else None
         action = named or e.data.get("mbt::actionTaken")  # as Quint calls it
-        # Quint may qualify the name, as in `module::action`. An unknown name allows any step.
-        return self.named.get(str(action).rsplit("::", 1)[-1], self.any)
+        name = str(action).rsplit("::", 1)[-1]  # Quint may qualify it, as in `module::action`
+        rule = self.named.get(name) or self.alike.get(_normalise(name))
+        if action and not rule:
+            self.unknown.setdefault(name, e.place)
+        return rule if action and rule else self.any
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
         """Returns a state as an event that compares the variables which the file gives for it.
@@ -125,6 +136,11 @@ class ItfRules(SpecRules):
         seen = self.states[e.seq]
         after = [(x, seen[name]) for name, x in self.comparisons.items() if name in seen]
         return DecodedEvent(e, kind, {}, [], after, None, None, [])
+
+
+def _normalise(name: str) -> str:
+    """Other languages spell `on Vote` as `onVote` or `on_vote`."""
+    return "".join(filter(str.isalnum, name)).casefold()
 
 
 class ItfStates(Log):
@@ -210,3 +226,10 @@ class ItfValidation(SpecValidation):
 
     def _make_search(self, order: Ordering, thorough: bool) -> SpecSearch:
         return SpecSearch(ItfRules(self), order, thorough)
+
+    def list_omissions(self, search: SpecSearch) -> Iterator[NotChecked]:
+        yield from super().list_omissions(search)
+        assert isinstance(search.rules, ItfRules)
+        reason = f"{self.name} has no action of this name, so any step is accepted for it"
+        for name, place in search.rules.unknown.items():
+            yield NotChecked(Unchecked.ACTION, name, reason, "name it as the spec does", place)

@@ -18,7 +18,6 @@ from spectrace.core.interface.spec import (
     Instance,
     NetworkKind,
     Transition,
-    Value,
     ir,
     statements,
     types,
@@ -32,7 +31,7 @@ from spectrace.logs.spec.messages import MessageReader
 from spectrace.logs.spec.state_expressions import SpecExpressionReader
 from spectrace.logs.spec.values import Decoder
 from spectrace.logs.validation.plans import ActionCall, PlanParser
-from spectrace.logs.validation.rules import BindingRules, DecodedEvent, EventRule
+from spectrace.logs.validation.rules import BindingRules, DecodedEvent, EventRule, calls_in
 
 
 class SpecPlanParser(PlanParser):
@@ -192,18 +191,13 @@ class SpecRules(BindingRules):
                 self.decoder.check_range(e, bound.type, decoded.env[name], bound.text)
         return decoded
 
-    def arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
+    def _list_named(self, o: DecodedEvent, call: ActionCall) -> Iterable[str]:
         """[names] give only those fields of a message that neither the call nor [receive] gives."""
-        arguments = super().arguments(o, call, i)
-        if call.fields:
-            given = {call.fields.get(name) for name in call.args}
-            if o.received and o.received.id is not MISSING and self.messages.paired:
-                given.update(call.fields.values())
-            given.update(*(x.known for x in (o.received.patterns if o.received else ())))
-            for name in call.fields.keys() & call.named:
-                if call.fields[name] in given:
-                    arguments.pop(name, None)
-        return arguments
+        if o.received and o.received.id is not MISSING and self.messages.paired:
+            return [name for name in call.named if name not in call.fields]
+        given = {call.fields[name] for name in call.args if name in call.fields}
+        given.update(*(x.known for x in (o.received.patterns if o.received else ())))
+        return [name for name in call.named if call.fields.get(name) not in given]
 
     def _read_messages(self, e: LogEvent, kind: EventRule) -> tuple[Any, Any]:
         return self.messages.received(e), self.messages.sent(e) if kind.rule.sends else None
@@ -228,11 +222,20 @@ class SpecRules(BindingRules):
         if decoded.sent is None and self.messages.sends and decoded.kind.rule.sends:
             absent += (self.binding.send.each,)
         if self.messages.has_absent_fields:
-            lines = filter(None, [decoded.received, *(decoded.sent or ())])
-            patterns = [line.patterns[0] for line in lines]
+            patterns = [line.patterns[0] for line in decoded.sent or ()]
             fields = {f"{x.message.name}.{name}" for x in patterns for name in x.absent}
-            absent += tuple(sorted(fields))
+            absent += tuple(sorted(fields.union(self._list_unreceived(decoded))))
         return absent
+
+    def _list_unreceived(self, decoded: DecodedEvent) -> list[str]:
+        """The absent fields of the received message, unless its handler gets them otherwise."""
+        if not (decoded.received and (pattern := decoded.received.patterns[0]).absent):
+            return []
+        calls = (x for x in calls_in(decoded.kind.plans) if x.fields and self.handles(x, decoded))
+        places = {x.fields.get(n) for x in calls for n in decoded.args.get(x, [{}])[0]}
+        message = pattern.message
+        given = {name for n, (name, _) in enumerate(message.full.fields) if n in places}
+        return [f"{message.name}.{name}" for name in pattern.absent if name not in given]
 
     def handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
         """Is `call` a handler for a kind of message that the event may have received?"""

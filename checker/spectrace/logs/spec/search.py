@@ -38,7 +38,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator
 from contextlib import suppress
-from itertools import chain
+from itertools import chain, islice
 from math import inf
 
 from spectrace.core.interface.errors import UsageError
@@ -76,7 +76,7 @@ from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.plans import IF_ENABLED, ActionCall, PlanItem
 from spectrace.logs.validation.postponing import SilentPlans
 from spectrace.logs.validation.rules import DecodedEvent, calls_in
-from spectrace.logs.validation.search import FEW_CANDIDATES, HiddenRun, LogSearch
+from spectrace.logs.validation.search import HiddenRun, LogSearch
 from spectrace.logs.validation.trail import Trail
 
 MAX_LATE_RUNS = 5_000  # for one event
@@ -161,30 +161,30 @@ class SpecSearch(LogSearch):
         checker.overflowed = self.machine.checker.overflowed
         self.machine.checker = self.direct.properties = checker
 
-    def _starts(self, configs: list[Config], decoded: DecodedEvent) -> Iterator[list[Config]]:
-        """With connections, the cheap search tries short runs of silent steps before all others."""
-        starts = super()._starts(configs, decoded)
-        if self.breaks and not self.thorough and self.notes is None:
-            yield next(starts)
-            rules = enumerate(self.rules.silent_rules)
-            plans: SilentPlans = [(n, x.plan) for n, x in rules if x.when(decoded.event.data)]
-            # A break has many outcomes, and most lines need only the steps that send their message.
-            plain = [x for x in plans if not any(map(is_about_break, calls_in([x[1]])))]
-            if list_sent(x for _, x in plain) & _list_received(decoded.kind.plans):
-                yield from self._extend_runs(configs, decoded, plain, len(plain))
-            yield from self._extend_runs(configs, decoded, plans, 1)
-        yield from starts
-
-    def _extend_runs(
-        self, configs: list[Config], decoded: DecodedEvent, plans: SilentPlans, most: int
+    def _after_silent_steps(
+        self, configs: list[Config], decoded: DecodedEvent, plans: SilentPlans
     ) -> Iterator[list[Config]]:
-        """Yields the configurations after one silent step, then two, while they are few."""
+        """With connections, it tries one silent step, then two, and so on."""
+        if not self.breaks or self.notes is not None:
+            yield from super()._after_silent_steps(configs, decoded, plans)
+            return
+        # A break has many outcomes, and most lines need only the steps that send their message.
+        plain = [x for x in plans if not any(map(is_about_break, calls_in([x[1]])))]
+        is_sent = list_sent(x for _, x in plain) & _list_received(decoded.kind.plans)
+        if is_sent and plain != plans:
+            yield from islice(self._list_layers(configs, decoded, plain), len(plain))
+        yield from self._list_layers(configs, decoded, self._list_noticed(configs, decoded, plans))
+
+    def _list_layers(
+        self, configs: list[Config], decoded: DecodedEvent, plans: SilentPlans
+    ) -> Iterator[list[Config]]:
         runs = [HiddenRun(config, (0,) * len(config.used)) for config in configs]
-        for _ in range(most):
-            runs = [x for run in runs for x in self._hidden_steps(*run, decoded, plans, [])]
-            yield [run.config for run in runs]
-            if len(runs) > FEW_CANDIDATES:
-                return
+
+        def extend(run: HiddenRun) -> Iterator[HiddenRun]:
+            return self._hidden_steps(*run, decoded, plans, [])
+
+        for layer in self.hidden_tracker.list_layers(runs, extend):
+            yield [run.config for run in layer]
 
     def _drop_needless(self, configs: list[Config]) -> list[Config]:
         """What waits on broken connections may be received silently, in too many combinations."""

@@ -21,10 +21,10 @@ until the verdict is certain. A `thorough` one also tries alternatives where it 
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import islice
 from math import inf
 from typing import TYPE_CHECKING, Any, cast
@@ -62,8 +62,9 @@ from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log
 from spectrace.logs.look_alikes import warn_of_look_alikes
 from spectrace.logs.spec import footprints
-from spectrace.logs.spec.client_cells import Guide, make_guide
+from spectrace.logs.spec.client_cells import make_guide
 from spectrace.logs.spec.clients import ClientSearch, EndlessSteps, ManyCandidates, NarrowSearch
+from spectrace.logs.spec.costly import list_costly_features
 from spectrace.logs.spec.duplicates import Duplicates
 from spectrace.logs.spec.in_flight import MessagesInFlight
 from spectrace.logs.spec.instance import (
@@ -85,7 +86,6 @@ from spectrace.logs.validation.footprints import RefusedMessage
 from spectrace.logs.validation.plan_runner import TooManyInstances
 from spectrace.logs.validation.results import LogResult, StopPoint, choose_config
 from spectrace.logs.validation.rules import EventRule, calls_in
-from spectrace.logs.validation.search import FEW_CANDIDATES
 from spectrace.logs.validation.sizes import UsedInstance
 from spectrace.logs.validation.suspects import Furthest
 from spectrace.logs.validation.trail import Trail
@@ -95,6 +95,8 @@ from spectrace.proofs.smt.lock import using_z3
 
 if TYPE_CHECKING:
     from spectrace.core.interface.diagrams import TraceEvent
+
+Method = Callable[[SpecRules, Ordering, bool], SpecSearch]  # makes a search, which may be thorough
 
 
 class SpecValidation(Validation):
@@ -106,12 +108,8 @@ class SpecValidation(Validation):
     _wrong_reply: tuple[int, str] | None = None
     _replied: set[Hashable] | None = None  # the ids of the requests that the log answers
     _trusted_lemmas: frozenset[str] = frozenset()  # checked only on the explanation
-    # The options of clients.py.
-    _is_narrow = False
-    _is_by_clients = False
-    _lenient_until: float | None = None
+    _method: Method | None = None  # one of clients.py, in place of the ordinary search
     _confirmed: LogResult | None = None  # the last result of the lenient search
-    _guide: Guide | None = None
 
     def __init__(
         self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
@@ -191,30 +189,50 @@ class SpecValidation(Validation):
             return None
         if result := self._run_narrowly(follow):
             return result
-        whole, budget = self.instance, self.budget
+        whole = self.instance
         given = self._whole, self.binding, self.logs, self.reader, self.chosen
         self.instance = instance_for(*given, builder=PostponingBuilder)
-        self._is_by_clients = True
+        result = self._search_by_clients(follow, keeps_visible=follow)
+        if not (result or follow) and any(x.name in self.refusals for x in whole.properties):
+            result = self._search_by_clients(follow, keeps_visible=True)
+        if result is None:
+            self.instance = whole
+            self._method = None
+            self.refusals = set()
+        return result
+
+    def _search_by_clients(self, follow: bool, keeps_visible: bool) -> LogResult | None:
+        """Returns the result if it is certain, and the run with a guide has the same."""
+        self._method = partial(ClientSearch, keeps_visible=keeps_visible)
         self._confirmed = None
-        self.budget = None  # the trails of the first run may mix alternatives
-        first = self._run_trusting_lemmas(follow)
+        budget, self.budget = self.budget, None  # the trails of the first run may mix alternatives
+        result = first = self._run_trusting_lemmas(follow)
         self.budget = budget
         if self._is_certain(first):
-            self._guide = make_guide(choose_config(first.search.frontier))
+            guide = make_guide(choose_config(first.search.frontier))
+            self._method = partial(ClientSearch, guide=guide, keeps_visible=keeps_visible)
             result = self._run_trusting_lemmas(follow=False)
-            self._guide = cast(ClientSearch, result.search).guide = None  # for a diagnosis
+            self._method = ClientSearch
+            cast(ClientSearch, result.search).guide = None  # for a diagnosis
             if result.verdict == first.verdict == "accept" or have_same_cause(first, result):
                 return result
-        self.instance = whole
-        self._is_by_clients = False
-        self.refusals = set()
+        self._keep_suspect(first if first.stopped else result)
         return None
+
+    def _keep_suspect(self, result: LogResult) -> None:
+        """The ordinary search may never get as far as the one by clients."""
+        reached = self.abandoned.furthest.position if self.abandoned else 0
+        if (stopped := result.stopped) and stopped.event.seq >= reached:
+            self.abandoned = self.fork()
+            self.abandoned.abandoned = None
+            self.abandoned.furthest = Furthest()
+            self.abandoned.furthest.accuse(stopped.event, stopped.before)
 
     def _run_narrowly(self, follow: bool) -> LogResult | None:
         """A search by clients keeps a history, and reads all lines twice, so it comes second."""
         if self.search(False).reorders:
             return None
-        self._is_narrow = True
+        self._method = NarrowSearch
         try:
             result = self._run_trusting_lemmas(follow)
         except (ManyCandidates, TooManyInstances):
@@ -222,7 +240,7 @@ class SpecValidation(Validation):
             self.kept_from = inf
             return None
         finally:
-            self._is_narrow = False
+            self._method = None
         search = cast(NarrowSearch, result.search)
         search.gives_up = False  # for a diagnosis
         search.keep_few(self.binding.states)
@@ -244,19 +262,21 @@ class SpecValidation(Validation):
         """Does the lenient search of clients.py reject the same event?"""
         if self._confirmed and have_same_cause(rejected, self._confirmed):
             return True
-        if self._guide is not None or cast(ClientSearch, rejected.search).is_partial:
+        search = cast(ClientSearch, rejected.search)
+        if search.guide is not None or search.is_partial:
             return False
         lenient = self.fork()
         lenient.refusals = self.refusals
         assert rejected.stopped
-        lenient._lenient_until = inf if rejected.search.reorders else rejected.stopped.event.seq
+        last = inf if search.reorders else rejected.stopped.event.seq
+        lenient._method = partial(ClientSearch, lenient_until=last)
         lenient.needs_one_explanation = lenient.following = False
         lenient.budget = lenient.progress = None
         lenient.furthest = Furthest()
         lenient.turns = Turns(lenient)
         with suppress(EndlessSteps, UsageError):
             # In an open order, the complete search builds on the failures of its own cheap one.
-            if rejected.search.reorders:
+            if search.reorders:
                 result = lenient._run_trusting_lemmas(follow=False)
             else:
                 result = lenient._search(True)
@@ -269,8 +289,8 @@ class SpecValidation(Validation):
         """The lenient search misses nothing, so its rejection makes a complete search needless."""
         order = first.search.order
         is_ordered = not (first.search.reorders or order.gave_up_waiting or order.misordered)
-        is_clear = self._is_by_clients and is_ordered and first.verdict == "reject"
-        if is_clear and self._fails_freely(first):
+        is_clear = is_ordered and first.verdict == "reject"
+        if is_clear and isinstance(first.search, ClientSearch) and self._fails_freely(first):
             return replace(first, thorough=True)
         return super()._search_further(first)
 
@@ -278,8 +298,7 @@ class SpecValidation(Validation):
         # A message from outside changes a state without a step, and a followed log has no end.
         needs_all = follow or self.compares_states or self.binding.receive.open
         if self.needs_one_explanation and not needs_all:
-            lemmas = frozenset(x.name for x in self.instance.properties if x.kind == "lemma")
-            self._trusted_lemmas = lemmas.difference(self.binding.skip)
+            self._trusted_lemmas = frozenset(self.list_lemmas()).difference(self.binding.skip)
         while self._trusted_lemmas:
             try:
                 # A false lemma may come before an unreadable line, or keep a search within limits.
@@ -330,12 +349,8 @@ class SpecValidation(Validation):
         machine.network_outside = outside and not (
             network_is_read or duplications or "loss" in called
         )
-        if self._is_by_clients:
-            return ClientSearch(rules, order, thorough, self._guide, self._lenient_until)
-        if self._is_narrow:
-            narrow = NarrowSearch(rules, order, thorough)
-            narrow.keep_few(min(FEW_CANDIDATES, self.binding.states))
-            return narrow
+        if self._method:
+            return self._method(rules, order, thorough)
         search = (RequestSearch if self.binding.request else SpecSearch)(rules, order, thorough)
         if isinstance(search, RequestSearch):
             search.wrong_reply = self._wrong_reply
@@ -457,6 +472,12 @@ class SpecValidation(Validation):
         written.update(*(assigned_variables(x.action.origin.body) for x in calls_in(rule.plans)))
         return any(x in written for x, _ in reads_at(self.instance, expression.origin, frozenset()))
 
+    def list_costly(self) -> list[str]:
+        if self.instance.network != NetworkKind.TCP:
+            return super().list_costly()
+        refusals = self.refusals | (self.abandoned.refusals if self.abandoned else set())
+        return list_costly_features(self.search(False).rules, refusals) or super().list_costly()
+
     def list_notes(self) -> list[str]:
         # A report only counts the intended entries, and this one may be why a log is rejected.
         return [x.reason for x in self._other_instance if x.intended]
@@ -465,6 +486,15 @@ class SpecValidation(Validation):
         """Returns the names of the properties that are checked after each step."""
         safety = [p.name for p in self.instance.properties if p.kind != "reachable"]
         return [name for name in safety if name not in self.binding.skip]
+
+    def list_lemmas(self) -> list[str]:
+        return [x.name for x in self.instance.properties if x.kind == "lemma"]
+
+    def list_defaults(self) -> list[str]:
+        if self._other_instance:  # the user may not have meant the defaults
+            return []
+        sizes, params = self.instance.sizes, self.instance.model.params
+        return [x for x, p in params.items() if getattr(p.default, "value", None) == sizes[x]]
 
     def list_omissions(self, search: SpecSearch) -> Iterator[NotChecked]:
         instance = self.instance

@@ -225,14 +225,15 @@ class PlanParser:
         """Makes the call of one action, with those of `args` that it has.
 
         `args` may serve several steps, but the `own` ones, from its brackets, must be parameters of
-        this one.
+        this one. `receive` takes the fields of its message only from [names].
         """
-        fields = {} if only_received else self.list_fields(action)
+        fields = self.list_fields(action)
         parameters = {**self.list_parameters(action), **{n: t for n, (_, t) in fields.items()}}
-        given = {n: x for n, x in args.items() if n in parameters}
+        settable = self.list_parameters(action) if only_received else parameters
+        given = {n: x for n, x in args.items() if n in settable}
         unknown = own - set(given)
         if unknown:
-            hint = f"it has {', '.join(parameters)}" if parameters else "it has none"
+            hint = f"it has {', '.join(settable)}" if settable else "it has none"
             raise self.binding.error(
                 f"`{action.name}` has no parameter or choice `{min(unknown)}`", near, hint
             )
@@ -246,7 +247,7 @@ class PlanParser:
         )
         logged = [x for x in given.values() if isinstance(x, str) and self.reader.list_fields(x)]
         count = len(logged) + len(named)
-        places = {name: place for name, (place, _) in fields.items()}
+        places = {n: place for n, (place, _) in fields.items() if n in settable or n in named}
         return ActionCall(action, read, named, indexed, only_received, logged=count, fields=places)
 
 

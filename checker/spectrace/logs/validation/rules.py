@@ -551,12 +551,16 @@ class BindingRules:
             raw = getter(data)
             if raw is not MISSING:
                 out[name] = self.read(o.event, t, raw, text)
-        for name in call.named:
+        for name in self._list_named(o, call) if call.fields else call.named:
             if name in o.env and name not in out:
                 out[name] = o.env[name]
             elif name not in out:
                 self._note_missing(o.event, [name], name)
         return out
+
+    def _list_named(self, o: DecodedEvent, call: ActionCall) -> Iterable[str]:
+        """The arguments that a handler takes from [names]."""
+        return call.named
 
     def read_arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         """Returns the arguments that the event gives a call in round i, cached in `decoded.args`.

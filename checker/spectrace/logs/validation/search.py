@@ -388,14 +388,20 @@ class LogSearch(PlanRunner):
         # The cheap search tries silent steps of the event's own process before those of any.
         if not self.thorough and any(rule.own_plan is not rule.plan for _, rule in rules):
             own_plans: SilentPlans = [(i, rule.own_plan) for i, rule in rules]
-            yield self.after_hidden_steps(configs, decoded, own_plans, restarts=[])
+            yield from self._after_silent_steps(configs, decoded, own_plans)
         plans: SilentPlans = [(i, rule.plan) for i, rule in rules]
         if not self.thorough and plans:
-            yield self.after_hidden_steps(configs, decoded, plans, restarts=[])
+            yield from self._after_silent_steps(configs, decoded, plans)
         if self.thorough or self.rules.unlogged:
             restarts = self._restarts(configs, decoded)
             start = self.after_hidden_steps(configs, decoded, plans, restarts)
             yield [*start, *self._after_unlogged_sends(start, decoded)]
+
+    def _after_silent_steps(
+        self, configs: list[Config], decoded: DecodedEvent, plans: SilentPlans
+    ) -> Iterator[list[Config]]:
+        """Yields the lists of `_starts` that the cheap search gets from some silent rules."""
+        yield self.after_hidden_steps(configs, decoded, plans, restarts=[])
 
     def after_hidden_steps(
         self,
@@ -408,10 +414,7 @@ class LogSearch(PlanRunner):
 
         Each rule has its own `run` limit.
         """
-        if self.postponing:
-            states = [config.state for config in configs]
-            noticed = self.postponing.select(plans, decoded, self.reorders, states)
-            plans = [(None if x.is_free else x.rule, x.plan) for x in noticed]
+        plans = self._list_noticed(configs, decoded, plans)
         if not plans and not restarts:
             return configs
         # The hidden steps run with a list of notes of their own, and perhaps with further checks.
@@ -429,6 +432,16 @@ class LogSearch(PlanRunner):
             notes += [note for note in self.notes or () if note.kind == "property"]
         self.notes = notes
         return self.tracker.distinct([run.config for run in reached])
+
+    def _list_noticed(
+        self, configs: list[Config], decoded: DecodedEvent, plans: SilentPlans
+    ) -> SilentPlans:
+        """The silent steps that are not postponed beyond an event."""
+        if not self.postponing:
+            return plans
+        states = [config.state for config in configs]
+        noticed = self.postponing.select(plans, decoded, self.reorders, states)
+        return [(None if x.is_free else x.rule, x.plan) for x in noticed]
 
     def _hidden_steps(
         self,

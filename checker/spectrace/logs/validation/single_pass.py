@@ -35,6 +35,8 @@ class Validation(Protocol):
     last_line: int | None
     max_steps: float
     reported_candidates: int
+    growth: str
+    abandoned: Any
     furthest: Furthest
     turns: Turns[LogResult]
     progress: Callable[[str], object] | None
@@ -77,7 +79,7 @@ def explain_events(validation: Validation, search: LogSearch) -> LogResult:
             validation.show_position(validation)
         search.next_pause = search.rounds + search.enabled_steps + PAUSE_STEPS
         successors = search.advance(frontier, e, kind)
-        if validation.furthest.has_dead_end or not successors:
+        if validation.furthest.has_dead_end or validation.abandoned or not successors:
             validation.furthest.note(search, e, [] if successors else frontier)
         if search.statistics.is_void:
             return result
@@ -121,8 +123,9 @@ def _report_growth(
     validation: Validation, search: LogSearch, e: LogEvent, configs: list[Config]
 ) -> None:
     validation.reported_candidates = len(configs)
+    validation.growth = f"{e.place}: {describe_growth(search, configs)}"
     if validation.progress:
-        validation.progress(f"{e.place}: {describe_growth(search, configs)}")
+        validation.progress(validation.growth)
 
 
 def _reject(

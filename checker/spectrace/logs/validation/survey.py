@@ -42,6 +42,8 @@ from spectrace.logs.validation.embedded import repack, unpack
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
 MAX_KEYS = 200  # labels that are told apart at one path; further ones share the label OTHER
+MAX_FIRST_KEYS = 5000  # more are told apart if the first object at the path has them
+LATE_KEYS = "(further keys)"  # the name of those that share the label OTHER
 MAX_NAMED = 16  # a larger object of which nothing is read is named as a whole
 POSITIONS = 4  # the leading items of a list that are told apart; later ones are taken to be alike
 CONTAINERS = frozenset([dict, list])
@@ -71,7 +73,9 @@ class Shape:
     A part is known by its *label*: its key in an object, or its kind of item in a list.
     """
 
-    def __init__(self, words: frozenset[Hashable]) -> None:
+    def __init__(self, words: frozenset[Hashable], names: frozenset[Hashable]) -> None:
+        self.names = names  # all that the binding spells out, and so may read as a key
+        self.limit = 0  # of the labels, from the first value on
         self.words = words  # the result of `_list_selecting_words`
         self.counts: dict[Hashable, int] = {}  # label → how often it had a scalar or an empty value
         self.inner: dict[Hashable, Shape] = {}  # label → the shape of its lists and objects
@@ -79,21 +83,26 @@ class Shape:
     def count(self, value: Any) -> bool:
         """Counts the parts of a value, and says if one is of a new kind. It runs for each line."""
         counts = self.counts
+        self.limit = self.limit or MAX_KEYS + min(len(value), MAX_FIRST_KEYS)
         is_new = False
         for label, part in value.items() if type(value) is dict else self.label_items(value):
             if type(part) in CONTAINERS and part:
                 if label not in self.inner:
-                    label = _limit_label(label, self.inner)
-                    self.inner.setdefault(label, Shape(self.words))
+                    label = self.limit_label(label, self.inner)
+                    self.inner.setdefault(label, Shape(self.words, self.names))
                 is_new |= self.inner[label].count(part)
                 continue
             try:
                 counts[label] += 1
             except KeyError:
-                label = _limit_label(label, counts)
+                label = self.limit_label(label, counts)
                 is_new |= label not in counts
                 counts[label] = counts.get(label, 0) + 1
         return is_new
+
+    def limit_label(self, label: Hashable, known: dict[Hashable, Any]) -> Hashable:
+        """Returns the label, or OTHER if it is new and `known` has too many already."""
+        return label if label in known or len(known) < self.limit or label in self.names else OTHER
 
     def label_items(self, items: list[Any]) -> Iterable[tuple[Hashable, Any]]:
         """Pairs each item of a list with a label, which has all by which a binding can select it.
@@ -141,6 +150,13 @@ class Shape:
         return total
 
 
+def _list_names(nodes: list[ast.AST]) -> Iterator[Hashable]:
+    for node in nodes:
+        match node:
+            case ast.Name(word) | ast.Attribute(attr=word) | ast.Constant(str(word)):
+                yield word
+
+
 def _list_selecting_words(nodes: list[ast.AST]) -> frozenset[Hashable]:
     """Returns the values by which the syntax nodes of a binding may select items of lists.
 
@@ -149,11 +165,7 @@ def _list_selecting_words(nodes: list[ast.AST]) -> frozenset[Hashable]:
     and a bare 3 for `x == 3`. Too many only cost time.
     """
     comprehensions = [node for node in nodes if hasattr(node, "generators")]
-    words = set[Hashable]()
-    for node in nodes if comprehensions else ():
-        match node:
-            case ast.Name(word) | ast.Attribute(attr=word) | ast.Constant(str(word)):
-                words.add(word)
+    words = set(_list_names(nodes) if comprehensions else ())
     # Small numbers are common in logs, so a number is paired with its key if there is one.
     for test in (x for each in comprehensions for x in ast.walk(each) if type(x) is ast.Compare):
         operands = [
@@ -180,11 +192,6 @@ def _label_positions(length: int) -> tuple[int, ...]:
     """
     *others, last = (min(n, POSITIONS) for n in range(length))
     return (*others, -1 - last)
-
-
-def _limit_label(label: Hashable, known: dict[Hashable, Any]) -> Hashable:
-    """Returns the label, or OTHER if it is new and `known` has MAX_KEYS labels already."""
-    return label if label in known or len(known) < MAX_KEYS else OTHER
 
 
 class Progress:
@@ -226,6 +233,7 @@ class FieldSurvey:
         self.samples: list[tuple[DecodedEvent, int, Shape]] = []
         nodes = list(rules.reader.walk(rules.reader.texts))
         self._words = _list_selecting_words(nodes)
+        self._names = frozenset(_list_names(nodes))
         # Strings that hold JSON are opened (embedded.py) only if the binding parses any.
         functions = [node.func for node in nodes if isinstance(node, ast.Call)]
         self.unpacks = any(isinstance(x, ast.Name) and x.id == "json" for x in functions)
@@ -250,7 +258,7 @@ class FieldSurvey:
         key = kind, len(data), n == 0
         shape = known = self._shapes.get(key)
         if shape is None:
-            shape = self._shapes[key] = Shape(self._words)
+            shape = self._shapes[key] = Shape(self._words, self._names)
         # The first line of a shape is always kept, even if it is empty and so has no new value.
         if shape.count(data) or known is None:
             self.keep(decoded, event, n, shape)
@@ -371,11 +379,17 @@ def _judge_parts(
         part_matters = partial(_matters_within, matters, value, label if is_object else n)
         part_path = f"{prefix}{label}" if is_object else path + ITEM
         if part and type(part) in CONTAINERS:
-            label = _limit_label(label, shape.inner)
+            label = shape.limit_label(label, shape.inner)
+            if label is OTHER and is_object and not done.is_map:
+                if count := shape.inner[label].take_all():
+                    yield prefix + LATE_KEYS, False, count
+                continue
             inner = done.parts[ITEM if done.is_map else label]
             yield from _judge_parts(part, shape.inner[label], inner, part_matters, part_path)
             continue
-        label = _limit_label(label, shape.counts)
+        label = shape.limit_label(label, shape.counts)
+        if label is OTHER and is_object and not done.is_map:  # no one of these stands for the rest
+            done.judged[label] = prefix + LATE_KEYS, False
         if label not in done.judged:
             # The first item of a tuple such as ["send", to, id] often says what the others are.
             place = part_path if is_object else (part_path, n, type(value[0]) is str and value[0])

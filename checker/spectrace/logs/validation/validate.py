@@ -18,6 +18,8 @@ and with the solver if the language has one (turns.py). Silent steps are first t
 event can notice them (postponing.py). If one links all ids, the deferring search first runs with
 the conflicts of the lines alone, and takes it only before a line that fails. That can only accept.
 
+A server with clients gets ../spec/clients.py first. docs/architecture.md lists all searches.
+
 The binding's `at_end` is one more event, without fields, which follows all others.
 
 A failure is inconclusive if the last search reached a limit, unless the event is *refuted*: wrong
@@ -129,6 +131,7 @@ class Validation(ABC):
         self.last_line: int | None = None  # the search stops after the line with this number
         self.progress: Callable[[str], object] | None = None
         self.reported_candidates = 0
+        self.growth = ""  # why the candidates have multiplied, if they have
         self.refusals: set[Refusal] = set()  # of all searches so far
         self.kept_from = inf  # the position from which messages that nodes keep are always tried
         self.needs_all_states = False  # also those that differ only in unread variables
@@ -140,6 +143,7 @@ class Validation(ABC):
         self.needs_one_explanation = False  # the caller does not use the other candidates
         self.max_memory: int | None = None
         self.furthest = Furthest()
+        self.abandoned: Validation | None = None  # one that was given up, with its own suspect
         self.show_furthest: Callable[[Validation], object] = lambda _: None
         self.show_position: Callable[[Validation], object] = lambda _: None
         self.turns: Turns[LogResult] = Turns(self)
@@ -234,6 +238,10 @@ class Validation(ABC):
         """May the steps of a rule change the value of an expression?"""
         return True
 
+    def list_costly(self) -> list[str]:
+        """The features that may have kept the search from a verdict, each with a remedy."""
+        return [self.growth] if self.growth else []
+
     def list_notes(self) -> list[str]:
         """What the user may have meant instead of the instance."""
         return []
@@ -241,6 +249,13 @@ class Validation(ABC):
     def list_held(self) -> list[str]:
         """The properties that an accepted log has satisfied, unless `list_scope` names them."""
         return []
+
+    def list_lemmas(self) -> list[str]:
+        return []
+
+    def list_defaults(self) -> list[str] | None:
+        """The parameters that have the values which the spec gives them, if it can give any."""
+        return None
 
     def list_scope_data(self, result: LogResult) -> list[str]:
         """Returns the lines of `list_scope` for JSON, with some of what was not checked."""
@@ -274,6 +289,7 @@ class Validation(ABC):
         other = copy(self)
         other.refusals = set()
         other.kept_from = inf
+        other.abandoned = None
         other.logs = [MemoryLog(log, lines) for log, lines in zip(self.logs, files, strict=True)]
         return other
 
@@ -393,6 +409,16 @@ class Validation(ABC):
         self._postponing.append(Postponing(rules, footprints, self._is_lenient))
         self._postponing[-1].linking = self.linking
         return self._postponing[-1]
+
+    def find_furthest(self) -> Validation:
+        """The abandoned validation, unless this one has come further than its suspect."""
+        if self.abandoned is None:
+            return self
+        furthest = self.furthest
+        shown, _ = furthest.find_shown()
+        explained = furthest.reading[0].failures.first_open if furthest.reading else 0
+        reached = max(furthest.position, explained, shown.seq if shown else 0)
+        return self if reached > self.abandoned.furthest.position else self.abandoned
 
     def fork(self) -> Self:
         """A copy for searches that take turns with those of this one. It shares `furthest`."""
