@@ -59,6 +59,8 @@ instance drawn: fault crash(Server) <= 1
 # Each function gets the clients that hold, and those that the server knows.
 INVARIANTS = {
     "forall a: P, b: P. holds[a] and holds[b] implies a == b": lambda held, _: len(held) < 2,
+    "forall p: P. holds[p] implies p == 1": lambda held, _: held <= {1},
+    "exists p: P. not holds[p]": lambda held, _: len(held) < 2,
     "not (holds[1] and holds[2])": lambda held, _: len(held) < 2,
     "forall p: P. holds[p] implies p in open": lambda held, known: held <= known,
     "forall p: P. holds[p] implies len(open) == 1": lambda held, known: not held or len(known) == 1,

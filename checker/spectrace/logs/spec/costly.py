@@ -18,8 +18,7 @@ from spectrace.logs.validation.rules import calls_in
 def list_costly_features(rules: SpecRules, refusals: Collection[Refusal]) -> list[str]:
     """Each text has a remedy. `refusals` has the properties that have ruled out a step."""
     machine = rules.machine
-    if not isinstance(machine, ConnectedMachine):  # a trace of states leaves no step out
-        return []
+    assert isinstance(machine, ConnectedMachine)
     declared = calls_in(rule.plan for rule in rules.silent_rules)
     silent = [call.action for call in declared if call.text]  # the others are inferred
     logged = calls_in(plan for kind in rules.kinds for plan in kind.plans)
