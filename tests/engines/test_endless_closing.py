@@ -115,3 +115,65 @@ def test_a_proof_of_the_instance_names_its_remedy_at_once(cli):
     assert refused.code == 20 and "--unbounded covers any number" in refused.err
     assert cli("prove", spec, "-i", "fixed", "--unbounded", "--jobs", 1).code == 0
     assert cli("prove", spec, "-i", "flawed", "--jobs", 1).code == 12
+
+
+POOL = """
+protocol pool
+network tcp
+message Use
+single process App
+    dials Database
+    fair action Query
+        send Use
+        close Database
+single process Database
+    var open: 0..9 = 0
+    fair on Use
+        open := min(open + 1, CAP)
+    fair on disconnect(App)
+        open := max(open - 1, 0)
+terminal: true
+"""
+
+
+def write_pool(claim, cap=9, items="network tcp"):
+    return f"{POOL.replace('CAP', str(cap))}{claim}\ninstance one: {items}\n"
+
+
+@pytest.mark.parametrize(
+    "options",
+    [{"engine": x} for x in ("python", "compiled", "symbolic")] + [{"reduce": True}],
+    ids=str,
+)
+def test_a_declared_backlog_has_one_verdict(options):
+    for backlog, verdict in (2, "holds"), (3, "violated"):
+        text = write_pool("invariant Room: open <= 2", items=f"backlog {backlog}")
+        assert spectrace.check(text, swarm=False, **options).verdict == verdict
+
+
+def test_values_that_keep_coming_are_no_pass(monkeypatch):
+    monkeypatch.setattr(endless_closing, "MAX_RAISES", 2)
+    monkeypatch.setattr(endless_closing, "FURTHER_PYTHON_STATES", 300)
+    result = check(write_pool("invariant Room: open <= 9"))
+    assert result.verdict == "unknown" and "as `backlog 4`" in unwrap(result)
+    assert check(write_pool("invariant Room: open <= 9", cap=3)).verdict == "holds"
+
+
+@pytest.mark.parametrize("count", ["in_flight", "len(sent Use)"])
+def test_a_count_of_messages_needs_a_larger_backlog(count, monkeypatch):
+    monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 1)
+    assert check(write_pool(f"invariant Few: {count} <= 5", cap=1)).verdict == "violated"
+    assert check(write_pool(f"invariant Any: {count} == 0 or open <= 1", cap=1)).verdict == "holds"
+
+
+def test_a_hang_may_need_a_larger_backlog(monkeypatch):
+    monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 1)
+    result = check(write_pool("liveness Calm: eventually always open < 3", cap=3), "compiled")
+    assert result.verdict == "violated"
+
+
+def test_a_large_search_is_compared_with_a_smaller_backlog(monkeypatch):
+    monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 1)
+    monkeypatch.setattr(endless_closing, "FURTHER_PYTHON_STATES", 1)
+    assert check(write_pool("invariant Room: open <= 2", cap=1)).verdict == "holds"
+    assert check(write_pool("invariant Room: open <= 2")).verdict == "violated"

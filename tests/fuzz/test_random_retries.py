@@ -69,6 +69,61 @@ def write_design(seed, closes=None, has_liveness=True):
     return "\n".join([*lines, *claims, f"instance drawn: {', '.join(items)}", ""])
 
 
+def write_busy_server(seed, fault="", backlog=None):
+    """A server whose handlers count connections, or disable each other."""
+    draw = random.Random(f"busy {seed}")
+    counts, most = draw.random() < 0.5, draw.randint(2, 5)
+    greets = not counts or draw.random() < 0.3
+    fairness = draw.choice(["fair", "fair", "strongly fair"])
+    at_once = draw.random() < 0.3
+    greeting = ["send Hello"] * greets
+    client = ["dials Server", "var waiting: bool = false", "fair action Try"]
+    client += indent(
+        [
+            "require not waiting",
+            *greeting,
+            "send Ask",
+            "close Server" if at_once else "waiting := true",
+        ]
+    )
+    client += ["action Timeout", *indent(["require waiting", "waiting := false", "close Server"])]
+    client += ["fair on Reply", *indent(["waiting := false", "close"])]
+    client += ["fair on disconnect(Server)", "    waiting := false"]
+    server = ["var busy: bool = false", "durable served: bool = false"]
+    server += ["fair on Hello", f"    busy := {draw.choice(['true', 'true', 'false'])}"] * greets
+    server += ["fair action Rest", *indent(["require busy", "busy := false"])] * greets
+    answer = ["require not busy"] * (draw.random() < 0.7) + ["served := true", "send Reply"]
+    claims = ["terminal: true"]
+    if counts:
+        is_ring = draw.random() < 0.3  # then no single variable gains a value
+        cap = draw.choice([most, most + 1])
+        server += [f"var {name}: 0..{most + 1} = 0" for name in ("taken", "freed")]
+        step = (
+            f"taken := (taken + 1) % {most + 2}" if is_ring else f"taken := min(taken + 1, {cap})"
+        )
+        free = f"freed := (freed + 1) % {most + 2}" if is_ring else "taken := max(taken - 1, 0)"
+        answer.append(step)
+        server += ["fair on disconnect(Client)", *indent(["if taken != freed", f"    {free}"])]
+        claims.append(f"invariant Room: (taken + {most + 2} - freed) % {most + 2} <= {most}")
+    else:
+        claims.append("liveness Served: eventually served")
+    server += [f"{fairness} on Ask", *indent(answer)]
+    lines = [
+        "protocol busy",
+        "network tcp",
+        *["message Hello"] * greets,
+        "message Ask",
+        "message Reply",
+    ]
+    lines += ["single process Client", *indent(client), "single process Server", *indent(server)]
+    items = [
+        "network tcp",
+        *[f"fault {fault} <= 1"] * bool(fault),
+        *[f"backlog {backlog}"] * bool(backlog),
+    ]
+    return "\n".join([*lines, *claims, f"instance drawn: {', '.join(items)}", ""])
+
+
 @pytest.fixture(autouse=True)
 def renumber_at_once(monkeypatch):
     monkeypatch.setattr(endless_closing, "FIRST_STATES", 1)
@@ -185,6 +240,55 @@ def test_no_fair_lasso_with_the_real_numbers_refutes_a_pass(seeds):
             if is_violated_on_lasso(instance, instance.temporal[0], positions, lasso.loop):
                 assert show_fairness(instance, lasso) is None
     assert decided["holds"] + decided["violated"]
+
+
+def check_natively(text):
+    print(text)
+    return spectrace.check(text, engine="compiled", swarm=False, rivals="off", threads=1)
+
+
+def is_starved(instance):
+    """Does a client that never pauses keep each `on Ask` disabled again and again?
+
+    With the real numbers, it greets on a new connection, which the server handles before it rests.
+    """
+    state = next(initial_states(instance))
+    is_weak = not any(x.strong for a in instance.actions if a.name == "on Ask" for x in a.fair)
+    for name in ["Try", "on Hello", "Timeout", "Rest"] * 4:
+        steps = [x.state for action, x in outcomes(instance, state) if action.name == name]
+        state = steps[-1] if steps else state
+        if name == "on Hello" and any(x.name == "on Ask" for x, _ in outcomes(instance, state)):
+            return False
+    return is_weak
+
+
+@pytest.mark.parametrize("seeds", split_seeds(6, 20, in_ci=4), ids=str)
+def test_a_busy_server_passes_only_if_it_is_right_at_any_backlog(seeds):
+    verdicts = Counter()
+    for seed in seeds:
+        result = check_natively(text := write_busy_server(seed))
+        instance = with_unlimited_capacities(spectrace.bind(text))
+        if instance.temporal:
+            expected = "unknown" if is_starved(instance) else "holds"
+        else:  # a search with the real numbers and without a limit, as a bound makes it
+            unlimited = spectrace.check(
+                text + "    bound true\n", max_states=200_000, swarm=False, rivals="off"
+            )
+            expected = "violated" if unlimited.verdict == "violated" else "holds"
+        assert result.verdict == expected
+        verdicts[expected] += 1
+    assert len(verdicts) > 1
+
+
+@pytest.mark.parametrize("seeds", split_seeds(6, 20, in_ci=2), ids=str)
+def test_a_fault_keeps_every_failure(seeds):
+    failures = 0
+    for seed in seeds:
+        fault = random.Random(seed).choice(["disconnect", "crash(Client)", "crash(Server)"])
+        if check_natively(write_busy_server(seed)).verdict != "holds":
+            failures += 1
+            assert check_natively(write_busy_server(seed, fault)).verdict != "holds"
+    assert failures
 
 
 def test_one_design_has_the_verdict_of_the_oracle(tmp_path):

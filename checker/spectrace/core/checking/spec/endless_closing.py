@@ -6,10 +6,13 @@
 3. A search with renumbered connections follows (spec/instantiate/recycling.py). If the limit of the
    backlog has cut nothing, its verdict is exact.
 4. Otherwise liveness could hold only because a server never reads its closed connections, so that
-   every hang leaves the limit. A last search blocks the clients there, and must show that the
-   backlog then shrinks. And `recoverable` must hold without the steps that were cut.
+   every hang leaves the limit. One search blocks the clients there, and must show that the backlog
+   then shrinks. That gives the server a rest. If a handler could need it, another search lets the
+   clients go on, and must find no hang. And `recoverable` must hold without the cut steps.
+5. A limit that the instance does not declare must not matter: a larger one must give the spec's
+   variables no new values (valuations.py). If it does, the limit is raised within counted work.
 
-Each counterexample is replayed with the real numbers.
+Each counterexample is replayed with the real numbers. None may exceed a declared backlog.
 """
 
 from __future__ import annotations
@@ -28,14 +31,17 @@ from spectrace.core.checking.options import KeptWork, SearchOptions
 from spectrace.core.checking.spec.conclusion import SpecConclusion
 from spectrace.core.checking.spec.search import run_search
 from spectrace.core.engines.liveness import mark_unfinished
+from spectrace.core.engines.order import nothing_failed
 from spectrace.core.engines.replay import can_list_initial_values, outcomes
 from spectrace.core.engines.results import Result, State, Trace, Verdict
 from spectrace.core.engines.retries import follow_steps, is_closed, show_fairness
 from spectrace.core.sizing import widening
 from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.instantiate.recycling import list_starvable
 from spectrace.core.spec.semantics.formulas import is_violated_on_lasso
 from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.renumbering import (
+    exceeds_backlog,
     find_highest_number,
     measure_backlog,
     renumber,
@@ -49,36 +55,52 @@ FIRST_STATES = 30_000  # less than a trial search, so that it is compiled once
 FIRST_PYTHON_STATES = 1000
 PATIENCE = 500  # the states that the interpreter expands in search of a higher number
 WORK = 20_000_000  # of the interpreter: about ten seconds
+FURTHER_STATES = 2_000_000  # for each search with a larger backlog
+FURTHER_PYTHON_STATES = 20_000
+GROWTH = 10  # of the states, roughly, from one backlog to the next
+MAX_RAISES = 16
+FAILURES = Verdict.VIOLATED, Verdict.DEADLOCK, Verdict.SPEC_FAULT
 STRONG = "strong fairness for each of endless connections is not supported; `fair` may suffice"
 
 
 def search_closing(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
     """Like `run_search`, for an instance without a bound whose numbers can be reused."""
     states = FIRST_PYTHON_STATES if options.engine == "python" else FIRST_STATES
-    limits = replace(options.limits, max_states=min(states, options.limits.max_states or states))
-    first = run_search(instance, replace(options, limits=limits, max_closes=FIRST_ELEMENTS), end)
-    if first.result.stopped_by not in (StopCause.STATES, StopCause.SIZE) or first.has_failure:
+    brief = replace(_limit_states(options, states), max_closes=FIRST_ELEMENTS)
+    first = run_search(instance, brief, end)
+    is_over = first.has_failure or first.result.stopped_by not in (StopCause.STATES, StopCause.SIZE)
+    if is_over and not _is_excluded(first):
         return first
     plain = widening.with_unlimited_capacities(instance)
     try:
         with enforce_deadline(end):
-            is_endless = closes_endlessly(plain)
+            is_endless = is_over or closes_endlessly(plain)
     except STOPS as stop:
         return replace(first, result=first.result.with_(stopped_by=name_stop(stop)))
     if not is_endless:
         usual = run_search(instance, options, end)
-        if usual.result.stopped_by != StopCause.SIZE or NUMBERS not in usual.result.growing:
+        has_outgrown = usual.result.stopped_by == StopCause.SIZE and NUMBERS in usual.result.growing
+        if not (has_outgrown or _is_excluded(usual)):
             return usual
     # What these searches keep for Ctrl-C would have the wrong numbers.
     options = replace(options, kept=KeptWork())
     # A goal or an action may need a larger backlog, so what the first search has met stays.
-    result = _search_renumbered(
-        reduce(Instance.without, first.result.witnesses, plain), options, end
-    )
+    rest = reduce(Instance.without, first.result.witnesses, plain)
+    backlog = plain.model.get_backlog(plain.name)
+    is_assumed = plain.declared_backlog is None
+    result = _search_renumbered(rest, backlog, replace(options, lists_valuations=is_assumed), end)
+    if is_assumed and result.cut and result.verdict is Verdict.HOLDS:
+        result = _confirm_backlog(plain, result, options, end)
+    result.valuations = frozenset()
     result.witnesses |= first.result.witnesses
     result.witness_traces |= first.result.witness_traces
     result.fired = {name: n or first.result.fired.get(name, 0) for name, n in result.fired.items()}
     return SpecConclusion(result, instance, plain, end)
+
+
+def _is_excluded(conclusion: SpecConclusion) -> bool:
+    trace = conclusion.result.trace if conclusion.has_failure else None
+    return trace is not None and exceeds_backlog(conclusion.instance, trace.states)
 
 
 def closes_endlessly(instance: Instance) -> bool:
@@ -110,19 +132,18 @@ def closes_endlessly(instance: Instance) -> bool:
     return False
 
 
-def _bind_renumbered(instance: Instance, blocks: bool = False, confines: bool = False) -> Instance:
-    model = instance.model
-    backlog = model.get_backlog(instance.name)
-    blocks_above = backlog - model.most_closes if blocks else None
-    recycling = Recycling(backlog, _has_liveness(instance) and not confines, blocks_above, confines)
-    model = replace(model, recycling=recycling, capacities={})
-    if blocks:
+def _bind_renumbered(instance: Instance, recycling: Recycling) -> Instance:
+    model = replace(instance.model, recycling=recycling, capacities={})
+    if recycling.blocks_above is not None:
         return bind(model, instance.name, instance.sizes)
     return widening.rebind(replace(instance, model=model, scenarios=()), {})
 
 
-def _search_renumbered(plain: Instance, options: SearchOptions, end: float | None) -> Result:
-    result = run_search(_bind_renumbered(plain), options, end).result
+def _search_renumbered(
+    plain: Instance, backlog: int, options: SearchOptions, end: float | None
+) -> Result:
+    recycling = Recycling(backlog, _has_liveness(plain), None)
+    result = run_search(_bind_renumbered(plain, recycling), options, end).result
     result.is_renumbered = True
     result.witness_traces = {x: _replay(plain, t) for x, t in result.witness_traces.items()}
     if result.trace is not None and result.trace.loop is not None:
@@ -141,9 +162,10 @@ def _search_renumbered(plain: Instance, options: SearchOptions, end: float | Non
     )
     if is_missing:
         return result
-    options = replace(options, deadlock=False, witnesses=(), deepest=False, profile=False)
+    options = replace(_drop_extras(options), deadlock=False)
     if any(x.kind == "recoverable" for x in plain.temporal):
-        within = run_search(_bind_renumbered(plain, confines=True), options, end).result
+        confined = replace(recycling, has_liveness=False, is_confined=True)
+        within = run_search(_bind_renumbered(plain, confined), options, end).result
         if within.verdict is Verdict.VIOLATED:
             return _give_up(result, f"{within.property} may need a larger `backlog`")
         if within.verdict is not Verdict.HOLDS:
@@ -151,14 +173,81 @@ def _search_renumbered(plain: Instance, options: SearchOptions, end: float | Non
     passed = result.with_(verdict=Verdict.HOLDS, stopped_by=None, safety=None)
     if not _has_liveness(plain):
         return passed
-    drains = run_search(_bind_renumbered(plain, blocks=True), options, end).result
-    if drains.verdict is Verdict.HOLDS:
-        return passed
-    if drains.verdict is not Verdict.VIOLATED:
+    blocking = replace(recycling, blocks_above=backlog - plain.model.most_closes)
+    drains = run_search(_bind_renumbered(plain, blocking), options, end).result
+    if drains.verdict is Verdict.VIOLATED:
+        client, server = str(drains.property).split()
+        why = f"the connections that {client} has left can pile up for ever"
+        return _give_up(result, f"{why}, since no fair step makes {server} finish them")
+    if drains.verdict is not Verdict.HOLDS:
         return mark_unfinished(result, drains.stopped_by)
-    client, server = str(drains.property).split()
-    why = f"the connections that {client} has left can pile up for ever"
-    return _give_up(result, f"{why}, since no fair step makes {server} finish them")
+    if not list_starvable(plain):
+        return passed
+    liveness = tuple(x for x in plain.temporal if x.kind != "recoverable")
+    bare = replace(plain, properties=(), temporal=liveness)
+    forgetting = _bind_renumbered(bare, replace(recycling, forgets=True))
+    starves = run_search(forgetting, replace(options, audit=None), end).result
+    if nothing_failed(starves):
+        return passed
+    if starves.verdict is Verdict.UNKNOWN:
+        return mark_unfinished(result, starves.stopped_by)
+    why = f"{starves.property or 'liveness'} may fail if a client never pauses"
+    return _give_up(result, f"{why}: its new connections can starve a handler of an old one")
+
+
+def _confirm_backlog(
+    plain: Instance, passed: Result, options: SearchOptions, end: float | None
+) -> Result:
+    """Returns the pass once a larger backlog adds no values; or a failure, or `unknown`."""
+    further = FURTHER_PYTHON_STATES if options.engine == "python" else FURTHER_STATES
+    few = further // GROWTH
+    options = replace(_drop_extras(options), audit=None)
+    options = _limit_states(options, max(further, GROWTH * passed.distinct_states))
+    measuring = replace(options, lists_valuations=True)
+    claims = replace(plain, properties=tuple(x for x in plain.properties if x.kind != "reachable"))
+    safety = replace(claims, temporal=(), scenarios=())
+
+    def search_unlimited(states: int) -> Result:
+        return run_search(widening.rebind(safety, {}), _limit_states(options, states), end).result
+
+    first = backlog = plain.model.get_backlog(plain.name)
+    values = passed.valuations
+    is_large = passed.distinct_states > few  # then a smaller backlog is compared first
+    if is_large and _search_renumbered(safety, first - 1, measuring, end).valuations == values:
+        return passed
+    for larger in range(first + 1, first + MAX_RAISES + 1):
+        result = _search_renumbered(safety, larger, measuring, end)
+        if result.verdict is not Verdict.HOLDS:
+            break
+        if result.valuations == values or not result.cut:
+            if result.valuations == passed.valuations or not plain.temporal:
+                return passed
+            # The new values may lead to a hang.
+            needed = backlog if result.valuations == values else larger
+            result = _search_renumbered(claims, needed, options, end)
+            return passed if result.verdict is Verdict.HOLDS else result
+        # A search without a limit soon gets deep into the backlog of one client.
+        if backlog == first and (near := search_unlimited(few)).verdict in FAILURES:
+            return near
+        backlog, values = larger, result.valuations
+    if result.verdict is Verdict.HOLDS or result.stopped_by == StopCause.STATES:
+        result = search_unlimited(further)
+    if result.verdict in FAILURES:
+        return result
+    if result.stopped_by in (StopCause.TIME, StopCause.MEMORY, StopCause.INTERRUPT):
+        return mark_unfinished(passed, result.stopped_by)
+    why = "no search has shown that the number of closed connections at a server does not matter"
+    remedy = f"if it is limited, state that in the instance, as `backlog {backlog}`"
+    return mark_unfinished(passed, StopCause.SIZE).with_(message=f"{why}; {remedy}", growing={})
+
+
+def _limit_states(options: SearchOptions, states: int) -> SearchOptions:
+    most = min(states, options.limits.max_states or states)
+    return replace(options, limits=replace(options.limits, max_states=most))
+
+
+def _drop_extras(options: SearchOptions) -> SearchOptions:
+    return replace(options, witnesses=(), deepest=False, profile=False, lists_valuations=False)
 
 
 def _has_liveness(instance: Instance) -> bool:

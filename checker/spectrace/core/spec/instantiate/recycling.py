@@ -8,6 +8,10 @@ must not force a step at a number that connections only pass through. So each su
 further parameter, its *tenant*, which changes whenever another connection that has something to do
 takes over the number. That makes weak fairness exact. Strong fairness becomes weak, so a lasso must
 be confirmed with the real numbers.
+
+A client that never pauses may *starve* its oldest connection, while ever more pile up behind it. No
+cycle within the backlog shows that. So one search lets the client go on, and forgets the connection
+after the oldest. From then on it cuts the steps that finish the oldest, since only that can hang.
 """
 
 from __future__ import annotations
@@ -33,11 +37,12 @@ from spectrace.core.spec.typed.operators.table import (
     is_nonempty,
     number,
 )
-from spectrace.core.spec.typed.traversal import Block, assigned_variables
+from spectrace.core.spec.typed.traversal import Block, assigned_variables, statements
 from spectrace.core.spec.typed.values import Map
 
 TURN = "turn"  # flips at each removal, so that such a step never stutters
 MOVED = "moved"  # 1 + the lowest number that the last removal gave to a busy connection, or 0
+STARVING = "starving"  # 1 once a connection was forgotten, and 2 if the oldest has then finished
 TENANT = "tenant#tcp"
 
 Pair = tuple[str, str]  # the kinds of a client and its server
@@ -61,16 +66,24 @@ class Recycler:
             rows = Map((x, row) for x in types.values(self.connections.get_identities(client)))
             t = self.connections.make_map(client, server, self.connections.numbers)
             yield hidden_var(f"{MOVED} {client} {server}", t, rows, "connection")
+            if self.recycling.forgets:
+                t = self.connections.make_map(client, server, types.Int(0, 2))
+                yield hidden_var(f"{STARVING} {client} {server}", t, rows, "connection")
 
     def extend(self, instance: Instance) -> Instance:
-        actions = tuple(
-            self._add_tenant(self._extend_action(instance, x)) for x in instance.actions
-        )
+        extended = [self._extend_action(instance, x) for x in instance.actions]
+        actions = tuple(map(self._add_tenant, extended))
+        if self.recycling.forgets:
+            actions += tuple(filter(None, map(self._copy_for_oldest, extended)))
         instance = replace(instance, actions=actions, guarantees=(), scenarios=())
         if self.recycling.blocks_above is not None:
             return replace(instance, properties=(), temporal=tuple(map(self._drains, self.pairs)))
         is_within = partial(self._is_within, self.recycling.backlog)
         bound = reduce(both, (self._for_all(pair, is_within) for pair in self.pairs))
+        for pair in self.pairs if self.recycling.forgets else ():
+            bound = both(
+                bound, self._for_all(pair, lambda x: apply("not", self._is_starving(x, 2)))
+            )
         bound = self.binder.expr(bound, {})
         if not self.recycling.is_confined:
             return replace(instance, bound=bound)
@@ -88,6 +101,10 @@ class Recycler:
                 remember, guard = self._block(pair)
                 before.append(remember)
                 after.append(guard)
+            if self.recycling.forgets:
+                remember, forget = self._forget(instance, pair)
+                before.append(remember)
+                after += forget
             after += self._renumber(pair)
         ending = self.binder.block(tuple(after), {x.name: x.value.type for x in before})
         return replace(action, body=(*before, *action.body, *ending))
@@ -150,14 +167,56 @@ class Recycler:
         is_small = self.binder.expr(self._is_within(self.recycling.blocks_above, end), env)
         return Temporal("always eventually", " ".join(pair), tuple(binders), is_small)
 
+    # the search for a connection that starves
+
+    def _is_starving(self, end: End, stage: int = 1) -> ir.Expr:
+        return apply("eq", self.connections.read(STARVING, end), number(stage))
+
+    def _forget(self, instance: Instance, pair: Pair) -> tuple[ir.LetStmt, Block]:
+        """The first and last statements of a step that may exceed the backlog."""
+        connections = self.connections
+        end, binders = self._make_end(pair)
+        name = " ".join((NOTICED, *pair[::-1]))
+        old = ir.Local(self.binder.vars[name], fresh_name("oldest"))
+        oldest = apply("index", apply("index", old, end.other), end.me)
+        has_ended = both(self._is_starving(end), self._is_done(end, oldest))
+        block: list[ir.Stmt] = [
+            ir.IfStmt(has_ended, (connections.write(STARVING, end, number(2)),), ())
+        ]
+        # A server would miss an `on disconnect` that is sure to come, and so never free its slot.
+        may_skip_notice = any(x.ends == pair[::-1] for x in list_starvable(instance))
+
+        def is_spare(n: ir.Expr) -> ir.Expr:
+            is_waiting = both(apply("lt", oldest, n), apply("not", self._is_done(end, n)))
+            return both(is_waiting, TRUE if may_skip_notice else connections.has_messages(end, n))
+
+        spare = _select(apply("range", number(0), connections.read(NOTICED, end)), is_spare)
+        is_over = apply("not", self._is_within(self.recycling.backlog, end))
+        is_due = both(both(is_over, apply("not", self._is_starving(end, 2))), is_nonempty(spare))
+        for _ in range(self.model.most_closes):
+            n = ir.Local(connections.numbers, fresh_name("forgotten"))
+            effects = *connections.drop(end, n), *connections.finish(end.opposite, n)
+            effects += (connections.write(STARVING, end, number(1)),)
+            block.append(
+                ir.IfStmt(is_due, (ir.LetStmt(n.name, apply("minset", spare)), *effects), ())
+            )
+        return ir.LetStmt(old.name, ir.Read(old.type, name)), _repeat(tuple(block), binders)
+
+    def _copy_for_oldest(self, action: Transition) -> Transition | None:
+        """A starving connection keeps its number, so its strong fairness can stay strong."""
+        is_strong = action.kind == "handler" and any(x.strong and not x.joint for x in action.fair)
+        if not (is_strong and (end := self._find_end(action)) and action.process == end.peer):
+            return None
+        oldest = self.connections.read(NOTICED, end.opposite)
+        guard = both(self._is_starving(end), apply("eq", self.connections.connection, oldest))
+        return self._require(action, guard)
+
     # the statements at the end of a step
 
     def _renumber(self, pair: Pair) -> Block:
         end, binders = self._make_end(pair)
         removes = ir.Local(types.BOOL, fresh_name("removes"))
-        block = tuple(self._renumber_end(end, removes))
-        for name, domain in binders:
-            block = (ir.ForAll(name, domain, block),)
+        block = _repeat(tuple(self._renumber_end(end, removes)), binders)
         if not self.recycling.has_liveness:
             return block
         keeps_all = self._for_all(pair, lambda x: apply("not", is_nonempty(self._list_dead(x))))
@@ -232,12 +291,34 @@ class Recycler:
 
         at = len(action.params) - (not action.receive)  # the connection stays the last parameter
         params = (*action.params[:at], (TENANT, tenant.type), *action.params[at:])
-        env = dict(params)
+        fair = tuple(dict.fromkeys(replace(x, strong=x.strong and x.joint) for x in action.fair))
+        return self._require(replace(action, params=params, fair=fair), guard)
+
+    def _require(self, action: Transition, guard: ir.Expr) -> Transition:
+        env = dict(action.params)
         if action.receive:
             env |= self.binder.messages[action.receive.message].bound_types(action.receive)
-        body = (ir.Require(self.binder.expr(guard, env)), *action.body)
-        fair = tuple(dict.fromkeys(replace(x, strong=x.strong and x.joint) for x in action.fair))
-        return replace(action, params=params, body=body, fair=fair)
+        return replace(action, body=(ir.Require(self.binder.expr(guard, env)), *action.body))
+
+
+def list_starvable(instance: Instance) -> list[Transition]:
+    """The handlers of servers that need not run: they have a guard, or no fairness of their own."""
+    model = instance.model
+    servers = {server for _, server in model.list_closed_pairs()}
+    guarded = {
+        action.span
+        for action in model.actions
+        if any(isinstance(s, ir.Require | ir.Choose) for s in statements(action.body))
+    }
+    handlers = (x for x in instance.actions if x.kind == "handler" and x.process in servers)
+    declared = (x for x in handlers if not x.is_implicit)
+    return [x for x in declared if x.span in guarded or all(each.joint for each in x.fair)]
+
+
+def _repeat(block: Block, binders: list[tuple[str, ir.Expr]]) -> Block:
+    for name, domain in binders:
+        block = (ir.ForAll(name, domain, block),)
+    return block
 
 
 def _select(numbers: ir.Expr, test: Test) -> ir.SetOf:

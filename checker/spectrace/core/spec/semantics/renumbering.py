@@ -15,7 +15,7 @@ uses the statements of ../instantiate/recycling.py, which do the same.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import count, product
 
 from spectrace.core.spec.semantics.interpreter import State
@@ -107,6 +107,12 @@ def measure_backlog(instance: Instance, state: State) -> int:
     """The largest backlog of any client at any server."""
     links = _list_links(instance, state)
     return max((sum(not x.is_done(n) for n in range(x.read(NOTICED, 0))) for x in links), default=0)
+
+
+def exceeds_backlog(instance: Instance, states: Iterable[State]) -> bool:
+    """Does the instance declare a backlog that excludes one of these states?"""
+    limit = instance.declared_backlog
+    return limit is not None and any(measure_backlog(instance, x) > limit for x in states)
 
 
 def find_highest_number(instance: Instance, state: State) -> int:

@@ -295,6 +295,14 @@ class Instance:
         return bool(self.model.closing) and self.bound is None
 
     @property
+    def declared_backlog(self) -> int | None:
+        """The limit that the instance states, if a search can apply it."""
+        declaration = self.model.instances.get(self.name)
+        if not (declaration and self.limits_backlog) or self.renumbering_obstacle:
+            return None
+        return None if declaration.backlog is None else self.model.get_backlog(self.name)
+
+    @property
     def renumbering_obstacle(self) -> str | None:
         """Why the numbers of closed connections cannot be reused."""
         model = self.model

@@ -296,6 +296,8 @@ class Recycling:
     """If given, no step adds to a larger backlog, and the only claim is that this ends."""
     is_confined: bool = False
     """Are steps beyond the backlog disabled instead of cut? Only `recoverable` is then claimed."""
+    forgets: bool = False
+    """Does a step beyond the backlog forget a connection, while the oldest one starves?"""
 
 
 @dataclass(frozen=True)
