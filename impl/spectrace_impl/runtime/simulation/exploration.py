@@ -181,7 +181,7 @@ class Explorer:
         declared = bind_with({})
         self._declared_sizes = declared.sizes
         if len(faults) < len(read_budgets(local)):
-            self._bind_byzantine = partial(bind_with, {}, read_budgets(local))
+            self._bind_byzantine = partial(bind_with, {}, list(read_budgets(local)))
         names = sorted(plan.protocol.sizes.keys() & local.sizes.keys())
         settings = {x: local.sizes[x] for x in names if not _is_lifted(local.sizes[x])}
         is_changed = not settings.items() <= declared.sizes.items()

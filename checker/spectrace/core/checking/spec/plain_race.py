@@ -41,7 +41,8 @@ def wants_rivals(instance: Instance, options: SearchOptions) -> bool:
     same_counts = set() if instance.temporal else {"length"}  # a rival's lasso may be longer
     expects_counts = instance.expect and instance.expect.counts.keys() - same_counts
     needs_search = options.rivals is None or expects_counts or instance.refinements
-    needs_search = needs_search or instance.declared_backlog  # which the diagrams would exceed
+    if instance.declared_backlog:  # which the diagrams would exceed
+        return False
     return not (needs_search or options.reduce) and allows_rivals(instance, options)
 
 
