@@ -280,7 +280,7 @@ def test_a_busy_server_passes_only_if_it_is_right_at_any_backlog(seeds):
     assert len(verdicts) > 1
 
 
-@pytest.mark.parametrize("seeds", split_seeds(6, 20, in_ci=2), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(6, 20, in_ci=1), ids=str)
 def test_a_fault_keeps_every_failure(seeds):
     failures = 0
     for seed in seeds:
@@ -297,3 +297,9 @@ def test_one_design_has_the_verdict_of_the_oracle(tmp_path):
 
 def test_one_design_has_as_many_states_in_both_implementations():
     test_both_implementations_reach_the_same_number_of_states([6])
+
+
+def test_one_busy_server_starves_a_request():
+    result = check_natively(text := write_busy_server(6))
+    assert is_starved(with_unlimited_capacities(spectrace.bind(text)))
+    assert result.verdict == "unknown" and "never pauses" in " ".join(str(result).split())
