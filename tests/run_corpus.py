@@ -13,6 +13,7 @@ import difflib
 import re
 import statistics
 import sys
+from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from functools import partial
@@ -47,7 +48,7 @@ def parse_arguments(words: list[str] | None) -> argparse.Namespace:
     add("--text", action="store_true", help="also show changed text")
     add("--list", action="store_true", help="only print the lines")
     add("--jobs", type=int, default=1, metavar="N", help="lines that run at once")
-    add("--timeout", type=float, default=120, metavar="SECONDS", help="for each line")
+    add("--timeout", type=float, default=60, metavar="SECONDS", help="for each line")
     add("--output", type=Path, default=ROOT / "build" / "corpus", help="keeps the old answers")
     return parser.parse_args(words)
 
@@ -76,11 +77,13 @@ def print_differences(comparisons: list[Comparison], shows_text: bool) -> None:
         if kind is Kind.OTHER_TEXT and not shows_text:
             print("  --text shows them")
             continue
+        cases_by_change = defaultdict(list)  # one change often shows in many lines
         for comparison in found:
-            print(f"  {comparison.case}")
             lines = [x.text for x in comparison.differences if x.kind is kind]
-            for line in _diff_texts(comparison) if kind is Kind.OTHER_TEXT else lines:
-                print(f"      {line}")
+            change = _diff_texts(comparison) if kind is Kind.OTHER_TEXT else lines
+            cases_by_change[tuple(change)].append(comparison.case)
+        for change, cases in cases_by_change.items():
+            print(*(f"  {case}" for case in cases), *(f"      {x}" for x in change), sep="\n")
 
 
 def _diff_texts(comparison: Comparison) -> list[str]:

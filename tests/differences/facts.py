@@ -13,10 +13,13 @@ VERDICT_WORDS = re.compile(
     r"\b(holds|violated|unknown|ACCEPT|REJECT|INCONCLUSIVE|STALLED|accept|reject|inconclusive"
     r"|exit \d+|\d+ (?:passed|failed))\b"
 )
+FAILURES = {"violated", "deadlock", "spec_fault", "reject"}  # no omission qualifies them
 # After a failure, these depend on the engine, which the clock may choose.
 COUNTS_OF_A_PASS = ["distinct_states", "transitions", "depth", "cut", "exhaustive", "events"]
 COUNTS = ["place", "explained", "operations", "changes", "noticed", "unnoticed", "undecided"]
 FIGURES = ["throughput", "unanswered", "latency_median", "latency_mean", "latency_99"]
+CHANGES = re.compile(r"^ +(\S+:? (?:.* → |gains |loses ).*)", re.M)
+FAULT = re.compile(r"action (crash|stop|loss|duplication|disconnect)\b")
 TIMES = re.compile(
     r"[\d.,]+ ?(?:s|ms|min|[kMG]i?B|[kM]? ?(?:states|lines|steps)(?:/s| per second))\b"
 )
@@ -27,6 +30,7 @@ class Facts:
     verdicts: list[str] = field(default_factory=list)
     counts: dict[str, Any] = field(default_factory=dict)
     figures: dict[str, float | None] = field(default_factory=dict)
+    lanes: dict[str, str] = field(default_factory=dict)
     sets: dict[str, set[str]] = field(default_factory=dict)
 
 
@@ -34,18 +38,18 @@ def read_facts(answer: Answer) -> Facts:
     facts = Facts()
     for number, result in enumerate(answer.results):
         _add_result(facts, result["data"], f"command {number + 1}, " if number else "")
-        for kind, item in _read_diagram(result["diagram"]):
-            facts.sets.setdefault(kind, set()).add(item)
+        facts.lanes |= _read_lanes(result["diagram"])
+        facts.sets.setdefault("arrows", set()).update(_read_arrows(result["diagram"]))
     if not answer.results:  # a program, or a command that prints by itself
         facts.verdicts = VERDICT_WORDS.findall(answer.text)
 
     assumptions = re.findall(r"\bassuming (?:that )?(.*)", answer.text)
     facts.sets["assumptions"] = {x for line in assumptions for x in re.split(r"; ", line)}
-    facts.sets["changes"] = set(re.findall(r"^ +(\S+:? .*(?:→|gains|loses).*)", answer.text, re.M))
+    facts.sets["changes"] = set(CHANGES.findall(answer.text))
     # A report may count an omission without naming it.
-    remarks = "\n".join(re.findall(r"^ *(?:not checked|without).*", answer.text, re.M))
-    faults = (x for x in facts.sets.get("omissions", ()) if re.search("crash|stop|loss|dupl", x))
-    facts.sets["named faults"] = {x for x in faults if x.split()[1] in remarks}
+    remarks = "\n".join(re.findall(r"^ *(?:not checked|without|under).*", answer.text, re.M))
+    faults = (match[1] for x in facts.sets.get("omissions", ()) if (match := FAULT.match(x)))
+    facts.sets["named faults"] = {fault for fault in faults if fault in remarks}
     return facts
 
 
@@ -63,7 +67,7 @@ def _add_result(facts: Facts, data: dict[str, Any], prefix: str) -> None:
     facts.figures |= {prefix + key: value for key, value in _list_figures(data)}
 
     omissions = facts.sets.setdefault("omissions", set())
-    for entry in data.get("not_checked", ()):
+    for entry in data.get("not_checked", ()) if data.get("verdict") not in FAILURES else ():
         omissions.add(f"{entry['kind']} {entry['subject']}{' (intended)' * entry['intended']}")
 
 
@@ -91,16 +95,22 @@ def _average_runs(runs: list[dict[str, Any]], is_comparison: bool) -> Iterator[t
     return ((key, sum(xs) / len(xs)) for key, xs in values.items())
 
 
-def _read_diagram(mermaid: str) -> Iterator[tuple[str, str]]:
-    """The lane of each step, and the ends of each arrow."""
-    names = dict(re.findall(r"^ *participant (\w+) as (.*)", mermaid, re.M))
-    for lanes, number in re.findall(r"^ *Note over ([\w,]+): (\d+)\b", mermaid, re.M):
-        lane = "all lanes" if "," in lanes else names.get(lanes, lanes)
-        yield "lanes", f"step {number} in {lane}"
+def _name_lanes(mermaid: str) -> dict[str, str]:
+    return dict(re.findall(r"^ *participant (\w+) as (.*)", mermaid, re.M))
+
+
+def _read_lanes(mermaid: str) -> dict[str, str]:
+    names = _name_lanes(mermaid)
+    notes = re.findall(r"^ *Note over ([\w,]+): (\d+)\b", mermaid, re.M)
+    return {f"lane of step {number}": names.get(lanes, "all") for lanes, number in notes}
+
+
+def _read_arrows(mermaid: str) -> Iterator[str]:
+    names = _name_lanes(mermaid)
     arrows = re.findall(r"^ *(\w+) ?-+(?:>>|\)|x) ?(\w+):", mermaid, re.M)
     for position, (sender, receiver) in enumerate(arrows):
         count = arrows[: position + 1].count((sender, receiver))
-        yield "arrows", f"{names.get(sender)} to {names.get(receiver)} ({count})"
+        yield f"{names.get(sender)} to {names.get(receiver)} ({count})"
 
 
 def hide_times(text: str) -> str:

@@ -51,7 +51,6 @@ KINDS_OF_SETS = {
     "omissions": Kind.OTHER_OMISSIONS,
     "named faults": Kind.OTHER_OMISSIONS,
     "assumptions": Kind.OTHER_ASSUMPTIONS,
-    "lanes": Kind.OTHER_PICTURE,
     "arrows": Kind.OTHER_PICTURE,
     "changes": Kind.OTHER_PICTURE,
 }
@@ -72,7 +71,9 @@ def list_differences(old: Answer, new: Answer) -> list[Difference]:
         if before.verdicts == now.verdicts:  # `--strict` has made the difference
             found += _compare_sets(before, now)
     else:
-        found = [*_compare_counts(before, now), *_compare_figures(before, now)]
+        found = list(_compare_values(Kind.OTHER_COUNTS, before.counts, now.counts))
+        found += _compare_values(Kind.OTHER_PICTURE, before.lanes, now.lanes)
+        found += _compare_figures(before, now)
         found += _compare_sets(before, now)
     if hide_times(old.text) != hide_times(new.text):
         found.append(Difference(Kind.OTHER_TEXT, ""))
@@ -95,7 +96,7 @@ def name_outcome(answer: Answer, facts: Facts) -> str:
         return "crash"
     if answer.exit in FAILURES or (FAILED.search(verdicts) and not answer.results):
         return "failure"
-    if answer.exit == 20 and answer.results and not UNDECIDED.search(verdicts):
+    if answer.exit == 20 and verdicts and not UNDECIDED.search(verdicts):
         return "warning"  # a pass that fails `--strict`, or a possible hang
     is_undecided = answer.exit != 0 or (UNDECIDED.search(verdicts) and not answer.results)
     return "undecided" if is_undecided else "pass"
@@ -122,10 +123,10 @@ def _describe_outcome(answer: Answer, facts: Facts) -> str:
     return ", ".join([*filter(None, facts.verdicts), f"exit {answer.exit}"])
 
 
-def _compare_counts(before: Facts, now: Facts) -> Iterator[Difference]:
-    for key, old in before.counts.items():
-        if old != now.counts.get(key):
-            yield Difference(Kind.OTHER_COUNTS, f"{key}: {old} → {now.counts.get(key)}")
+def _compare_values(kind: Kind, before: dict, now: dict) -> Iterator[Difference]:
+    for key, old in before.items():
+        if old != now.get(key):
+            yield Difference(kind, f"{key}: {old} → {now.get(key)}")
 
 
 def _compare_figures(before: Facts, now: Facts) -> Iterator[Difference]:

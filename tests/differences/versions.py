@@ -49,10 +49,11 @@ class Version:
             return self.run(case, timeout)
         file = self.kept / f"{case.hash_inputs()}.json"
         with suppress(OSError, ValueError):
-            return Answer(**json.loads(file.read_bytes()))
+            answer = Answer(**json.loads(file.read_bytes()))
+            if answer.exit != KILLED or answer.wall >= timeout:
+                return answer
         answer = self.run(case, timeout)
-        if answer.exit != KILLED:
-            file.write_text(json.dumps(asdict(answer)))
+        file.write_text(json.dumps(asdict(answer)))
         return answer
 
     def run(self, case: Case, timeout: float) -> Answer:
