@@ -20,6 +20,7 @@ from spectrace.experiments.sweeps.costs import message_figures
 from spectrace.experiments.sweeps.kind import (
     OMISSIONS,
     SAMPLES,
+    STRAY_LEADER,
     TIME,
     UNANSWERED,
     Figure,
@@ -27,6 +28,7 @@ from spectrace.experiments.sweeps.kind import (
     RunKind,
     SweepRun,
     choice_reader,
+    format_value,
     integer_reader,
     read_expressions,
     read_name,
@@ -34,14 +36,14 @@ from spectrace.experiments.sweeps.kind import (
 )
 from spectrace.experiments.sweeps.measured import sizes_of
 from spectrace.experiments.sweeps.options import derive_settings, parse_with
-from spectrace_impl.compare.cluster import CONDITIONS, choose_nodes
+from spectrace_impl.compare.cluster import CONDITIONS, FAILOVERS, choose_nodes
 from spectrace_impl.compare.families import measure_protocol
 from spectrace_impl.compare.figures import FIGURES, SPEC
 from spectrace_impl.compare.spec import measure_spec
 from spectrace_impl.records.faults import BREAKS
 from spectrace_impl.runtime.account import list_idle, list_unused_links, list_unused_timing
 from spectrace_impl.runtime.network_file import parse_network, with_network
-from spectrace_impl.runtime.protocol import UNBOUNDED
+from spectrace_impl.runtime.protocol import UNBOUNDED, parse_time
 from spectrace_impl.runtime.simulation.api import plan_cluster
 from spectrace_impl.runtime.simulation.api import run as run_cluster
 from spectrace_impl.runtime.simulation.bugs import simulator_class
@@ -79,6 +81,10 @@ def _check_timer_actions(model: Model, value: str) -> None:
                 f"{model.name} has no action `{name}`",
                 suggest_name(name, actions) or f"it has {', '.join(actions)}",
             )
+
+
+def _read_warm_up(value: Any) -> float:
+    return parse_time(format_value(value))
 
 
 def _read_bug(value: Any) -> str:
@@ -133,6 +139,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         **measured.summarize_latency(),
         **summarize_times("leaderless", measured.leaderless),
         **({"ends_leaderless": int(measured.ends_leaderless)} if measured.leaderless else {}),
+        **({STRAY_LEADER: 1} if measured.has_stray_leader else {}),
         SAMPLES: {
             **{name: [round(1e6 * x) for x in times] for name, times in samples.items()},
             **({TIME: result.outcome.sample_times} if result.outcome.series else {}),
@@ -161,6 +168,7 @@ RUN = RunKind(
         workload={"read": choice_reader(*WORKLOADS)},
         bug={"read": _read_bug},
         network=NETWORK,
+        warm_up={"read": _read_warm_up, "convert": float},
         record={"is_input": False, "is_output": True},
         final={**EXPRESSIONS, "fits": partial(read_metrics, FINAL)},
         time_to={**EXPRESSIONS, "fits": partial(read_metrics, TIME_TO)},
@@ -218,7 +226,8 @@ def _measure_comparison(model: Model, run: SweepRun) -> Row:
         plan = replace(plan, topology=replace(plan.topology, outages=()))
     figures, cluster = measure_protocol(plan, settings["seed"], settings["condition"])
     cluster.outcome.omissions += list_idle([("crashes", outages, "`run --simulate`")])
-    cluster.outcome.omissions += list_unused_links(cluster.network.links)
+    links = cluster.network.links
+    cluster.outcome.omissions += list_unused_links(links, settings["condition"] in FAILOVERS)
     cluster.outcome.omissions += list_unused_timing(plan.topology, cluster.outcome.counts, ())
     result = result_of(plan, cluster.outcome, None, None, None)
     # These are the only figures if no client was ever answered, not even during the warm-up.
@@ -232,6 +241,7 @@ def _measure_comparison(model: Model, run: SweepRun) -> Row:
         "sizes": run.sizes,
         "delay_seconds": cluster.unit,
         **figures,
+        **({STRAY_LEADER: 1} if links.stray_leader else {}),
     }
 
 

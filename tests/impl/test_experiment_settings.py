@@ -118,7 +118,32 @@ def test_the_leader_is_at_its_site(spec):
 def test_a_leader_that_has_left_its_site_is_listed():
     network = f'{SITES}[places]\nfar = "leader"\n[[crashes]]\nnode = "far"\nduring = "1s.."'
     result = spectrace.run("raft", nodes=3, network=network, duration=3, **TIMED)
-    assert "places.far" in [entry.subject for entry in result.not_checked]
+    assert "places.far" in [entry.subject for entry in result.not_checked if not entry.intended]
+
+
+@pytest.mark.slow
+def test_a_figure_whose_leader_was_elsewhere_has_a_caveat(tmp_path):
+    placed = f'{SITES}[places]\nfar = "leader"\n'
+    (tmp_path / "stays.toml").write_text(placed)
+    (tmp_path / "moves.toml").write_text(f'{placed}[[crashes]]\nnode = "far"\nduring = "2s.."')
+    run = {"command": "run", "spec": "raft", "nodes": 3, "clients": 1, "duration": "4s"}
+    run["check"] = False
+    plan = {"measure": ["latency_median"], "plot": {"x": "warm_up", "y": "latency_median"}}
+    for name, strays in [("stays", False), ("moves", True)]:
+        run |= {"network": str(tmp_path / f"{name}.toml"), "warm_up": ["0s"] * strays + ["1s"]}
+        result = spectrace.sweep(plan | {"run": run}, jobs=1, strict=True)
+        result.save(tmp_path / "plot.svg")
+        for text in (str(result), (tmp_path / "plot.svg").read_text()):
+            assert ("leader elsewhere in 1 of 1" in text) == strays
+        assert result.exit == (20 if strays else 0)
+
+
+@pytest.mark.slow
+def test_a_comparison_may_remove_a_placed_leader():
+    keywords = {"network": f'{SITES}[places]\nfar = "leader"', "seed": 1, "jobs": 1}
+    result = spectrace.compare("raft", condition="leader_stops", strict=True, **keywords)
+    assert "(leader elsewhere in 1 of 1)" in str(result)
+    assert result.exit == 0
 
 
 @pytest.mark.slow

@@ -141,9 +141,10 @@ def count_attempts(backoff, stalls, answers):
     return attempts
 
 
-@pytest.mark.parametrize("stalls", [1, 2, 5])
-def test_a_time_out_learns_how_long_answers_take_and_forgets_it(stalls):
-    backoff = Backoff(limit=20)
+@pytest.mark.parametrize("stalls", [2, 4, 5])
+def test_a_patient_time_out_learns_how_long_answers_take_and_forgets_it(stalls):
+    assert count_attempts(Backoff(limit=20, is_patient=False), stalls, 100) >= 100
+    backoff = Backoff(limit=20, is_patient=True)
     assert count_attempts(backoff, stalls, 10) > 0
     assert count_attempts(backoff, stalls, 100) == 0
     count_attempts(backoff, 0, 30)
@@ -151,7 +152,7 @@ def test_a_time_out_learns_how_long_answers_take_and_forgets_it(stalls):
 
 
 def test_a_time_out_grows_with_each_attempt_up_to_its_limit():
-    backoff = Backoff(limit=3)
+    backoff = Backoff(limit=3, is_patient=False)
     assert [turn for turn in range(18) if backoff.note_stall()] == [0, 2, 5, 9, 13, 17]
 
 

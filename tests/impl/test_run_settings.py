@@ -147,6 +147,7 @@ def write_dial(folder: Path, settings: str) -> Path:
         ('timers.Turn = "9ms..999s"', {}, "Turn"),
         ('timers.Turn = { after = "9ms", resets = "Flip" }', {}, "timers.Turn.resets"),
         ('timers.Turn = { after = "9ms", backoff = 2 }', {}, "timers.Turn.backoff"),
+        ('timers.Turn = { after = "9ms", patient = true }', {}, "timers.Turn.patient"),
         ('peers = ["Hand", "Lamp"]', {}, "peers"),
         ("", {"faults": "leader"}, "--faults leader"),
         ("reliable = true", {"faults": "duplicate"}, "--faults duplicate"),

@@ -21,6 +21,7 @@ from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.loading import model_of
 from spectrace.core.interface.reports import DeclaredIn, format_not_checked, mark_intended
 from spectrace_impl.runtime.detector import check_used, takes_detector
+from spectrace_impl.runtime.protocol import parse_time
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
 if TYPE_CHECKING:
@@ -94,7 +95,7 @@ FLAGS: list[Flag | str] = [
         parse=parse_duration,
     ),
     Flag("--stop-early", "End the run once each --time-to has held."),
-    Flag("--warm-up TIME", "Measure only after this time.", parse=parse_duration),
+    Flag("--warm-up TIME", "Measure only after this time.", parse=parse_time),
     "Records and checks",
     Flag(
         "--record FILE",

@@ -48,6 +48,7 @@ CONDITIONS = {  # name: label
     "full_load": "full load",
     "stops": "machines stop one by one",
 }
+FAILOVERS = ("leader_stops", "partition", "stops")  # the conditions that remove the leader
 DELAY = 0.005  # the default network delay in seconds; all times below are in delays
 INTERVAL = 2.5  # mean time between two requests
 FIXED_DELAY_SHARE = 0.8  # the constant fraction of a delay; the rest is exponentially distributed
@@ -132,6 +133,9 @@ class MeasuredCluster(Simulator):
         if process.name not in shared:
             return node.address.name
         return f"machine{process.identities.index(node.address.identity) + 1}"
+
+    def is_warming_up(self) -> bool:
+        return self.begun is None
 
     def sync_time(self, node: SimulatedNode) -> float:
         if self.equal_delays:

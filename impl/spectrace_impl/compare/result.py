@@ -21,6 +21,7 @@ from typing import Any
 
 import msgspec
 
+from spectrace.experiments.sweeps.cells import describe_stray_leaders
 from spectrace.experiments.sweeps.means import compute_mean
 from spectrace.experiments.sweeps.result import Sweep, find_distinct_failures
 from spectrace.experiments.sweeps.table import (
@@ -118,11 +119,17 @@ class Comparison(Sweep):
                 continue
             if figure in OMITTED_IF_ZERO and not any(map(any, values.values())):
                 continue
-            means = map(compute_mean, values.values())
-            line = [label, *(format_quantity(mean, "") if mean else "" for mean in means)]
+            line = [label, *(self._format_mean(name, condition, values[name]) for name in values)]
             if len(values) > 1:
                 line.append(self._format_differences(family, condition, figure))
             yield line
+
+    def _format_mean(self, protocol: str, condition: str, values: list[float]) -> str:
+        if not (mean := compute_mean(values)):
+            return ""
+        runs = [x for x in self.rows if (x["spec"], x.get("condition")) == (protocol, condition)]
+        caveat = describe_stray_leaders(runs)
+        return format_quantity(mean, "") + (f" ({caveat})" if caveat else "")
 
     def _spec_lines(self) -> Iterator[list[str]]:
         """Yields the rows about the specs: length, states up to symmetry ("orbits"), and proof."""

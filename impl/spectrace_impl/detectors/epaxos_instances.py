@@ -2,15 +2,13 @@
 
 In EPaxos, each replica leads its own instances (slots for commands). If it fails, another one has
 to finish them with the action `Recover`. The spec allows that at any time, but replicas that all do
-so would disturb each other. So when the timer of `Recover` fires, only the lowest-numbered replica
-that is up acts, and only if an instance was already blocked at the previous firing.
-
-Under load, instances are blocked because their messages wait in queues, which taking them over
-would lengthen. So while all replicas are up, an instance is left to whoever leads it or
-has committed it. Only the first is taken over all the same, in case its messages never arrive.
+so would disturb each other. So when the timer of `Recover` fires, a replica acts only on instances
+that were already blocked at the previous firing, and only on two kinds: its own, for which it then
+stops asking a slow peer, and those for which it is the lowest-numbered other replica that is up.
+Each instance thus has two replicas that look after it, of which one may be slow.
 
 `now` and `before` are the snapshots at these two times. Each has the replica's variables, and the
-*pulses* (heartbeats) of its peers.
+*pulses* (heartbeats) of its peers, whose content does not matter here.
 """
 
 from typing import Any
@@ -37,41 +35,20 @@ def find_blocked(state: dict[str, Any]) -> list[int]:
     return uncommitted[:MAX_TAKEN_OVER]
 
 
-def pulse(state: dict[str, Any]) -> list[list[int]]:
-    """How many instances of each replica it knows, and the blocked ones that it does not lead."""
-    awaited = [i for i in find_blocked(state) if state["leads"][i] is None]
-    return [[count for _, count in sorted(state["known"].items())], awaited]
-
-
-def find_due(now: Snapshot) -> list[int]:
-    """Returns the first blocked instance, and those that nobody is about to finish."""
-    blocked = find_blocked(now.state)
+def find_due(now: Snapshot, me: Any) -> list[int]:
+    """Returns the blocked instances that this replica looks after."""
     replicas = len(now.state["known"])
-    # The pulse of an earlier release is 0, and says nothing.
-    pulses = [pulse(now.state), *filter(None, now.pulses.values())]
-    if len(pulses) < replicas:  # a leader may wait for the missing one
-        return blocked
-    return blocked[:1] + [
-        i
-        for i in blocked[1:]
-        if all(i in awaited or i // replicas >= known[i % replicas] for known, awaited in pulses)
-    ]
+    lower = {r for r in now.pulses if r < me}
+    return [i for i in find_blocked(now.state) if i % replicas == me or lower <= {i % replicas}]
 
 
 def skips_recovery(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Skip `Recover`?
-
-    Yes, unless an instance has been due for a whole interval and no lower-numbered replica is up.
-    """
-    return (
-        before is None
-        or any(r < me for r in now.pulses)
-        or not set(find_due(before)) & set(find_due(now))
-    )
+    """Skip `Recover`? Yes, unless one of these instances has been blocked for a whole interval."""
+    return before is None or not set(find_blocked(before.state)) & set(find_due(now, me))
 
 
 DETECTOR = Detector(
-    pulse=pulse,
+    pulse=lambda state: 0,
     unless={"Recover": skips_recovery},
-    choose={"Recover": lambda now, me, replicas: [{"i": i} for i in find_due(now)]},
+    choose={"Recover": lambda now, me, replicas: [{"i": i} for i in find_due(now, me)]},
 )

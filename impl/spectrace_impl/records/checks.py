@@ -160,6 +160,7 @@ class LineChecks:
         if as_received != as_sent:
             sent, received = (
                 f"{self._format_message(kind, fields)} from {source} to {target}"
+                + self._format_connection(fields)
                 for source, target, kind, fields in (as_sent, as_received)
             )
             raise LineRejected(
@@ -297,8 +298,10 @@ class LineChecks:
 
     def _format_copy(self, copy: Copy) -> str:
         target, kind, fields = copy
-        on = f" on connection {fields[-1]}" if self.follower.connections else ""
-        return f"{self._format_message(kind, fields)} to {target}{on}"
+        return f"{self._format_message(kind, fields)} to {target}{self._format_connection(fields)}"
+
+    def _format_connection(self, fields: tuple[Value, ...]) -> str:
+        return f" on connection {fields[-1]}" if self.follower.connections else ""
 
     # ── variables and clocks ──
 

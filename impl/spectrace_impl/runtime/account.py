@@ -168,10 +168,13 @@ def _list_idle_settings(plan: ClusterPlan) -> list[NotChecked]:
             is_steady = timer.backoff and not (timer.unless or timer.choose)
             conditions.append((f"timers.{name}.resets", is_foreign, f"a step of {process.name}"))
             conditions.append((f"timers.{name}.backoff", is_steady, "`unless` or a detector"))
+            is_limited = timer.is_patient and not timer.backoff
+            conditions.append((f"timers.{name}.patient", is_limited, "`backoff`"))
     return list_idle(conditions)
 
 
-def list_unused_links(links: Links) -> list[NotChecked]:
+def list_unused_links(links: Links, is_failover: bool = False) -> list[NotChecked]:
+    """is_failover: the experiment itself removes the leader."""
     rules = [rule for rule in links.network.rules if rule.name]
     idle = [(x.name, x not in links.used, "a message to which it applies") for x in rules]
     place = f"places.{links.network.leader_site}"
@@ -179,8 +182,10 @@ def list_unused_links(links: Links) -> list[NotChecked]:
     entries = list_idle(idle)
     if links.stray_leader:
         reason = f"later, {links.stray_leader} has led from elsewhere"
-        remedy = "lengthen the warm-up"
-        entries.append(NotChecked(Unchecked.CONFIGURATION, place, reason, remedy, intended=True))
+        remedy = "lengthen the warm-up, unless a fault is meant to move the leader"
+        entries.append(
+            NotChecked(Unchecked.CONFIGURATION, place, reason, remedy, None, is_failover)
+        )
     return entries
 
 

@@ -1,12 +1,14 @@
 """Adapts how long a node waits before it repeats something, for a timer with `backoff`.
 
-A fixed time-out is wrong for a slow peer: what it is still working on is sent again, which makes it
-slower yet. So, like TCP's, this time-out grows with each attempt, and follows the time of answers.
+Time is counted in *turns*, the expiries of the timer. In a *stalled* turn, the timer's `unless`
+sees no progress. After n attempts in a row, the node lets n stalled turns pass.
 
-It is counted in *turns*, the expiries of the timer. In a *stalled* turn, the timer's `unless` sees
-no progress. After a loss, a quick peer answers the repetition before the next turn, and the node
-learns little. But if it lets two stalled turns pass and sees progress in the third, the peer is
-slow, and the node is from then on willing to wait for nine. Quick answers gradually undo that.
+That is not enough for a slow peer: what it is still working on is sent again, which makes it slower
+yet. So a *patient* timer also follows the time of answers, like TCP's. After a loss, a quick peer
+answers the repetition before the next turn, and the node learns nothing. But if it lets two stalled
+turns pass and sees progress in the third, the peer is slow, and the node is from then on willing to
+wait for nine. Quick answers gradually undo that. The price is that a loss on a slow link is
+repaired late, which is why a timer has to ask for it.
 """
 
 from __future__ import annotations
@@ -22,15 +24,14 @@ class Backoff:
     """The time-out of one timer. `limit`: the most turns that it lets pass."""
 
     limit: int
+    is_patient: bool
     patience: float = 0.0  # the stalled turns to let pass before a first attempt
     attempts: int = 0  # since the last progress
     waited: int = 0  # the stalled turns since the last attempt or progress
 
     def note_progress(self) -> None:
-        if self.attempts:  # it may have been needless, which only a wait at the next stall shows
-            self.patience = max(self.patience, 1)
         self.patience *= DECAY
-        if self.waited:
+        if self.waited and self.is_patient:
             self.patience = max(self.patience, min(MARGIN * (self.waited + 1), self.limit))
         self.attempts = self.waited = 0
 

@@ -432,11 +432,9 @@ class Core:
             before = self.snapshots.get(key)
             sizes = self.plan.nodes.instance.sizes
             now = self.snapshots[key] = Snapshot(self.state, pulses(), sizes)
-            backoff = self.backoffs.setdefault(key, Backoff(timer.backoff))
+            backoff = self.backoffs.setdefault(key, Backoff(timer.backoff, timer.is_patient))
             if timer.unless and timer.unless(now, self.address.identity, before):
                 backoff.note_progress()
-                if name in self.plan.protocol.replaces_leader:  # the next failover must not wait
-                    del self.backoffs[key]
                 return []
             if not backoff.note_stall():
                 return []

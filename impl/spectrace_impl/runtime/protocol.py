@@ -104,6 +104,8 @@ class Timer:
     computed: Callable[[dict[str, Any], Any], float] | None = None
     # Does it run only while its action is enabled? A computed one does, also with another delay.
     waits_until_enabled: bool = False
+    # Does its backoff also follow the time of answers?
+    is_patient: bool = False
 
     def with_delay(self, delay: Delay) -> Timer:
         """The same timer with another delay."""

@@ -64,6 +64,7 @@ from spectrace_impl.runtime.protocol import (
 from spectrace_impl.settings import KEYS_OF_NETWORK, Table, parse_run_file
 
 TIMER_KEYS = ("after", "milliseconds", "resets", "resets_if", "each", "per", "unless", "backoff")
+TIMER_KEYS += ("patient",)
 OPERATIONS = ("acquire", "release", "commit", "read", "write")
 UNBOUNDED_UNLESS_ZERO = "unbounded unless 0"
 LEADS = "leads"
@@ -229,6 +230,7 @@ class RunFile:
         resets += tuple(x for x in own if x not in resets and find_named(x, resets))
         timer = replace(timer, resets=resets + timer.resets, each=table.get("each", bool, False))
         timer = replace(timer, backoff=table.get("backoff", int, 0))
+        timer = replace(timer, is_patient=table.get("patient", bool, False))
         if "per" in table.data:
             action = nodes.processes[self._find_process(table, name)].spontaneous[name]
             timer = replace(timer, per=table.names("per", dict(action.params), "parameter"))

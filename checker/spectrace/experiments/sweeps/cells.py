@@ -14,6 +14,7 @@ from typing import Any, TypeVar
 from spectrace.experiments.sweeps.kind import (
     CUT_WALKS,
     SIMULATED,
+    STRAY_LEADER,
     TIME,
     TIME_TO,
     UNANSWERED,
@@ -77,6 +78,8 @@ class Cell:
             caveats.append(_describe_unanswered(rows))
         if name.startswith("leaderless") and (n := _add_up(rows, "ends_leaderless")):
             caveats.append(f"no leader at the end in {n} of {len(rows)}")
+        if mean:
+            caveats.append(describe_stray_leaders(rows))
         if mean and not pooled and (figure := self.kind.figure(name)) and figure.samples:
             caveats.append(EARLIER)
         is_series = (figure := self.kind.figure(name)) and figure.is_series
@@ -169,6 +172,11 @@ def _read_axes(plan: SweepPlan, run: SweepRun, rows: list[Row]) -> Row:
 
 def _select(row: Row, names: Iterable[str]) -> Row:
     return {name: row[name] for name in names if row.get(name) is not None}
+
+
+def describe_stray_leaders(rows: Sequence[Row]) -> str:
+    count = _add_up(rows, STRAY_LEADER)
+    return f"leader elsewhere in {count} of {len(rows)}" if count else ""
 
 
 def _describe_gaps(rows: Sequence[Row], figure: str) -> str:

@@ -28,6 +28,7 @@ OMISSIONS = "not_checked"  # what its verdict does not cover; rows of earlier re
 SAMPLES = "samples"  # by the name of a distribution, such as "latency", its values in microseconds
 UNANSWERED = "unanswered"  # the figure, and the samples, of requests that count with their wait
 CUT_WALKS = "cut_walks"  # a figure that marks a run as unfinished
+STRAY_LEADER = "stray_leader"  # 1 if a leader was not where the network of the run has placed it
 TIME_TO = "time_to"  # a figure that is None if its condition has never held
 TIME = "time"  # of the samples of a series, whose values `SAMPLES` has under the name of its figure
 SIMULATED = ("run", "compare")  # the commands that simulate a cluster

@@ -63,6 +63,7 @@ class Measurement:
     # The time from each crash of the leader until there was a new one.
     leaderless: list[float] = field(default_factory=list)
     ends_leaderless: bool = False  # the last of these lasted until the end
+    has_stray_leader: bool = False  # one has led from another site than the network gives it
     steps: int = 0
     counts: Counter[str] = field(default_factory=Counter)
     dropped: int = 0  # by full inboxes

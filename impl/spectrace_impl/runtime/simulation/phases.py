@@ -108,12 +108,16 @@ class RunOptions:
     def records_itf(self) -> bool:
         return bool(self.record and self.record.name.endswith(".json"))
 
+    @property
+    def warm_up_seconds(self) -> float:
+        return arguments.validate_seconds(warm_up=self.warm_up or None) or 0.0
+
     def validate(self) -> FaultRates:
         """Raises UsageError for the mistakes that show without the spec."""
         arguments.check_numbers(0, seed=self.seed, explore=self.explore)
         arguments.check_numbers(0, MAX_CLIENTS, clients=self.clients)
         arguments.check_choices(WORKLOADS, workload=self.workload)
-        if self.seconds <= (arguments.validate_seconds(warm_up=self.warm_up) or 0.0):
+        if self.seconds <= self.warm_up_seconds:
             raise UsageError("--warm-up leaves nothing to measure", "the duration includes it")
         if self.stop_early and not self.time_to:
             raise UsageError("--stop-early needs a condition", "state it with --time-to")
@@ -189,7 +193,7 @@ def _make_metrics(plan: ClusterPlan, options: RunOptions) -> Metrics | None:
     sampled = {LEVEL: options.level, RATE: options.rate}
     times = []
     if any(sampled.values()):
-        start = arguments.validate_seconds(warm_up=options.warm_up) or 0.0
+        start = options.warm_up_seconds
         every = arguments.validate_seconds(sample_every=options.sample_every)
         times = list_sample_times(start, options.seconds, every)
     elif not any(given.values()):
@@ -276,7 +280,7 @@ def _play_timed(setup: Setup, recorder: Recorder | None) -> Simulator:
     cluster = make_cluster(recorder=recorder, shadow=shadow)
     if setup.budgets:
         cluster.spread_faults(setup.budgets, make_cluster(), options.seconds)
-    cluster.run(options.seconds, arguments.validate_seconds(warm_up=options.warm_up) or 0.0)
+    cluster.run(options.seconds, options.warm_up_seconds)
     return cluster
 
 

@@ -276,6 +276,9 @@ class Simulator:
             self.outcome.sample_times.append(time)
             self.metrics.sample(self.shadow, time - previous)
 
+    def is_warming_up(self) -> bool:
+        return self.now < self.outcome.measured.start
+
     def _end_warm_up(self) -> None:
         self.outcome.measured.restart(self.outcome)
         self._follow_metrics()
@@ -296,6 +299,7 @@ class Simulator:
         if self.former_leaders and not any(map(self.leads, self.nodes.values())):
             self.outcome.measured.add_open_period(self.outcome.seconds - self.leader_crashed_at)
         self.outcome.measured.finish(self.outcome, waits)
+        self.outcome.measured.has_stray_leader = bool(self.network.links.stray_leader)
         if self.shadow:
             self.outcome.witnesses = self.shadow.witnesses
         if self.shadow and self.metrics:
@@ -504,8 +508,8 @@ class Simulator:
             self.former_leaders = set()
             self.outcome.leaderless.append(self.now - self.leader_crashed_at)
         if self.plan.topology.leader_site and self.leads(node):
-            is_warm_up = self.now < self.outcome.measured.start
-            self.network.links.place_leader(ready.node, self.plan.protocol.one_machine, is_warm_up)
+            machine = self.plan.protocol.one_machine
+            self.network.links.place_leader(ready.node, machine, self.is_warming_up())
         if self.resets or (node.core and node.core.argument_timers):
             self._restart_timers(node, ready)
         if self.network.connections:
