@@ -3,9 +3,11 @@
 One run serves for both, since `validate -D` says which level is forbidden.
 """
 
+import json
 import os
 import random
 import shutil
+from pathlib import Path
 
 import pytest
 from tiers import chunks
@@ -261,3 +263,27 @@ def test_a_torn_line_before_a_restart_is_a_gap(network, tmp_path):
         result = spectrace.validate(spec, sorted(data.glob("*.ndjson")))
         assert result.verdict == "accept", str(result)
         assert f"lost after {file}:{last}" in list_reasons(result)["missing lines"]
+
+
+def test_unfinished_numbers_are_named_by_their_type(tmp_path):
+    spec, record = tmp_path / "lanes.spec", tmp_path / "run.ndjson"
+    spec.write_text(
+        "type Lane = 0..1\nprocess Lane\n    var laps: 0..999 = 0\n"
+        "    action Lap\n        require laps < 999\n        laps += 1\n"
+        "terminal: forall l: Lane. laps[l] == 999\ninstance two:\n"
+    )
+    spectrace.run(spec, duration=0.3, explore=0, record=record)
+    result = spectrace.validate(spec, record)
+    assert "Lane 0, Lane 1 have not finished" in str(result)
+    assert result.data()["unfinished"] == [{"name": "terminal", "ids": ["0", "1"]}]
+
+
+def test_a_receipt_on_another_connection_names_both_connections(tmp_path):
+    spec = Path(__file__).parents[1] / "released" / "specs" / "dialling.spec"
+    record = tmp_path / "run.ndjson"
+    spectrace.run(spec, duration=1, explore=0, record=record)
+    lines = [json.loads(line) for line in record.read_text().splitlines()]
+    next(line["received"] for line in lines if line.get("received"))["connection"] = 1
+    record.write_text("".join(json.dumps(line) + "\n" for line in lines))
+    text = str(spectrace.validate(spec, record))
+    assert "on connection 0, but is received as" in text and "on connection 1" in text

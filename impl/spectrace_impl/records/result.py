@@ -138,7 +138,7 @@ class RecordAnswer(Validated):
                 "spec": self._require_coverage().data(),
             },
             "unchecked": recorded.unchecked,
-            "unfinished": [goal._asdict() for goal in recorded.unfinished],
+            "unfinished": [goal.data() for goal in recorded.unfinished],
             "sampled": recorded.sampled,
             "clients": {
                 "requests": recorded.counts["invoke"],

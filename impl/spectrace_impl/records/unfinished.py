@@ -75,11 +75,21 @@ class OpenGoals:
         follower = self._replay.follower
         evaluator = Evaluator(follower.state, follower.log)
         cases: frozenset[Row] = frozenset()
+        unmet = []
         for goal in self._terminal if len(follower.started) == follower.processes else ():
             with suppress(DomainTooLarge, EvaluationError, LookupError):
-                cases |= evaluator.evaluate(goal.opened)
+                if rows := evaluator.evaluate(goal.opened):
+                    cases |= rows
+                    unmet.append(goal)
         display = Display(follower.instance)
         for name, rows in {"terminal": cases, **self._obligations.open}.items():
             if rows:
                 ids = sorted("/".join(map(display.value, row)) for row in rows if row)
-                yield OpenGoal(name, ids)
+                goals = [x for x in [*unmet, *self._obligations.goals] if x.name == name]
+                yield OpenGoal(name, ids, _name_range(goals))
+
+
+def _name_range(goals: list[LivenessGoal]) -> str:
+    """The declared name of the numbers that these goals are about, if there is one."""
+    names = {getattr(x.type, "declared", None) for goal in goals for x in goal.binders}
+    return (names.pop() if len(names) == 1 else None) or ""

@@ -379,7 +379,7 @@ class ClusterSummary:
             name: value for name, value in vars(self).items() if name not in ("check", "killed")
         }
         trace = JsonEncoder(self.check.instance).trace(self.check.trace)
-        unfinished = [goal._asdict() for goal in self.check.unfinished]
+        unfinished = [goal.data() for goal in self.check.unfinished]
         return plain | {"property": self.check.property, "trace": trace, "unfinished": unfinished}
 
 

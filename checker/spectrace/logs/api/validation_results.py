@@ -273,7 +273,7 @@ class LogReport(Validated):
             "scope": result.validation.list_scope_data(result),
             "totals": self._totals,
             "absent": self._absent,
-            "unfinished": [goal._asdict() for goal in self.unfinished],
+            "unfinished": [goal.data() for goal in self.unfinished],
             "guesses": self._list_guesses(),
             "coverage": self.coverage.data(),
             "diagnosis": self.diagnosis.data() if self.diagnosis else None,
@@ -411,7 +411,7 @@ class LogReport(Validated):
 
 
 def describe_goal(goal: OpenGoal, verbose: bool) -> str:
-    ids = goal.ids
+    ids = [f"{goal.type} {x}".lstrip() for x in goal.ids]
     if not verbose and len(ids) > MAX_IDS:
         ids = [*ids[:MAX_IDS], f"and {len(ids) - MAX_IDS:,} more"]
     if goal.name != "terminal":

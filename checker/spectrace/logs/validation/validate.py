@@ -102,6 +102,10 @@ class OpenGoal(NamedTuple):
 
     name: str
     ids: list[str]
+    type: str = ""  # the name of the ids' type, if they are plain numbers
+
+    def data(self) -> dict[str, Any]:
+        return {"name": self.name, "ids": self.ids}
 
 
 class Validation(ABC):
