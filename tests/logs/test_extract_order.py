@@ -96,3 +96,8 @@ def test_an_event_that_receives_and_sends_keeps_all_its_ids(tmp_path):
 def test_rotated_files_are_one_log_or_listed(extract, newer, older, order, listed):
     events, subjects = extract(CLOCK, {newer: "10:00:00 b\n", older: "10:00:00 a\n"})
     assert ("".join(ev for ev, _ in events), subjects) == (order, listed)
+
+
+def test_numbered_logs_that_the_rules_tell_apart_are_not_rotated(extract):
+    logs = {"raft.log.1": "10:00:00 a\n", "raft.log.2": "10:00:01 b\n"}
+    assert extract(f"{CLOCK}\nfile = 'log[.](?P<node>[0-9])'", logs)[1] == []

@@ -324,3 +324,13 @@ def test_no_number_of_keys_hides_an_unread_field(limit, listed, value, monkeypat
     result = spectrace.validate("lamps.spec", "log", strict=True)
     subjects = [x.subject for x in result.not_checked if x.kind == "field" and not x.intended]
     assert [x.removesuffix(".n") for x in subjects] == [listed] and result.exit == 20
+
+
+def test_entries_that_a_computed_key_reads_are_not_listed_in_a_long_log():
+    lines = [{"k": f"k{n}", "changed": {f"k{n}": n % 3}} for n in range(300)]
+    Path("log").write_text("".join(json.dumps(line) + "\n" for line in lines))
+    Path("last.spec").write_text("var last: 0..2 = 0\naction Put(v: 0..2)\n    last := v\n")
+    Path("binding.toml").write_text('[[event]]\nwhen = "true"\ndo = "Put(v = changed[k])"\n')
+    result = spectrace.validate("last.spec", "log")
+    assert result.verdict == "accept"
+    assert not [x.subject for x in result.not_checked if x.kind == "field"]

@@ -339,18 +339,20 @@ def test_the_hints_name_a_silent_close_and_a_process_that_never_logs(monkeypatch
     assert "no line is a step of Client" in alone and "silent `Quit` may close" in closing
 
 
-@pytest.mark.parametrize("presses", [1, 2])
-def test_ctrl_c_ends_a_search_of_a_followed_log_that_does_not_end(presses, monkeypatch):
-    def search_for_ever(*_):
-        for _ in range(presses):
-            signal.raise_signal(signal.SIGINT)
-        while presses == 1:
-            time.sleep(0.01)
-        pytest.fail("the second Ctrl-C was ignored")
+@pytest.mark.parametrize(("echo", "verdict"), [(0, "inconclusive"), (3600, "accept")])
+def test_a_second_ctrl_c_ends_the_search_of_a_followed_log(echo, verdict, monkeypatch):
+    """But `timeout` signals twice at once, which is one request to stop."""
+    search = Validation._search
 
-    monkeypatch.setattr(api, "FINISHING_SECONDS", 0 if presses == 1 else 3600)
-    monkeypatch.setattr(Validation, "_search", search_for_ever)
-    assert validate(ask("a", 1), follow=True).exit == 130
+    def press_twice(*arguments):
+        signal.raise_signal(signal.SIGINT)
+        signal.raise_signal(signal.SIGINT)
+        return search(*arguments)
+
+    monkeypatch.setattr(api, "ECHO_TIME", echo)
+    monkeypatch.setattr(Validation, "_search", press_twice)
+    result = validate(ask("a", 1), follow=True)
+    assert result.exit == 130 and (result.verdict == "accept") <= (verdict == "accept")
 
 
 def test_a_line_takes_the_fewest_silent_steps():

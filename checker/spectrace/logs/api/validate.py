@@ -14,12 +14,11 @@ log is read while it is written (`--follow`) and these sizes grow, the validatio
 
 from __future__ import annotations
 
-from _thread import interrupt_main
 from collections.abc import Callable, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass, replace
+from math import inf
 from pathlib import Path
-from threading import Timer
 from typing import Unpack
 
 from spectrace.core.interface.commands import hooks
@@ -63,7 +62,7 @@ from spectrace.logs.validation.validate import Validation
 INTERRUPTED = "it was interrupted"
 PROGRESS_SECONDS = 5
 STOPS = KeyboardInterrupt, TimeLimitExceeded, MemoryLimitExceeded
-FINISHING_SECONDS = 10  # after Ctrl-C, for the lines of a followed log that were read
+ECHO_TIME = 0.25  # `timeout` signals a process and then its group, which is one Ctrl-C
 SUSPECT_SECONDS = 2  # after a limit, to find why the suspect fails
 SUSPECT_BYTES = 50 << 20
 
@@ -218,8 +217,8 @@ def validate(
         running.validation.furthest.suspect_first()
         end = perf_counter() + SUSPECT_SECONDS
         with suppress(*STOPS), enforce_limits(end, memory_in_use() + SUSPECT_BYTES):
-            unfinished.hints = running.validation.list_costly()
             unfinished.suspect = describe_suspect(running.validation)
+            unfinished.hints = running.validation.list_costly()
     return unfinished
 
 
@@ -315,23 +314,21 @@ def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
     """Reads a growing log until Ctrl-C, until a line is rejected, or until a pipe ends."""
     if binding.per:  # before the wait for a first line
         check_sort(options.spec.require_model("`per`"), binding.per)
-    # The first Ctrl-C ends the log. The search may still finish the lines so far, if that is quick.
-    repetition = Timer(FINISHING_SECONDS, interrupt_main)
+    echo_ends = inf
     with closing(FollowedLog(options.traces[0])) as log:
 
         def end(*_: object) -> None:
+            """Ends the log. The search finishes its lines, unless it is stuck or this recurs."""
+            nonlocal echo_ends
             validation = options.progress.validation
             is_stuck = validation and validation.find_furthest().furthest.find_shown()[0]
-            if log.interrupted or is_stuck:
+            if is_stuck or perf_counter() >= echo_ends:
                 raise KeyboardInterrupt
             log.interrupted = True
-            repetition.start()
+            echo_ends = min(echo_ends, perf_counter() + ECHO_TIME)
 
         with handle_signal(SIGINT, end):
-            try:
-                return _validate_logs(binding, [log], options)
-            finally:
-                repetition.cancel()
+            return _validate_logs(binding, [log], options)
 
 
 def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:

@@ -319,7 +319,7 @@ def _group_rotated(readers: list[_LogReader], report: ExtractionReport) -> list[
         path: [((1, ""), r)] for path, r in given.items()
     }
     by_plain_name = {_remove_compression(x): x for x in given} | {x: x for x in given}
-    lacking = set[Path]()  # the logs of which only rotated files are given
+    lacking = set[Any]()  # the logs of which only rotated files are given
     for path, reader in given.items():
         if not (match := ROTATED.fullmatch(_remove_compression(path).name)):
             continue
@@ -332,10 +332,12 @@ def _group_rotated(readers: list[_LogReader], report: ExtractionReport) -> list[
             reader.main_log = given[main_log].path
             reader.tables = given[main_log].tables
         elif match["date"] or log.suffix[1:].isalpha():
-            if log in lacking:
+            # `file` may tell two nodes apart. By default it only takes the whole name.
+            key = log, *(x for x in reader.read_file_groups().values() if x != path.name)
+            if key in lacking:
                 problem = f"rotated files that count as different logs, since {log.name} is missing"
                 report.note("rotated", problem, reader.name)
-            lacking.add(log)
+            lacking.add(key)
     return [[r for _, r in sorted(match, key=lambda x: x[0])] for match in pieces.values()]
 
 
@@ -372,11 +374,11 @@ class _LogReader:
         self.tables: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
         self.time = 0.0  # of the last event
         self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
-        self.was_used = False  # a rule has matched the record before
+        self.was_read = True  # a rule has read the record before, which may be in another file
         self.open_line = 0  # the number of a last line without a line end
 
     def events(self) -> Iterator[ExtractedEvent]:
-        named = self._file_groups()
+        named = self.read_file_groups()
         records = TextRecords(self.rules)
         try:
             for record in records.read(self._text()):
@@ -416,7 +418,7 @@ class _LogReader:
             self.report.note(*self.groups.loss, place)
         if objects is None:
             self.report.unreadable.add(place, record.lines)
-        is_used = False
+        is_used = is_read = False
         for number, groups in enumerate(objects or (), 1):
             if objects and len(objects) > 1:
                 place = f"{self.name}:{record.number}#{number}"
@@ -430,7 +432,9 @@ class _LogReader:
             is_used = True
             index, fields = applicable
             self.report.matches[index] += 1
-            if event := self._apply_rule(self.rules.events[index], fields, groups, place):
+            rule = self.rules.events[index]
+            is_read |= bool(rule.give or rule.learn)  # other rules only ignore their lines
+            if event := self._apply_rule(rule, fields, groups, place):
                 yield event
         is_json = record.text.lstrip().startswith("{") and record.text.rstrip().endswith("}")
         if objects and self.open_line == record.number + record.lines - 1 and not is_json:
@@ -447,11 +451,11 @@ class _LogReader:
             self.report.note("joined", "lines in the middle of which another one begins", place)
         if "message repeated" in record.text and would_match(REPEATED.sub(r"\1", record.text)):
             self.report.note(*DROPPED, place)
-        elif "message" in record.text and self.groups.loss != DROPPED:
-            repeats_event = self.was_used and "last message repeated" in record.text
+        elif "message" in record.text and self.groups.loss != DROPPED and not is_read:
+            repeats_event = self.was_read and "last message repeated" in record.text
             if repeats_event or LOSS_NOTICE.search(record.text):
                 self.report.note(*DROPPED, place)
-        self.was_used = is_used
+        self.was_read = is_read
         if is_used:
             return
         # No rule applies. Report it if one would, after a small change of the line.
@@ -600,7 +604,7 @@ class _LogReader:
         self.time = event.time = event.fields["ts"] = seconds
         event.written_time = written
 
-    def _file_groups(self) -> dict[str, Any]:
+    def read_file_groups(self) -> dict[str, Any]:
         """The groups that `file` matches in the shortest matching suffix of the log's path."""
         if str(self.path) == "-":
             return dict.fromkeys(self.rules.file.groupindex)

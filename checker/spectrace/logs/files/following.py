@@ -139,8 +139,8 @@ class FollowedLog(Log):
     def _numbered_rows(self) -> Iterator[tuple[int, Raw]]:
         number = 0
         for position, row in enumerate(self._rows()):
-            if position >= self._most_rows:
-                if self.interrupted and self.follow:
+            if position >= self._most_rows and self.follow:
+                if self.interrupted:
                     return
                 self._most_rows = position + 1
             if row == NEXT_FILE:

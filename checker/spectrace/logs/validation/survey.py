@@ -377,19 +377,15 @@ def _judge_parts(
     prefix = f"{path}." if path else ""
     for n, (label, part) in enumerate(value.items() if is_object else shape.label_items(value)):
         part_matters = partial(_matters_within, matters, value, label if is_object else n)
-        part_path = f"{prefix}{label}" if is_object else path + ITEM
-        if part and type(part) in CONTAINERS:
-            label = shape.limit_label(label, shape.inner)
-            if label is OTHER and is_object and not done.is_map:
-                if count := shape.inner[label].take_all():
-                    yield prefix + LATE_KEYS, False, count
-                continue
+        is_nested = part and type(part) in CONTAINERS
+        label = shape.limit_label(label, shape.inner if is_nested else shape.counts)
+        # A declaration that covers the name of one late key must not cover the others.
+        name = LATE_KEYS if label is OTHER else label
+        part_path = f"{prefix}{name}" if is_object else path + ITEM
+        if is_nested:
             inner = done.parts[ITEM if done.is_map else label]
             yield from _judge_parts(part, shape.inner[label], inner, part_matters, part_path)
             continue
-        label = shape.limit_label(label, shape.counts)
-        if label is OTHER and is_object and not done.is_map:  # no one of these stands for the rest
-            done.judged[label] = prefix + LATE_KEYS, False
         if label not in done.judged:
             # The first item of a tuple such as ["send", to, id] often says what the others are.
             place = part_path if is_object else (part_path, n, type(value[0]) is str and value[0])
