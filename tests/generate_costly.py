@@ -41,7 +41,9 @@ PROMISED = (
     "proofs/test_lemma_kinds.py::",
     "proofs/test_message_lemmas.py::test_each_kind_of_lemma_is_found",
     "proofs/test_proved_specs.py::test_a_known_bug_breaks_the_proof",
-    "proofs/test_proved_specs.py::test_the_proof_goes_through",
+    "proofs/test_proved_specs.py::test_the_proof_goes_through[multi_paxos-",
+    "proofs/test_proved_specs.py::test_the_proof_goes_through[paxos-",
+    "proofs/test_proved_specs.py::test_the_proof_goes_through[raft-",
     "protocols/test_traces.py::test_rejected",  # its snapshots must all be in one tier
     "test_docs.py::",
 )
