@@ -4,10 +4,11 @@ import json
 import random
 import re
 from collections import Counter
+from itertools import product
 from unittest.mock import Mock
 
 import pytest
-from tiers import long
+from tiers import long, split_seeds
 
 import spectrace
 from spectrace.cli import run
@@ -282,3 +283,79 @@ def test_an_accepted_history_is_audited_and_explained(tmp_path, monkeypatch):
     assert spectrace.linearizable(path, isolation="serializable", audit=False).verdict == "accept"
     with pytest.raises(AuditError, match="reads another value"):
         spectrace.linearizable(path, isolation="serializable")
+
+
+def draw_database_history(rng, level, count):
+    """The events of a store of registers that has exactly the guarantees of a level."""
+    prefix, _, base = level.rpartition("+")
+    states, written, seen, running, events = [{}], [], Counter(), {}, []
+    keys = "wxyz"[: rng.randint(2, 4)]
+    values = rng.choice([None, None, None, 6]) if count < 9 else None
+    while count or running:
+        process = rng.randrange(4)
+        if process not in running and count:
+            count -= 1
+            steps = [[rng.choice("rw"), key, None] for key in rng.sample(keys, rng.randint(1, 2))]
+            steps += [["w", steps[0][1], None]] if rng.random() < 0.3 else []
+            for n, step in enumerate(steps):
+                step[2] = None if step[0] == "r" else (3 * len(events) + n) % (values or 10**6)
+            oldest = {"strong": len(written), "strong-session": seen[process], "": 0}[prefix]
+            running[process] = steps, max(oldest, len(written) - rng.randrange(4))
+            events.append({"process": process, "type": "invoke", "f": "txn", "value": steps})
+        elif process in running:
+            asked, start = running.pop(process)
+            own = {key: value for kind, key, value in asked if kind == "w"}
+            steps = []
+            for kind, key, value in asked:
+                at = rng.randint(start, len(written)) if base == "read-committed" else start
+                steps.append([kind, key, states[at].get(key) if kind == "r" else value])
+            checked = {"read-committed": (), "snapshot-isolation": own}.get(
+                base, [key for _, key, _ in asked if own]
+            )
+            commits = not any(key in other for key in checked for other in written[start:])
+            if commits:
+                states.append(states[-1] | own)
+                written.append(own)
+                seen[process] = len(written)
+            outcome = (
+                {"type": "ok", "value": steps} if commits else {"type": "fail", "value": asked}
+            )
+            events.append({"process": process, "f": "txn", **outcome})
+    return events
+
+
+PREFIXES = ("", "strong-session", "strong")
+FORBIDDEN_FROM = {"G0": 0, "G1c": 0, "G-single": 1, "G-nonadjacent": 1, "G2-item": 2}
+
+
+def is_forbidden(name, prefix, base):
+    name, order = re.fullmatch("(.*?)(-process|-realtime|)", name).groups()
+    has_order = ("", "-process", "-realtime").index(order) <= prefix
+    return has_order and FORBIDDEN_FROM.get(name, 3) <= base
+
+
+def check_names(seeds, path):
+    names = Counter()
+    levels = list(product(range(3), range(3)))
+    for seed in seeds:
+        rng = random.Random(seed)
+        prefix, base = rng.choice(levels[:-1])
+        known = f"{PREFIXES[prefix]}+{LEVELS[base]}"
+        write_events(path, draw_database_history(rng, known, rng.choice([8, 20, 60])))
+        for asked in (x for x in levels if x[0] >= prefix and x[1] >= base):
+            level = f"{PREFIXES[asked[0]]}-{LEVELS[asked[1]]}".lstrip("-")
+            level = "strict-serializable" if asked == (2, 2) else level
+            data = spectrace.linearizable(path, isolation=level).data()
+            anomaly = data.get("anomaly") or (data.get("witness") or {}).get("anomaly")
+            assert data["verdict"] != "reject" or asked != (prefix, base), (seed, known)
+            for name in [anomaly["name"], *anomaly["counts"]] if anomaly else ():
+                assert not is_forbidden(name, prefix, base), (seed, known, level, name)
+            names.update([anomaly["name"]] if anomaly else [])
+    return names
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", split_seeds(5, 600, in_ci=120), ids=str)
+def test_no_anomaly_is_named_that_the_database_forbids(seeds, tmp_path):
+    names = check_names(seeds, tmp_path / "h.ndjson")
+    assert len(names) > 3 and names["unclassified"] < names.total() / 10

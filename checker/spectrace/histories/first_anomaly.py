@@ -36,7 +36,7 @@ def find_first_anomaly(
         members = {*found.transactions}
         guess = max((n for n, x in enumerate(ended) if x in members), default=0)
         start = max(0, guess - NEAR)
-        is_alone = bool(found.cycle) and found.counts.total() == 1
+        is_alone = bool(found.cycle) and found.counts.total() == 1 and not found.has_others
         if is_alone or not (moves_left and 0 < start < MAX_EARLIER):
             break
         if (earlier := _decide_part(ended[: start + 1], writers, decide)) is None:

@@ -52,6 +52,8 @@ class Dependency(NamedTuple):
     key: Any
     is_inferred: bool = False
     """Does it rest on an order of two writes that no read shows?"""
+    forced_by: str | None = None
+    """An isolation level that allows no other order of these writes, if one is known."""
 
 
 @dataclass
@@ -73,9 +75,29 @@ class Anomaly(Exception):
     is_shortest: bool = True
     """False if the search for a shorter cycle reached its limit."""
     counts: Counter[str] = field(default_factory=Counter)
-    """By name, the cycles of its graph that were found to share no transaction."""
+    """By name, the certain cycles of its graph that were found to share no transaction."""
+    has_others: bool = False
+    """Does its graph have further such cycles, certain or not?"""
     last: Transaction | None = None
     """The one whose response has made the history wrong, if that was looked for."""
+
+    @property
+    def prefix(self) -> str:
+        """That of the levels which have all edges of the cycle."""
+        kinds = {edge.kind for edge in self.cycle}
+        return next((prefix for prefix, kind in PREFIXES.items() if kind in kinds), "")
+
+    @property
+    def full_level(self) -> str:
+        """Like `level`, with the prefix."""
+        return self.prefix + self.level
+
+    @property
+    def is_certain(self) -> bool:
+        """Does the cycle alone show that the history lacks the weakest level that forbids it?"""
+        implied = (SNAPSHOT_ISOLATION, self.prefix + SNAPSHOT_ISOLATION)
+        inferred = [edge for edge in self.cycle if edge.is_inferred]
+        return all(self.level != READ_COMMITTED and x.forced_by in implied for x in inferred)
 
 
 def name_cycle(cycle: list[Dependency], is_shortest: bool = True) -> Anomaly:

@@ -27,7 +27,7 @@ is a shortcut where choices are many.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from functools import cache, partial
 from itertools import accumulate, filterfalse, pairwise, product
 from operator import itemgetter
@@ -83,10 +83,6 @@ def decide_level(
     sessions = list_sessions(transactions) if order == PROCESS else []
     search_strictly = partial(_find_strict_execution, transactions, sessions, initial)
     find_strict = cache(lambda: search_strictly(MAX_CONFIGURATIONS))
-    # If every choice of sources has an anomaly, the mildest is reported: the one that the fewest
-    # levels forbid. An anomaly's `level` is the weakest that forbids it, and LEVELS begins with the
-    # weakest. Between choices, this list holds only the mildest so far.
-    mildest: list[tuple[_History, Anomaly]] = []
     is_ambiguous = any(len(read.sources) > 1 for key in keys for read in key.reads)
     # The first strict search is kept short: where many transactions overlap, it is by far harder
     # than the search for cycles.
@@ -95,25 +91,84 @@ def decide_level(
     if has_many_choices and (execution := search_strictly(first_limit)):
         return execution
     try:
-        for readers in _choose_sources(keys, len(transactions)):
-            history = _History(transactions, keys, readers, deadline, find_strict)
-            anomaly = history.check(level)
-            if anomaly is None:
-                return history.strict or Execution(initial, history.list_order())
-            mildest.append((history, anomaly))
-            mildest = [max(mildest, key=lambda pair: LEVELS.index(pair[1].level))]
+        history, anomaly = _check_sources(transactions, keys, deadline, find_strict, level)
     except TooManyOrders:
         if execution := find_strict():
             return execution
         raise
-    history, anomaly = mildest[0]
-    if is_ambiguous or any(edge.kind == order for edge in anomaly.cycle):
-        return anomaly
-    # An anomaly that a weaker level forbids as well says more.
-    weaker = (history.check(other, solve=False) for other in LEVELS[: LEVELS.index(anomaly.level)])
-    shown = next(filter(None, weaker), anomaly)
-    shown.counts = anomaly.counts | shown.counts
-    return shown
+    if anomaly is None:
+        return history.strict or Execution(initial, history.list_order())
+    if not (is_ambiguous or anomaly.prefix):
+        # An anomaly that a weaker level forbids as well says more.
+        for other in LEVELS[: LEVELS.index(anomaly.level)]:
+            if weaker := history.check(other, solve=False):
+                weaker.counts |= anomaly.counts
+                anomaly, level = weaker, other
+                break
+    check = partial(_check_sources, transactions, keys, deadline, _give_up)
+    return _confirm_name(anomaly, level, check, is_ambiguous)
+
+
+def _give_up() -> None:
+    raise TooManyOrders
+
+
+def _check_sources(
+    transactions: list[Transaction],
+    keys: list[KeyVersions],
+    deadline: float | None,
+    find_strict: Callable[[], Execution | None],
+    level: str,
+) -> tuple[_History, Anomaly | None]:
+    """Returns a choice of sources without an anomaly, or else the one with the mildest.
+
+    That is the anomaly that the fewest levels forbid.
+    """
+    mildest: list[tuple[_History, Anomaly]] = []
+    for readers in _choose_sources(keys, len(transactions)):
+        history = _History(transactions, keys, readers, deadline, find_strict)
+        anomaly = history.check(level)
+        if anomaly is None:
+            return history, None
+        mildest = [max([*mildest, (history, anomaly)], key=lambda x: LEVELS.index(x[1].level))]
+    return mildest[0]
+
+
+def _confirm_name(
+    anomaly: Anomaly,
+    level: str,
+    check: Callable[[str], tuple[_History, Anomaly | None]],
+    is_ambiguous: bool = False,
+) -> Anomaly:
+    """Returns an anomaly of a violated level whose name accuses no level that holds.
+
+    The search for a serial order may force an order of two writes, and so arrive at a G1c, although
+    read committed holds with the other order. So the weakest level that forbids the anomaly is
+    checked too. If it holds, a cycle is taken from the order of writes that shows this.
+    """
+    counts = Counter[str]() if is_ambiguous else anomaly.counts
+    has_others = anomaly.has_others
+    satisfied: dict[str, _History] = {}
+    try:
+        while (is_ambiguous or not anomaly.is_certain) and anomaly.full_level != level:
+            weakest = anomaly.full_level
+            if weakest not in satisfied:
+                history, found = check(weakest)
+                if found:
+                    level = weakest
+                    anomaly = anomaly if found.full_level == level else found
+                    continue
+                satisfied[weakest] = history
+            others = (x.check_in_order(level, satisfied) for x in satisfied.values())
+            if not (found := next(filter(None, others), None)):
+                raise TooManyOrders  # each order has a cycle, but perhaps of another kind
+            anomaly = found
+    except TooManyOrders:
+        if anomaly.cycle:
+            anomaly.name, anomaly.description = "unclassified", "cycle of dependencies"
+    anomaly.counts = counts | Counter([anomaly.name])
+    anomaly.has_others = has_others
+    return anomaly
 
 
 def decide_strictly(
@@ -123,18 +178,16 @@ def decide_strictly(
 
     Without `solve`, it only looks for an anomaly.
     """
-
-    def give_up() -> None:
-        raise TooManyOrders
-
     try:
         keys = find_versions(transactions, initial)
         if any(len(read.sources) > 1 for key in keys for read in key.reads):
             return None
         (readers,) = _choose_sources(keys, len(transactions))
-        history = _History(transactions, keys, readers, None, give_up)
-        if anomaly := history.check(f"strong-{SERIALIZABLE}", solve):
-            return anomaly
+        history = _History(transactions, keys, readers, None, _give_up)
+        level = f"strong-{SERIALIZABLE}"
+        if anomaly := history.check(level, solve):
+            check = partial(_check_sources, transactions, keys, None, _give_up)
+            return _confirm_name(anomaly, level, check)
         return Execution(initial, history.list_order()) if solve else None
     except Anomaly as direct:
         return direct
@@ -201,6 +254,8 @@ class _History:
         self.deadline = deadline
         self._find_strict = find_strict
         self.strict: Execution | None = None  # if `check` has needed one
+        self._position: dict[Transaction, int] = {}  # of each commit, if their order is given
+        self._satisfied: Collection[str] = ()
         # A transaction with an unknown outcome is taken to have committed only if a read has seen
         # its write. The keys of `by_source` are the writers that were read from.
         self.committed = {t for t in transactions if t.status == "ok"}
@@ -237,19 +292,31 @@ class _History:
             return None
         return order_runs(graph, groups, self.transactions, self.deadline, self._is_strict)
 
+    def check_in_order(self, level: str, satisfied: Collection[str]) -> Anomaly | None:
+        """Checks a level with the order of writes that an earlier `check` has found.
+
+        Cycles that one of the satisfied levels forbids are ignored.
+        """
+        self._position = self._position or {t: n for n, t in enumerate(self.list_order())}
+        self._satisfied = satisfied
+        return self.check(level, solve=False)
+
     def _add_real_time(self, graph: DependencyGraph, groups: list[list[Run]]) -> None:
         graph.add_moments(self.committed)
         for group in groups if graph.level != READ_COMMITTED else ():
             for older, newer in list_entangled(group):
-                for edge in older.precede(newer):
+                is_timed = newer.first and older.first_end < newer.first.operation.call
+                forced_by = f"strong-{SNAPSHOT_ISOLATION}" if is_timed else None
+                for edge in older.precede(newer, forced_by=forced_by):
                     graph.add(edge)
 
     def _find_anomaly(self, graph: DependencyGraph) -> Anomaly | None:
         """Lost updates are the shortest cycles, and were found without the graph."""
-        found = graph.find_anomaly()
+        found = graph.find_anomaly(self._satisfied)
         for anomaly in self._lost_updates[:1]:
             anomaly.counts = Counter({anomaly.name: len(self._lost_updates)})
             anomaly.counts |= found.counts if found else Counter()
+            anomaly.has_others = bool(found and found.has_others)
             return anomaly
         return found
 
@@ -281,6 +348,16 @@ class _History:
         observed = set(key.observed)
         unordered = [w for w in key.writers if w in self.committed and w not in observed]
         steps = list(pairwise([None, *key.observed]))
+        if self._position:
+            ordered = sorted(unordered, key=self._position.__getitem__)
+            versions = [
+                Run(key.key, w, w, readers.get(w, [])) for w in [None, *key.observed, *ordered]
+            ]
+            for older, newer in pairwise(versions):
+                is_inferred = older.last not in observed and newer.first not in older.readers
+                for edge in older.precede(newer, is_inferred and older.last is not None):
+                    graph.add(edge)
+            return []
         successors = {}
         if graph.level != READ_COMMITTED:
             successors = _find_successors(key, readers, set(unordered), self._lost_updates)
@@ -317,7 +394,7 @@ class _History:
             x for x in others if not (graph.timed and x.first and x.first.operation.call > end)
         ]
         for run in early + stale:
-            for edge in initial.precede(run, is_inferred=initial.last in preceded):
+            for edge in initial.precede(run, initial.last in preceded, SNAPSHOT_ISOLATION):
                 graph.add(edge)
         return others
 
@@ -345,7 +422,7 @@ def _find_successors(
                 and (rival := successors.setdefault(source, reader)) is not reader
             ):
                 # Either order of the two rivals gives a cycle, so one of them is shown.
-                overwrites = Dependency("ww", rival, reader, key.key, is_inferred=True)
-                misses = Dependency("rw", reader, rival, key.key, is_inferred=True)
+                overwrites = Dependency("ww", rival, reader, key.key, True, SNAPSHOT_ISOLATION)
+                misses = Dependency("rw", reader, rival, key.key, True, SNAPSHOT_ISOLATION)
                 lost_updates.append(name_cycle([overwrites, misses]))
     return successors

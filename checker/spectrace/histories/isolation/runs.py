@@ -64,13 +64,15 @@ class Run:
     last_call: int = 0
     """The latest call among them. It has not ended before that."""
 
-    def precede(self, other: Run, is_inferred: bool = True) -> Iterator[Dependency]:
+    def precede(
+        self, other: Run, is_inferred: bool = True, forced_by: str | None = None
+    ) -> Iterator[Dependency]:
         """Yields the dependencies that arise if this run comes before another."""
         assert other.first is not None
         if self.last is not None:
-            yield Dependency("ww", self.last, other.first, self.key, is_inferred)
+            yield Dependency("ww", self.last, other.first, self.key, is_inferred, forced_by)
         for reader in self.readers:
-            yield Dependency("rw", reader, other.first, self.key, is_inferred)
+            yield Dependency("rw", reader, other.first, self.key, is_inferred, forced_by)
 
 
 Pair = tuple[Run, Run]
