@@ -48,7 +48,7 @@ def test_a_lasso_names_its_condition(tmp_path: Path, name: str, equals: str) -> 
     resumed = spectrace.explorer(spec, start=tmp_path / "lasso.json")
     for text in (str(result), read_words(result.html()), str(run), str(resumed)):
         assert f"`hand {equals} 1` is true after step 1" in text
-        assert f"for n = 3, `hand {equals} n` stays false from step 1 on" in text
+        assert f"for n = 3, `hand {equals} n` stays false from the start" in text
         assert "steps 2 to 3 repeat forever" in text and "Arrives is false" in text
     assert run.diagram(title="").loop == 1
     assert "3  Turn\n     hand: 2 → 1" in str(spectrace.show(tmp_path / "lasso.json"))
@@ -94,7 +94,7 @@ def test_what_is_said_of_a_random_lasso_is_true() -> None:
 
 
 @pytest.mark.slow
-def test_a_failed_induction_may_be_unreachable() -> None:
+def test_a_failed_induction_opens_with_its_marked_values() -> None:
     spec = """protocol ship
 message Paid
 single process Till
@@ -109,8 +109,10 @@ single process Store
 invariant PaidFirst: shipped implies paid
 instance one:
 """
-    words = read_words(spectrace.prove(spec).html())
-    for part in ("may be unreachable", "first state is unreachable", "hint: a lemma", "* paid"):
+    page = spectrace.prove(spec).html()
+    words = read_words(page)
+    assert '"start":0' in page and "may be unreachable" not in words
+    for part in ("first state is unreachable", "hint: a lemma", "* paid"):
         assert part in words
     assert "* in the network: Paid" in words
 

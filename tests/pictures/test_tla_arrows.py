@@ -319,3 +319,56 @@ def test_values_show_what_they_gain_and_lose(
     body = f'VARIABLE x\nM(n) == [n |-> n, t |-> "{text}"]\nInit == x = {old}\nNext == x\' = {new}'
     (effect,) = draw(tmp_path, body, "Next").steps[0].list_effects()
     assert effect.text.replace("[n |-> ", "M(").replace(f', t |-> "{text}"]', ")") == expected
+
+
+def list_lanes(diagram: Diagram) -> list[str | None]:
+    return [step.event.process for step in diagram.steps]
+
+
+@pytest.mark.parametrize("syncs", ["[disk EXCEPT ![p] = 1]", "disk"], ids=["disk", "nothing"])
+@pytest.mark.parametrize("left", [r"out \ {m}", "out"], ids=["moved", "copied"])
+def test_own_collections_are_no_channels(tmp_path: Path, syncs: str, left: str) -> None:
+    body = rf"""VARIABLES out, net, kept, disk, n
+Init == out = {{}} /\ net = {{}} /\ kept = <<{{}}, {{}}>> /\ disk = <<0, 0>> /\ n = <<0, 0>>
+Queue(p) == /\ out' = {{[src |-> p, dst |-> 3 - p]}} /\ n' = [n EXCEPT ![p] = 1]
+            /\ UNCHANGED <<net, kept, disk>>
+Flush(p) == \E m \in out : /\ m.src = p /\ out' = {left} /\ net' = {{m}} /\ disk' = {syncs}
+                           /\ UNCHANGED <<kept, n>>
+Keep(p) == \E m \in net : /\ m.dst = p /\ net' = net \ {{m}} /\ kept' = [kept EXCEPT ![p] = {{m}}]
+                          /\ UNCHANGED <<out, disk, n>>
+Tally(p) == \E m \in kept[p] : n' = [n EXCEPT ![p] = 2 + m.src] /\ UNCHANGED <<out, net, kept, disk>>
+Next == \E p \in 1..2 : Queue(p) \/ Flush(p) \/ Keep(p) \/ Tally(p)"""
+    diagram = draw(tmp_path, body, "Queue(1)", "Flush(1)", "Keep(2)", "Tally(2)")
+    assert list_lanes(diagram) == ["1", "1", "2", "2"]
+    assert list_arrows(diagram) == {("1", 2, "2", 3)}
+
+
+def test_no_process_is_invented(tmp_path: Path) -> None:
+    body = r"""CONSTANT Disk
+VARIABLES net, blocks, left, right, lock
+Init == net = {} /\ blocks = [d \in Disk |-> {}] /\ left = 0 /\ right = 0 /\ lock = 0
+Ask(op) == net' = {[op |-> op, at |-> CHOOSE d \in Disk : TRUE]} /\ lock' = lock + 1
+Left == Ask("put") /\ left' = 1 /\ UNCHANGED <<blocks, right>>
+Right == Ask("get") /\ right' = 1 /\ UNCHANGED <<blocks, left>>
+Put == \E m \in net : /\ m.op = "put" /\ net' = (net \ {m}) \cup {[op |-> "ok"]}
+                      /\ blocks' = [blocks EXCEPT ![m.at] = {<<7>>}] /\ UNCHANGED <<left, right, lock>>
+Get == \E m \in net : /\ m.op = "get" /\ UNCHANGED <<blocks, left, right, lock>>
+                      /\ \E b \in blocks[m.at] : net' = (net \ {m}) \cup {[op |-> b]}
+Done == [op |-> "ok"] \in net /\ left' = 2 /\ UNCHANGED <<net, blocks, right, lock>>
+Next == Left \/ Right \/ Put \/ Get \/ Done"""
+    steps = "Left", "Put", "Done", "Right", "Get"
+    diagram = draw(tmp_path, body, *steps, config="CONSTANT Disk = {d}")
+    assert list_lanes(diagram) == [None, "d", None, None, None] and not diagram.arrows
+
+
+def test_a_message_that_is_marked_as_lost(tmp_path: Path) -> None:
+    body = r"""VARIABLES net, n
+Init == net = <<>> /\ n = <<0, 0>>
+Send(p, k) == /\ net' = [m \in DOMAIN net \cup {[k |-> k]} |-> IF m.k = k THEN k ELSE net[m]]
+              /\ n' = [n EXCEPT ![p] = @ + 1]
+Take(p) == \E m \in DOMAIN net : /\ net[m] = 1 /\ net' = [net EXCEPT ![m] = 0]
+                                 /\ n' = [n EXCEPT ![p] = 9]
+Next == \E p \in 1..2 : Take(p) \/ \E k \in {-1, 1} : Send(p, k)"""
+    diagram = draw(tmp_path, body, "Send(1, 1)", "Send(1, -1)", "Take(2)")
+    assert list_arrows(diagram) == {("1", 1, "2", 3)}
+    assert next(diagram.steps[1].list_effects()).text == "net[[k |-> -1]]: (none) → -1"

@@ -4,7 +4,7 @@ It follows the formula down to the atoms that decide it. `asked leads_to served`
 `always (not asked or eventually served)`, so it finds a position at which the body is false:
 
     `asked` is true after step 2
-    `served` stays false from step 2 on
+    `served` stays false from the start
 
 Position n is the state after n steps.
 """
@@ -74,6 +74,9 @@ def explain_formula(
             case Atom():
                 if how == "recurs" and all(holds(part, n) == value for n in future):
                     how = "stays"
+                # It may have had this value long before it matters.
+                while how == "stays" and at and not part.is_action and holds(part, at - 1) == value:
+                    at -= 1
                 yield _describe_atom(name(part), value, at + part.is_action, how)
             case Not():
                 yield from explain(part.body, at, how)

@@ -42,7 +42,8 @@ def _are_bags(old: Value, new: Value) -> bool:
     had, has = dict(old), dict(new)
     counts = [(key, had.get(key, 0), has.get(key, 0)) for key in had | has]
     is_counted = all(is_record(key) and type(a) is type(b) is int for key, a, b in counts)
-    return is_counted and had.keys() != has.keys() and all(abs(a - b) < 2 for _, a, b in counts)
+    is_counted = is_counted and all(min(a, b) >= 0 and abs(a - b) < 2 for _, a, b in counts)
+    return is_counted and had.keys() != has.keys()
 
 
 class TlaDisplay:

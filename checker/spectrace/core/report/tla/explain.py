@@ -52,8 +52,8 @@ from spectrace.core.tla.semantics.terms import LITERALS, NAMES, Kind, Location, 
 from spectrace.core.tla.semantics.values import Function, State, Value
 
 MAX_VALUE_LENGTH = 200
-MAX_PARTS = 12  # of a disjunction, of which all are false
-MAX_BRANCHINGS = 2  # nested disjunctions whose parts are all explained
+MAX_PARTS = 12  # of a false disjunction or a true conjunction
+MAX_BRANCHINGS = 2  # of these, nested, whose parts are all explained
 MAX_INSTANCES = 200  # of one action, among which the guards are compared
 MAX_NAMED_INSTANCES = 4
 MAX_MISSES = 3  # nearest misses that are listed
@@ -146,10 +146,10 @@ class TlaExplainer:
             return replace(outer, parts=reason.parts, bindings=reason.bindings)
         return replace(outer, parts=[reason])
 
-    def _explain_body(self, term: Term, truth: bool, scope: Scope) -> Reason:
-        """Explains a term like `_explain`, but shows a false conjunction by its false conjunct."""
+    def _explain_body(self, term: Term, truth: bool, scope: Scope) -> list[Reason]:
+        """Explains a term like `_explain`, but shows a conjunction by the conjuncts that decide."""
         reason = self._explain(term, truth, scope, None)
-        return reason.parts[0] if term.kind is Kind.AND and reason.parts else reason
+        return reason.parts if term.kind is Kind.AND and reason.parts else [reason]
 
     def _fill(self, reason: Reason, term: Term, scope: Scope) -> None:
         """Adds the parts or the values that decide a term."""
@@ -162,7 +162,7 @@ class TlaExplainer:
                 reason.parts = [
                     self._explain_part(term, i, truth, scope) for i in islice(deciding, 1)
                 ]
-            case Kind.OR if scope.branchings < MAX_BRANCHINGS:
+            case Kind.AND | Kind.OR if scope.branchings < MAX_BRANCHINGS:
                 inner = replace(scope, branchings=scope.branchings + 1)
                 numbers = range(min(len(operands), MAX_PARTS))
                 reason.parts = [self._explain_part(term, i, truth, inner) for i in numbers]
@@ -170,13 +170,13 @@ class TlaExplainer:
                 premise = self._start(operands[0].location, operands[0], True)
                 if operands[0].kind not in CONNECTIVES:
                     self._fill(premise, operands[0], scope)
-                reason.parts = [premise, self._explain_body(operands[1], False, scope)]
+                reason.parts = [premise, *self._explain_body(operands[1], False, scope)]
             # One element decides a false `\A` or a true `\E`.
             case Kind.FORALL | Kind.EXISTS if truth == (term.kind is Kind.EXISTS):
                 self._fill_witness(reason, term, scope)
             case Kind.IF:
                 branch = operands[1] if self._holds(operands[0], scope) else operands[2]
-                reason.parts = [self._explain_body(branch, truth, scope)]
+                reason.parts = self._explain_body(branch, truth, scope)
             case Kind.NOT if operands[0].kind in CONNECTIVES:
                 reason.parts = [self._explain(operands[0], not truth, scope, None)]
             case Kind.NOT:
@@ -205,7 +205,7 @@ class TlaExplainer:
                 if body.kind is quantifier.kind:
                     self._fill_witness(reason, body, inner)
                 else:
-                    reason.parts = [self._explain_body(body, reason.truth, inner)]
+                    reason.parts = self._explain_body(body, reason.truth, inner)
                 return
 
     # ── values ──

@@ -10,7 +10,7 @@ What remains is to tell who takes each step. The first of these that gives an an
 4. An argument that names a process.
 
 Other steps share a lane if they use the same variables, like those of a coordinator or of the two
-ends of a link. Where the evidence is weak or contradictory, no arrow is drawn.
+ends of a link. Where the evidence is weak or contradictory, a step has no lane and no arrow.
 """
 
 from __future__ import annotations
@@ -42,7 +42,6 @@ RECEIVES = re.compile(WORD.format("receiv|recv|rcv|handle|deliver|consum|get|tak
 LOSES = re.compile(WORD.format("los[est]|drop"))
 WIPES = re.compile(WORD.format("crash|re(start|set|boot)|fail"))
 DUPLICATES = re.compile(WORD.format("dup"))
-OTHERS = "others"  # the lane of the steps that have neither an actor nor variables of their own
 CONSTANT_UNITS = 2_000  # the most work (see `Meter`) for the value of a constant
 
 
@@ -169,8 +168,11 @@ class Lanes:
         votes = Counter(key for keys in local for key in dict.fromkeys(keys))
         # What a process takes from a buffer of its own may be addressed to another.
         taken = [x for x in traffic.taken if _only(self._list_keys(x.path)) not in votes]
+        arguments = [x for x in call.arguments.values() if _is_name(x) and x in self._processes]
+        passed = [x for x in taken if _is_passed_on(x, traffic, set(votes or arguments))]
         removed = [item for item in taken if item in traffic.removed]
         addressed = (  # a message that is relayed keeps its sender
+            _read_fields(passed, SENDER),
             _read_fields(removed, RECEIVER),
             _read_fields(traffic.added, SENDER) - _read_fields(traffic.taken, SENDER),
             _read_fields(taken, RECEIVER),
@@ -178,7 +180,6 @@ class Lanes:
         for names in addressed:
             if (actor := _only(names & self._processes)) is not None:
                 return actor
-        arguments = [x for x in call.arguments.values() if _is_name(x) and x in self._processes]
         if best := [key for key in votes if votes[key] == max(votes.values())]:
             # Of `log[p][q]`, the outer key is the actor. An update of all keys has none.
             outermost = _only(keys[0] for keys in local if keys and keys[0] in best)
@@ -212,6 +213,10 @@ class Lanes:
                 return None
             if name in indexes or (type(value) is not int and name == next(iter(call.arguments))):
                 return value  # a number that is no index may as well be a ballot
+        # A step that answers through a shared network puts only its own data elsewhere.
+        answers = {x.path for x in traffic.added} & {x.path for x in traffic.taken}
+        if answers and not any(map(self._list_keys, answers)) and not self._list_local(traffic):
+            return _only(key for x in traffic.added for key in self._list_keys(x.path))
         return _only({key for item in removed for key in self._list_keys(item.path)} - senders)
 
     def _is_table(self, item: Item) -> bool:
@@ -252,11 +257,12 @@ class Lanes:
             used[number] = (written | _find_read(self._steps[number - 1].term)) & changed & set(own)
             joined = used[number].union(*(x for x in groups if x & used[number]))
             groups = [*(x for x in groups if not x & joined), joined]
+        groups = [x for x in groups if x and _is_one_process([y for y in used.values() if x & y])]
         for number, names in used.items():
             group = next((x for x in groups if x & names), set())
             origin = self._calls[number - 1].origin
             process = origin.label.process if origin else None
-            self._lanes[number] = process or ", ".join(x for x in own if x in group) or OTHERS
+            self._lanes[number] = process or ", ".join(x for x in own if x in group) or None
         ends = [(n, x.at) for n in range(1, len(self._lanes)) for x in self._list_messages(n)]
         active = {self._lanes[n] for pair in ends for n in pair if n in used}
         for number in used:
@@ -295,7 +301,9 @@ class Lanes:
             # A set of plain values that all share is a pool, or a list of waiting processes.
             is_pooled = not (_is_compound(item) or is_mine or item.path in self._queues)
             is_pooled = is_pooled and (item in traffic.removed or not self._is_tag(item.value))
-            is_own = self._lanes[at] == lane and actor not in receivers
+            # Within a lane, it is a process's own data, unless that has sent it to itself.
+            is_looped = receivers == _read_fields([item], SENDER) == {actor}
+            is_own = self._lanes[at] == lane and not is_looped
             if lane and self._lanes[at] and not (is_peeked or is_pooled or is_own):
                 yield TakenMessage(self._display.value(item.value), self._lanes[at], lane, at)
 
@@ -328,6 +336,18 @@ class Lanes:
         return TraceEvent(
             lane, kind, call.action, None, tuple(sorted(sent)), arguments, tuple(lost), (), inferred
         )
+
+
+def _is_passed_on(item: Item, traffic: Traffic, involved: set[Value]) -> bool:
+    """Does its sender only move or copy a record, as from an outbox to the network?"""
+    is_moved = any(x.value == item.value for x in traffic.added)
+    senders, receivers = (_read_fields([item], name) & involved for name in (SENDER, RECEIVER))
+    return is_moved and bool(senders) and not receivers
+
+
+def _is_one_process(steps: list[set[str]]) -> bool:
+    """Do all steps use one variable, or does one use all? Else they may only share a register."""
+    return bool(set.intersection(*steps)) or set.union(*steps) in steps
 
 
 def _find_read(action: Term | None) -> set[str]:

@@ -127,7 +127,7 @@ class Messages:
                 continue
             traffic = self.traffic[number - 1] if number else Traffic()
             traffic.changed.append(path)
-            before, counts = counts, Counter(value if is_collection else ())
+            before, counts = counts, +Counter(value if is_collection else ())
             for element in (before - counts).elements():
                 traffic.removed.append(Item(path, element))
                 present[element].pop(0).end = number
@@ -227,8 +227,13 @@ class Messages:
 
 
 def _may_be_bag(value: Value) -> bool:
-    """One whose elements are 1..n is a tuple, and cannot be told from a sequence."""
-    return value == () if type(value) is tuple else all(0 <= n < MAX_COPIES for n in value.values())
+    """One whose elements are 1..n is a tuple, and cannot be told from a sequence.
+
+    Some networks mark a lost message with -1.
+    """
+    if type(value) is tuple:
+        return value == ()
+    return all(0 <= n < MAX_COPIES or (n == -1 and is_record(x)) for x, n in value.items())
 
 
 def _exchange(state: State, items: list[Item], decoy: Value = None) -> State:
