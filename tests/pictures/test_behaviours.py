@@ -116,7 +116,7 @@ def test_a_counterexample(hasty: spectrace.Result) -> None:
     assert "violated: Consistent" in words and "RM2 receives Commit" in words
     assert "rm_state[a] == aborted is true" in words
     data = json.loads(page.scripts[0])
-    assert [name for name, _ in data["groups"]] == ["", "TM", "RM1", "RM2", "RM3"]
+    assert [name for name, _ in data["groups"]] == ["TM", "RM1", "RM2", "RM3", ""]
     assert data["steps"][1]["arrows"] == data["steps"][3]["arrows"] == [0]
     assert data["steps"][2]["arrows"] == []
 

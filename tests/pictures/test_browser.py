@@ -21,9 +21,10 @@ from browser import Browser
 from pictured import HOSTILE_TEXTS, behaviour
 from tiers import long
 
+import spectrace
 from spectrace.core.report.changes import StateChange
 from spectrace.core.report.diagrams import mermaid, plantuml
-from spectrace.core.report.diagrams.diagram import Diagram
+from spectrace.core.report.diagrams.diagram import Diagram, diagram_from_trace
 from spectrace.core.report.diagrams.page import render_html as page
 from spectrace.core.report.diagrams.text import escape_invisible, isolate_rtl
 
@@ -236,16 +237,36 @@ def test_the_overview_has_what_the_property_reads(open_page: Callable[..., Brows
     diagram.focus = {"term"}
     window = open_page(diagram, "#0")
     shown = "[...rows[current].querySelectorAll('[data-v]')]"
+    shown += ".filter(x => x.dataset.v)"
     shown += ".filter(x => x.offsetWidth).map(x => x.textContent)"
     for step in diagram.steps:
         window.press("j")
         terms = [f"term: {x.new}" for x in step.changes if x.path.startswith("term")]
-        assert window.run(shown) == terms
+        assert window.run(shown) == terms or not terms  # then other changes fill the line
         window.press("a")
         assert len(window.run(shown)) == len(step.changes)
         window.press("a")
         details = window.run("document.querySelector('.detail.on').innerText")
         assert all(f"{x.path}: {x.old} → {x.new}" in details for x in step.changes)
+
+
+def test_the_overview_shows_the_vote_and_the_panel_what_is_new(
+    open_page: Callable[..., Browser],
+) -> None:
+    result = spectrace.check("paxos", "free_value")
+    window = open_page(
+        diagram_from_trace(spectrace.bind("paxos", "free_value"), result.trace, title=""), "#16"
+    )
+    lines = window.run("[...document.querySelectorAll('td.told')].map(x => x.innerText)")
+    assert any(x.startswith("(bal = 1, vote = Vote(0, ") for x in lines)
+    assert not any("receives" in x or "acc = " in x for x in lines)
+    cards = window.run("[...document.querySelectorAll('#state section')].map(x => x.innerText)")
+    assert cards[-1].startswith("in the network:") and "\nPrepare(0),\n" in cards[-1]
+    marked = window.run("[...document.querySelectorAll('.item .new')].map(x => x.innerText)")
+    assert len(marked) == 1 and marked[0].startswith("Accepted(")
+    window.press("/")
+    window.ask("Input.insertText", text="phase: proposed")
+    assert window.run("$('found').textContent") == "2 found"
 
 
 def test_searching_and_hiding_with_the_keyboard(open_page: Callable[..., Browser]) -> None:

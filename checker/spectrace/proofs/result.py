@@ -311,12 +311,14 @@ class Inductive(ProofResult):
         why = proof.cti_report.why()
         if proof.reachability:
             why = report.explain_cti(proof, bool(self.lemma_search), report.FIRST_STATE)
+        is_unreachable = proof.reachability and proof.reachability.reachable is False
+        doubts = [] if is_unreachable else [report.MAY_BE_UNREACHABLE]
         return _draw(
             self,
             proof.cti_report,
             form,
             why=[line.plain for line in why if line.plain],
-            facts=[report.MAY_BE_UNREACHABLE, *report.list_causes(proof)],
+            facts=[*doubts, *report.list_causes(proof)],
             begin="in a state in which all lemmas and invariants hold",
             marked=report.list_marked(proof),
         )

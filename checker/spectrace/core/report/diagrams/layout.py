@@ -19,6 +19,7 @@ widths and heights are padding in pixels.
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from dataclasses import dataclass
 
 from rich.cells import chop_cells
@@ -28,9 +29,11 @@ from spectrace.core.report.diagrams.text import (
     Line,
     display_width,
     escape_invisible,
+    split_fields,
     truncate_middle,
     wrap_pieces,
 )
+from spectrace.core.report.trace.events import split_call
 from spectrace.core.report.units import truncate
 
 CHAR_WIDTH = 7.83  # in the details
@@ -51,8 +54,11 @@ MIN_COLUMNS = 32  # the width of the details if all their lines are short
 OVERVIEW_COLUMNS = 48  # that the lanes leave beside them, if they can
 MAX_LINES = 12  # of the first state, and about that of one effect of a step
 MAX_CAPTION_LINES = 4
+MAX_OVERVIEW_CAPTION = 20  # columns
 MAX_NAME_LINES = 3
 MAX_ARROW_ROWS = 24  # of an arrow that spans more rows, only the two ends are drawn
+
+FIELD_NAME = re.compile(r"^\w+ (=|\|->) ")
 
 LEFT = -1
 RIGHT = 1
@@ -100,6 +106,7 @@ class DiagramLayout:
             for number, step in enumerate(diagram.steps, 1)
             if step.event.kind == "stop"
         }
+        self._told = _find_told_fields(diagram)
         self.caption_sides = self._choose_caption_sides()
 
         self.gap = self._choose_gap(screen_width)
@@ -137,6 +144,20 @@ class DiagramLayout:
             return None
         return self.left + self.lane_index[lane] * self.gap
 
+    def omit_ends(self, message: str, tag: str | None = None) -> str:
+        """A message without the fields that only name the ends of its arrow, or have its tag."""
+        head, fields, tail = split_fields(message)
+        kept = [x for x in fields if (head, _name_field(x)) not in self._told]
+        kept = [x for x in kept if FIELD_NAME.sub("", x) != tag]
+        return head + ", ".join(kept) + tail
+
+    def shorten_arguments(self, step: DrawnStep) -> str:
+        """The arguments of a caption in the overview."""
+        name, arguments = step.caption
+        if step.event.message:
+            return split_call(self.omit_ends(name + arguments))[1]
+        return arguments
+
     def _choose_caption_sides(self) -> dict[int | None, int]:
         """Keeps each caption clear of its step's incoming arrow, or else of its outgoing ones.
 
@@ -159,6 +180,9 @@ class DiagramLayout:
     def _choose_gap(self, screen_width: int) -> int:
         """The distance between lanes: enough for the longest caption, if the screen allows."""
         captions = [display_width("".join(step.caption)) for step in self.diagram.steps]
+        if self.is_overview:  # longer arguments are written beside the lanes
+            names = (display_width(step.caption[0]) for step in self.diagram.steps)
+            captions = [*names, *(x for x in captions if x <= MAX_OVERVIEW_CAPTION)]
         half_names = [display_width(lane) / 2 for lane in self.diagram.lanes]
         wanted = max([9, *captions, *half_names]) * SMALL_CHAR_WIDTH + 34
         widths = [_line_width(line) for row in self._wrap_details(MIN_WRAP_COLUMNS) for line in row]
@@ -176,14 +200,13 @@ class DiagramLayout:
         if len(self.diagram.lanes) == 1:
             columns *= 2
         name, arguments = step.caption
+        arguments = self.shorten_arguments(step) if self.is_overview else arguments
         name = truncate_middle(name, MAX_NAME_LINES * columns)
         arguments = escape_invisible(truncate(arguments, MAX_CAPTION_LINES * columns))
         if display_width(name + arguments) <= columns:
             return [[("", name), ("d", arguments)]]
         if self.is_overview:
-            name = truncate_middle(name, columns)
-            free = columns - display_width(name) - 1
-            return [[("", name), ("d", chop_cells(arguments, free)[0] + "…" if free > 3 else "")]]
+            return [[("", truncate_middle(name, columns))]]
         # Break after a comma where possible, so that a field stays with its value.
         parts = re.findall(r"[^,]*, ?|[^,]+", arguments.replace(" = ", "="))
         lines = [line.rstrip() for line in _fill_lines(parts, columns)]
@@ -223,6 +246,28 @@ class DiagramLayout:
             rows.append(StepRow(top, height, lines, caption, padding))
             top += height
         return rows
+
+
+def _find_told_fields(diagram: Diagram) -> set[tuple[str, str]]:
+    """The messages and their fields that always name the sender, or always the receiver."""
+    messages = [(x.text, x.sender, x.receiver) for x in diagram.arrows]
+    messages += [(text, x.event.process, to) for x in diagram.steps for text, to in x.event.sent]
+    uses = defaultdict(list)
+    for text, *ends in messages:
+        head, fields, _ = split_fields(text)
+        for field in filter(_name_field, fields):
+            uses[head, _name_field(field)].append((FIELD_NAME.sub("", field), *ends))
+    told = set()
+    for key, rows in uses.items():
+        values, senders, receivers = zip(*rows, strict=True)
+        may_be_chance = len(set(values)) == 1 and values[0].isdigit()  # as for term 1 and node 1
+        if values in (senders, receivers) and not may_be_chance:
+            told.add(key)
+    return told
+
+
+def _name_field(field: str) -> str:
+    return match[0] if (match := FIELD_NAME.match(field)) else ""
 
 
 def is_long(arrow: Arrow) -> bool:

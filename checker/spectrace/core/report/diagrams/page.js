@@ -55,7 +55,8 @@ function switchVariable({ value, checked }) {
 function search() {
   const wanted = $('search').value.toLowerCase();
   const hasText = part => !part.hidden && part.textContent.toLowerCase().includes(wanted);
-  matches = wanted ? [...rows.keys()].filter(n => [...details[n].children].some(hasText)) : [];
+  const listParts = n => [...details[n].children, ...rows[n].querySelectorAll('[data-v]')];
+  matches = wanted ? [...rows.keys()].filter(n => listParts(n).some(hasText)) : [];
   rows.forEach((row, n) => row.classList.toggle('match', matches.includes(n)));
   $('found').textContent = wanted && `${matches.length} found`;
 }

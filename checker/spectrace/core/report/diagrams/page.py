@@ -9,7 +9,7 @@ that state, such as `log[N1].term`. What a reader can hide has its variable in `
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from html import escape
 from itertools import takewhile
 from operator import eq
@@ -24,7 +24,7 @@ from spectrace.core.report.changes import (
     StepDescription,
 )
 from spectrace.core.report.diagrams import lanes
-from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
+from spectrace.core.report.diagrams.diagram import Diagram
 from spectrace.core.report.diagrams.document import (
     html_document,
     print_css,
@@ -39,6 +39,7 @@ TABLE_WIDTH = 1030  # leaves room for the panel in a window of 1440 pixels
 LOOP_ROW_HEIGHT = 22
 OTHER_HEIGHT = 200  # of the title, the buttons, and the rows around a cycle
 MAX_SUMMARY_LENGTH = 200  # characters of a value in the overview
+CAPTIONED = ("action", "handler", "crash", "stop")  # steps whose label says no more than a lane
 SEPARATOR = ", "  # a value is stored by what changes between these
 
 TOOLS = """<nav>
@@ -50,7 +51,7 @@ TOOLS = """<nav>
 
 
 def render_html(diagram: Diagram) -> str:
-    """Renders the page. If the diagram shows a failure, the page opens at its last step."""
+    """Renders the page. It opens at a failure, or at the first state if its values are marked."""
     layout = DiagramLayout(diagram, TABLE_WIDTH, is_overview=True)
     facts = list(diagram.facts)
     if diagram.idle and diagram.steps:
@@ -84,7 +85,9 @@ def _render_panel(diagram: Diagram) -> Iterator[str]:
         yield f"<label>{box}{escape_markup(name)}</label>"
     yield f'</details><div class="detail"><h2>{escape_markup(diagram.begin)}</h2>'
     for path, value in diagram.summarise_first():  # on the screen, the state below shows them
-        yield f'<p class="first">{render_line(shorten([("", f"{path}: {value}")]), "span")}</p>'
+        css_class = "" if path.startswith("* ") else "first"
+        text = render_line(shorten([("", f"{path}: {value}")]), "span")
+        yield f'<p class="{css_class}">{text}</p>'
     for number, step in enumerate(diagram.steps, 1):
         yield '</div><div class="detail">'
         yield f"<h2>{render_line(shorten([('', f'{number}  {step.label}')]), 'span')}</h2>"
@@ -97,44 +100,73 @@ def _render_effect(diagram: Diagram, effect: Effect, tag: str, length: int) -> s
     return f'<{tag} data-v="{variable}">{render_line(shorten(effect.line, length), "span")}</{tag}>'
 
 
-def _summarise(diagram: Diagram, step: DrawnStep, locations: Collection[str]) -> str:
-    """The line of a step in the overview: its watched values, and what the property reads.
-
-    The label is there if nothing else is, or if no lane has the step's name.
-    """
-    focus = diagram.focus
-    sent = tuple(x for x in step.sent if split_call(x[0])[0] in focus)
-    changes: list[StateChange] = []
-    others: list[StateChange] = []
-    for change in step.changes:
-        actor, name = diagram.owner(change.path)  # the lane already shows its own key
-        is_own = actor == step.event.process and "[" not in name and change.path in locations
-        is_read = not focus or diagram.find_variable(change.path) in focus
-        (changes if is_read else others).append(replace(change, path=name) if is_own else change)
-
-    def render(part: StepDescription) -> list[str]:
-        effects = sorted(part.list_effects(is_brief=True), key=lambda x: not x.is_watched)
-        return [_render_effect(diagram, x, "span", MAX_SUMMARY_LENGTH) for x in effects]
-
-    shown = StepDescription("", sent=sent, closes=step.closes, watched=step.watched)
-    parts = render(replace(shown, changes=tuple(changes)))
-    more = "".join(render(StepDescription("", changes=tuple(others))))
-    if not parts or step.event.process is None or step.is_blamed:
-        label = [("x" if step.is_blamed or step.wrong else "d", step.label)]
-        text = render_line(shorten(label, MAX_SUMMARY_LENGTH), "span")
-        is_filler = more and step.event.process is not None and not step.is_blamed
-        parts.insert(0, f'<span class="{"less" if is_filler else ""}">{text}</span>')
-    return "".join(parts) + (f'<span class="more">{more}</span>' if more else "")
-
-
 def _summarise_first(diagram: Diagram) -> str:
-    """The first line of the overview: the values that the property reads, or that are marked."""
-    parts = [render_line([("b", diagram.begin)], "span")]
+    """The first line of the overview: the values that are marked, or that the property reads."""
+    parts = [] if diagram.marked else [render_line([("b", diagram.begin)], "span")]
     for path, value in diagram.summarise_first():
-        if diagram.find_variable(path) in diagram.focus or path.startswith("* "):
+        if (
+            path.startswith("* ")
+            if diagram.marked
+            else diagram.find_variable(path) in diagram.focus
+        ):
             effect = Effect([("", path), ("d", ": "), ("", value)], path.removeprefix("* "))
             parts.append(_render_effect(diagram, effect, "span", MAX_SUMMARY_LENGTH))
     return "".join(parts)
+
+
+def _summarise(layout: DiagramLayout, number: int, locations: Collection[str]) -> str:
+    """The line of a step in the overview, without what its lane and its arrows show.
+
+    First come its watched values and what the property reads, then what it receives. Other
+    changes fill a line that has none of the first kind.
+    """
+    diagram = layout.diagram
+    step, focus = diagram.steps[number - 1], diagram.focus
+    event = step.event
+    sent = tuple((layout.omit_ends(text), to) for text, to in step.sent)
+    changes: list[StateChange] = []
+    others: list[StateChange] = []
+    for change in sorted(step.changes, key=lambda x: diagram.owner(x.path)[0] != event.process):
+        actor, name = diagram.owner(change.path)  # the lane already shows its own key
+        is_own = actor == event.process and "[" not in name and change.path in locations
+        is_read = not focus or diagram.find_variable(change.path) in focus
+        (changes if is_read else others).append(replace(change, path=name) if is_own else change)
+
+    def render(effects: Iterable[Effect]) -> str:
+        return "".join(_render_effect(diagram, x, "span", MAX_SUMMARY_LENGTH) for x in effects)
+
+    def render_parts(**parts: Any) -> str:
+        effects = StepDescription("", **parts).list_effects(is_brief=True)
+        return render(sorted(effects, key=lambda x: not x.is_watched))
+
+    read = tuple(x for x in sent if split_call(x[0])[0] in focus)
+    first = render_parts(sent=read, closes=step.closes, changes=changes, watched=step.watched)
+    more = render_parts(changes=others)
+    has_label = event.process is None or step.is_blamed or event.kind not in CAPTIONED
+    inputs = "" if has_label else render(_list_inputs(layout, number))
+    rest = f'<span class="more">{more}</span>' if first and more else more
+    rest = rest if first or more else render_parts(sent=sent, is_idle=step.is_idle)
+    line = first + inputs + rest if focus else inputs + first + rest
+    if has_label or not line:
+        label = [("x" if step.is_blamed or step.wrong else "d", step.label)]
+        line = f"<span>{render_line(shorten(label, MAX_SUMMARY_LENGTH), 'span')}</span>{line}"
+    return line
+
+
+def _list_inputs(layout: DiagramLayout, number: int) -> Iterator[Effect]:
+    """What a step receives and its arguments, as far as they are not in its caption."""
+    step = layout.diagram.steps[number - 1]
+    message = step.event.message
+    arguments = layout.shorten_arguments(step)
+    shown = "".join(text for line in layout.captions[number] for _, text in line)
+    if arguments and not shown.endswith(escape_invisible(arguments)):
+        yield Effect([("m" if message else "d", arguments.strip())])
+    tag = arguments.partition("← ")[2]
+    for taken in step.event.inferred:
+        if (text := layout.omit_ends(taken.text, tag)) not in (tag, "[]"):
+            yield Effect([("d", "" if tag else "← "), ("m", text)])
+    if message and message.connection is not None:
+        yield Effect([("d", f"on connection {message.connection}")])
 
 
 def render_table(layout: DiagramLayout) -> Iterator[str]:
@@ -161,7 +193,7 @@ def render_table(layout: DiagramLayout) -> Iterator[str]:
             classes.append("wrong")
         details = "\n".join(render_line(line, "span") for line in row.lines)
         if layout.is_overview and number:
-            details = _summarise(diagram, diagram.steps[number - 1], locations)
+            details = _summarise(layout, number, locations)
         elif layout.is_overview:
             details = _summarise_first(diagram)
         yield f'<tr data-n="{number}" class="{" ".join(classes)}">'
@@ -215,7 +247,7 @@ def script_data(layout: DiagramLayout) -> dict[str, Any]:
     index_of = {path: i for i, path in enumerate(_list_locations(diagram))}
 
     groups: dict[str, list[tuple[int, str, str]]] = {
-        actor: [] for actor in ("", *diagram.processes, *diagram.lanes)
+        actor: [] for actor in (*diagram.processes, *diagram.lanes, "")
     }
     for path, index in index_of.items():
         actor, name = diagram.owner(path)
@@ -253,7 +285,7 @@ def script_data(layout: DiagramLayout) -> dict[str, Any]:
         "groups": [(escape_invisible(actor), locations) for actor, locations in groups.items()],
         "steps": steps,
         "loop": diagram.loop,
-        "start": len(diagram.steps) if diagram.wrong else 0,
+        "start": len(diagram.steps) if diagram.wrong and not diagram.marked else 0,
     }
 
 

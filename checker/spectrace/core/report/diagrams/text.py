@@ -36,8 +36,9 @@ def isolate_rtl(text: str) -> str:
 
 
 def escape_markup(text: str) -> str:
-    """Escapes text for HTML and SVG."""
-    return escape(isolate_rtl(escape_invisible(text)))
+    """Escapes text for HTML and SVG. Isolates become references, which `escape_controls` keeps."""
+    markup = escape(isolate_rtl(escape_invisible(text)))
+    return markup.replace("\u2068", "&#x2068;").replace("\u2069", "&#x2069;")
 
 
 def render_line(line: Line, tag: str) -> str:
@@ -49,6 +50,19 @@ def render_line(line: Line, tag: str) -> str:
         else:
             markup += escape_markup(text)
     return markup
+
+
+def split_fields(text: str) -> tuple[str, list[str], str]:
+    """Splits `Vote(1, {a, b})` into `Vote(`, its two fields, and `)`; likewise a record of TLA+."""
+    match = re.fullmatch(r"([\w.]+\(|\[)(.*)([)\]].*)", text)
+    if not match:
+        return text, [], ""
+    fields: list[str] = []
+    depth = 0
+    for part in match[2].split(", "):
+        fields.append(f"{fields.pop()}, {part}" if depth else part)
+        depth += len(re.findall(r"[(\[{]|<<", part)) - len(re.findall(r"[)\]}]|>>", part))
+    return match[1], fields, match[3]
 
 
 def display_width(text: str) -> int:
