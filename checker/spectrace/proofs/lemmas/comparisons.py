@@ -84,13 +84,20 @@ class Comparisons(TermBuilder):
                 yield from (self.test(t.MEMBER, x, whole) for x in (*items, *built))
 
     def _construct(self, record: types.Type, kind: ValueClass, terms: list[Term]) -> Iterator[Term]:
-        """Yields records or tuples of plain terms, such as `(c, m.block)`."""
+        """Yields records or tuples of plain terms, such as `(c, m.block)` or `(c, n - 1)`."""
         if isinstance(record, types.Record | types.Tuple):
             choices = [
                 [x for x in terms if x.kind is kind[i] and x.type == field and not x.cost]
                 for i, field in enumerate(types.children(record))
             ]
-            for fields in islice(product(*choices), MAX_CONSTRUCTED):
+            plain = list(islice(product(*choices), MAX_CONSTRUCTED))
+            lowered = [
+                (*fields[:i], self.shift(t.MINUS, fields[i], 1), *fields[i + 1 :])
+                for i in range(len(choices))
+                if kind[i].is_lowered and 1 in kind[i].offsets
+                for fields in plain
+            ]
+            for fields in plain + lowered:
                 yield self.apply(t.make_constructor(record), fields, record, kind)
 
     def _examine(self, term: Term) -> Iterator[Term]:

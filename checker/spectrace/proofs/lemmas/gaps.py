@@ -9,15 +9,15 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
-from spectrace.core.interface.spec import Model, ir, statements, walk_with_definitions
+from spectrace.core.interface.spec import Model, ir, statements, types, walk_with_definitions
 from spectrace.proofs.account import describe_recursion
 from spectrace.proofs.lemmas.covers import MAX_LITERALS
+from spectrace.proofs.proof import Proof
 
 GENERAL_GAP = (
     f"a lemma with more than {MAX_LITERALS} conditions, with nested quantifiers, "
     "or about earlier states"
 )
-ORDER_GAP = "the order of more than two messages in a channel"
 
 
 def describe_gaps(model: Model, suspects: Collection[str]) -> list[str]:
@@ -28,6 +28,28 @@ def describe_gaps(model: Model, suspects: Collection[str]) -> list[str]:
     gaps = list(_of_arithmetic(model))
     texts = [text for name, text in gaps if name in suspects] or [text for _, text in gaps]
     return list(dict.fromkeys([*describe_recursion(model), *texts]))
+
+
+def suggest_next_step(proof: Proof) -> str:
+    """What the counterexample to induction asks of a person; "" if it shows nothing special."""
+    cti = proof.cti
+    if cti is None or cti.query.action is None:
+        return ""
+    instance = proof.cti_instance
+    action = instance.actions[cti.query.action]
+    if cti.fault:
+        assigned = (x.var for x in statements(action.body) if isinstance(x, ir.Assign))
+        for name in (x for x in assigned if cti.fault.text.endswith(f"does not fit `{x}`")):
+            kind = instance.vars[name].type
+            if isinstance(kind.val if isinstance(kind, types.MapOf) else kind, types.Int):
+                return f"the range of `{name}` blocks the proof: make it `int`, or add a guard"
+    # A set network keeps all messages, and so is a record of the past already.
+    elif action.receive and instance.network != "set":
+        return (
+            f"the step receives `{action.receive.message}`; if it relies on what was true when "
+            "that was sent, record this in a `ghost`; see `spectrace docs lemma-files`"
+        )
+    return ""
 
 
 def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:

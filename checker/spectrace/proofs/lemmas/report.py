@@ -48,6 +48,8 @@ def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
             Text(f"  not proved: {len(search.open) - MAX_OPEN} more, marked in the table above")
         )
     lines += [Text(f"  cannot express: {gap}") for gap in search.gaps[:MAX_GAPS]]
+    if search.advice:
+        lines.append(Text(f"  {search.advice}"))
     if search.is_out_of_time:
         lines.append(Text(f"  {MORE_TIME}"))
     elif search.open:

@@ -75,6 +75,8 @@ class FoundLemmas:
     """The conditions that a stopped search was working on. They hold in all sampled states."""
     needs_lemma_file: bool = field(default=False, kw_only=True)
     """Do the lemmas name channel ghosts, which a spec cannot do?"""
+    advice: str = field(default="", kw_only=True)
+    """What a person could do about the counterexample to induction."""
     are_assumed: bool = True
     """Are the lemmas among the hypotheses of the failed proof that is reported?"""
     are_proved: bool = True
