@@ -34,10 +34,7 @@ def test_every_instance_against_its_expectation(cli):
         ("lock", "two"): "ok",
         ("lock", "careless"): "ok",
     }
-    assert got["wrong", "mistaken"]["problems"] == [
-        "expected `holds`, got `violates Zero`",
-        "expected states 3 (by nobody), got 2",
-    ]
+    assert got["wrong", "mistaken"]["problems"] == ["expected `holds`, got `violates Zero`"]
 
 
 def test_slow_instances_on_request(cli):

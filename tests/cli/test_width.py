@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from spectrace.core.base.styled_text import Text
 from spectrace.core.report.failures import wrap_for_terminal
+from spectrace.core.report.text.terminal import wrap_lines
 
 TEXT = """error[E103]: a line cannot begin with `Init` here, whatever stands behind it
  --> other.spec:7:1
@@ -18,8 +20,8 @@ TEXT = """error[E103]: a line cannot begin with `Init` here, whatever stands beh
 def test_usage_errors() -> None:
     lines = wrap_for_terminal(TEXT, 60).split("\n")
     assert lines[:2] == [
-        "error[E103]: a line cannot begin with `Init` here, whatever",
-        "    stands behind it",
+        "error[E103]: a line cannot begin with `Init` here,",
+        "    whatever stands behind it",
     ]
     assert (
         "7 | Init == x = 0 and a long line of a spec, which stays as it is: the marks are below"
@@ -74,3 +76,12 @@ def test_a_long_title_leaves_the_verdict_in_the_second_line(cli, monkeypatch) ->
     monkeypatch.setenv("COLUMNS", "30")
     lines = cli("check", "two_phase_commit", "--engine", "python").out.splitlines()
     assert len(lines[0]) > 30 and lines[1].startswith("holds")
+
+
+@pytest.mark.parametrize("width", range(30, 81, 5))
+def test_lines_break_between_phrases(width: int) -> None:
+    line = "  2 runs with seed 0 under disconnect <= 1, 1,432 states; nothing was lost, " * 3
+    parts = [x.plain for x in wrap_lines([Text(line.rstrip())], width)]
+    assert " ".join(parts).split() == line.split() and max(map(len, parts)) <= width
+    for phrase in ("seed 0", "disconnect <= 1", "1,432 states"):
+        assert sum(x.count(phrase) for x in parts) == 3

@@ -31,7 +31,7 @@ def suggest_next_step(instance: Instance, result: Result) -> str | None:
         case Verdict.UNKNOWN if result.engine == "symbolic" and result.stopped_by in LIMITS:
             return "try it without --engine symbolic: diagrams do not suit every spec"
         case Verdict.UNKNOWN:
-            if result.growing and (hint := unbounded_growth_hint(instance, result.growing)):
+            if result.growing and (hint := unbounded_growth_hint(instance, result)):
                 return hint
             if result.stopped_by in LIMITS and not result.advice:
                 return (

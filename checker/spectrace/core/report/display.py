@@ -298,7 +298,9 @@ class Display:
         if only_sends or step.kind in ("loss", "duplication"):
             # The label says it all, unless the fault has changed the log of a channel.
             return StepDescription(label, changes=tuple(self.changes(before, step.state)))
-        sent = tuple((self.message(m, ends=False), self._addressee(m)) for m in step.sent)
+        sent = tuple(
+            (self.message(m, ends=False), self._describe_target(step, m)) for m in step.sent
+        )
         closes = tuple(self.list_closed(step, before))
         lost = tuple(map(self.message, self.list_dropped(step, before)))
         changes = tuple(self.changes(before, step.state))
@@ -306,6 +308,16 @@ class Display:
         return StepDescription(
             label, sent=sent, closes=closes, lost=lost, changes=changes, is_idle=is_idle
         )
+
+    def _describe_target(self, step: Step, message: Rec) -> str | None:
+        """The receiver, and the connection if a server has chosen it."""
+        target, action = self._addressee(message), self.transition(step)
+        if not (target and action and self.instance.messages[message.name].has_connection):
+            return target
+        model, number = self.instance.model, get_connection(message)
+        is_server = any(model.dials(x, action.process or "") for x in model.handlers[message.name])
+        is_reply = step.received and step.received.values[-1:] == message.values[-1:]
+        return f"{target} on connection {number}" if is_server and not is_reply else target
 
     def format_break(self, action: Transition, arguments: Iterable[Value]) -> str:
         """The label of a `disconnect`, of its handler, or of a server that listens again."""

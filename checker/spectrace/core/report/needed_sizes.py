@@ -11,7 +11,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.engines.results import Result
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.capacities import LOWER_PREFIX, Capacity
 from spectrace.core.spec.typed.connections import NUMBERS
@@ -62,9 +64,11 @@ def needed_sizes_data(instance: Instance, sizes: Sizes) -> dict[str, int | list[
     return data
 
 
-def unbounded_growth_hint(instance: Instance, growing: Sizes) -> str | None:
-    """A hint for a search that did not finish while these sizes kept growing."""
-    if NUMBERS in growing and (remedy := suggest_connection_bound(instance)):
+def unbounded_growth_hint(instance: Instance, result: Result) -> str | None:
+    """A hint for a search that did not finish while some sizes kept growing."""
+    growing = result.growing
+    has_outgrown = NUMBERS in growing and result.stopped_by == StopCause.SIZE
+    if has_outgrown and (remedy := suggest_connection_bound(instance)):
         return remedy
     owners = _find_owners(instance)
     growing = {x: size for x, size in growing.items() if x in owners}
@@ -80,11 +84,16 @@ def unbounded_growth_hint(instance: Instance, growing: Sizes) -> str | None:
         for x, size in growing.items()
         if owners[x].bound and not x.startswith(LOWER_PREFIX)
     )
+    if result.commonest_message and (network := NETWORK_NAMES.get(instance.network)) in names:
+        names[names.index(network)] = (
+            f"the number of {network} (mostly `{result.commonest_message}`)"
+        )
     verb = "was" if len(names) == 1 else "were"
     example = next(examples, "`bound EXPR`. That would leave out every behaviour that breaks it")
     return (
         f"{', '.join(names)} {verb} still growing when the search stopped; only if that never ends "
         f"does the instance need a limit, such as {example}"
+        + (". Liveness needs a limit in the spec, such as a `require`" if instance.temporal else "")
     )
 
 

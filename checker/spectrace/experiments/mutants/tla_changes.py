@@ -162,6 +162,10 @@ class _Mutator:
                     add(kind, "without {}", partial(_drop, index), at)
                     if is_required:
                         add("reversal", "{} negated", partial(_negate, index), at)
+        elif term.kind is Kind.IF and self._assigns(term) and location.text.startswith("CASE"):
+            left = _count_arms(term)
+            condition = location.arms[-1 - 2 * left]
+            add("reversal", "{} negated", partial(_negate_arm, left), condition)
         elif term.kind is Kind.IF and self._assigns(term):
             add("reversal", "the condition of {} negated", partial(_negate, 0))
         elif is_required and self._is_assignment(term):
@@ -321,6 +325,16 @@ def _negate(index: int, term: Term) -> Term:
     operands = list(term.operands)
     operands[index] = make(Kind.NOT, operands[index], location=term.location)
     return with_operands(term, operands)
+
+
+def _count_arms(term: Term) -> int:
+    """The conditions of a CASE from this one on. It is a chain of IFs with one location."""
+    rest = term.operands[2]
+    return 1 + (_count_arms(rest) if rest.kind is Kind.IF and rest.location is term.location else 0)
+
+
+def _negate_arm(left: int, term: Term) -> Term:
+    return _negate(0, term) if _count_arms(term) == left else term
 
 
 def _compare(name: str, term: Term) -> Term:

@@ -13,7 +13,7 @@ from spectrace.core.spec.typed.traversal import reads
 OTHER_CONNECTION = "that is not the next connection between these processes"
 HANDLER_REASONS = {
     "stopped": "it has stopped",
-    DOWN: "that is not its next connection, and no dial of it is refused",
+    DOWN: OTHER_CONNECTION,
     NOTICED: OTHER_CONNECTION,
     BROKEN: "the connection is not broken",
     "network": "it must first receive the rest of that connection's messages",

@@ -36,8 +36,12 @@ UNBROKEN = compile_on_use(
     r" *\d* \|| *--> |\S+:\d+: | *\d+  \w"
     r"| *(--|\\\* |instance default: )?not[-_]checked"  # a declaration to paste
 )
-# A pair such as `x = 3` counts as one word, so that no line breaks within it.
-WORD = compile_on_use(r"\S+(?: = \S+)?")
+# No line breaks within `seed 0`, a short piece of quoted code, or a comparison such as `x <= 3`.
+WORD = compile_on_use(
+    r"(?:\(?(?:seed|step|line|depth|connection) (?=\d)|\(?`[^`]{1,24}(?=`))?"
+    r"\S+(?: (?:[=!<>]=|[=<>→]) \S+)?"
+)
+PHRASE_END = compile_on_use(r"[,;:.—·] ")
 CLEAR_LINE = "\r\x1b[2K"
 
 
@@ -79,7 +83,7 @@ def _escape_line(line: Text | str) -> Text | str:
 
 
 def wrap_lines(lines: Iterable[Text], width: int) -> Iterator[Text]:
-    """Breaks long lines between words."""
+    """Breaks long lines between phrases, or between words if half of a line would stay empty."""
     for line in lines:
         plain = line.plain
         indent = len(plain) - len(plain.lstrip())
@@ -87,13 +91,17 @@ def wrap_lines(lines: Iterable[Text], width: int) -> Iterator[Text]:
             yield line
             continue
         margin = " " * (indent + WRAP_INDENT)
-        breaks = []
+        breaks = [indent]
         end = width  # of the present part, in the unbroken line
+        phrase = 0  # the start of the latest one
         for word in WORD.finditer(plain):
-            if word.end() > end and word.start() > indent:
-                breaks.append(word.start())
-                end = word.start() + width - len(margin)
-        for start, end in pairwise([0, *breaks, len(plain)]):
+            if PHRASE_END.match(plain, word.start() - 2):
+                phrase = word.start()
+            while word.end() > end and word.start() > breaks[-1]:
+                is_near = phrase > max(breaks[-1], end - width // 2)
+                breaks.append(phrase if is_near else word.start())
+                end = breaks[-1] + width - len(margin)
+        for start, end in pairwise([0, *breaks[1:], len(plain)]):
             part = line[start:end].rstrip()
             yield Text(margin) + part if start else part
 

@@ -78,13 +78,17 @@ class Network:
         first = next((x for x in msg.sends if x.to is not None), None)
         for site in msg.sends:
             if first and site.to is None:
+                hint = "declare two messages"
+                kinds = {process.name: process.ident for process, _ in msg.handlers}
+                if len(kinds) == 1 and (receivers := next(iter(kinds.values()))):
+                    hint = f"put it into `for each in {describe(receivers)}`, and add `to each`"
                 self.report.error(
                     "E412",
                     f"`{msg.name}` is sent without `to` here, and with it in line "
                     f"{first.span.line}",
                     site.span,
                     "always `to`, or never",
-                    "declare two messages",
+                    hint,
                 )
             elif first and site is not first and not same_identity_kind(first.to, site.to):
                 self.report.error(

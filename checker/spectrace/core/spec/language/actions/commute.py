@@ -96,7 +96,6 @@ class Commute:
         go before the loop.
         """
         inside = list(statements(loop.body))
-        name = ir.base_name(loop.name)
         for st in inside:
             match st:
                 case ir.Require():
@@ -114,7 +113,7 @@ class Commute:
                         "the order of these messages in the channel would depend on the order of "
                         "the iterations"
                     )
-                    self._error(st, what, f"`send … to {name}`")
+                    self._error(st, what, self._suggest_send(loop, st))
         self._check_messages(loop, inside)
         self._check_closes(loop, inside)
         writes = [st for st in inside if isinstance(st, ir.Assign)]
@@ -127,6 +126,15 @@ class Commute:
         return sums
 
     # messages
+
+    def _suggest_send(self, loop: ir.ForAll, send: ir.Send) -> str:
+        name = ir.base_name(loop.name)
+        receivers = [process.ident for process, _ in self.names.messages[send.message].handlers]
+        if send.to is None and receivers and getattr(loop.domain.type, "elem", None) in receivers:
+            return f"`send … to {name}`"
+        return (
+            "a variable with what is left to send, and a `fair action` that sends the next message"
+        )
 
     def _check_messages(self, loop: ir.ForAll, inside: list[ir.Stmt]) -> None:
         """Reports iterations that test for messages which other iterations send."""
