@@ -142,13 +142,15 @@ def write_pool(claim, cap=9, items="network tcp"):
 
 @pytest.mark.parametrize(
     "options",
-    [{"engine": x} for x in ("python", "compiled", "symbolic")] + [{"reduce": True}],
+    [{"engine": x} for x in ("python", "compiled", "symbolic")] + [{"reduce": True}, {}],
     ids=str,
 )
 def test_a_declared_backlog_has_one_verdict(options):
     for backlog, verdict in (2, "holds"), (3, "violated"):
         text = write_pool("invariant Room: open <= 2", items=f"backlog {backlog}")
         assert spectrace.check(text, swarm=False, **options).verdict == verdict
+    text = write_pool("invariant Few: in_flight <= 2", cap=1, items="backlog 2")
+    assert spectrace.check(text, swarm=False, **options).verdict == "holds"
 
 
 def test_values_that_keep_coming_are_no_pass(monkeypatch):
@@ -159,11 +161,47 @@ def test_values_that_keep_coming_are_no_pass(monkeypatch):
     assert check(write_pool("invariant Room: open <= 9", cap=3)).verdict == "holds"
 
 
-@pytest.mark.parametrize("count", ["in_flight", "len(sent Use)"])
+@pytest.mark.parametrize("count", ["in_flight", "len(sent Use)", "max(0, in_flight)"])
 def test_a_count_of_messages_needs_a_larger_backlog(count, monkeypatch):
     monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 1)
     assert check(write_pool(f"invariant Few: {count} <= 5", cap=1)).verdict == "violated"
-    assert check(write_pool(f"invariant Any: {count} == 0 or open <= 1", cap=1)).verdict == "holds"
+    if "max" not in count:
+        assert check(write_pool(f"invariant Any: {count} == 0 or open <= 1", 1)).verdict == "holds"
+
+
+def test_a_liveness_property_that_counts_messages_needs_a_larger_backlog(monkeypatch):
+    monkeypatch.setattr(endless_closing, "MAX_RAISES", 4)
+    monkeypatch.setattr(endless_closing, "FURTHER_PYTHON_STATES", 500)
+    assert (
+        check(write_pool("liveness Short: always eventually in_flight < 4", 1)).verdict != "holds"
+    )
+
+
+TRANSACTIONS = """
+network tcp
+message Begin
+message Commit
+single process App
+    dials Database
+    action Update
+        send Begin
+        send Commit
+        close Database
+single process Database
+    var is_locked: bool = false
+    fair on Begin
+        require not is_locked
+        is_locked := true
+    fair on Commit
+        is_locked := false
+liveness Unlocked: is_locked leads_to not is_locked
+terminal: true
+instance one: backlog 2
+"""
+
+
+def test_a_message_that_is_sure_to_be_read_is_never_forgotten():
+    assert check(TRANSACTIONS).verdict == "holds"
 
 
 def test_a_hang_may_need_a_larger_backlog(monkeypatch):

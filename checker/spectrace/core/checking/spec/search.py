@@ -312,7 +312,7 @@ class PythonSearch:
                 result.omit(UNFINISHED)
             except KeyboardInterrupt:
                 return _interrupt(result)
-        if self.options.lists_valuations and nothing_failed(result):
+        if self.options.lists_valuations and result.cut and nothing_failed(result):
             states = (state for _, _, state in explorer.states.values())
             result.valuations = valuations.list_of_states(instance, states)
         if self.options.deepest and explorer.states and result.trace is None:
@@ -584,7 +584,7 @@ class NativeSearch:
 
             with recording_bugs(result.internal_errors, "profile"):
                 result.profile = measure_profile(exploration, result)
-        if options.lists_valuations and nothing_failed(result):
+        if options.lists_valuations and result.cut and nothing_failed(result):
             result.valuations = valuations.list_of_search(exploration)
         if options.deepest and result.trace is None and result.distinct_states:
             result.trace = exploration.trace(result.distinct_states - 1)

@@ -15,7 +15,7 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from typing import TYPE_CHECKING
 
-from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.uses import walk_with_definitions
 from spectrace.core.spec.typed.values import Id, Rec, Value
 
@@ -58,14 +58,17 @@ def _list_counted_messages(instance: Instance) -> set[str]:
     """A comparison with 0 counts nothing, as it only asks whether there is such a message."""
     model = instance.model
     claims = [prop.expr for prop in model.properties if prop.kind != "reachable"]
+    claims += [e for prop in model.temporal for e in (prop.first, prop.then) if e]
+    claims += [model.terminal] if model.terminal else []
     bodies = [s for action in model.actions for s in action.body]
     nodes = list(walk_with_definitions(model, *claims, *bodies))
-    tests = (x for x in nodes if isinstance(x, ir.Apply) and any(map(_is_zero, x.args)))
+    comparisons = (x for x in nodes if isinstance(x, ir.Apply) and x.type == types.BOOL)
+    tests = (x for x in comparisons if any(map(_is_zero, x.args)))
     tested = {id(argument) for test in tests for argument in test.args}
     nodes = [x for x in nodes if id(x) not in tested]
     if model.limited or any(isinstance(x, ir.InFlight) for x in nodes):
         return set(model.senders) & instance.messages.keys()
-    counts = (x for x in nodes if isinstance(x, ir.SentCount | ir.SentCopies))
+    counts = (x for x in nodes if isinstance(x, ir.SentCount | ir.SentMessages))
     return {x.message for x in counts} & model.senders.keys()
 
 

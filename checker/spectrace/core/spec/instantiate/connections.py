@@ -22,7 +22,8 @@ What a process has sent to itself is lost only if it crashes or stops, and it ge
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
+from functools import reduce
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.spec.instantiate.binder import Binder
@@ -157,6 +158,15 @@ class Connections(Ends):
         at = fresh_element(positions, "at")
         is_on_it = apply("eq", connection, read_connection(queue, at))
         return ir.Quant(types.BOOL, "exists", at.name, positions, is_on_it)
+
+    def has_next(self, end: End, connection: ir.Expr, messages: Container[str]) -> ir.Expr:
+        """The condition that the first message of the process on a connection is one of these."""
+        if not (queue := self.read_queue(end)):
+            return FALSE
+        first = apply("index", queue, count_older(queue, connection))
+        assert isinstance(first.type, types.Union)
+        tests = (apply("is", first, attr=x.name) for x in first.type.variants if x.name in messages)
+        return both(self.has_messages(end, connection), reduce(either, tests, FALSE))
 
     def drop(self, end: End, connection: ir.Expr, last: ir.Expr | None = None) -> Iterator[ir.Stmt]:
         """Drops the messages of the process on a connection, or only so many of the `last`."""

@@ -28,6 +28,7 @@ from spectrace.core.spec.typed.connections import BROKEN, FINISHED, NOTICED, POS
 from spectrace.core.spec.typed.instance import Instance, Transition, Var, hidden_var
 from spectrace.core.spec.typed.model import Recycling, Temporal
 from spectrace.core.spec.typed.operators.table import (
+    FALSE,
     TRUE,
     apply,
     both,
@@ -183,12 +184,16 @@ class Recycler:
         block: list[ir.Stmt] = [
             ir.IfStmt(has_ended, (connections.write(STARVING, end, number(2)),), ())
         ]
-        # A server would miss an `on disconnect` that is sure to come, and so never free its slot.
-        may_skip_notice = any(x.ends == pair[::-1] for x in list_starvable(instance))
+        # Only a step that need not come may be forgotten. Otherwise a server would miss the
+        # `Release` after an `Acquire`, or an `on disconnect`, and so never free its slot.
+        starvable = list_starvable(instance)
+        may_skip_notice = any(x.ends == pair[::-1] for x in starvable)
+        may_wait = {x.receive.message for x in starvable if x.receive}
 
         def is_spare(n: ir.Expr) -> ir.Expr:
             is_waiting = both(apply("lt", oldest, n), apply("not", self._is_done(end, n)))
-            return both(is_waiting, TRUE if may_skip_notice else connections.has_messages(end, n))
+            is_read = apply("not", connections.has_messages(end, n)) if may_skip_notice else FALSE
+            return both(is_waiting, either(is_read, connections.has_next(end, n, may_wait)))
 
         spare = _select(apply("range", number(0), connections.read(NOTICED, end)), is_spare)
         is_over = apply("not", self._is_within(self.recycling.backlog, end))
