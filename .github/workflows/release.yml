@@ -27,7 +27,7 @@ jobs:
         run: |
           version=${GITHUB_REF_NAME#v}
           test -f "dist/spectrace-$version.tar.gz"
-          grep -Fx "## $version" CHANGELOG.md
+          grep -E "^## $version \([0-9-]{10}\)$" CHANGELOG.md
       - uses: actions/upload-artifact@v4
         with:
           name: packages
