@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from statistics import fmean
 from typing import Any
 
 from differences.versions import Answer
@@ -17,7 +18,9 @@ FAILURES = {"violated", "deadlock", "spec_fault", "reject"}  # no omission quali
 # After a failure, these depend on the engine, which the clock may choose.
 COUNTS_OF_A_PASS = ["distinct_states", "transitions", "depth", "cut", "exhaustive", "events"]
 COUNTS = ["place", "explained", "operations", "changes", "noticed", "unnoticed", "undecided"]
+COUNTS_OF_A_RUN = ["verdict", "states", "orbits", "transitions"]
 FIGURES = ["throughput", "unanswered", "latency_median", "latency_mean", "latency_99"]
+NAMED_FIGURES = ("final.", "time_to.", "level.", "rate.")
 CHANGES = re.compile(r"^ +(\S+:? (?:.* → |gains |loses ).*)", re.M)
 FAULT = re.compile(r"action (crash|stop|loss|duplication|disconnect)\b")
 TIMES = re.compile(
@@ -63,6 +66,8 @@ def _add_result(facts: Facts, data: dict[str, Any], prefix: str) -> None:
         counts["anomaly"] = anomaly
     if isinstance(data.get("all"), dict):  # of `mutate`
         counts["mutants"] = data["all"]
+    for number, run in enumerate(data["runs"] if isinstance(data.get("runs"), list) else (), 1):
+        counts |= {f"{key} of run {number}": run[key] for key in COUNTS_OF_A_RUN if key in run}
     facts.counts |= {prefix + key: value for key, value in counts.items()}
     facts.figures |= {prefix + key: value for key, value in _list_figures(data)}
 
@@ -80,19 +85,19 @@ def _list_figures(data: dict[str, Any]) -> Iterator[tuple[str, float | None]]:
     for row in data.get("compared", ()) if "tolerates" in data else ():
         for name, figure in row["protocols"].items():
             yield f"{name}, {row['condition']}: {row['figure']}", figure["mean"]
-    if isinstance(data.get("runs"), list):
-        yield from _average_runs(data["runs"], is_comparison="tolerates" in data)
-
-
-def _average_runs(runs: list[dict[str, Any]], is_comparison: bool) -> Iterator[tuple[str, float]]:
+    runs = data["runs"] if isinstance(data.get("runs"), list) else []
     values: dict[str, list[float]] = {}
     for run in runs:
-        measured = [key for key in run if key in FIGURES or key.startswith(("final.", "time_to."))]
-        for key in ["answers"] if is_comparison else measured:
+        measured = [key for key in run if key in FIGURES or key.startswith(NAMED_FIGURES)]
+        for key in ["answers"] if "tolerates" in data else measured:
             if isinstance(run.get(key), int | float):
-                group = ", ".join(str(run[x]) for x in ("spec", "condition") if x in run)
-                values.setdefault(f"{group}: {key}", []).append(run[key])
-    return ((key, sum(xs) / len(xs)) for key, xs in values.items())
+                values.setdefault(f"{_name_cell(run)}: {key}", []).append(run[key])
+    yield from ((key, fmean(xs)) for key, xs in values.items())
+
+
+def _name_cell(run: dict[str, Any]) -> str:
+    """What the runs of a sweep have in common that differ only in their seed."""
+    return re.sub(r"^spectrace \w+ | --(simulate|explore 0|seed \d+)", "", run["repeated_by"])
 
 
 def _name_lanes(mermaid: str) -> dict[str, str]:

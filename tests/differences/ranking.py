@@ -29,11 +29,11 @@ class Kind(IntEnum):
     NEW_FAILURE = auto()
     CRASH = auto()
     WORSE_FIGURE = auto()
+    OTHER_FIGURE = auto()  # which may be either
     SLOWER = auto()
     # Only a person can tell whether the following are worse.
     NEW_VERDICT = auto()
     OTHER_VERDICT = auto()
-    OTHER_FIGURE = auto()
     OTHER_COUNTS = auto()
     OTHER_OMISSIONS = auto()
     OTHER_ASSUMPTIONS = auto()
@@ -66,6 +66,9 @@ def list_differences(old: Answer, new: Answer) -> list[Difference]:
     before, now = read_facts(old), read_facts(new)
     if (old.exit, before.verdicts) != (new.exit, now.verdicts):
         kind = _rank_outcomes(name_outcome(old, before), name_outcome(new, now))
+        if kind is Kind.OTHER_VERDICT and _count_failures(before) != _count_failures(now):
+            has_fewer = _count_failures(now) < _count_failures(before)
+            kind = Kind.LOST_FAILURE if has_fewer else Kind.NEW_FAILURE
         text = f"{_describe_outcome(old, before)} → {_describe_outcome(new, now)}"
         found = [Difference(kind, text)]
         if before.verdicts == now.verdicts:  # `--strict` has made the difference
@@ -98,8 +101,16 @@ def name_outcome(answer: Answer, facts: Facts) -> str:
         return "failure"
     if answer.exit == 20 and verdicts and not UNDECIDED.search(verdicts):
         return "warning"  # a pass that fails `--strict`, or a possible hang
+    if answer.exit not in (0, 20, 130):
+        return "no answer"  # it was refused, or has not ended
     is_undecided = answer.exit != 0 or (UNDECIDED.search(verdicts) and not answer.results)
     return "undecided" if is_undecided else "pass"
+
+
+def _count_failures(facts: Facts) -> int:
+    """A program may print many verdicts, and pytest prints `3 failed`."""
+    failures = (x.split()[0] for x in facts.verdicts if FAILED.match(x) or x.endswith(" failed"))
+    return sum(int(x) if x.isdigit() else 1 for x in failures)
 
 
 def _rank_outcomes(before: str, now: str) -> Kind:
@@ -110,7 +121,7 @@ def _rank_outcomes(before: str, now: str) -> Kind:
             return Kind.CRASH
         case ("failure", _) | ("warning", "pass"):
             return Kind.LOST_FAILURE
-        case "pass" | "warning", "undecided":
+        case ("pass" | "warning", "undecided") | (_, "no answer"):
             return Kind.LOST_VERDICT
         case "pass" | "warning", _:
             return Kind.NEW_FAILURE
@@ -144,13 +155,11 @@ def _compare_figures(before: Facts, now: Facts) -> Iterator[Difference]:
 
 def _rank_figure(key: str, has_risen: bool) -> Kind:
     name = key.rpartition(": ")[2]
-    if name.startswith("final."):
-        return Kind.OTHER_FIGURE
     if LOWER_IS_BETTER.search(name):
         return Kind.WORSE_FIGURE if has_risen else Kind.BETTER_FIGURE
     if HIGHER_IS_BETTER.search(name):
         return Kind.BETTER_FIGURE if has_risen else Kind.WORSE_FIGURE
-    return Kind.OTHER_FIGURE
+    return Kind.OTHER_FIGURE  # such as one of `--final`
 
 
 def _compare_sets(before: Facts, now: Facts) -> Iterator[Difference]:

@@ -52,6 +52,12 @@ PAIRS = {
     "a pass is refused": (answer(), answer(2, None), Kind.LOST_VERDICT),
     "strict fails": (answer(), answer(20), Kind.NEW_FAILURE),
     "a program rejects": (answer(0, None, "accept"), answer(0, None, "reject"), Kind.NEW_FAILURE),
+    "fewer tests fail": (
+        answer(1, None, "3 failed"),
+        answer(1, None, "1 failed"),
+        Kind.LOST_FAILURE,
+    ),
+    "a limit is ignored": (answer(20, "unknown"), answer(KILLED, None), Kind.LOST_VERDICT),
     "a crash": (answer(), answer(70, None), Kind.CRASH),
     "unknown holds": (answer(20, "unknown"), answer(), Kind.NEW_VERDICT),
     "fewer answers": (load(), load(throughput=40.0), Kind.WORSE_FIGURE),

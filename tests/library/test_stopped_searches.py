@@ -81,14 +81,16 @@ def judge(calls, stops, seed, folder):
     outcomes = stop_calls(calls, stops, seed, folder)
     for (command, _), outcome in zip(calls, outcomes, strict=True):
         whole = outcome["whole"]
-        assert whole["exit"] in FAILURES | {20}, whole["text"]
+        assert whole["exit"] in FAILURES or whole["data"]["verdict"] == "unknown", whole["text"]
         for stopped in outcome["stopped"]:
             report = f"{stopped.get('stop')}\n{stopped['text']}"
             assert stopped["exit"] in FAILURES | STOPPED, report
             assert "bug in spectrace" not in stopped["text"], report
             assert not stopped.get("data", {}).get("internal_errors"), report
+            if "data" in stopped and stopped["data"]["verdict"] in ("holds", "accept"):
+                # A proof of safety stands, if it lists the search for a hang that it has dropped.
+                assert command == "prove" and whole["data"]["hang"] and stopped["exit"], report
             if command == "check" and stopped["exit"] in STOPPED and "data" in stopped:
-                assert stopped["data"]["verdict"] != "holds", report
                 assert is_named_if_late(whole, stopped), report
     stopped = [x for outcome in outcomes for x in outcome["stopped"]]
     assert any(x["exit"] in STOPPED for x in stopped)
