@@ -187,7 +187,7 @@ def wrap(*texts, **fields):
         ("", "a free=1;\njournald[1]: Suppressed 12 messages from a.service", 1, ["dropped"]),
         ("", "a free=1;\nimjournal: 31 messages lost due to rate-limiting", 1, ["dropped"]),
         ("", "a free=1;\nlast message repeated 3 times", 1, ["dropped"]),
-        ("", "a free=1; 3 messages lost due to rate-limiting", 1, []),
+        ("", "a free=1; refused 3 messages due to rate-limiting", 1, []),
         ("", "last message repeated 3 times\na free=1;", 1, ["dropped"]),
         ("", "a free=1;\nidle\nlast message repeated 3 times", 1, []),
         (

@@ -339,20 +339,21 @@ def test_the_hints_name_a_silent_close_and_a_process_that_never_logs(monkeypatch
     assert "no line is a step of Client" in alone and "silent `Quit` may close" in closing
 
 
-@pytest.mark.parametrize(("echo", "verdict"), [(0, "inconclusive"), (3600, "accept")])
-def test_a_second_ctrl_c_ends_the_search_of_a_followed_log(echo, verdict, monkeypatch):
+@pytest.mark.parametrize(("echo", "goes_on"), [(0, False), (3600, True)])
+def test_a_second_ctrl_c_ends_the_search_of_a_followed_log(echo, goes_on, monkeypatch):
     """But `timeout` signals twice at once, which is one request to stop."""
-    search = Validation._search
+    search, searched = Validation._search, []
 
     def press_twice(*arguments):
         signal.raise_signal(signal.SIGINT)
         signal.raise_signal(signal.SIGINT)
+        searched.append(True)
         return search(*arguments)
 
     monkeypatch.setattr(api, "ECHO_TIME", echo)
     monkeypatch.setattr(Validation, "_search", press_twice)
-    result = validate(ask("a", 1), follow=True)
-    assert result.exit == 130 and (result.verdict == "accept") <= (verdict == "accept")
+    assert validate(ask("a", 1), follow=True).exit == 130
+    assert bool(searched) == goes_on
 
 
 def test_a_line_takes_the_fewest_silent_steps():

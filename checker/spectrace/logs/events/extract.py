@@ -451,7 +451,7 @@ class _LogReader:
             self.report.note("joined", "lines in the middle of which another one begins", place)
         if "message repeated" in record.text and would_match(REPEATED.sub(r"\1", record.text)):
             self.report.note(*DROPPED, place)
-        elif "message" in record.text and self.groups.loss != DROPPED and not is_read:
+        elif "message" in record.text and self.groups.loss != DROPPED:
             repeats_event = self.was_read and "last message repeated" in record.text
             if repeats_event or LOSS_NOTICE.search(record.text):
                 self.report.note(*DROPPED, place)

@@ -48,7 +48,7 @@ DOCKER_PART_BYTES = 16_384
 CONTAINER_LINE = re.compile(r"(\d{4}-\S+ (stdout|stderr) )([FP])(?: |$)(.*)", re.S)
 LOSS_NOTICE = re.compile(
     r"Suppressed \d+ messages from |syslog missed \d+ messages|Missed \d+ kernel messages"
-    r"|messages (?:from .{1,200} )?(?:lost )?due to rate-limiting"
+    r"|messages (?:lost|from pid \d+) due to rate-limiting|begins? to drop messages"
 )
 DROPPED = "dropped", "lines that stand for others, which syslog or the journal has left out"
 
