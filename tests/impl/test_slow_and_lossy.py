@@ -2,11 +2,13 @@
 
 import random
 from statistics import fmean
+from unittest.mock import patch
 
 import pytest
 from tiers import for_seeds
 
 import spectrace
+from spectrace_impl.compare import requests
 from spectrace_impl.compare.families import measure_protocol
 from spectrace_impl.runtime.network_file import with_network
 from spectrace_impl.runtime.simulation.api import plan_cluster
@@ -60,15 +62,17 @@ def test_nearly_all_requests_are_answered(seed, folder):
     rng = random.Random(seed)
     service = SERVICES[seed % len(SERVICES)]
     trouble = rng.choice(["slow_node", "slow link", "loss"]) if service in MAJORITIES else "loss"
+    count = rng.choice([3, 3, 5])
 
     def draw_links(nodes):
         yield f"{{ loss = {rng.choice([0, 0.01, 0.02])} }}"
-        if trouble == "slow link":
+        if trouble == "slow link" or (count == 5 and service in MAJORITIES):
             yield f'{{ between = {rng.sample(nodes, 2)}, delay = "{rng.randint(10, 60)}ms" }}'
 
     condition = "normal" if trouble == "slow link" else trouble
-    nodes = rng.choice([3, 3, 5])
-    assert find_unanswered(service, seed, condition, nodes, draw_links) < 0.02, (service, trouble)
+    with patch.object(requests, "INTERVAL", rng.choice([2.5, 4, 10])):  # delays between requests
+        unanswered = find_unanswered(service, seed, condition, count, draw_links)
+    assert unanswered < 0.02, (service, trouble)
 
 
 def count_frames(folder, delay, loss, patient=False):

@@ -267,6 +267,9 @@ def _relocate_data(run: SweepRun, row: Row) -> dict[str, str]:
 def is_biased(row: Row) -> bool:
     """Has a release measured it whose simulations or message delays were wrong?"""
     if row["command"] in SIMULATED:
+        has_faults = row["command"] == "compare" or {"faults", "network"} & row["settings"].keys()
+        if has_faults:  # 0.14.0 took loss and slow nodes for overload
+            return _is_older(row, 15)
         return _is_older(row, 14 if "latency_mean" in row["figures"] else 13)
     return any(name.endswith("delays") for name in row["figures"]) and _is_older(row, 11)
 

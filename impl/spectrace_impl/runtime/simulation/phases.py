@@ -342,7 +342,7 @@ def _list_unreached(plan: ClusterPlan, outcome: RunOutcome) -> Iterator[NotCheck
 
 def _list_unused_settings(setup: Setup, cluster: Simulator) -> list[NotChecked]:
     outcome = cluster.outcome
-    entries = list_unused_links(cluster.network.links)
+    entries = list_unused_links(cluster.network.links, bool(setup.rates.leader))
     off = [name for name, timer in cluster.plan.protocol.timers.items() if timer.low >= NEVER]
     entries += list_unused_timing(cluster.plan.topology, [*outcome.counts, *off], outcome.outages)
     entries += list_biased_draws(setup.player.plan, outcome.large_choices, outcome.guessed)
