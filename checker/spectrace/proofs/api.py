@@ -228,11 +228,14 @@ def prove_and_audit(
         except KeyboardInterrupt:
             result.mark_interrupted()
     if isinstance(result, Inductive | Bounded) and result.verdict is Verdict.HOLDS:
-        from spectrace.proofs.walks import list_cut_faults
+        from spectrace.core.interface.search import list_cut_faults
+        from spectrace.proofs import shares
+        from spectrace.proofs.walks import WORK
 
         try:
             if not (result.is_general or has_large_start(requested)):
-                result.cut_faults.extend(list_cut_faults(requested, options.end))
+                end = shares.WALKS.end_before(options.end)
+                result.cut_faults.extend(list_cut_faults(requested, WORK, end))
         except KeyboardInterrupt:
             result.mark_interrupted()
     if isinstance(result, Inductive):

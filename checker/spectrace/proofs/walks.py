@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from spectrace.core.interface.errors import BindError, UnsupportedError
-from spectrace.core.interface.reports import NotChecked, describe_cut_fault, find_declared
+from spectrace.core.interface.reports import find_declared
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -24,13 +24,11 @@ from spectrace.core.interface.search import (
     as_step,
     evaluate_property,
     find_errors,
-    list_first_steps,
 )
 from spectrace.core.interface.spec import (
     Instance,
     SpecReport,
     State,
-    find_disabled_actions,
     successors,
 )
 from spectrace.proofs import shares
@@ -70,23 +68,6 @@ def find_hang(instance: Instance, settings: Settings) -> SpecReport | None:
         report.result.property in wanted or report.result.verdict is Verdict.DEADLOCK
     )
     return report if is_hang else None
-
-
-def list_cut_faults(instance: Instance, end: float | None) -> list[NotChecked]:
-    """Lists the faults of which neither a brief search nor walks take a step that is not cut."""
-    from spectrace.core.interface.search import CountedSwarm
-
-    faults = {x.name: x for x in instance.actions if x.is_fault}
-    if instance.bound is None or not faults:
-        return []
-    bare = replace(instance, properties=(), temporal=(), refinements=())
-    taken = list_first_steps(bare)
-    if faults.keys() - taken:
-        with suppress(BindError, UnsupportedError, TimeLimitExceeded, MemoryLimitExceeded):
-            fired = CountedSwarm(bare, 0, WORK, False, shares.WALKS.end_before(end)).run().fired
-            taken.update(name for name, count in fired.items() if count)
-    taken.update(find_disabled_actions(instance, faults.keys() - taken))
-    return [describe_cut_fault(instance, x) for name, x in faults.items() if name not in taken]
 
 
 def _walk(instance: Instance, settings: Settings, work: int) -> SpecReport | None:

@@ -27,7 +27,6 @@ if TYPE_CHECKING:
     from spectrace.core.report import text
     from spectrace.core.report.account import (
         NO_DEADLOCK,
-        describe_cut_fault,
         list_omitted_properties,
         list_unbroken,
         list_unwritten,

@@ -68,15 +68,6 @@ def list_idle_states(
     return [_describe(instance, None) if is_known else MAY_BE_IDLE]
 
 
-def list_first_steps(instance: Instance) -> set[str]:
-    """The actions that a brief search takes."""
-    search = ReferenceSearch(with_unlimited_capacities(instance), None, False)
-    if can_list_initial_values(instance):
-        with suppress(WorkLimitExceeded), Meter(SEARCH_WORK).running():
-            search.run()
-    return {name for name, count in search.fired.items() if count}
-
-
 def _search_briefly(strict: Instance) -> Result | None:
     if not can_list_initial_values(strict):
         return None
