@@ -527,3 +527,10 @@ UNPROVED = ("shipper_inode", "subscriber_ahead")
 def test_the_designs_of_the_benchmark_are_proved(name):
     _, search = find_lemmas(read(str(DESIGNS[0].with_stem(name))), "good", True, 600)
     assert search.proof is not None, search.failure
+
+
+@pytest.mark.slow
+def test_a_tuple_in_a_lemma_may_have_a_field_less_one() -> None:
+    spec = Path(__file__).parents[2] / "benchmarks/designs/shipper_inode.spec"
+    result = spectrace.prove(spec, "good", unbounded=True, find_lemmas=True, jobs=1, audit=False)
+    assert result.verdict == "holds"

@@ -51,7 +51,6 @@ from spectrace.core.engines.results import Limits, Result, State, Verdict
 from spectrace.core.spec.language import model_cache
 from spectrace.core.spec.language.parsing.pasted import normalize
 from spectrace.core.spec.semantics.initial import InitialOverflowError
-from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
 from spectrace.core.spec.typed.cache_keys import code_version, get_cache_key
 from spectrace.core.spec.typed.capacities import (
     DEFAULT_KEY,
@@ -350,6 +349,8 @@ def measure_usage(
 
 def find_commonest_message(exploration: Exploration) -> str | None:
     """The kind of message of which one of the last stored states has the most."""
+    from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
+
     assert exploration.search is not None
     instance, stored = exploration.instance, exploration.search.partition
     most = Counter[str]()
