@@ -1,5 +1,6 @@
 """A pass is short, `--strict` fails only for what a user can act on, and the commands agree."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -188,7 +189,12 @@ def test_a_finished_run_blames_no_bound_and_no_fault(tmp_path):
 @pytest.mark.slow
 def test_a_run_says_that_it_has_had_no_traitor(tmp_path):
     text = SAGA.replace("fault crash(Root) <= 1", "fault byzantine(Root) <= 1")
-    assert "without Byzantine processes" in str(spectrace.run(write_spec(tmp_path, text), **RUN))
+    # A traitor may stay silent, which the run reports as a deadlock, like `check`.
+    assert spectrace.run(write_spec(tmp_path, text), **RUN).verdict == "deadlock"
+    text = text.replace("terminal: forall b: Branch. stage[b] == 2", "terminal: true")
+    text = re.sub(r"(?m)^liveness .*", "", text)
+    report = str(spectrace.run(write_spec(tmp_path, text), **RUN))
+    assert "random runs under byzantine(Root) <= 1" in report and "without faults" in report
 
 
 def test_no_flag_of_a_main_command_lacks_a_heading(cli):

@@ -63,8 +63,10 @@ from spectrace_impl.runtime.protocol import (
 )
 from spectrace_impl.settings import KEYS_OF_NETWORK, Table, parse_run_file
 
-TIMER_KEYS = ("after", "milliseconds", "resets", "resets_if", "each", "per", "unless", "backoff")
-TIMER_KEYS += ("patient",)
+TIMER_KEYS = (
+    *("after", "milliseconds", "resets", "resets_if", "each", "per"),
+    *("unless", "backoff", "patient"),
+)
 OPERATIONS = ("acquire", "release", "commit", "read", "write")
 UNBOUNDED_UNLESS_ZERO = "unbounded unless 0"
 LEADS = "leads"

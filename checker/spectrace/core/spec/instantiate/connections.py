@@ -166,7 +166,7 @@ class Connections(Ends):
         first = apply("index", queue, count_older(queue, connection))
         assert isinstance(first.type, types.Union)
         tests = (apply("is", first, attr=x.name) for x in first.type.variants if x.name in messages)
-        return both(self.has_messages(end, connection), reduce(either, tests, FALSE))
+        return both(self.has_messages(end, connection), reduce(either, [FALSE, *tests]))
 
     def drop(self, end: End, connection: ir.Expr, last: ir.Expr | None = None) -> Iterator[ir.Stmt]:
         """Drops the messages of the process on a connection, or only so many of the `last`."""
