@@ -39,6 +39,7 @@ BLOCKS = next(_index)  # the address of the directory of their blocks (search/pa
 PARENTS = next(_index)  # of the predecessor of each row
 TABLE = next(_index)  # of the hash table
 BITS = next(_index)  # log2 of the number of groups in the table
+EDGE_LOG = next(_index)  # the address of the log of edges (search/edges.py), or 0
 COUNT = next(_index)  # the rows that are stored
 CAPACITY = next(_index)  # the rows that fit before the arena or the table has to grow
 QUOTA = next(_index)  # the rows that the limit on states allows

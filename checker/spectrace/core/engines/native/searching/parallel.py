@@ -68,6 +68,11 @@ class Rounds:
         self._r[s.STORE] = address_of(store.p)
         self._r[s.PAGE_BITS] = self._page_bits
 
+    @property
+    def records(self) -> int:
+        """The address of the last round's records, which stay readable until the next."""
+        return self._records.address
+
     def take_workers(self, kernel: Kernel, threads: int) -> list[Worker]:
         """One worker for each thread. Missing workers are created."""
         while len(self.workers) < threads:

@@ -1,8 +1,8 @@
 """Builds the state graph of a finished TLA+ search, for the check of temporal properties.
 
-The search stores only states, as *rows* of ids, and no edges. So the machine code computes all
-successors again, and looks them up. The edges of state n are targets[ends[n]:ends[n + 1]], without
-stuttering steps.
+The search stores states as *rows* of ids. Unless it has also kept all edges, the machine code
+computes the successors again, and looks them up. The edges of state n are
+targets[ends[n]:ends[n + 1]], without stuttering steps.
 
 An *atom* is a formula without temporal operators, about a state or a step, such as P and Q in
 `P ~> Q`. It is compiled, and evaluated on demand for many states or edges at once.
@@ -30,7 +30,7 @@ from spectrace.core.engines.native.liveness.chunks import (
     join_edges,
     run_in_chunks,
 )
-from spectrace.core.engines.native.liveness.graph import Array
+from spectrace.core.engines.native.liveness.graph import MAX_NODES, Array
 from spectrace.core.engines.native.searching.memory import address_of
 from spectrace.core.engines.native.searching.running import SearchOutcome
 from spectrace.core.engines.native.searching.worker import Rows
@@ -87,6 +87,11 @@ class TlaGraph:
         self._arrivals: Rows | None = None  # the successor of each edge, if a view may hide it
         max_edges = searched.transitions
         self.initial = np.arange(sum(self._search.level_sizes[:1]), dtype=np.int32)
+        log = search.take_edge_log()
+        if log and searched.exhausted and log.states == len(self._rows) <= MAX_NODES:
+            self.ends, self.targets = log.ends, log.targets
+            return
+        del log  # to free its memory
         self.ends = np.zeros(len(self._rows) + 1, np.int64)
         if machine.model.view and action_atoms:
             size = (max_edges + 1) * self._machine.state_words

@@ -48,6 +48,7 @@ from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.search_runner import SearchRunner, seconds_until
 from spectrace.core.engines.native.searching.checkpoint import SORTED, SearchFolder
+from spectrace.core.engines.native.searching.edge_log import EdgeLog
 from spectrace.core.engines.native.searching.findings import SearchCounters, SearchEvent
 from spectrace.core.engines.native.searching.memory import address_of, is_paging
 from spectrace.core.engines.native.searching.search import (
@@ -67,6 +68,7 @@ from spectrace.core.engines.native.tla.search import TRIAL_SECONDS, ActionTally,
 from spectrace.core.engines.native.tla.sequential import SequentialMachine, SequentialSearch
 from spectrace.core.engines.profiles import ActionCounts
 from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.memory import UNLIMITED, address_space_left
 from spectrace.core.tla.effects import EffectRule
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Model
@@ -124,6 +126,8 @@ class TlaExploration(SearchRunner):
     """May growing values be stored compactly (archive.py)? Rows then need `restore_rows`."""
     may_collect = True
     """May values move in the heap (collector.py)?"""
+    may_keep_edges = True
+    """May the search keep its edges for `build_graph`, which otherwise computes them again?"""
     times_symmetry = False
     """Does the search measure `symmetry_share`, the part of its time for canonical forms?"""
     symmetry_share = 0.0
@@ -383,7 +387,19 @@ class TlaExploration(SearchRunner):
         has_other_ids = self.machine.bank is not None or self.on_actions
         if self.model.view and self.may_collect and not (has_other_ids or is_paging()):
             search.collector = Collector(self.machine, search.partition)
+        if self._can_keep_edges():
+            search.edge_log = EdgeLog(search.partition, search.threads)
         return search
+
+    def _can_keep_edges(self) -> bool:
+        """Are the steps of the search those of the graph, and may they take memory early?
+
+        The graph is that of the model without SYMMETRY and effects, and needs more under a VIEW.
+        """
+        model = self.model
+        is_wanted = self.may_keep_edges and bool(model.temporal_properties)
+        is_same = not (model.symmetry or model.view or self.machine.has_effects)
+        return is_wanted and is_same and not is_paging() and address_space_left() == UNLIMITED
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
         """Returns whether the search may move to disk. Strings and big numbers stay in memory."""

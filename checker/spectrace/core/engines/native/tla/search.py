@@ -11,6 +11,7 @@ TLC:
 - If it is deep and its values keep growing, as with a spec that follows a recorded trace, it starts
   an *archive* that stores them compactly, so that the heap can be emptied between slices of levels.
 - Under a VIEW, it removes the values of successors that were not stored (collector.py).
+- For temporal properties, it keeps the edges while memory is ample (../searching/edge_log.py).
 - It has busy code optimised, once it has run long enough to repay that.
 - It obeys `TLCSet("exit", TRUE)`, and ends its counts at the first error, as TLC does.
 
@@ -35,6 +36,7 @@ from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.event_fields import CUT
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.checkpoint import SavedLevels
+from spectrace.core.engines.native.searching.edge_log import EdgeLog
 from spectrace.core.engines.native.searching.search import FIRST_SLICE, MemorySearch, SearchOutcome
 from spectrace.core.engines.native.searching.states import StateStore
 from spectrace.core.engines.native.searching.worker import Rows
@@ -74,6 +76,8 @@ class TlaMemorySearch(MemorySearch):
 
     may_archive = False
     """May the search start an archive (archive.py)? Set it before `run`."""
+    edge_log: EdgeLog | None = None
+    """Keeps the edges until it is given up. Set it before `run`."""
 
     def __init__(self, machine: Machine, *settings: Any) -> None:
         super().__init__(*settings)
@@ -114,8 +118,25 @@ class TlaMemorySearch(MemorySearch):
         return super()._resume(saved)
 
     def close(self) -> None:
-        self.collector = None  # it would keep the rows alive
+        self.collector = self.edge_log = None  # they would keep the rows alive
         super().close()
+
+    @property
+    def used_bytes(self) -> int:
+        return super().used_bytes + (self.edge_log.used_bytes if self.edge_log else 0)
+
+    def take_edge_log(self) -> EdgeLog | None:
+        """Stops keeping edges, and returns those so far."""
+        log, self.edge_log = self.edge_log, None
+        self.partition.put(EDGE_LOG=0)
+        return log
+
+    def _keep_edges(self, log: EdgeLog) -> None:
+        """Gives the edges up if some are missing, or before they take memory that states need."""
+        # The table may double before the next call.
+        needed = super().used_bytes + self.partition.table.size + self._machine.used_bytes
+        if not log.keep(self._rounds.records, self.memory - needed):
+            self.take_edge_log()
 
     def _collect(self, share: float) -> None:
         if not self.collector or self._machine.archive or self._halt.cell[0]:
@@ -168,7 +189,10 @@ class TlaMemorySearch(MemorySearch):
     def _advance(self) -> int:
         """Explores a slice of levels, which is sized so that it adds about SLICE_HEAP_BYTES."""
         if not self.may_archive:
-            return super()._advance()
+            status = super()._advance()
+            if self.edge_log:
+                self._keep_edges(self.edge_log)
+            return status
         machine = self._machine
         if machine.archive:
             machine.archive.make_room()
@@ -302,6 +326,8 @@ class TlaMemorySearch(MemorySearch):
 
     def _plan_sources(self) -> float:
         """Garbage is collected only between rounds, so one must not add too much of it."""
+        if self.edge_log:  # there is no collector then
+            return min(super()._plan_sources(), self.edge_log.plan_sources(self.threads))
         if not (self.collector and self.collector.is_useful):
             return super()._plan_sources()
         due = YOUNG_SHARE * (self.used_bytes + self._machine.used_bytes)

@@ -1,4 +1,4 @@
-; made from 070c4feb0710d95d25ca98546444d1e80299e52922a8a7dc8b3f159c5acdba77
+; made from 2b33a39939271829fc844bc46f1b50925cba030b395e9d6e533bef22ace12c38
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, -65536

@@ -1,4 +1,4 @@
-; made from bba208795edecee203b628e22223e73f4d5a5a9b4650939b1c924c9e60db5af3
+; made from 5764abdefb9d4dfd1aaecd32e247324fed98c711a509064573cdba195c2ec385
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -147,7 +147,7 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %7 = load i64, ptr %6, align 8
   %8 = getelementptr i8, ptr %0, i64 104
   %9 = load i64, ptr %8, align 8
-  %10 = getelementptr i8, ptr %0, i64 144
+  %10 = getelementptr i8, ptr %0, i64 152
   %11 = load i64, ptr %10, align 8
   %12 = shl nsw i64 %11, 1
   %13 = add nsw i64 %12, 2

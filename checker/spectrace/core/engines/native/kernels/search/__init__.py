@@ -2,6 +2,7 @@
 
 - bfs.py, expansion.py, insertion.py: expanding states, and storing the new ones.
 - parallel.py: the same with several threads.
+- edges.py: keeping the edges, for temporal properties.
 - pool.py: waking these threads.
 - packing.py, packed_rows.py: compressing old states in memory, and reading them.
 - canon.py, forget.py: canonical forms under symmetry, and representatives for `--reduce`.

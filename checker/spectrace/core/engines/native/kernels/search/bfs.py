@@ -21,6 +21,7 @@ from ..event_fields import CUT
 from ..instructions import call_at, get, load, store
 from ..kernel_code import kernel
 from ..table import LOW, called, differ, hash_row, inlined, is_less
+from .edges import note_edges
 from .expansion import canonise, expand_batch
 from .insertion import find_slot, hash_all, insert_batch
 
@@ -100,6 +101,7 @@ def explore(search):
         ):
             status = fields.ARENA_FULL
         else:
+            first = search[fields.SOURCE]
             status = expand_batch(search)
             insert_batch(
                 search,
@@ -107,6 +109,8 @@ def explore(search):
                 search[fields.BATCH_PARENTS],
                 search[fields.BATCH_FILL],
             )
+            if search[fields.EDGE_LOG]:
+                note_edges(search, np.int64(0), first)
             if search[fields.FULL]:
                 status = fields.STATE_LIMIT
     return status

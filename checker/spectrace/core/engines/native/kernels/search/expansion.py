@@ -205,8 +205,10 @@ def expand_batch(search):
         search[fields.BATCH_FILL] = 0
         return fields.BUDGET_SPENT
     # RECENT is only for rows that are cheap to compare, and that are compared as a whole. If
-    # COMPARED is less than WORDS, only so many leading words identify a state.
-    if search[fields.COMPARED] < search[fields.WORDS] or search[fields.WORDS] > fields.NARROW_WORDS:
+    # COMPARED is less than WORDS, only so many leading words identify a state. A log of edges
+    # needs the duplicates too.
+    words = search[fields.WORDS]
+    if search[fields.COMPARED] < words or words > fields.NARROW_WORDS or search[fields.EDGE_LOG]:
         hash_all(search, rows, fill, search[fields.WORDS], search[fields.COMPARED])
     else:
         # Optimised code drops stuttering steps itself, so the sources need not be cached.

@@ -56,6 +56,7 @@ from ..instructions import (
 from ..kernel_code import kernel
 from ..table import called, copy, differ, hash_row, home_group, inlined
 from . import round_fields
+from .edges import NUMBER, next_slot, note_edges
 from .expansion import expand_batch
 from .insertion import (
     MASK_ROWS,
@@ -69,7 +70,6 @@ from .insertion import (
     match_compressed,
 )
 
-NUMBER = (1 << 32) - 1  # the lower half of an entry
 TAG = ~NUMBER
 AHEAD = 16  # records, for prefetches
 
@@ -86,14 +86,6 @@ def page_of(shared, record):
     """Returns the address of the header (FILL, TARGET, ...) of the page with this record number."""
     return load(shared, round_fields.PAGE_TABLE) + 8 * round_fields.PAGE_WORDS * (
         record >> load(shared, round_fields.PAGE_BITS)
-    )
-
-
-@inlined
-def next_slot(search, slot):
-    """Returns the address of the following slot, wrapping around at the end of the table."""
-    return search[fields.TABLE] + (
-        slot + 8 - search[fields.TABLE] & (fields.GROUP_BYTES << search[fields.BITS]) - 1
     )
 
 
@@ -280,8 +272,11 @@ def expand_chunks(search, shared):
         # The caller makes more room, and this thread then goes on within its chunk.
         if acquire(shared, round_fields.PAGES) > load(shared, round_fields.MAX_PAGES):
             return fields.ARENA_FULL
+        first = search[fields.SOURCE]
         status = expand_batch(search)
         stage_batch(search, shared)
+        if search[fields.EDGE_LOG]:
+            note_edges(search, load(shared, round_fields.RECORDS), first)
         if status != fields.RUNNING:
             return status
 

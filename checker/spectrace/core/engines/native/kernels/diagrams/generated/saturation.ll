@@ -1,4 +1,4 @@
-; made from 55e69edfb5dc78a4f64f21c521268526de2b07f2ae588b5fd73351bb6fc98dcb
+; made from 8cd9acd43cc01b848578e7253a6bcf7ce7b8f7f71b1e88ba907cb6889f346235
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %1, 88

@@ -1,4 +1,4 @@
-; made from 647e1e41cf82d3bfb933295cb716b0848e1f9be25868dc38ef6dc4f092c65fd2
+; made from 0d87158053dfc0ade8456816706b6954061f52d40803c109db495b3741142598
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

@@ -1,4 +1,4 @@
-; made from 61777d5204718b69f644bbb4cd439aace4f9d72bdcaca52615bc3700799169f7
+; made from a2c0f1bed88448754d6732042fff7c16623d4d3c17ccaa46aee5ed492ee4da36
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = inttoptr i64 %2 to ptr

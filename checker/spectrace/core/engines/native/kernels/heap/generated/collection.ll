@@ -1,4 +1,4 @@
-; made from d2a581d577a11c659e5df2a281c19f31ffd16507a8787554a14c5c122a43f707
+; made from 795505071e45ed07f6c390ed44d5d5f2ec53b8d5942f830a424fad8144f29ade
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -445,11 +445,11 @@ define noundef i64 @index_rows(ptr %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) n
   br i1 %9, label %368, label %10
 10:
   %11 = add nsw i64 %3, -1
-  %12 = getelementptr i8, ptr %0, i64 424
+  %12 = getelementptr i8, ptr %0, i64 432
   %13 = getelementptr i8, ptr %0, i64 96
   %14 = getelementptr i8, ptr %0, i64 104
   %15 = add i64 %5, 1
-  %16 = getelementptr i8, ptr %0, i64 144
+  %16 = getelementptr i8, ptr %0, i64 152
   br label %17
 17:
   %18 = phi i64 [ 0, %10 ], [ %19, %356 ]

@@ -1,4 +1,4 @@
-; made from 2d3e3acb87194169fd6aef5dacd197f32bc5042117890d68fb14e5f91e0a8780
+; made from 626ca08c554374cd22f9d0b8183e355a3e9d30cfd1ba09b509e025cace664445
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 @1 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8

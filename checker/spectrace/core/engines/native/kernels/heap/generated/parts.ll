@@ -1,4 +1,4 @@
-; made from 20020effeb1069a54d74e48bb099e7c176168747c6f67f45474f95f914febf83
+; made from 99e423ace09ada6b64b53773c6bf79207f86a1ada071b94b7024903afc160339
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8

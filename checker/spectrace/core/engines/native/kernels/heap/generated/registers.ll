@@ -1,4 +1,4 @@
-; made from ea5db96eea976f774a8bb043dff0eaf77b7ab908b31ccd6e2517dd395b81e108
+; made from 892044a537030d9151126ca3de83992469153f7c2867fbbd67dc5edc96dfe0db
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1

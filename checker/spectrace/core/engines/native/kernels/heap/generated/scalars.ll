@@ -1,4 +1,4 @@
-; made from 91b27744112a3c1ee9718f462799b3515004527b25b6d659024d0f137d9e13cc
+; made from 35b95108ea7f32def29e4f09aa0ba54fc3215bc6978c71c76512546a77205196
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [4 x i64] [i64 297750249798, i64 1163219540, i64 435728179558, i64 1702195828], align 8
 @1 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8

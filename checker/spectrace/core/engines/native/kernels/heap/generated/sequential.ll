@@ -1,4 +1,4 @@
-; made from bf048dbeb9c277d1cc88e21940377779c4bc0916d968bfedefd47d3a469d2c55
+; made from 709d07ddbccd6d1150c625b21c51b77380bb1821174c029c94fb43e3a41e3f45
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %3 = add i64 %1, 64
@@ -10,7 +10,7 @@ define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %9 = add i64 %1, 112
   %10 = inttoptr i64 %9 to ptr
   %11 = load i64, ptr %10, align 8
-  %12 = add i64 %5, 112
+  %12 = add i64 %5, 120
   %13 = inttoptr i64 %12 to ptr
   %14 = load i64, ptr %13, align 8
   %15 = sub i64 %14, %11
@@ -23,7 +23,7 @@ define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %21 = add i64 %5, 64
   %22 = inttoptr i64 %21 to ptr
   %23 = inttoptr i64 %5 to ptr
-  %24 = add i64 %5, 424
+  %24 = add i64 %5, 432
   %25 = inttoptr i64 %24 to ptr
   %26 = sub nsw i64 64, %20
   %27 = shl i64 64, %20
@@ -54,10 +54,10 @@ define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %46 = inttoptr i64 %45 to ptr
   store i64 0, ptr %46, align 8
   %47 = load i64, ptr %4, align 8
-  %48 = add i64 %47, 112
+  %48 = add i64 %47, 120
   %49 = inttoptr i64 %48 to ptr
   %50 = load i64, ptr %49, align 8
-  %51 = add i64 %47, 176
+  %51 = add i64 %47, 184
   %52 = inttoptr i64 %51 to ptr
   %53 = load i64, ptr %52, align 8
   %54 = add nsw i64 %53, 1
@@ -828,7 +828,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %417 = inttoptr i64 %416 to ptr
   %418 = load i64, ptr %417, align 8
   %419 = icmp sgt i64 %398, %10
-  %420 = add i64 %409, 112
+  %420 = add i64 %409, 120
   %421 = inttoptr i64 %420 to ptr
   %422 = load i64, ptr %421, align 8
   br i1 %419, label %423, label %840
@@ -847,7 +847,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %435 = add i64 %409, 104
   %436 = inttoptr i64 %435 to ptr
   %437 = load i64, ptr %436, align 8
-  %438 = add i64 %409, 424
+  %438 = add i64 %409, 432
   %439 = inttoptr i64 %438 to ptr
   %440 = load i64, ptr %439, align 8
   %441 = icmp sgt i64 %440, 4
@@ -1051,7 +1051,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %628 = inttoptr i64 %627 to ptr
   br label %642
 629:
-  %630 = add i64 %409, 128
+  %630 = add i64 %409, 136
   %631 = inttoptr i64 %630 to ptr
   %632 = load i64, ptr %631, align 8
   %633 = icmp slt i64 %422, %632
@@ -1243,7 +1243,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %793 = add i64 %409, 88
   %794 = inttoptr i64 %793 to ptr
   %795 = load i64, ptr %794, align 8
-  %796 = add i64 %409, 160
+  %796 = add i64 %409, 168
   %797 = inttoptr i64 %796 to ptr
   %798 = load i64, ptr %797, align 8
   %799 = trunc i64 %798 to i32
@@ -1287,7 +1287,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %834 = add i64 %828, %833
   %835 = inttoptr i64 %834 to ptr
   store i64 %804, ptr %835, align 8
-  %836 = add i64 %409, 144
+  %836 = add i64 %409, 152
   %837 = inttoptr i64 %836 to ptr
   %838 = load i64, ptr %837, align 8
   %839 = tail call i64 @llvm.smax.i64(i64 %838, i64 %829)
@@ -1308,10 +1308,10 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   br i1 %847, label %848, label %931
 848:
   %849 = load i64, ptr %408, align 8
-  %850 = add i64 %849, 112
+  %850 = add i64 %849, 120
   %851 = inttoptr i64 %850 to ptr
   %852 = load i64, ptr %851, align 8
-  %853 = add i64 %849, 176
+  %853 = add i64 %849, 184
   %854 = inttoptr i64 %853 to ptr
   %855 = load i64, ptr %854, align 8
   %856 = add nsw i64 %855, 1
@@ -1455,7 +1455,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %960 = mul i64 %953, %959
   %961 = add nsw i64 %958, %960
   %962 = load i64, ptr %408, align 8
-  %963 = add i64 %962, 160
+  %963 = add i64 %962, 168
   %964 = inttoptr i64 %963 to ptr
   %965 = load i64, ptr %964, align 8
   %966 = trunc i64 %965 to i32
@@ -1560,7 +1560,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   br i1 %1043, label %927, label %1044
 1044:
   %1045 = load i64, ptr %408, align 8
-  %1046 = add i64 %1045, 160
+  %1046 = add i64 %1045, 168
   %1047 = inttoptr i64 %1046 to ptr
   %1048 = load i64, ptr %1047, align 8
   %1049 = load i64, ptr %867, align 8
@@ -1599,7 +1599,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   br i1 %1074, label %946, label %1075
 1075:
   %1076 = load i64, ptr %408, align 8
-  %1077 = add i64 %1076, 160
+  %1077 = add i64 %1076, 168
   %1078 = inttoptr i64 %1077 to ptr
   %1079 = load i64, ptr %1078, align 8
   %1080 = add i64 %0, 232
@@ -1614,7 +1614,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
 }
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = getelementptr i8, ptr %0, i64 360
+  %5 = getelementptr i8, ptr %0, i64 368
   %6 = load i64, ptr %5, align 8
   %7 = icmp sgt i64 %6, 0
   br i1 %7, label %8, label %833
@@ -1625,9 +1625,9 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %12 = icmp eq i64 %11, 0
   br i1 %12, label %13, label %833
 13:
-  %14 = getelementptr i8, ptr %0, i64 112
-  %15 = getelementptr i8, ptr %0, i64 224
-  %16 = getelementptr i8, ptr %0, i64 120
+  %14 = getelementptr i8, ptr %0, i64 120
+  %15 = getelementptr i8, ptr %0, i64 232
+  %16 = getelementptr i8, ptr %0, i64 128
   %17 = add i64 %3, 112
   %18 = inttoptr i64 %17 to ptr
   %19 = add i64 %2, 232
@@ -1643,8 +1643,8 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %29 = add i64 %3, 32
   %30 = add i64 %2, 512
   %31 = inttoptr i64 %30 to ptr
-  %32 = getelementptr i8, ptr %0, i64 160
-  %33 = getelementptr i8, ptr %0, i64 216
+  %32 = getelementptr i8, ptr %0, i64 168
+  %33 = getelementptr i8, ptr %0, i64 224
   %34 = add i64 %2, 32
   %35 = inttoptr i64 %34 to ptr
   %36 = add i64 %2, 192
@@ -1695,13 +1695,13 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %81 = inttoptr i64 %80 to ptr
   %82 = add i64 %2, 384
   %83 = inttoptr i64 %82 to ptr
-  %84 = getelementptr i8, ptr %0, i64 384
+  %84 = getelementptr i8, ptr %0, i64 392
   %85 = add i64 %3, 24
   %86 = inttoptr i64 %85 to ptr
-  %87 = getelementptr i8, ptr %0, i64 352
-  %88 = getelementptr i8, ptr %0, i64 328
-  %89 = getelementptr i8, ptr %0, i64 376
-  %90 = getelementptr i8, ptr %0, i64 320
+  %87 = getelementptr i8, ptr %0, i64 360
+  %88 = getelementptr i8, ptr %0, i64 336
+  %89 = getelementptr i8, ptr %0, i64 384
+  %90 = getelementptr i8, ptr %0, i64 328
   %91 = add i64 %3, 136
   %92 = inttoptr i64 %91 to ptr
   %93 = add i64 %3, 128
@@ -1712,9 +1712,9 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %98 = getelementptr i8, ptr %0, i64 88
   %99 = add i64 %3, 72
   %100 = inttoptr i64 %99 to ptr
-  %101 = getelementptr i8, ptr %0, i64 176
-  %102 = getelementptr i8, ptr %0, i64 168
-  %103 = getelementptr i8, ptr %0, i64 184
+  %101 = getelementptr i8, ptr %0, i64 184
+  %102 = getelementptr i8, ptr %0, i64 176
+  %103 = getelementptr i8, ptr %0, i64 192
   br label %104
 104:
   %105 = load i64, ptr %14, align 8
@@ -1727,10 +1727,10 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i64 %105, ptr %18, align 8
   store i64 0, ptr %20, align 8
   %111 = load i64, ptr %22, align 8
-  %112 = add i64 %111, 112
+  %112 = add i64 %111, 120
   %113 = inttoptr i64 %112 to ptr
   %114 = load i64, ptr %113, align 8
-  %115 = add i64 %111, 176
+  %115 = add i64 %111, 184
   %116 = inttoptr i64 %115 to ptr
   %117 = load i64, ptr %116, align 8
   %118 = add nsw i64 %117, 1
@@ -1803,10 +1803,10 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %166 = load i64, ptr %20, align 8
   %167 = load i64, ptr %77, align 8
   %168 = load i64, ptr %22, align 8
-  %169 = add i64 %168, 112
+  %169 = add i64 %168, 120
   %170 = inttoptr i64 %169 to ptr
   %171 = load i64, ptr %170, align 8
-  %172 = add i64 %168, 176
+  %172 = add i64 %168, 184
   %173 = inttoptr i64 %172 to ptr
   %174 = load i64, ptr %173, align 8
   %175 = add nsw i64 %174, 1
@@ -1884,7 +1884,7 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %228 = load i64, ptr %32, align 8
   %229 = load i64, ptr %94, align 8
   %230 = load i64, ptr %22, align 8
-  %231 = add i64 %230, 160
+  %231 = add i64 %230, 168
   %232 = inttoptr i64 %231 to ptr
   %233 = load i64, ptr %232, align 8
   %234 = trunc i64 %233 to i32

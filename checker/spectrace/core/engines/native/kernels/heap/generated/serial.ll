@@ -1,4 +1,4 @@
-; made from ed517cdf69f504e10ba7053e85132434e9f33e5246ea8bff2623bb56207a867a
+; made from f133da6562b1832a6765264179873de422fe42a8d96f4bd8a1585e247507f6ef
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64

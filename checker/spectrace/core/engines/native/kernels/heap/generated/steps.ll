@@ -1,4 +1,4 @@
-; made from e8881b50cfcf0ef09139f4da7873766809e6aae8426e79ba2630c78511e4b73d
+; made from a3706de90399c14f1a34b89ae85db7a43b287e2b312960738023e227385e7cfa
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -2645,7 +2645,7 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   br i1 %28, label %29, label %584
 29:
   %30 = load i64, ptr %7, align 8
-  %31 = getelementptr i8, ptr %1, i64 424
+  %31 = getelementptr i8, ptr %1, i64 432
   %32 = load i64, ptr %31, align 8
   %33 = getelementptr i8, ptr %1, i64 64
   %34 = shl nsw i64 %5, 3

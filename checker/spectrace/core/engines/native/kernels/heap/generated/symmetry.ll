@@ -1,4 +1,4 @@
-; made from db57da42c3c4d317fb6a7f3476261ce3b705db8fa0e70fc191461b7c90c78a59
+; made from d8594203f65e78654294d2b72e47ec2b96bb7a6eaec1f8ec6ee62dd137ceefbd
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8

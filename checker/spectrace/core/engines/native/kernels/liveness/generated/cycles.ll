@@ -1,4 +1,4 @@
-; made from ae2818a90edcc307b54a7f3d5cf0ec25231b78fd604ca99ad9c40f9620e4d871
+; made from 181502a3ce3ff85402b731617fdd0d9c2f0f6195caa8cbb55d23e4e5edffcdba
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null
@@ -728,7 +728,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, ptr noalias non
   %86 = add nsw i64 %41, -1
   %87 = icmp slt i64 %28, 1
   %88 = getelementptr i8, ptr %53, i64 56
-  %89 = getelementptr i8, ptr %19, i64 384
+  %89 = getelementptr i8, ptr %19, i64 392
   %90 = getelementptr i8, ptr %20, i64 24
   %91 = add nsw i64 %39, -1
   %92 = getelementptr i8, ptr %20, i64 48

@@ -1,10 +1,10 @@
-; made from 506afcf13f0bf61f12cd77cab0e0cbd8eff23c3c947c6a54ee51e17e708e764f
+; made from da245e368da6ac6a95dcbb41600d2c1e0afad668439d2bf52e2fbced05e00cff
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr readonly %7, i64 %8, i64 %9, ptr writeonly %10, i64 %11, i64 %12) nounwind {
   %14 = icmp slt i64 %11, 1
   br i1 %14, label %99, label %15
 15:
-  %16 = getelementptr i8, ptr %0, i64 384
+  %16 = getelementptr i8, ptr %0, i64 392
   %17 = getelementptr i8, ptr %0, i64 64
   %18 = icmp slt i64 %8, 1
   %19 = icmp slt i64 %9, 1
@@ -635,7 +635,7 @@ define i64 @find_edges(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4,
   br i1 %37, label %38, label %1201
 38:
   %39 = load i64, ptr %0, align 8
-  %40 = getelementptr i8, ptr %0, i64 384
+  %40 = getelementptr i8, ptr %0, i64 392
   %41 = getelementptr i8, ptr %0, i64 64
   %42 = getelementptr i8, ptr %2, i64 8
   %43 = getelementptr i8, ptr %2, i64 40

@@ -1,4 +1,4 @@
-; made from 201d2e0dd997b815f7ddfe6a7323dec83ff658139eee5f7986a68097b5e34f4e
+; made from 57229dc9aef349bc2bc5876955455ca3351c3ecc2b9145088f54aca7cacf6737
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @explore_product(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, i64 %11, ptr readonly %12, i64 %13, i64 %14, ptr readonly %15, i64 %16, ptr %17, i64 %18, ptr %19, i64 %20, i64 %21) nounwind {
   %23 = add nsw i64 %1, -1

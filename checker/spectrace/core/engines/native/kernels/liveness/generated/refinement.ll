@@ -1,4 +1,4 @@
-; made from 6e341b0687c559c6d4da90708f6754dbbe585dfaf5c80b6e135daf29b5e734b5
+; made from 563eeae9426ccba335e7d584398596d969638b80e5f52cf30242ae7482b3857b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72
@@ -8,7 +8,7 @@ define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonl
   %12 = icmp slt i64 %5, 1
   br i1 %12, label %123, label %13
 13:
-  %14 = getelementptr i8, ptr %0, i64 384
+  %14 = getelementptr i8, ptr %0, i64 392
   %15 = getelementptr i8, ptr %0, i64 64
   %16 = getelementptr i8, ptr %2, i64 64
   %17 = getelementptr i8, ptr %2, i64 56
@@ -749,7 +749,7 @@ define i64 @check_steps(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4
   %18 = icmp slt i64 %17, 1
   br i1 %18, label %500, label %19
 19:
-  %20 = getelementptr i8, ptr %0, i64 384
+  %20 = getelementptr i8, ptr %0, i64 392
   %21 = getelementptr i8, ptr %0, i64 64
   %22 = shl nsw i64 %10, 3
   %23 = getelementptr i8, ptr %2, i64 8

@@ -1,9 +1,9 @@
-; made from 1d0dd1684a3e8cffbeaaac16c3f20dc97dde905579d938fed9c5c5584684e9c8
+; made from 6f8cd8626d15af2446b1c60943f94673ea5dd012cf0970ae89323192da739c6a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
   %8 = tail call i64 @llvm.smax.i64(i64 %7, i64 0)
-  %9 = getelementptr i8, ptr %0, i64 384
+  %9 = getelementptr i8, ptr %0, i64 392
   %10 = getelementptr i8, ptr %0, i64 64
   %11 = inttoptr i64 %2 to ptr
   br label %12
@@ -39,19 +39,19 @@ define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounw
   ret i64 %37
 }
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
-  %6 = getelementptr i8, ptr %1, i64 112
+  %6 = getelementptr i8, ptr %1, i64 120
   %7 = load i64, ptr %6, align 8
   %8 = getelementptr i8, ptr %1, i64 64
   %9 = load i64, ptr %8, align 8
   %10 = getelementptr i8, ptr %1, i64 96
   %11 = load i64, ptr %10, align 8
-  %12 = getelementptr i8, ptr %1, i64 248
+  %12 = getelementptr i8, ptr %1, i64 256
   %13 = load i64, ptr %12, align 8
   %14 = load i64, ptr %1, align 8
   %15 = shl nsw i64 %14, 3
-  %16 = getelementptr i8, ptr %1, i64 432
+  %16 = getelementptr i8, ptr %1, i64 440
   %17 = load i64, ptr %16, align 8
-  %18 = getelementptr i8, ptr %1, i64 440
+  %18 = getelementptr i8, ptr %1, i64 448
   %19 = load i64, ptr %18, align 8
   %20 = getelementptr i8, ptr %1, i64 72
   %21 = load i64, ptr %20, align 8
@@ -272,8 +272,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %211 = load i64, ptr %210, align 8
   %212 = inttoptr i64 %211 to ptr
   %213 = add i64 %211, 16
-  %214 = getelementptr i8, ptr %1, i64 152
-  %215 = getelementptr i8, ptr %1, i64 424
+  %214 = getelementptr i8, ptr %1, i64 160
+  %215 = getelementptr i8, ptr %1, i64 432
   br label %216
 216:
   %217 = phi i64 [ %207, %209 ], [ %219, %198 ]
@@ -312,16 +312,16 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 247:
   %248 = load i64, ptr %1, align 8
   %249 = icmp sgt i64 %248, 3
-  %250 = getelementptr i8, ptr %1, i64 424
+  %250 = getelementptr i8, ptr %1, i64 432
   %251 = load i64, ptr %250, align 8
   %252 = icmp slt i64 %251, %248
   %253 = select i1 %249, i1 true, i1 %252
   br i1 %253, label %254, label %778
 254:
-  %255 = getelementptr i8, ptr %1, i64 424
+  %255 = getelementptr i8, ptr %1, i64 432
   %256 = load i64, ptr %8, align 8
   %257 = load i64, ptr %6, align 8
-  %258 = getelementptr i8, ptr %1, i64 128
+  %258 = getelementptr i8, ptr %1, i64 136
   %259 = load i64, ptr %258, align 8
   %260 = shl nsw i64 %248, 3
   %261 = load i64, ptr %12, align 8
@@ -832,14 +832,14 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %708 = and i64 %707, 9223372036854775800
   %709 = shl nuw nsw i64 %706, 3
   %710 = getelementptr i8, ptr %1, i64 104
-  %711 = getelementptr i8, ptr %1, i64 152
+  %711 = getelementptr i8, ptr %1, i64 160
   %712 = getelementptr i8, ptr %1, i64 80
-  %713 = getelementptr i8, ptr %1, i64 144
+  %713 = getelementptr i8, ptr %1, i64 152
   %714 = and i64 %248, 2
   %715 = icmp eq i64 %714, 0
   %716 = and i64 %248, 1
   %717 = icmp eq i64 %716, 0
-  %718 = getelementptr i8, ptr %1, i64 136
+  %718 = getelementptr i8, ptr %1, i64 144
   br label %266
 719:
   %720 = phi i64 [ %758, %719 ], [ 0, %276 ]
@@ -906,7 +906,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 778:
   %779 = load i64, ptr %8, align 8
   %780 = load i64, ptr %6, align 8
-  %781 = getelementptr i8, ptr %1, i64 128
+  %781 = getelementptr i8, ptr %1, i64 136
   %782 = load i64, ptr %781, align 8
   %783 = load i64, ptr %12, align 8
   %784 = load i64, ptr %16, align 8
@@ -1253,10 +1253,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   br i1 %1082, label %1797, label %1083
 1083:
   %1084 = getelementptr i8, ptr %1, i64 104
-  %1085 = getelementptr i8, ptr %1, i64 152
+  %1085 = getelementptr i8, ptr %1, i64 160
   %1086 = getelementptr i8, ptr %1, i64 80
-  %1087 = getelementptr i8, ptr %1, i64 144
-  %1088 = getelementptr i8, ptr %1, i64 136
+  %1087 = getelementptr i8, ptr %1, i64 152
+  %1088 = getelementptr i8, ptr %1, i64 144
   br label %789
 1089:
   %1090 = phi i64 [ %1110, %1089 ], [ 0, %789 ]
@@ -1625,10 +1625,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   br i1 %1412, label %1797, label %1413
 1413:
   %1414 = getelementptr i8, ptr %1, i64 104
-  %1415 = getelementptr i8, ptr %1, i64 152
+  %1415 = getelementptr i8, ptr %1, i64 160
   %1416 = getelementptr i8, ptr %1, i64 80
-  %1417 = getelementptr i8, ptr %1, i64 144
-  %1418 = getelementptr i8, ptr %1, i64 136
+  %1417 = getelementptr i8, ptr %1, i64 152
+  %1418 = getelementptr i8, ptr %1, i64 144
   br label %1118
 1419:
   %1420 = phi i64 [ %1443, %1419 ], [ 0, %1118 ]
@@ -2006,10 +2006,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   br i1 %1750, label %1797, label %1751
 1751:
   %1752 = getelementptr i8, ptr %1, i64 104
-  %1753 = getelementptr i8, ptr %1, i64 152
+  %1753 = getelementptr i8, ptr %1, i64 160
   %1754 = getelementptr i8, ptr %1, i64 80
-  %1755 = getelementptr i8, ptr %1, i64 144
-  %1756 = getelementptr i8, ptr %1, i64 136
+  %1755 = getelementptr i8, ptr %1, i64 152
+  %1756 = getelementptr i8, ptr %1, i64 144
   br label %1451
 1757:
   %1758 = phi i64 [ %1790, %1757 ], [ 0, %1451 ]
@@ -2219,14 +2219,14 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1932 = icmp eq i64 %1931, 0
   br i1 %1932, label %1942, label %1933
 1933:
-  %1934 = getelementptr i8, ptr %1, i64 408
-  %1935 = getelementptr i8, ptr %1, i64 416
+  %1934 = getelementptr i8, ptr %1, i64 416
+  %1935 = getelementptr i8, ptr %1, i64 424
   %1936 = getelementptr i8, ptr %1, i64 88
   %1937 = getelementptr i8, ptr %1, i64 24
-  %1938 = getelementptr i8, ptr %1, i64 400
+  %1938 = getelementptr i8, ptr %1, i64 408
   %1939 = getelementptr i8, ptr %1, i64 16
-  %1940 = getelementptr i8, ptr %1, i64 336
-  %1941 = getelementptr i8, ptr %1, i64 344
+  %1940 = getelementptr i8, ptr %1, i64 344
+  %1941 = getelementptr i8, ptr %1, i64 352
   br label %1807
 1942:
   store ptr null, ptr %0, align 8
@@ -2237,14 +2237,14 @@ declare i64 @llvm.ctpop.i64(i64)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3) nounwind {
   %5 = load i64, ptr %1, align 8
-  %6 = getelementptr i8, ptr %1, i64 272
+  %6 = getelementptr i8, ptr %1, i64 280
   %7 = load i64, ptr %6, align 8
   %8 = icmp slt i64 %3, 1
   br i1 %8, label %92, label %9
 9:
-  %10 = getelementptr i8, ptr %1, i64 384
+  %10 = getelementptr i8, ptr %1, i64 392
   %11 = shl i64 %5, 3
-  %12 = getelementptr i8, ptr %1, i64 264
+  %12 = getelementptr i8, ptr %1, i64 272
   %13 = and i64 %5, 1
   %14 = icmp eq i64 %13, 0
   %15 = add nsw i64 %11, -8
@@ -2487,2054 +2487,2332 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   %3 = alloca i64, align 8
   %4 = alloca ptr, align 8
   store ptr null, ptr %4, align 8
-  %5 = getelementptr i8, ptr %0, i64 360
-  %6 = getelementptr i8, ptr %0, i64 384
-  %7 = getelementptr i8, ptr %0, i64 112
-  %8 = getelementptr i8, ptr %0, i64 176
-  %9 = getelementptr i8, ptr %0, i64 208
-  %10 = getelementptr i8, ptr %0, i64 160
-  %11 = getelementptr i8, ptr %0, i64 168
-  %12 = getelementptr i8, ptr %0, i64 240
-  %13 = getelementptr i8, ptr %0, i64 224
-  %14 = getelementptr i8, ptr %0, i64 120
-  %15 = getelementptr i8, ptr %0, i64 328
-  %16 = getelementptr i8, ptr %0, i64 392
-  %17 = getelementptr i8, ptr %0, i64 416
-  %18 = getelementptr i8, ptr %0, i64 320
-  %19 = getelementptr i8, ptr %0, i64 280
-  %20 = getelementptr i8, ptr %0, i64 288
+  %5 = getelementptr i8, ptr %0, i64 368
+  %6 = getelementptr i8, ptr %0, i64 392
+  %7 = getelementptr i8, ptr %0, i64 120
+  %8 = getelementptr i8, ptr %0, i64 184
+  %9 = getelementptr i8, ptr %0, i64 216
+  %10 = getelementptr i8, ptr %0, i64 168
+  %11 = getelementptr i8, ptr %0, i64 176
+  %12 = getelementptr i8, ptr %0, i64 248
+  %13 = getelementptr i8, ptr %0, i64 232
+  %14 = getelementptr i8, ptr %0, i64 128
+  %15 = getelementptr i8, ptr %0, i64 336
+  %16 = getelementptr i8, ptr %0, i64 400
+  %17 = getelementptr i8, ptr %0, i64 424
+  %18 = getelementptr i8, ptr %0, i64 328
+  %19 = getelementptr i8, ptr %0, i64 288
+  %20 = getelementptr i8, ptr %0, i64 296
   %21 = getelementptr i8, ptr %0, i64 64
-  %22 = getelementptr i8, ptr %0, i64 336
-  %23 = getelementptr i8, ptr %0, i64 344
+  %22 = getelementptr i8, ptr %0, i64 344
+  %23 = getelementptr i8, ptr %0, i64 352
   %24 = getelementptr i8, ptr %0, i64 48
-  %25 = getelementptr i8, ptr %0, i64 376
+  %25 = getelementptr i8, ptr %0, i64 384
   %26 = getelementptr i8, ptr %0, i64 32
-  %27 = getelementptr i8, ptr %0, i64 264
-  %28 = getelementptr i8, ptr %0, i64 272
-  %29 = getelementptr i8, ptr %0, i64 232
-  %30 = getelementptr i8, ptr %0, i64 296
-  %31 = getelementptr i8, ptr %0, i64 424
-  %32 = getelementptr i8, ptr %0, i64 8
-  %33 = getelementptr i8, ptr %0, i64 248
-  %34 = getelementptr i8, ptr %0, i64 432
-  %35 = getelementptr i8, ptr %0, i64 256
-  %36 = getelementptr i8, ptr %0, i64 96
-  %37 = getelementptr i8, ptr %0, i64 104
-  %38 = getelementptr i8, ptr %0, i64 352
-  %39 = getelementptr i8, ptr %0, i64 136
-  %40 = getelementptr i8, ptr %0, i64 192
-  %41 = getelementptr i8, ptr %0, i64 184
-  %42 = getelementptr i8, ptr %0, i64 368
-  %43 = getelementptr i8, ptr %0, i64 200
-  br label %44
-44:
-  %45 = load i64, ptr %10, align 8
-  %46 = load i64, ptr %11, align 8
-  %47 = icmp eq i64 %45, %46
-  br i1 %47, label %48, label %105
-48:
-  %49 = load i64, ptr %7, align 8
-  %50 = sub nsw i64 %49, %45
-  %51 = load i64, ptr %40, align 8
-  %52 = icmp slt i64 %50, %51
-  br i1 %52, label %53, label %1757
-53:
-  %54 = load i64, ptr %23, align 8
-  %55 = icmp ne i64 %54, 0
-  %56 = icmp eq i64 %49, %45
-  %57 = or i1 %56, %55
-  br i1 %57, label %1757, label %58
-58:
-  %59 = load i64, ptr %8, align 8
-  %60 = load i64, ptr %41, align 8
-  %61 = icmp eq i64 %59, %60
-  br i1 %61, label %1757, label %62
-62:
-  %63 = load i64, ptr %9, align 8
-  %64 = icmp eq i64 %63, 16384
-  br i1 %64, label %1757, label %65
-65:
-  %66 = load i64, ptr %6, align 8
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load i64, ptr %67, align 8
-  %69 = icmp eq i64 %68, 0
-  br i1 %69, label %70, label %1757
-70:
-  %71 = load i64, ptr %42, align 8
-  %72 = load i64, ptr %38, align 8
-  %73 = inttoptr i64 %71 to ptr
-  store i64 %72, ptr %73, align 8
-  %74 = load i64, ptr %15, align 8
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load i64, ptr %75, align 8
-  %77 = add i64 %71, 8
-  %78 = inttoptr i64 %77 to ptr
-  store i64 %76, ptr %78, align 8
-  %79 = load i64, ptr %25, align 8
-  %80 = icmp slt i64 %79, 1
-  br i1 %80, label %83, label %81
-81:
-  %82 = add i64 %71, 16
-  br label %94
+  %27 = getelementptr i8, ptr %0, i64 272
+  %28 = getelementptr i8, ptr %0, i64 280
+  %29 = getelementptr i8, ptr %0, i64 240
+  %30 = getelementptr i8, ptr %0, i64 304
+  %31 = getelementptr i8, ptr %0, i64 432
+  %32 = getelementptr i8, ptr %0, i64 112
+  %33 = getelementptr i8, ptr %0, i64 8
+  %34 = getelementptr i8, ptr %0, i64 256
+  %35 = getelementptr i8, ptr %0, i64 440
+  %36 = getelementptr i8, ptr %0, i64 264
+  %37 = getelementptr i8, ptr %0, i64 96
+  %38 = getelementptr i8, ptr %0, i64 104
+  %39 = getelementptr i8, ptr %0, i64 360
+  %40 = getelementptr i8, ptr %0, i64 448
+  %41 = getelementptr i8, ptr %0, i64 144
+  %42 = getelementptr i8, ptr %0, i64 200
+  %43 = getelementptr i8, ptr %0, i64 192
+  %44 = getelementptr i8, ptr %0, i64 376
+  %45 = getelementptr i8, ptr %0, i64 208
+  br label %46
+46:
+  %47 = load i64, ptr %10, align 8
+  %48 = load i64, ptr %11, align 8
+  %49 = icmp eq i64 %47, %48
+  br i1 %49, label %50, label %107
+50:
+  %51 = load i64, ptr %7, align 8
+  %52 = sub nsw i64 %51, %47
+  %53 = load i64, ptr %42, align 8
+  %54 = icmp slt i64 %52, %53
+  br i1 %54, label %55, label %2005
+55:
+  %56 = load i64, ptr %23, align 8
+  %57 = icmp ne i64 %56, 0
+  %58 = icmp eq i64 %51, %47
+  %59 = or i1 %58, %57
+  br i1 %59, label %2005, label %60
+60:
+  %61 = load i64, ptr %8, align 8
+  %62 = load i64, ptr %43, align 8
+  %63 = icmp eq i64 %61, %62
+  br i1 %63, label %2005, label %64
+64:
+  %65 = load i64, ptr %9, align 8
+  %66 = icmp eq i64 %65, 16384
+  br i1 %66, label %2005, label %67
+67:
+  %68 = load i64, ptr %6, align 8
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = icmp eq i64 %70, 0
+  br i1 %71, label %72, label %2005
+72:
+  %73 = load i64, ptr %44, align 8
+  %74 = load i64, ptr %39, align 8
+  %75 = inttoptr i64 %73 to ptr
+  store i64 %74, ptr %75, align 8
+  %76 = load i64, ptr %15, align 8
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  %79 = add i64 %73, 8
+  %80 = inttoptr i64 %79 to ptr
+  store i64 %78, ptr %80, align 8
+  %81 = load i64, ptr %25, align 8
+  %82 = icmp slt i64 %81, 1
+  br i1 %82, label %85, label %83
 83:
-  %84 = load i64, ptr %43, align 8
-  %85 = load i64, ptr %9, align 8
-  %86 = load i64, ptr %7, align 8
-  %87 = shl i64 %85, 3
-  %88 = add i64 %87, %84
-  %89 = inttoptr i64 %88 to ptr
-  store i64 %86, ptr %89, align 8
-  %90 = load i64, ptr %9, align 8
-  %91 = add nsw i64 %90, 1
-  store i64 %91, ptr %9, align 8
-  %92 = load i64, ptr %8, align 8
+  %84 = add i64 %73, 16
+  br label %96
+85:
+  %86 = load i64, ptr %45, align 8
+  %87 = load i64, ptr %9, align 8
+  %88 = load i64, ptr %7, align 8
+  %89 = shl i64 %87, 3
+  %90 = add i64 %89, %86
+  %91 = inttoptr i64 %90 to ptr
+  store i64 %88, ptr %91, align 8
+  %92 = load i64, ptr %9, align 8
   %93 = add nsw i64 %92, 1
-  store i64 %93, ptr %8, align 8
-  store i64 %86, ptr %11, align 8
-  br label %1754
-94:
-  %95 = phi i64 [ 0, %81 ], [ %96, %94 ]
-  %96 = add nuw nsw i64 %95, 1
-  %97 = shl i64 %95, 3
-  %98 = load i64, ptr %18, align 8
-  %99 = add i64 %98, %97
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i64, ptr %100, align 8
-  %102 = add i64 %82, %97
-  %103 = inttoptr i64 %102 to ptr
-  store i64 %101, ptr %103, align 8
-  %104 = icmp eq i64 %96, %79
-  br i1 %104, label %83, label %94
-105:
-  %106 = load i64, ptr %5, align 8
-  %107 = icmp slt i64 %106, 1
-  br i1 %107, label %1757, label %108
-108:
-  %109 = load i64, ptr %6, align 8
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = icmp eq i64 %111, 0
-  br i1 %112, label %113, label %1757
-113:
-  %114 = load i64, ptr %7, align 8
-  %115 = load i64, ptr %12, align 8
-  %116 = add nsw i64 %115, %114
-  %117 = load i64, ptr %13, align 8
-  %118 = add nsw i64 %116, %117
-  %119 = load i64, ptr %14, align 8
-  %120 = icmp sgt i64 %118, %119
-  br i1 %120, label %1757, label %121
-121:
+  store i64 %93, ptr %9, align 8
+  %94 = load i64, ptr %8, align 8
+  %95 = add nsw i64 %94, 1
+  store i64 %95, ptr %8, align 8
+  store i64 %88, ptr %11, align 8
+  br label %2002
+96:
+  %97 = phi i64 [ 0, %83 ], [ %98, %96 ]
+  %98 = add nuw nsw i64 %97, 1
+  %99 = shl i64 %97, 3
+  %100 = load i64, ptr %18, align 8
+  %101 = add i64 %100, %99
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i64, ptr %102, align 8
+  %104 = add i64 %84, %99
+  %105 = inttoptr i64 %104 to ptr
+  store i64 %103, ptr %105, align 8
+  %106 = icmp eq i64 %98, %81
+  br i1 %106, label %85, label %96
+107:
+  %108 = load i64, ptr %5, align 8
+  %109 = icmp slt i64 %108, 1
+  br i1 %109, label %2005, label %110
+110:
+  %111 = load i64, ptr %6, align 8
+  %112 = inttoptr i64 %111 to ptr
+  %113 = load i64, ptr %112, align 8
+  %114 = icmp eq i64 %113, 0
+  br i1 %114, label %115, label %2005
+115:
+  %116 = load i64, ptr %7, align 8
+  %117 = load i64, ptr %12, align 8
+  %118 = add nsw i64 %117, %116
+  %119 = load i64, ptr %13, align 8
+  %120 = add nsw i64 %118, %119
+  %121 = load i64, ptr %14, align 8
+  %122 = icmp sgt i64 %120, %121
+  br i1 %122, label %2005, label %123
+123:
   store i64 0, ptr %3, align 8
-  %122 = load i64, ptr %0, align 8
-  %123 = shl nsw i64 %122, 3
-  %124 = load i64, ptr %15, align 8
-  %125 = load i64, ptr %16, align 8
-  %126 = load i64, ptr %17, align 8
-  %127 = load i64, ptr %18, align 8
-  %128 = load i64, ptr %19, align 8
-  %129 = load i64, ptr %20, align 8
-  %130 = icmp slt i64 %45, %46
-  %131 = icmp sgt i64 %115, 0
-  %132 = and i1 %130, %131
-  br i1 %132, label %133, label %427
-133:
-  %134 = inttoptr i64 %124 to ptr
-  %135 = add i64 %124, 8
-  %136 = inttoptr i64 %135 to ptr
-  %137 = add i64 %124, 16
+  %124 = load i64, ptr %0, align 8
+  %125 = shl nsw i64 %124, 3
+  %126 = load i64, ptr %15, align 8
+  %127 = load i64, ptr %16, align 8
+  %128 = load i64, ptr %17, align 8
+  %129 = load i64, ptr %18, align 8
+  %130 = load i64, ptr %19, align 8
+  %131 = load i64, ptr %20, align 8
+  %132 = icmp slt i64 %47, %48
+  %133 = icmp sgt i64 %117, 0
+  %134 = and i1 %132, %133
+  br i1 %134, label %135, label %429
+135:
+  %136 = inttoptr i64 %126 to ptr
+  %137 = add i64 %126, 8
   %138 = inttoptr i64 %137 to ptr
-  %139 = add i64 %124, 24
+  %139 = add i64 %126, 16
   %140 = inttoptr i64 %139 to ptr
-  %141 = inttoptr i64 %125 to ptr
-  %142 = inttoptr i64 %126 to ptr
-  br label %143
-143:
-  %144 = phi i64 [ %1736, %1734 ], [ %45, %133 ]
-  %145 = phi i64 [ %1735, %1734 ], [ 0, %133 ]
-  %146 = phi i64 [ %166, %1734 ], [ 0, %133 ]
-  %147 = phi i64 [ %168, %1734 ], [ 0, %133 ]
-  %148 = load i64, ptr %21, align 8
-  %149 = mul nsw i64 %144, %123
-  %150 = add nsw i64 %148, %149
-  %151 = mul nsw i64 %145, %123
-  %152 = add nsw i64 %151, %128
-  %153 = load i64, ptr %134, align 8
-  store i64 0, ptr %136, align 8
+  %141 = add i64 %126, 24
+  %142 = inttoptr i64 %141 to ptr
+  %143 = inttoptr i64 %127 to ptr
+  %144 = inttoptr i64 %128 to ptr
+  br label %145
+145:
+  %146 = phi i64 [ %1741, %1739 ], [ %47, %135 ]
+  %147 = phi i64 [ %1740, %1739 ], [ 0, %135 ]
+  %148 = phi i64 [ %168, %1739 ], [ 0, %135 ]
+  %149 = phi i64 [ %170, %1739 ], [ 0, %135 ]
+  %150 = load i64, ptr %21, align 8
+  %151 = mul nsw i64 %146, %125
+  %152 = add nsw i64 %150, %151
+  %153 = mul nsw i64 %147, %125
+  %154 = add nsw i64 %153, %130
+  %155 = load i64, ptr %136, align 8
   store i64 0, ptr %138, align 8
   store i64 0, ptr %140, align 8
-  %154 = tail call i64 %141(i64 %150, i64 %152, i64 %117, i64 %127, i64 %124, i64 %126)
-  %155 = icmp sgt i64 %154, %117
-  br i1 %155, label %156, label %160
-156:
-  store i64 %154, ptr %29, align 8
-  %157 = load i64, ptr %6, align 8
-  %158 = inttoptr i64 %157 to ptr
-  %159 = load i64, ptr %158, align 8
-  br label %416
-160:
-  %161 = load i64, ptr %134, align 8
-  %162 = sub nsw i64 %161, %153
-  %163 = load i64, ptr %142, align 8
-  %164 = add nsw i64 %163, %154
-  %165 = add nsw i64 %164, %162
-  %166 = add nsw i64 %165, %146
-  %167 = add nsw i64 %147, 1
-  %168 = add i64 %167, %164
-  %169 = icmp eq i64 %164, 0
-  br i1 %169, label %178, label %170
-170:
-  %171 = load i64, ptr %136, align 8
-  %172 = load i64, ptr %138, align 8
-  %173 = or i64 %172, %171
-  %174 = icmp eq i64 %173, 0
-  br i1 %174, label %175, label %178
-175:
-  %176 = load i64, ptr %140, align 8
-  %177 = icmp sgt i64 %176, 1
-  br i1 %177, label %178, label %328
-178:
-  %179 = load i64, ptr %15, align 8
-  %180 = add i64 %179, 8
-  %181 = inttoptr i64 %180 to ptr
-  %182 = load i64, ptr %181, align 8
-  %183 = add i64 %179, 24
-  %184 = inttoptr i64 %183 to ptr
-  %185 = load i64, ptr %184, align 8
-  %186 = add i64 %179, 16
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i64, ptr %187, align 8
-  %189 = icmp eq i64 %188, 0
-  br i1 %189, label %326, label %190
-190:
-  %191 = add nsw i64 %144, 1
-  br label %192
+  store i64 0, ptr %142, align 8
+  %156 = tail call i64 %143(i64 %152, i64 %154, i64 %119, i64 %129, i64 %126, i64 %128)
+  %157 = icmp sgt i64 %156, %119
+  br i1 %157, label %158, label %162
+158:
+  store i64 %156, ptr %29, align 8
+  %159 = load i64, ptr %6, align 8
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i64, ptr %160, align 8
+  br label %418
+162:
+  %163 = load i64, ptr %136, align 8
+  %164 = sub nsw i64 %163, %155
+  %165 = load i64, ptr %144, align 8
+  %166 = add nsw i64 %165, %156
+  %167 = add nsw i64 %166, %164
+  %168 = add nsw i64 %167, %148
+  %169 = add nsw i64 %149, 1
+  %170 = add i64 %169, %166
+  %171 = icmp eq i64 %166, 0
+  br i1 %171, label %180, label %172
+172:
+  %173 = load i64, ptr %138, align 8
+  %174 = load i64, ptr %140, align 8
+  %175 = or i64 %174, %173
+  %176 = icmp eq i64 %175, 0
+  br i1 %176, label %177, label %180
+177:
+  %178 = load i64, ptr %142, align 8
+  %179 = icmp sgt i64 %178, 1
+  br i1 %179, label %180, label %330
+180:
+  %181 = load i64, ptr %15, align 8
+  %182 = add i64 %181, 8
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i64, ptr %183, align 8
+  %185 = add i64 %181, 24
+  %186 = inttoptr i64 %185 to ptr
+  %187 = load i64, ptr %186, align 8
+  %188 = add i64 %181, 16
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  %191 = icmp eq i64 %190, 0
+  br i1 %191, label %328, label %192
 192:
-  %193 = phi i64 [ %233, %231 ], [ 64, %190 ]
-  %194 = phi i64 [ %232, %231 ], [ %188, %190 ]
-  %195 = and i64 %194, 1
-  %196 = icmp eq i64 %195, 0
-  br i1 %196, label %231, label %197
-197:
-  %198 = load i64, ptr %22, align 8
-  %199 = shl i64 %193, 3
-  %200 = add i64 %198, %199
-  %201 = inttoptr i64 %200 to ptr
-  %202 = load i64, ptr %201, align 8
-  %203 = icmp slt i64 %202, 1
-  br i1 %203, label %229, label %204
-204:
-  %205 = add nsw i64 %202, -1
-  %206 = load i64, ptr %21, align 8
-  %207 = load i64, ptr %0, align 8
-  %208 = shl nsw i64 %207, 3
-  %209 = mul nsw i64 %208, %144
-  %210 = add nsw i64 %209, %206
-  %211 = mul nsw i64 %208, %205
-  %212 = add nsw i64 %211, %206
-  %213 = tail call i64 @llvm.smax.i64(i64 %207, i64 0)
-  br label %214
-214:
-  %215 = phi i64 [ 0, %204 ], [ %220, %219 ]
-  %216 = icmp eq i64 %215, %213
-  br i1 %216, label %230, label %219
-217:
-  %218 = icmp ult i64 %224, %227
-  br i1 %218, label %229, label %230
+  %193 = add nsw i64 %146, 1
+  br label %194
+194:
+  %195 = phi i64 [ %235, %233 ], [ 64, %192 ]
+  %196 = phi i64 [ %234, %233 ], [ %190, %192 ]
+  %197 = and i64 %196, 1
+  %198 = icmp eq i64 %197, 0
+  br i1 %198, label %233, label %199
+199:
+  %200 = load i64, ptr %22, align 8
+  %201 = shl i64 %195, 3
+  %202 = add i64 %200, %201
+  %203 = inttoptr i64 %202 to ptr
+  %204 = load i64, ptr %203, align 8
+  %205 = icmp slt i64 %204, 1
+  br i1 %205, label %231, label %206
+206:
+  %207 = add nsw i64 %204, -1
+  %208 = load i64, ptr %21, align 8
+  %209 = load i64, ptr %0, align 8
+  %210 = shl nsw i64 %209, 3
+  %211 = mul nsw i64 %210, %146
+  %212 = add nsw i64 %211, %208
+  %213 = mul nsw i64 %210, %207
+  %214 = add nsw i64 %213, %208
+  %215 = tail call i64 @llvm.smax.i64(i64 %209, i64 0)
+  br label %216
+216:
+  %217 = phi i64 [ 0, %206 ], [ %222, %221 ]
+  %218 = icmp eq i64 %217, %215
+  br i1 %218, label %232, label %221
 219:
-  %220 = add nuw i64 %215, 1
-  %221 = shl i64 %215, 3
-  %222 = add i64 %210, %221
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load i64, ptr %223, align 8
-  %225 = add i64 %212, %221
-  %226 = inttoptr i64 %225 to ptr
-  %227 = load i64, ptr %226, align 8
-  %228 = icmp eq i64 %224, %227
-  br i1 %228, label %214, label %217
-229:
-  store i64 %191, ptr %201, align 8
-  br label %230
-230:
-  store i64 1, ptr %23, align 8
-  br label %231
+  %220 = icmp ult i64 %226, %229
+  br i1 %220, label %231, label %232
+221:
+  %222 = add nuw i64 %217, 1
+  %223 = shl i64 %217, 3
+  %224 = add i64 %212, %223
+  %225 = inttoptr i64 %224 to ptr
+  %226 = load i64, ptr %225, align 8
+  %227 = add i64 %214, %223
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load i64, ptr %228, align 8
+  %230 = icmp eq i64 %226, %229
+  br i1 %230, label %216, label %219
 231:
-  %232 = ashr i64 %194, 1
-  %233 = add nuw nsw i64 %193, 1
-  %234 = icmp eq i64 %232, 0
-  br i1 %234, label %326, label %192
-235:
-  %236 = icmp slt i64 %182, 1048577
-  %237 = shl i64 %182, 3
-  %238 = add i64 %237, 1024
-  %239 = select i1 %236, i64 %238, i64 8389632
-  %240 = load i64, ptr %22, align 8
-  %241 = add i64 %240, %239
-  %242 = inttoptr i64 %241 to ptr
-  %243 = load i64, ptr %242, align 8
-  %244 = icmp slt i64 %243, 1
-  br i1 %244, label %270, label %245
-245:
-  %246 = add nsw i64 %243, -1
-  %247 = load i64, ptr %21, align 8
-  %248 = load i64, ptr %0, align 8
-  %249 = shl nsw i64 %248, 3
-  %250 = mul nsw i64 %249, %144
-  %251 = add nsw i64 %250, %247
-  %252 = mul nsw i64 %249, %246
-  %253 = add nsw i64 %252, %247
-  %254 = tail call i64 @llvm.smax.i64(i64 %248, i64 0)
-  br label %255
-255:
-  %256 = phi i64 [ 0, %245 ], [ %261, %260 ]
-  %257 = icmp eq i64 %256, %254
-  br i1 %257, label %272, label %260
-258:
-  %259 = icmp ult i64 %265, %268
-  br i1 %259, label %270, label %272
+  store i64 %193, ptr %203, align 8
+  br label %232
+232:
+  store i64 1, ptr %23, align 8
+  br label %233
+233:
+  %234 = ashr i64 %196, 1
+  %235 = add nuw nsw i64 %195, 1
+  %236 = icmp eq i64 %234, 0
+  br i1 %236, label %328, label %194
+237:
+  %238 = icmp slt i64 %184, 1048577
+  %239 = shl i64 %184, 3
+  %240 = add i64 %239, 1024
+  %241 = select i1 %238, i64 %240, i64 8389632
+  %242 = load i64, ptr %22, align 8
+  %243 = add i64 %242, %241
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load i64, ptr %244, align 8
+  %246 = icmp slt i64 %245, 1
+  br i1 %246, label %272, label %247
+247:
+  %248 = add nsw i64 %245, -1
+  %249 = load i64, ptr %21, align 8
+  %250 = load i64, ptr %0, align 8
+  %251 = shl nsw i64 %250, 3
+  %252 = mul nsw i64 %251, %146
+  %253 = add nsw i64 %252, %249
+  %254 = mul nsw i64 %251, %248
+  %255 = add nsw i64 %254, %249
+  %256 = tail call i64 @llvm.smax.i64(i64 %250, i64 0)
+  br label %257
+257:
+  %258 = phi i64 [ 0, %247 ], [ %263, %262 ]
+  %259 = icmp eq i64 %258, %256
+  br i1 %259, label %274, label %262
 260:
-  %261 = add nuw i64 %256, 1
-  %262 = shl i64 %256, 3
-  %263 = add i64 %251, %262
-  %264 = inttoptr i64 %263 to ptr
-  %265 = load i64, ptr %264, align 8
-  %266 = add i64 %253, %262
-  %267 = inttoptr i64 %266 to ptr
-  %268 = load i64, ptr %267, align 8
-  %269 = icmp eq i64 %265, %268
-  br i1 %269, label %255, label %258
-270:
-  %271 = add nsw i64 %144, 1
-  store i64 %271, ptr %242, align 8
-  br label %272
+  %261 = icmp ult i64 %267, %270
+  br i1 %261, label %272, label %274
+262:
+  %263 = add nuw i64 %258, 1
+  %264 = shl i64 %258, 3
+  %265 = add i64 %253, %264
+  %266 = inttoptr i64 %265 to ptr
+  %267 = load i64, ptr %266, align 8
+  %268 = add i64 %255, %264
+  %269 = inttoptr i64 %268 to ptr
+  %270 = load i64, ptr %269, align 8
+  %271 = icmp eq i64 %267, %270
+  br i1 %271, label %257, label %260
 272:
+  %273 = add nsw i64 %146, 1
+  store i64 %273, ptr %244, align 8
+  br label %274
+274:
   store i64 1, ptr %23, align 8
-  br label %328
-273:
-  %274 = icmp eq i64 %185, 3
-  br i1 %274, label %275, label %284
+  br label %330
 275:
-  %276 = load i64, ptr %25, align 8
-  %277 = load i64, ptr %18, align 8
-  %278 = shl i64 %276, 3
-  %279 = add i64 %278, -8
-  %280 = add i64 %279, %277
-  %281 = inttoptr i64 %280 to ptr
-  %282 = load i64, ptr %281, align 8
-  %283 = add nsw i64 %282, 1
-  store i64 %283, ptr %281, align 8
-  br label %328
-284:
-  %285 = load i64, ptr %24, align 8
-  %286 = icmp eq i64 %285, 0
-  br i1 %286, label %328, label %287
-287:
-  %288 = icmp eq i64 %185, 2
-  %289 = sub i64 0, %185
-  %290 = icmp eq i64 %165, %289
-  %291 = select i1 %288, i1 true, i1 %290
-  br i1 %291, label %292, label %328
-292:
-  %293 = load i64, ptr %22, align 8
-  %294 = add i64 %293, 1024
-  %295 = inttoptr i64 %294 to ptr
-  %296 = load i64, ptr %295, align 8
-  %297 = icmp slt i64 %296, 1
-  br i1 %297, label %323, label %298
-298:
-  %299 = add nsw i64 %296, -1
-  %300 = load i64, ptr %21, align 8
-  %301 = load i64, ptr %0, align 8
-  %302 = shl nsw i64 %301, 3
-  %303 = mul nsw i64 %302, %144
-  %304 = add nsw i64 %303, %300
-  %305 = mul nsw i64 %302, %299
-  %306 = add nsw i64 %305, %300
-  %307 = tail call i64 @llvm.smax.i64(i64 %301, i64 0)
-  br label %308
-308:
-  %309 = phi i64 [ 0, %298 ], [ %314, %313 ]
-  %310 = icmp eq i64 %309, %307
-  br i1 %310, label %325, label %313
-311:
-  %312 = icmp ult i64 %318, %321
-  br i1 %312, label %323, label %325
+  %276 = icmp eq i64 %187, 3
+  br i1 %276, label %277, label %286
+277:
+  %278 = load i64, ptr %25, align 8
+  %279 = load i64, ptr %18, align 8
+  %280 = shl i64 %278, 3
+  %281 = add i64 %280, -8
+  %282 = add i64 %281, %279
+  %283 = inttoptr i64 %282 to ptr
+  %284 = load i64, ptr %283, align 8
+  %285 = add nsw i64 %284, 1
+  store i64 %285, ptr %283, align 8
+  br label %330
+286:
+  %287 = load i64, ptr %24, align 8
+  %288 = icmp eq i64 %287, 0
+  br i1 %288, label %330, label %289
+289:
+  %290 = icmp eq i64 %187, 2
+  %291 = sub i64 0, %187
+  %292 = icmp eq i64 %167, %291
+  %293 = select i1 %290, i1 true, i1 %292
+  br i1 %293, label %294, label %330
+294:
+  %295 = load i64, ptr %22, align 8
+  %296 = add i64 %295, 1024
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = icmp slt i64 %298, 1
+  br i1 %299, label %325, label %300
+300:
+  %301 = add nsw i64 %298, -1
+  %302 = load i64, ptr %21, align 8
+  %303 = load i64, ptr %0, align 8
+  %304 = shl nsw i64 %303, 3
+  %305 = mul nsw i64 %304, %146
+  %306 = add nsw i64 %305, %302
+  %307 = mul nsw i64 %304, %301
+  %308 = add nsw i64 %307, %302
+  %309 = tail call i64 @llvm.smax.i64(i64 %303, i64 0)
+  br label %310
+310:
+  %311 = phi i64 [ 0, %300 ], [ %316, %315 ]
+  %312 = icmp eq i64 %311, %309
+  br i1 %312, label %327, label %315
 313:
-  %314 = add nuw i64 %309, 1
-  %315 = shl i64 %309, 3
-  %316 = add i64 %304, %315
-  %317 = inttoptr i64 %316 to ptr
-  %318 = load i64, ptr %317, align 8
-  %319 = add i64 %306, %315
-  %320 = inttoptr i64 %319 to ptr
-  %321 = load i64, ptr %320, align 8
-  %322 = icmp eq i64 %318, %321
-  br i1 %322, label %308, label %311
-323:
-  %324 = add nsw i64 %144, 1
-  store i64 %324, ptr %295, align 8
-  br label %325
+  %314 = icmp ult i64 %320, %323
+  br i1 %314, label %325, label %327
+315:
+  %316 = add nuw i64 %311, 1
+  %317 = shl i64 %311, 3
+  %318 = add i64 %306, %317
+  %319 = inttoptr i64 %318 to ptr
+  %320 = load i64, ptr %319, align 8
+  %321 = add i64 %308, %317
+  %322 = inttoptr i64 %321 to ptr
+  %323 = load i64, ptr %322, align 8
+  %324 = icmp eq i64 %320, %323
+  br i1 %324, label %310, label %313
 325:
+  %326 = add nsw i64 %146, 1
+  store i64 %326, ptr %297, align 8
+  br label %327
+327:
   store i64 1, ptr %23, align 8
-  br label %328
-326:
-  %327 = icmp eq i64 %182, 0
-  br i1 %327, label %273, label %235
+  br label %330
 328:
-  %329 = load i64, ptr %26, align 8
-  %330 = icmp eq i64 %329, 0
-  br i1 %330, label %389, label %331
-331:
-  %332 = load i64, ptr %27, align 8
-  %333 = load i64, ptr %28, align 8
-  %334 = load i64, ptr %0, align 8
-  %335 = and i64 %334, 1
-  %336 = icmp eq i64 %335, 0
-  br i1 %336, label %343, label %337
-337:
-  %338 = shl i64 %334, 3
-  %339 = add i64 %150, -8
-  %340 = add i64 %339, %338
-  %341 = inttoptr i64 %340 to ptr
-  %342 = load i64, ptr %341, align 8
-  br label %343
-343:
-  %344 = phi i64 [ %342, %337 ], [ -7046029254386353131, %331 ]
-  %345 = icmp slt i64 %334, 2
-  br i1 %345, label %346, label %355
-346:
-  %347 = phi i64 [ %344, %355 ], [ %344, %343 ], [ %387, %365 ]
-  %348 = mul i64 %347, -2960836687051489901
-  %349 = lshr i64 %348, 49
-  %350 = and i64 %349, %333
-  %351 = shl i64 %334, 3
-  %352 = mul i64 %351, %350
-  %353 = add nsw i64 %352, %332
-  %354 = icmp sgt i64 %334, 3
-  br i1 %354, label %1700, label %1711
-355:
-  %356 = add nsw i64 %334, -1
-  %357 = and i64 %356, -9223372036854775807
-  %358 = icmp eq i64 %357, 1
-  %359 = lshr i64 %356, 1
-  %360 = zext i1 %358 to i64
-  %361 = add nuw nsw i64 %359, %360
-  %362 = icmp eq i64 %361, 0
-  br i1 %362, label %346, label %363
-363:
-  %364 = add i64 %150, 8
-  br label %365
+  %329 = icmp eq i64 %184, 0
+  br i1 %329, label %275, label %237
+330:
+  %331 = load i64, ptr %26, align 8
+  %332 = icmp eq i64 %331, 0
+  br i1 %332, label %391, label %333
+333:
+  %334 = load i64, ptr %27, align 8
+  %335 = load i64, ptr %28, align 8
+  %336 = load i64, ptr %0, align 8
+  %337 = and i64 %336, 1
+  %338 = icmp eq i64 %337, 0
+  br i1 %338, label %345, label %339
+339:
+  %340 = shl i64 %336, 3
+  %341 = add i64 %152, -8
+  %342 = add i64 %341, %340
+  %343 = inttoptr i64 %342 to ptr
+  %344 = load i64, ptr %343, align 8
+  br label %345
+345:
+  %346 = phi i64 [ %344, %339 ], [ -7046029254386353131, %333 ]
+  %347 = icmp slt i64 %336, 2
+  br i1 %347, label %348, label %357
+348:
+  %349 = phi i64 [ %346, %357 ], [ %346, %345 ], [ %389, %367 ]
+  %350 = mul i64 %349, -2960836687051489901
+  %351 = lshr i64 %350, 49
+  %352 = and i64 %351, %335
+  %353 = shl i64 %336, 3
+  %354 = mul i64 %353, %352
+  %355 = add nsw i64 %354, %334
+  %356 = icmp sgt i64 %336, 3
+  br i1 %356, label %1705, label %1716
+357:
+  %358 = add nsw i64 %336, -1
+  %359 = and i64 %358, -9223372036854775807
+  %360 = icmp eq i64 %359, 1
+  %361 = lshr i64 %358, 1
+  %362 = zext i1 %360 to i64
+  %363 = add nuw nsw i64 %361, %362
+  %364 = icmp eq i64 %363, 0
+  br i1 %364, label %348, label %365
 365:
-  %366 = phi i64 [ %344, %363 ], [ %387, %365 ]
-  %367 = phi i64 [ %361, %363 ], [ %369, %365 ]
-  %368 = phi i64 [ 0, %363 ], [ %370, %365 ]
-  %369 = add nsw i64 %367, -1
-  %370 = add nuw i64 %368, 2
-  %371 = shl i64 %368, 3
-  %372 = add i64 %371, %150
-  %373 = inttoptr i64 %372 to ptr
-  %374 = load i64, ptr %373, align 8
-  %375 = xor i64 %374, -2960836687051489901
-  %376 = add i64 %364, %371
-  %377 = inttoptr i64 %376 to ptr
-  %378 = load i64, ptr %377, align 8
-  %379 = add i64 %368, -7046029254386353131
-  %380 = xor i64 %378, %379
-  %381 = zext i64 %375 to i128
-  %382 = zext i64 %380 to i128
-  %383 = mul nuw i128 %382, %381
-  %384 = lshr i128 %383, 64
-  %385 = xor i128 %384, %383
-  %386 = trunc i128 %385 to i64
-  %387 = xor i64 %366, %386
-  %388 = icmp samesign ugt i64 %367, 1
-  br i1 %388, label %365, label %346
-389:
-  %390 = phi i64 [ %1733, %1732 ], [ %154, %328 ]
-  %391 = trunc i64 %144 to i32
-  %392 = insertelement <24 x i32> poison, i32 %391, i64 0
-  %393 = shufflevector <24 x i32> %392, <24 x i32> poison, <24 x i32> zeroinitializer
-  %394 = shl i64 %145, 2
-  %395 = add i64 %394, %129
-  %396 = inttoptr i64 %395 to ptr
-  store <24 x i32> %393, ptr %396, align 4
-  %397 = add i64 %390, -24
-  %398 = icmp slt i64 %397, 1
-  br i1 %398, label %1734, label %399
-399:
-  %400 = urem i64 %397, 24
-  %401 = icmp ne i64 %400, 0
-  %402 = udiv i64 %397, 24
-  %403 = zext i1 %401 to i64
-  %404 = add nuw nsw i64 %402, %403
-  %405 = icmp eq i64 %404, 0
-  br i1 %405, label %1734, label %406
-406:
-  %407 = phi i64 [ %409, %406 ], [ %404, %399 ]
-  %408 = phi i64 [ %410, %406 ], [ 24, %399 ]
-  %409 = add nsw i64 %407, -1
-  %410 = add i64 %408, 24
-  %411 = add nsw i64 %408, %145
-  %412 = shl i64 %411, 2
-  %413 = add i64 %412, %129
-  %414 = inttoptr i64 %413 to ptr
-  store <24 x i32> %393, ptr %414, align 4
-  %415 = icmp samesign ugt i64 %407, 1
-  br i1 %415, label %406, label %1734
-416:
-  %417 = phi i64 [ %159, %156 ], [ %1739, %1734 ]
-  %418 = phi i64 [ %144, %156 ], [ %1736, %1734 ]
-  %419 = phi i64 [ 4, %156 ], [ 0, %1734 ]
-  %420 = phi i64 [ %145, %156 ], [ %1735, %1734 ]
-  %421 = phi i64 [ %146, %156 ], [ %166, %1734 ]
-  %422 = phi i64 [ %147, %156 ], [ %168, %1734 ]
-  %423 = icmp eq i64 %417, 0
-  br i1 %423, label %424, label %426
-424:
-  %425 = load i64, ptr %0, align 8
-  br label %427
+  %366 = add i64 %152, 8
+  br label %367
+367:
+  %368 = phi i64 [ %346, %365 ], [ %389, %367 ]
+  %369 = phi i64 [ %363, %365 ], [ %371, %367 ]
+  %370 = phi i64 [ 0, %365 ], [ %372, %367 ]
+  %371 = add nsw i64 %369, -1
+  %372 = add nuw i64 %370, 2
+  %373 = shl i64 %370, 3
+  %374 = add i64 %373, %152
+  %375 = inttoptr i64 %374 to ptr
+  %376 = load i64, ptr %375, align 8
+  %377 = xor i64 %376, -2960836687051489901
+  %378 = add i64 %366, %373
+  %379 = inttoptr i64 %378 to ptr
+  %380 = load i64, ptr %379, align 8
+  %381 = add i64 %370, -7046029254386353131
+  %382 = xor i64 %380, %381
+  %383 = zext i64 %377 to i128
+  %384 = zext i64 %382 to i128
+  %385 = mul nuw i128 %384, %383
+  %386 = lshr i128 %385, 64
+  %387 = xor i128 %386, %385
+  %388 = trunc i128 %387 to i64
+  %389 = xor i64 %368, %388
+  %390 = icmp samesign ugt i64 %369, 1
+  br i1 %390, label %367, label %348
+391:
+  %392 = phi i64 [ %1738, %1737 ], [ %156, %330 ]
+  %393 = trunc i64 %146 to i32
+  %394 = insertelement <24 x i32> poison, i32 %393, i64 0
+  %395 = shufflevector <24 x i32> %394, <24 x i32> poison, <24 x i32> zeroinitializer
+  %396 = shl i64 %147, 2
+  %397 = add i64 %396, %131
+  %398 = inttoptr i64 %397 to ptr
+  store <24 x i32> %395, ptr %398, align 4
+  %399 = add i64 %392, -24
+  %400 = icmp slt i64 %399, 1
+  br i1 %400, label %1739, label %401
+401:
+  %402 = urem i64 %399, 24
+  %403 = icmp ne i64 %402, 0
+  %404 = udiv i64 %399, 24
+  %405 = zext i1 %403 to i64
+  %406 = add nuw nsw i64 %404, %405
+  %407 = icmp eq i64 %406, 0
+  br i1 %407, label %1739, label %408
+408:
+  %409 = phi i64 [ %411, %408 ], [ %406, %401 ]
+  %410 = phi i64 [ %412, %408 ], [ 24, %401 ]
+  %411 = add nsw i64 %409, -1
+  %412 = add i64 %410, 24
+  %413 = add nsw i64 %410, %147
+  %414 = shl i64 %413, 2
+  %415 = add i64 %414, %131
+  %416 = inttoptr i64 %415 to ptr
+  store <24 x i32> %395, ptr %416, align 4
+  %417 = icmp samesign ugt i64 %409, 1
+  br i1 %417, label %408, label %1739
+418:
+  %419 = phi i64 [ %161, %158 ], [ %1744, %1739 ]
+  %420 = phi i64 [ %146, %158 ], [ %1741, %1739 ]
+  %421 = phi i64 [ 4, %158 ], [ 0, %1739 ]
+  %422 = phi i64 [ %147, %158 ], [ %1740, %1739 ]
+  %423 = phi i64 [ %148, %158 ], [ %168, %1739 ]
+  %424 = phi i64 [ %149, %158 ], [ %170, %1739 ]
+  %425 = icmp eq i64 %419, 0
+  br i1 %425, label %426, label %428
 426:
+  %427 = load i64, ptr %0, align 8
+  br label %429
+428:
   store i64 0, ptr %30, align 8
-  br label %1747
-427:
-  %428 = phi i64 [ %425, %424 ], [ %122, %121 ]
-  %429 = phi i64 [ %422, %424 ], [ 0, %121 ]
-  %430 = phi i64 [ %421, %424 ], [ 0, %121 ]
-  %431 = phi i64 [ %420, %424 ], [ 0, %121 ]
-  %432 = phi i64 [ %419, %424 ], [ 0, %121 ]
-  %433 = phi i64 [ %418, %424 ], [ %45, %121 ]
-  %434 = load i64, ptr %31, align 8
-  %435 = icmp slt i64 %434, %428
-  %436 = icmp sgt i64 %428, 4
-  %437 = or i1 %435, %436
-  br i1 %437, label %438, label %670
-438:
-  %439 = load i64, ptr %33, align 8
-  %440 = load i64, ptr %36, align 8
-  %441 = load i64, ptr %37, align 8
-  %442 = icmp sgt i64 %434, 4
-  %443 = add i64 %434, -5
-  %444 = icmp ult i64 %443, 8
-  %445 = icmp slt i64 %431, 1
-  br i1 %444, label %446, label %452
-446:
-  br i1 %445, label %1694, label %447
-447:
-  %448 = add nsw i64 %434, -4
-  %449 = shl nuw nsw i64 %448, 2
-  %450 = and i64 %449, 9223372036854775800
-  %451 = shl nuw nsw i64 %448, 3
-  br label %601
+  br label %1752
+429:
+  %430 = phi i64 [ %427, %426 ], [ %124, %123 ]
+  %431 = phi i64 [ %424, %426 ], [ 0, %123 ]
+  %432 = phi i64 [ %423, %426 ], [ 0, %123 ]
+  %433 = phi i64 [ %422, %426 ], [ 0, %123 ]
+  %434 = phi i64 [ %421, %426 ], [ 0, %123 ]
+  %435 = phi i64 [ %420, %426 ], [ %47, %123 ]
+  %436 = load i64, ptr %31, align 8
+  %437 = icmp slt i64 %436, %430
+  %438 = icmp sgt i64 %430, 4
+  %439 = or i1 %438, %437
+  br i1 %439, label %443, label %440
+440:
+  %441 = load i64, ptr %32, align 8
+  %442 = icmp eq i64 %441, 0
+  br i1 %442, label %675, label %443
+443:
+  %444 = load i64, ptr %34, align 8
+  %445 = load i64, ptr %37, align 8
+  %446 = load i64, ptr %38, align 8
+  %447 = icmp sgt i64 %436, 4
+  %448 = add i64 %436, -5
+  %449 = icmp ult i64 %448, 8
+  %450 = icmp slt i64 %433, 1
+  br i1 %449, label %451, label %457
+451:
+  br i1 %450, label %1699, label %452
 452:
-  br i1 %445, label %1694, label %453
-453:
-  %454 = add nsw i64 %434, -1
-  %455 = icmp slt i64 %434, 2
-  %456 = and i64 %454, -9223372036854775807
-  %457 = icmp eq i64 %456, 1
-  %458 = icmp ugt i64 %454, 1
-  %459 = zext i1 %458 to i64
-  %460 = zext i1 %457 to i64
-  %461 = add nuw nsw i64 %460, %459
-  %462 = and i64 %434, 1
-  %463 = icmp eq i64 %462, 0
-  %464 = shl i64 %454, 3
-  %465 = tail call i64 @llvm.usub.sat.i64(i64 %434, i64 12)
-  %466 = icmp sgt i64 %465, 0
-  %467 = shl nsw i64 %465, 3
-  %468 = sub nsw i64 %434, %465
-  %469 = shl i64 %468, 2
-  %470 = and i64 %469, -8
-  %471 = add i64 %470, -16
-  %472 = shl i64 %434, 3
-  %473 = add i64 %472, -32
-  %474 = icmp eq i64 %461, 0
-  %475 = select i1 %455, i1 true, i1 %474
-  br label %646
-476:
-  br i1 %466, label %477, label %519
-477:
-  %478 = phi i64 [ %517, %477 ], [ 0, %476 ]
-  %479 = phi i64 [ %516, %477 ], [ -7046029254386353131, %476 ]
-  %480 = shl nsw i64 %478, 3
-  %481 = add nsw i64 %480, %651
-  %482 = inttoptr i64 %481 to ptr
-  %483 = load <8 x i32>, ptr %482, align 8
-  %484 = add i64 %481, 32
-  %485 = inttoptr i64 %484 to ptr
-  %486 = load <8 x i32>, ptr %485, align 8
-  %487 = add i64 %481, 64
-  %488 = inttoptr i64 %487 to ptr
-  %489 = load <8 x i32>, ptr %488, align 8
-  %490 = add <8 x i32> %483, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %491 = bitcast <8 x i32> %490 to <4 x i64>
-  %492 = bitcast <8 x i32> %490 to <4 x i64>
-  %493 = and <4 x i64> %492, splat (i64 4294967295)
-  %494 = lshr <4 x i64> %491, splat (i64 32)
-  %495 = mul nuw <4 x i64> %493, %494
-  %496 = add <8 x i32> %486, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %497 = bitcast <8 x i32> %496 to <4 x i64>
-  %498 = bitcast <8 x i32> %496 to <4 x i64>
-  %499 = and <4 x i64> %498, splat (i64 4294967295)
-  %500 = lshr <4 x i64> %497, splat (i64 32)
-  %501 = mul nuw <4 x i64> %499, %500
-  %502 = add <8 x i32> %489, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %503 = bitcast <8 x i32> %502 to <4 x i64>
-  %504 = bitcast <8 x i32> %502 to <4 x i64>
-  %505 = and <4 x i64> %504, splat (i64 4294967295)
-  %506 = lshr <4 x i64> %503, splat (i64 32)
-  %507 = mul nuw <4 x i64> %505, %506
-  %508 = add <4 x i64> %501, %495
-  %509 = add <4 x i64> %508, %507
-  %510 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %509)
-  %511 = xor i64 %510, %479
-  %512 = zext i64 %511 to i128
-  %513 = mul nuw i128 %512, 15485907386658061715
-  %514 = lshr i128 %513, 64
-  %515 = xor i128 %514, %513
-  %516 = trunc i128 %515 to i64
-  %517 = add nuw nsw i64 %478, 12
-  %518 = icmp slt i64 %517, %465
-  br i1 %518, label %477, label %519
-519:
-  %520 = phi i64 [ -7046029254386353131, %476 ], [ %516, %477 ]
-  %521 = add nsw i64 %651, %467
-  %522 = inttoptr i64 %521 to ptr
-  %523 = load <8 x i32>, ptr %522, align 8
-  %524 = add i64 %471, %521
-  %525 = inttoptr i64 %524 to ptr
-  %526 = load <8 x i32>, ptr %525, align 8
-  %527 = add i64 %473, %651
-  %528 = inttoptr i64 %527 to ptr
-  %529 = load <8 x i32>, ptr %528, align 8
-  %530 = add <8 x i32> %523, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %531 = bitcast <8 x i32> %530 to <4 x i64>
-  %532 = bitcast <8 x i32> %530 to <4 x i64>
-  %533 = and <4 x i64> %532, splat (i64 4294967295)
-  %534 = lshr <4 x i64> %531, splat (i64 32)
-  %535 = mul nuw <4 x i64> %533, %534
-  %536 = add <8 x i32> %526, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %537 = bitcast <8 x i32> %536 to <4 x i64>
-  %538 = bitcast <8 x i32> %536 to <4 x i64>
-  %539 = and <4 x i64> %538, splat (i64 4294967295)
-  %540 = lshr <4 x i64> %537, splat (i64 32)
-  %541 = mul nuw <4 x i64> %539, %540
-  %542 = add <8 x i32> %529, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %543 = bitcast <8 x i32> %542 to <4 x i64>
-  %544 = bitcast <8 x i32> %542 to <4 x i64>
-  %545 = and <4 x i64> %544, splat (i64 4294967295)
-  %546 = lshr <4 x i64> %543, splat (i64 32)
-  %547 = mul nuw <4 x i64> %545, %546
-  %548 = add <4 x i64> %541, %535
-  %549 = add <4 x i64> %548, %547
-  %550 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %549)
-  %551 = xor i64 %550, %520
-  %552 = zext i64 %551 to i128
-  %553 = mul nuw i128 %552, 15485907386658061715
-  %554 = lshr i128 %553, 64
-  %555 = xor i128 %554, %553
-  %556 = trunc i128 %555 to i64
-  br label %652
-557:
-  br i1 %475, label %558, label %575
-558:
-  %559 = phi i64 [ -7046029254386353131, %557 ], [ %597, %577 ]
-  br i1 %463, label %565, label %560
-560:
-  %561 = add i64 %651, %464
-  %562 = inttoptr i64 %561 to ptr
-  %563 = load i64, ptr %562, align 8
-  %564 = xor i64 %563, %559
-  br label %565
+  %453 = add nsw i64 %436, -4
+  %454 = shl nuw nsw i64 %453, 2
+  %455 = and i64 %454, 9223372036854775800
+  %456 = shl nuw nsw i64 %453, 3
+  br label %606
+457:
+  br i1 %450, label %1699, label %458
+458:
+  %459 = add nsw i64 %436, -1
+  %460 = icmp slt i64 %436, 2
+  %461 = and i64 %459, -9223372036854775807
+  %462 = icmp eq i64 %461, 1
+  %463 = icmp ugt i64 %459, 1
+  %464 = zext i1 %463 to i64
+  %465 = zext i1 %462 to i64
+  %466 = add nuw nsw i64 %465, %464
+  %467 = and i64 %436, 1
+  %468 = icmp eq i64 %467, 0
+  %469 = shl i64 %459, 3
+  %470 = tail call i64 @llvm.usub.sat.i64(i64 %436, i64 12)
+  %471 = icmp sgt i64 %470, 0
+  %472 = shl nsw i64 %470, 3
+  %473 = sub nsw i64 %436, %470
+  %474 = shl i64 %473, 2
+  %475 = and i64 %474, -8
+  %476 = add i64 %475, -16
+  %477 = shl i64 %436, 3
+  %478 = add i64 %477, -32
+  %479 = icmp eq i64 %466, 0
+  %480 = select i1 %460, i1 true, i1 %479
+  br label %651
+481:
+  br i1 %471, label %482, label %524
+482:
+  %483 = phi i64 [ %522, %482 ], [ 0, %481 ]
+  %484 = phi i64 [ %521, %482 ], [ -7046029254386353131, %481 ]
+  %485 = shl nsw i64 %483, 3
+  %486 = add nsw i64 %485, %656
+  %487 = inttoptr i64 %486 to ptr
+  %488 = load <8 x i32>, ptr %487, align 8
+  %489 = add i64 %486, 32
+  %490 = inttoptr i64 %489 to ptr
+  %491 = load <8 x i32>, ptr %490, align 8
+  %492 = add i64 %486, 64
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load <8 x i32>, ptr %493, align 8
+  %495 = add <8 x i32> %488, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %496 = bitcast <8 x i32> %495 to <4 x i64>
+  %497 = bitcast <8 x i32> %495 to <4 x i64>
+  %498 = and <4 x i64> %497, splat (i64 4294967295)
+  %499 = lshr <4 x i64> %496, splat (i64 32)
+  %500 = mul nuw <4 x i64> %498, %499
+  %501 = add <8 x i32> %491, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %502 = bitcast <8 x i32> %501 to <4 x i64>
+  %503 = bitcast <8 x i32> %501 to <4 x i64>
+  %504 = and <4 x i64> %503, splat (i64 4294967295)
+  %505 = lshr <4 x i64> %502, splat (i64 32)
+  %506 = mul nuw <4 x i64> %504, %505
+  %507 = add <8 x i32> %494, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %508 = bitcast <8 x i32> %507 to <4 x i64>
+  %509 = bitcast <8 x i32> %507 to <4 x i64>
+  %510 = and <4 x i64> %509, splat (i64 4294967295)
+  %511 = lshr <4 x i64> %508, splat (i64 32)
+  %512 = mul nuw <4 x i64> %510, %511
+  %513 = add <4 x i64> %506, %500
+  %514 = add <4 x i64> %513, %512
+  %515 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %514)
+  %516 = xor i64 %515, %484
+  %517 = zext i64 %516 to i128
+  %518 = mul nuw i128 %517, 15485907386658061715
+  %519 = lshr i128 %518, 64
+  %520 = xor i128 %519, %518
+  %521 = trunc i128 %520 to i64
+  %522 = add nuw nsw i64 %483, 12
+  %523 = icmp slt i64 %522, %470
+  br i1 %523, label %482, label %524
+524:
+  %525 = phi i64 [ -7046029254386353131, %481 ], [ %521, %482 ]
+  %526 = add nsw i64 %656, %472
+  %527 = inttoptr i64 %526 to ptr
+  %528 = load <8 x i32>, ptr %527, align 8
+  %529 = add i64 %476, %526
+  %530 = inttoptr i64 %529 to ptr
+  %531 = load <8 x i32>, ptr %530, align 8
+  %532 = add i64 %478, %656
+  %533 = inttoptr i64 %532 to ptr
+  %534 = load <8 x i32>, ptr %533, align 8
+  %535 = add <8 x i32> %528, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %536 = bitcast <8 x i32> %535 to <4 x i64>
+  %537 = bitcast <8 x i32> %535 to <4 x i64>
+  %538 = and <4 x i64> %537, splat (i64 4294967295)
+  %539 = lshr <4 x i64> %536, splat (i64 32)
+  %540 = mul nuw <4 x i64> %538, %539
+  %541 = add <8 x i32> %531, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %542 = bitcast <8 x i32> %541 to <4 x i64>
+  %543 = bitcast <8 x i32> %541 to <4 x i64>
+  %544 = and <4 x i64> %543, splat (i64 4294967295)
+  %545 = lshr <4 x i64> %542, splat (i64 32)
+  %546 = mul nuw <4 x i64> %544, %545
+  %547 = add <8 x i32> %534, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %548 = bitcast <8 x i32> %547 to <4 x i64>
+  %549 = bitcast <8 x i32> %547 to <4 x i64>
+  %550 = and <4 x i64> %549, splat (i64 4294967295)
+  %551 = lshr <4 x i64> %548, splat (i64 32)
+  %552 = mul nuw <4 x i64> %550, %551
+  %553 = add <4 x i64> %546, %540
+  %554 = add <4 x i64> %553, %552
+  %555 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %554)
+  %556 = xor i64 %555, %525
+  %557 = zext i64 %556 to i128
+  %558 = mul nuw i128 %557, 15485907386658061715
+  %559 = lshr i128 %558, 64
+  %560 = xor i128 %559, %558
+  %561 = trunc i128 %560 to i64
+  br label %657
+562:
+  br i1 %480, label %563, label %580
+563:
+  %564 = phi i64 [ -7046029254386353131, %562 ], [ %602, %582 ]
+  br i1 %468, label %570, label %565
 565:
-  %566 = phi i64 [ %564, %560 ], [ %559, %558 ]
-  %567 = lshr i64 %566, 32
-  %568 = xor i64 %567, %566
-  %569 = mul i64 %568, -2960836687051489901
-  %570 = lshr i64 %569, 32
-  %571 = xor i64 %570, %569
-  %572 = mul i64 %571, -2960836687051489901
-  %573 = lshr i64 %572, 32
-  %574 = xor i64 %573, %572
-  br label %652
-575:
-  %576 = add i64 %651, 8
-  br label %577
-577:
-  %578 = phi i64 [ -7046029254386353131, %575 ], [ %597, %577 ]
-  %579 = phi i64 [ 0, %575 ], [ %582, %577 ]
-  %580 = phi i64 [ %461, %575 ], [ %581, %577 ]
-  %581 = add nsw i64 %580, -1
-  %582 = add nuw nsw i64 %579, 2
-  %583 = shl i64 %579, 3
-  %584 = add i64 %583, %651
-  %585 = inttoptr i64 %584 to ptr
-  %586 = load i64, ptr %585, align 8
-  %587 = xor i64 %586, -2960836687051489901
-  %588 = add i64 %576, %583
-  %589 = inttoptr i64 %588 to ptr
-  %590 = load i64, ptr %589, align 8
-  %591 = xor i64 %590, %578
-  %592 = zext i64 %587 to i128
-  %593 = zext i64 %591 to i128
-  %594 = mul nuw i128 %593, %592
-  %595 = lshr i128 %594, 64
-  %596 = xor i128 %595, %594
-  %597 = trunc i128 %596 to i64
-  %598 = icmp sgt i64 %580, 1
-  br i1 %598, label %577, label %558
-599:
-  %600 = sub nsw i64 64, %441
-  br label %658
-601:
-  %602 = phi i64 [ 0, %447 ], [ %603, %601 ]
-  %603 = add nuw nsw i64 %602, 1
-  %604 = shl i64 %602, 3
-  %605 = mul nsw i64 %604, %428
-  %606 = add nsw i64 %605, %128
-  %607 = inttoptr i64 %606 to ptr
-  %608 = load <8 x i32>, ptr %607, align 8
-  %609 = add i64 %606, %450
-  %610 = inttoptr i64 %609 to ptr
-  %611 = load <8 x i32>, ptr %610, align 8
-  %612 = add i64 %606, %451
-  %613 = inttoptr i64 %612 to ptr
-  %614 = load <8 x i32>, ptr %613, align 8
-  %615 = add <8 x i32> %608, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %616 = bitcast <8 x i32> %615 to <4 x i64>
-  %617 = bitcast <8 x i32> %615 to <4 x i64>
-  %618 = and <4 x i64> %617, splat (i64 4294967295)
-  %619 = lshr <4 x i64> %616, splat (i64 32)
-  %620 = mul nuw <4 x i64> %618, %619
-  %621 = add <8 x i32> %611, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %622 = bitcast <8 x i32> %621 to <4 x i64>
-  %623 = bitcast <8 x i32> %621 to <4 x i64>
-  %624 = and <4 x i64> %623, splat (i64 4294967295)
-  %625 = lshr <4 x i64> %622, splat (i64 32)
-  %626 = mul nuw <4 x i64> %624, %625
-  %627 = add <8 x i32> %614, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %628 = bitcast <8 x i32> %627 to <4 x i64>
-  %629 = bitcast <8 x i32> %627 to <4 x i64>
-  %630 = and <4 x i64> %629, splat (i64 4294967295)
-  %631 = lshr <4 x i64> %628, splat (i64 32)
-  %632 = mul nuw <4 x i64> %630, %631
-  %633 = add <4 x i64> %626, %620
-  %634 = add <4 x i64> %633, %632
-  %635 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %634)
-  %636 = xor i64 %635, -7046029254386353131
-  %637 = zext i64 %636 to i128
-  %638 = mul nuw i128 %637, 15485907386658061715
-  %639 = lshr i128 %638, 64
-  %640 = xor i128 %639, %638
-  %641 = trunc i128 %640 to i64
-  %642 = or i64 %641, 4294967296
-  %643 = add i64 %604, %439
-  %644 = inttoptr i64 %643 to ptr
-  store i64 %642, ptr %644, align 8
-  %645 = icmp eq i64 %603, %431
-  br i1 %645, label %599, label %601
-646:
-  %647 = phi i64 [ 0, %453 ], [ %648, %652 ]
-  %648 = add nuw nsw i64 %647, 1
-  %649 = shl i64 %647, 3
-  %650 = mul nsw i64 %649, %428
-  %651 = add nsw i64 %650, %128
-  br i1 %442, label %476, label %557
-652:
-  %653 = phi i64 [ %556, %519 ], [ %574, %565 ]
-  %654 = or i64 %653, 4294967296
-  %655 = add i64 %649, %439
-  %656 = inttoptr i64 %655 to ptr
-  store i64 %654, ptr %656, align 8
-  %657 = icmp eq i64 %648, %431
-  br i1 %657, label %599, label %646
-658:
-  %659 = phi i64 [ 0, %599 ], [ %660, %658 ]
-  %660 = add nuw nsw i64 %659, 1
-  %661 = shl i64 %659, 3
-  %662 = add i64 %661, %439
-  %663 = inttoptr i64 %662 to ptr
-  %664 = load i64, ptr %663, align 8
-  %665 = lshr i64 %664, %600
-  %666 = shl nsw i64 %665, 6
-  %667 = add nsw i64 %666, %440
+  %566 = add i64 %656, %469
+  %567 = inttoptr i64 %566 to ptr
+  %568 = load i64, ptr %567, align 8
+  %569 = xor i64 %568, %564
+  br label %570
+570:
+  %571 = phi i64 [ %569, %565 ], [ %564, %563 ]
+  %572 = lshr i64 %571, 32
+  %573 = xor i64 %572, %571
+  %574 = mul i64 %573, -2960836687051489901
+  %575 = lshr i64 %574, 32
+  %576 = xor i64 %575, %574
+  %577 = mul i64 %576, -2960836687051489901
+  %578 = lshr i64 %577, 32
+  %579 = xor i64 %578, %577
+  br label %657
+580:
+  %581 = add i64 %656, 8
+  br label %582
+582:
+  %583 = phi i64 [ -7046029254386353131, %580 ], [ %602, %582 ]
+  %584 = phi i64 [ 0, %580 ], [ %587, %582 ]
+  %585 = phi i64 [ %466, %580 ], [ %586, %582 ]
+  %586 = add nsw i64 %585, -1
+  %587 = add nuw nsw i64 %584, 2
+  %588 = shl i64 %584, 3
+  %589 = add i64 %588, %656
+  %590 = inttoptr i64 %589 to ptr
+  %591 = load i64, ptr %590, align 8
+  %592 = xor i64 %591, -2960836687051489901
+  %593 = add i64 %581, %588
+  %594 = inttoptr i64 %593 to ptr
+  %595 = load i64, ptr %594, align 8
+  %596 = xor i64 %595, %583
+  %597 = zext i64 %592 to i128
+  %598 = zext i64 %596 to i128
+  %599 = mul nuw i128 %598, %597
+  %600 = lshr i128 %599, 64
+  %601 = xor i128 %600, %599
+  %602 = trunc i128 %601 to i64
+  %603 = icmp sgt i64 %585, 1
+  br i1 %603, label %582, label %563
+604:
+  %605 = sub nsw i64 64, %446
+  br label %663
+606:
+  %607 = phi i64 [ 0, %452 ], [ %608, %606 ]
+  %608 = add nuw nsw i64 %607, 1
+  %609 = shl i64 %607, 3
+  %610 = mul nsw i64 %609, %430
+  %611 = add nsw i64 %610, %130
+  %612 = inttoptr i64 %611 to ptr
+  %613 = load <8 x i32>, ptr %612, align 8
+  %614 = add i64 %611, %455
+  %615 = inttoptr i64 %614 to ptr
+  %616 = load <8 x i32>, ptr %615, align 8
+  %617 = add i64 %611, %456
+  %618 = inttoptr i64 %617 to ptr
+  %619 = load <8 x i32>, ptr %618, align 8
+  %620 = add <8 x i32> %613, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %621 = bitcast <8 x i32> %620 to <4 x i64>
+  %622 = bitcast <8 x i32> %620 to <4 x i64>
+  %623 = and <4 x i64> %622, splat (i64 4294967295)
+  %624 = lshr <4 x i64> %621, splat (i64 32)
+  %625 = mul nuw <4 x i64> %623, %624
+  %626 = add <8 x i32> %616, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %627 = bitcast <8 x i32> %626 to <4 x i64>
+  %628 = bitcast <8 x i32> %626 to <4 x i64>
+  %629 = and <4 x i64> %628, splat (i64 4294967295)
+  %630 = lshr <4 x i64> %627, splat (i64 32)
+  %631 = mul nuw <4 x i64> %629, %630
+  %632 = add <8 x i32> %619, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %633 = bitcast <8 x i32> %632 to <4 x i64>
+  %634 = bitcast <8 x i32> %632 to <4 x i64>
+  %635 = and <4 x i64> %634, splat (i64 4294967295)
+  %636 = lshr <4 x i64> %633, splat (i64 32)
+  %637 = mul nuw <4 x i64> %635, %636
+  %638 = add <4 x i64> %631, %625
+  %639 = add <4 x i64> %638, %637
+  %640 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %639)
+  %641 = xor i64 %640, -7046029254386353131
+  %642 = zext i64 %641 to i128
+  %643 = mul nuw i128 %642, 15485907386658061715
+  %644 = lshr i128 %643, 64
+  %645 = xor i128 %644, %643
+  %646 = trunc i128 %645 to i64
+  %647 = or i64 %646, 4294967296
+  %648 = add i64 %609, %444
+  %649 = inttoptr i64 %648 to ptr
+  store i64 %647, ptr %649, align 8
+  %650 = icmp eq i64 %608, %433
+  br i1 %650, label %604, label %606
+651:
+  %652 = phi i64 [ 0, %458 ], [ %653, %657 ]
+  %653 = add nuw nsw i64 %652, 1
+  %654 = shl i64 %652, 3
+  %655 = mul nsw i64 %654, %430
+  %656 = add nsw i64 %655, %130
+  br i1 %447, label %481, label %562
+657:
+  %658 = phi i64 [ %561, %524 ], [ %579, %570 ]
+  %659 = or i64 %658, 4294967296
+  %660 = add i64 %654, %444
+  %661 = inttoptr i64 %660 to ptr
+  store i64 %659, ptr %661, align 8
+  %662 = icmp eq i64 %653, %433
+  br i1 %662, label %604, label %651
+663:
+  %664 = phi i64 [ 0, %604 ], [ %665, %663 ]
+  %665 = add nuw nsw i64 %664, 1
+  %666 = shl i64 %664, 3
+  %667 = add i64 %666, %444
   %668 = inttoptr i64 %667 to ptr
-  tail call void @llvm.prefetch.p0(ptr %668, i32 0, i32 3, i32 1)
-  %669 = icmp eq i64 %660, %431
-  br i1 %669, label %1694, label %658
-670:
-  %671 = load i64, ptr %32, align 8
-  %672 = icmp eq i64 %125, %671
-  br i1 %672, label %677, label %673
-673:
-  %674 = load i64, ptr %26, align 8
-  %675 = icmp eq i64 %674, 0
-  %676 = select i1 %675, i64 %433, i64 %45
-  br label %677
-677:
-  %678 = phi i64 [ %45, %670 ], [ %676, %673 ]
-  %679 = load i64, ptr %33, align 8
-  %680 = load i64, ptr %34, align 8
-  %681 = load i64, ptr %35, align 8
-  %682 = load i64, ptr %28, align 8
-  switch i64 %428, label %1358 [
-    i64 1, label %683
-    i64 2, label %806
-    i64 3, label %969
-    i64 4, label %1158
+  %669 = load i64, ptr %668, align 8
+  %670 = lshr i64 %669, %605
+  %671 = shl nsw i64 %670, 6
+  %672 = add nsw i64 %671, %445
+  %673 = inttoptr i64 %672 to ptr
+  tail call void @llvm.prefetch.p0(ptr %673, i32 0, i32 3, i32 1)
+  %674 = icmp eq i64 %665, %433
+  br i1 %674, label %1699, label %663
+675:
+  %676 = load i64, ptr %33, align 8
+  %677 = icmp eq i64 %127, %676
+  br i1 %677, label %682, label %678
+678:
+  %679 = load i64, ptr %26, align 8
+  %680 = icmp eq i64 %679, 0
+  %681 = select i1 %680, i64 %435, i64 %47
+  br label %682
+682:
+  %683 = phi i64 [ %47, %675 ], [ %681, %678 ]
+  %684 = load i64, ptr %34, align 8
+  %685 = load i64, ptr %35, align 8
+  %686 = load i64, ptr %36, align 8
+  %687 = load i64, ptr %28, align 8
+  switch i64 %430, label %1363 [
+    i64 1, label %688
+    i64 2, label %811
+    i64 3, label %974
+    i64 4, label %1163
   ]
-683:
-  %684 = load i64, ptr %21, align 8
-  %685 = load i64, ptr %36, align 8
-  %686 = load i64, ptr %37, align 8
-  %687 = sub i64 %433, %678
-  %688 = icmp slt i64 %687, 1
-  br i1 %688, label %689, label %736
-689:
-  %690 = icmp sgt i64 %431, 0
-  br i1 %690, label %752, label %1694
-691:
-  %692 = icmp eq i64 %804, 0
-  br i1 %692, label %733, label %693
-693:
-  %694 = phi i64 [ %731, %693 ], [ %777, %691 ]
-  %695 = phi i64 [ %699, %693 ], [ %804, %691 ]
-  %696 = tail call i64 @llvm.cttz.i64(i64 %695, i1 true)
-  %697 = add nsw i64 %696, %779
-  %698 = add nsw i64 %695, -1
-  %699 = and i64 %698, %695
-  %700 = shl nsw i64 %697, 3
-  %701 = add nsw i64 %700, %128
-  %702 = inttoptr i64 %701 to ptr
-  %703 = load i64, ptr %702, align 8
-  %704 = xor i64 %703, -7046029254386353131
-  %705 = lshr i64 %704, 32
-  %706 = xor i64 %705, %704
-  %707 = mul i64 %706, -2960836687051489901
-  %708 = lshr i64 %707, 32
-  %709 = xor i64 %708, %707
-  %710 = mul i64 %709, -2960836687051489901
-  %711 = lshr i64 %710, 32
-  %712 = xor i64 %711, %710
-  %713 = or i64 %712, 4294967296
-  %714 = shl i64 %694, 3
-  %715 = add i64 %714, %679
-  %716 = inttoptr i64 %715 to ptr
-  store i64 %713, ptr %716, align 8
-  %717 = lshr i64 %713, %775
-  %718 = shl nsw i64 %717, 6
-  %719 = add nsw i64 %718, %685
-  %720 = inttoptr i64 %719 to ptr
-  tail call void @llvm.prefetch.p0(ptr %720, i32 0, i32 3, i32 1)
-  %721 = add nsw i64 %714, %128
-  %722 = load i64, ptr %702, align 8
-  %723 = inttoptr i64 %721 to ptr
-  store i64 %722, ptr %723, align 8
-  %724 = shl i64 %697, 2
-  %725 = add i64 %724, %129
-  %726 = inttoptr i64 %725 to ptr
-  %727 = load i32, ptr %726, align 4
-  %728 = shl i64 %694, 2
-  %729 = add i64 %728, %129
-  %730 = inttoptr i64 %729 to ptr
-  store i32 %727, ptr %730, align 4
-  %731 = add nsw i64 %694, 1
-  %732 = icmp eq i64 %699, 0
-  br i1 %732, label %733, label %693
-733:
-  %734 = phi i64 [ %777, %691 ], [ %777, %776 ], [ %731, %693 ]
-  %735 = icmp samesign ugt i64 %778, 1
-  br i1 %735, label %776, label %1694
-736:
-  %737 = phi i64 [ %739, %736 ], [ %687, %683 ]
-  %738 = phi i64 [ %740, %736 ], [ %678, %683 ]
-  %739 = add nsw i64 %737, -1
-  %740 = add i64 %738, 1
-  %741 = shl nsw i64 %738, 3
-  %742 = add nsw i64 %741, %684
-  %743 = inttoptr i64 %742 to ptr
-  %744 = load i64, ptr %743, align 8
-  %745 = mul i64 %744, -2960836687051489901
-  %746 = lshr i64 %745, 49
-  %747 = and i64 %746, %682
-  %748 = shl nuw nsw i64 %747, 3
-  %749 = add nsw i64 %748, %681
-  %750 = inttoptr i64 %749 to ptr
-  store i64 %744, ptr %750, align 8
-  %751 = icmp samesign ugt i64 %737, 1
-  br i1 %751, label %736, label %689
-752:
-  %753 = phi i64 [ %754, %752 ], [ 0, %689 ]
-  %754 = add nuw nsw i64 %753, 1
-  %755 = shl i64 %753, 3
-  %756 = add nsw i64 %755, %128
-  %757 = inttoptr i64 %756 to ptr
-  %758 = load i64, ptr %757, align 8
-  %759 = mul i64 %758, -2960836687051489901
-  %760 = lshr i64 %759, 49
-  %761 = and i64 %760, %682
-  %762 = shl nuw nsw i64 %761, 3
-  %763 = add nsw i64 %762, %681
-  %764 = add i64 %755, %680
-  %765 = inttoptr i64 %764 to ptr
-  store i64 %763, ptr %765, align 8
-  %766 = icmp eq i64 %431, %754
-  br i1 %766, label %767, label %752
-767:
-  %768 = urem i64 %431, 60
-  %769 = icmp ne i64 %768, 0
-  %770 = udiv i64 %431, 60
-  %771 = zext i1 %769 to i64
-  %772 = add nuw nsw i64 %770, %771
-  %773 = icmp eq i64 %772, 0
-  br i1 %773, label %1694, label %774
-774:
-  %775 = sub nsw i64 64, %686
-  br label %776
-776:
-  %777 = phi i64 [ 0, %774 ], [ %734, %733 ]
-  %778 = phi i64 [ %772, %774 ], [ %780, %733 ]
-  %779 = phi i64 [ 0, %774 ], [ %781, %733 ]
-  %780 = add nsw i64 %778, -1
-  %781 = add i64 %779, 60
-  %782 = tail call i64 @llvm.smin.i64(i64 %781, i64 %431)
-  %783 = sub i64 %782, %779
-  %784 = icmp slt i64 %783, 1
-  br i1 %784, label %733, label %785
-785:
-  %786 = phi i64 [ %804, %785 ], [ 0, %776 ]
-  %787 = phi i64 [ %789, %785 ], [ %783, %776 ]
-  %788 = phi i64 [ %790, %785 ], [ %779, %776 ]
-  %789 = add nsw i64 %787, -1
-  %790 = add i64 %788, 1
-  %791 = shl i64 %788, 3
-  %792 = add i64 %791, %680
-  %793 = inttoptr i64 %792 to ptr
-  %794 = load i64, ptr %793, align 8
-  %795 = add nsw i64 %791, %128
-  %796 = inttoptr i64 %795 to ptr
-  %797 = load i64, ptr %796, align 8
-  %798 = inttoptr i64 %794 to ptr
+688:
+  %689 = load i64, ptr %21, align 8
+  %690 = load i64, ptr %37, align 8
+  %691 = load i64, ptr %38, align 8
+  %692 = sub i64 %435, %683
+  %693 = icmp slt i64 %692, 1
+  br i1 %693, label %694, label %741
+694:
+  %695 = icmp sgt i64 %433, 0
+  br i1 %695, label %757, label %1699
+696:
+  %697 = icmp eq i64 %809, 0
+  br i1 %697, label %738, label %698
+698:
+  %699 = phi i64 [ %736, %698 ], [ %782, %696 ]
+  %700 = phi i64 [ %704, %698 ], [ %809, %696 ]
+  %701 = tail call i64 @llvm.cttz.i64(i64 %700, i1 true)
+  %702 = add nsw i64 %701, %784
+  %703 = add nsw i64 %700, -1
+  %704 = and i64 %703, %700
+  %705 = shl nsw i64 %702, 3
+  %706 = add nsw i64 %705, %130
+  %707 = inttoptr i64 %706 to ptr
+  %708 = load i64, ptr %707, align 8
+  %709 = xor i64 %708, -7046029254386353131
+  %710 = lshr i64 %709, 32
+  %711 = xor i64 %710, %709
+  %712 = mul i64 %711, -2960836687051489901
+  %713 = lshr i64 %712, 32
+  %714 = xor i64 %713, %712
+  %715 = mul i64 %714, -2960836687051489901
+  %716 = lshr i64 %715, 32
+  %717 = xor i64 %716, %715
+  %718 = or i64 %717, 4294967296
+  %719 = shl i64 %699, 3
+  %720 = add i64 %719, %684
+  %721 = inttoptr i64 %720 to ptr
+  store i64 %718, ptr %721, align 8
+  %722 = lshr i64 %718, %780
+  %723 = shl nsw i64 %722, 6
+  %724 = add nsw i64 %723, %690
+  %725 = inttoptr i64 %724 to ptr
+  tail call void @llvm.prefetch.p0(ptr %725, i32 0, i32 3, i32 1)
+  %726 = add nsw i64 %719, %130
+  %727 = load i64, ptr %707, align 8
+  %728 = inttoptr i64 %726 to ptr
+  store i64 %727, ptr %728, align 8
+  %729 = shl i64 %702, 2
+  %730 = add i64 %729, %131
+  %731 = inttoptr i64 %730 to ptr
+  %732 = load i32, ptr %731, align 4
+  %733 = shl i64 %699, 2
+  %734 = add i64 %733, %131
+  %735 = inttoptr i64 %734 to ptr
+  store i32 %732, ptr %735, align 4
+  %736 = add nsw i64 %699, 1
+  %737 = icmp eq i64 %704, 0
+  br i1 %737, label %738, label %698
+738:
+  %739 = phi i64 [ %782, %696 ], [ %782, %781 ], [ %736, %698 ]
+  %740 = icmp samesign ugt i64 %783, 1
+  br i1 %740, label %781, label %1699
+741:
+  %742 = phi i64 [ %744, %741 ], [ %692, %688 ]
+  %743 = phi i64 [ %745, %741 ], [ %683, %688 ]
+  %744 = add nsw i64 %742, -1
+  %745 = add i64 %743, 1
+  %746 = shl nsw i64 %743, 3
+  %747 = add nsw i64 %746, %689
+  %748 = inttoptr i64 %747 to ptr
+  %749 = load i64, ptr %748, align 8
+  %750 = mul i64 %749, -2960836687051489901
+  %751 = lshr i64 %750, 49
+  %752 = and i64 %751, %687
+  %753 = shl nuw nsw i64 %752, 3
+  %754 = add nsw i64 %753, %686
+  %755 = inttoptr i64 %754 to ptr
+  store i64 %749, ptr %755, align 8
+  %756 = icmp samesign ugt i64 %742, 1
+  br i1 %756, label %741, label %694
+757:
+  %758 = phi i64 [ %759, %757 ], [ 0, %694 ]
+  %759 = add nuw nsw i64 %758, 1
+  %760 = shl i64 %758, 3
+  %761 = add nsw i64 %760, %130
+  %762 = inttoptr i64 %761 to ptr
+  %763 = load i64, ptr %762, align 8
+  %764 = mul i64 %763, -2960836687051489901
+  %765 = lshr i64 %764, 49
+  %766 = and i64 %765, %687
+  %767 = shl nuw nsw i64 %766, 3
+  %768 = add nsw i64 %767, %686
+  %769 = add i64 %760, %685
+  %770 = inttoptr i64 %769 to ptr
+  store i64 %768, ptr %770, align 8
+  %771 = icmp eq i64 %433, %759
+  br i1 %771, label %772, label %757
+772:
+  %773 = urem i64 %433, 60
+  %774 = icmp ne i64 %773, 0
+  %775 = udiv i64 %433, 60
+  %776 = zext i1 %774 to i64
+  %777 = add nuw nsw i64 %775, %776
+  %778 = icmp eq i64 %777, 0
+  br i1 %778, label %1699, label %779
+779:
+  %780 = sub nsw i64 64, %691
+  br label %781
+781:
+  %782 = phi i64 [ 0, %779 ], [ %739, %738 ]
+  %783 = phi i64 [ %777, %779 ], [ %785, %738 ]
+  %784 = phi i64 [ 0, %779 ], [ %786, %738 ]
+  %785 = add nsw i64 %783, -1
+  %786 = add i64 %784, 60
+  %787 = tail call i64 @llvm.smin.i64(i64 %786, i64 %433)
+  %788 = sub i64 %787, %784
+  %789 = icmp slt i64 %788, 1
+  br i1 %789, label %738, label %790
+790:
+  %791 = phi i64 [ %809, %790 ], [ 0, %781 ]
+  %792 = phi i64 [ %794, %790 ], [ %788, %781 ]
+  %793 = phi i64 [ %795, %790 ], [ %784, %781 ]
+  %794 = add nsw i64 %792, -1
+  %795 = add i64 %793, 1
+  %796 = shl i64 %793, 3
+  %797 = add i64 %796, %685
+  %798 = inttoptr i64 %797 to ptr
   %799 = load i64, ptr %798, align 8
-  %800 = icmp ne i64 %797, %799
-  %801 = zext i1 %800 to i64
-  store i64 %797, ptr %798, align 8
-  %802 = sub nsw i64 %788, %779
-  %803 = shl nuw i64 %801, %802
-  %804 = or i64 %803, %786
-  %805 = icmp samesign ugt i64 %787, 1
-  br i1 %805, label %785, label %691
-806:
-  %807 = load i64, ptr %21, align 8
-  %808 = load i64, ptr %36, align 8
-  %809 = load i64, ptr %37, align 8
-  %810 = sub i64 %433, %678
-  %811 = icmp slt i64 %810, 1
-  br i1 %811, label %812, label %870
-812:
-  %813 = icmp sgt i64 %431, 0
-  br i1 %813, label %899, label %1694
-814:
-  %815 = icmp eq i64 %967, 0
-  br i1 %815, label %867, label %816
-816:
-  %817 = phi i64 [ %865, %816 ], [ %937, %814 ]
-  %818 = phi i64 [ %837, %816 ], [ %967, %814 ]
-  %819 = tail call i64 @llvm.cttz.i64(i64 %818, i1 true)
-  %820 = add nsw i64 %819, %939
-  %821 = shl nsw i64 %820, 4
-  %822 = add nsw i64 %821, %128
-  %823 = add i64 %822, 8
-  %824 = inttoptr i64 %822 to ptr
-  %825 = load i64, ptr %824, align 8
-  %826 = xor i64 %825, -2960836687051489901
-  %827 = inttoptr i64 %823 to ptr
-  %828 = load i64, ptr %827, align 8
-  %829 = xor i64 %828, -7046029254386353131
-  %830 = zext i64 %826 to i128
-  %831 = zext i64 %829 to i128
-  %832 = mul nuw i128 %831, %830
-  %833 = lshr i128 %832, 64
-  %834 = xor i128 %833, %832
-  %835 = trunc i128 %834 to i64
-  %836 = add nsw i64 %818, -1
-  %837 = and i64 %836, %818
-  %838 = lshr i64 %835, 32
-  %839 = xor i64 %838, %835
-  %840 = mul i64 %839, -2960836687051489901
-  %841 = lshr i64 %840, 32
-  %842 = xor i64 %841, %840
-  %843 = mul i64 %842, -2960836687051489901
-  %844 = lshr i64 %843, 32
-  %845 = xor i64 %844, %843
-  %846 = or i64 %845, 4294967296
-  %847 = shl i64 %817, 3
-  %848 = add i64 %847, %679
-  %849 = inttoptr i64 %848 to ptr
-  store i64 %846, ptr %849, align 8
-  %850 = lshr i64 %846, %935
-  %851 = shl nsw i64 %850, 6
-  %852 = add nsw i64 %851, %808
-  %853 = inttoptr i64 %852 to ptr
-  tail call void @llvm.prefetch.p0(ptr %853, i32 0, i32 3, i32 1)
-  %854 = shl nsw i64 %817, 4
-  %855 = add nsw i64 %854, %128
-  %856 = load <2 x i64>, ptr %824, align 8
-  %857 = inttoptr i64 %855 to ptr
-  store <2 x i64> %856, ptr %857, align 8
-  %858 = shl i64 %820, 2
-  %859 = add i64 %858, %129
-  %860 = inttoptr i64 %859 to ptr
-  %861 = load i32, ptr %860, align 4
-  %862 = shl i64 %817, 2
-  %863 = add i64 %862, %129
-  %864 = inttoptr i64 %863 to ptr
-  store i32 %861, ptr %864, align 4
-  %865 = add nsw i64 %817, 1
-  %866 = icmp eq i64 %837, 0
-  br i1 %866, label %867, label %816
-867:
-  %868 = phi i64 [ %937, %814 ], [ %937, %936 ], [ %865, %816 ]
-  %869 = icmp samesign ugt i64 %938, 1
-  br i1 %869, label %936, label %1694
-870:
-  %871 = phi i64 [ %889, %870 ], [ %810, %806 ]
-  %872 = phi i64 [ %890, %870 ], [ %678, %806 ]
-  %873 = shl nsw i64 %872, 4
-  %874 = add nsw i64 %873, %807
-  %875 = add i64 %874, 8
-  %876 = inttoptr i64 %874 to ptr
-  %877 = load i64, ptr %876, align 8
-  %878 = xor i64 %877, -2960836687051489901
-  %879 = inttoptr i64 %875 to ptr
-  %880 = load i64, ptr %879, align 8
-  %881 = xor i64 %880, -7046029254386353131
-  %882 = zext i64 %878 to i128
-  %883 = zext i64 %881 to i128
-  %884 = mul nuw i128 %883, %882
-  %885 = lshr i128 %884, 64
-  %886 = xor i128 %885, %884
-  %887 = trunc i128 %886 to i64
-  %888 = xor i64 %887, -7046029254386353131
-  %889 = add nsw i64 %871, -1
-  %890 = add i64 %872, 1
-  %891 = mul i64 %888, -2960836687051489901
-  %892 = lshr i64 %891, 49
-  %893 = and i64 %892, %682
-  %894 = shl nuw nsw i64 %893, 4
-  %895 = add nsw i64 %894, %681
-  %896 = load <2 x i64>, ptr %876, align 8
-  %897 = inttoptr i64 %895 to ptr
-  store <2 x i64> %896, ptr %897, align 8
-  %898 = icmp samesign ugt i64 %871, 1
-  br i1 %898, label %870, label %812
-899:
-  %900 = phi i64 [ %917, %899 ], [ 0, %812 ]
-  %901 = shl nsw i64 %900, 4
-  %902 = add nsw i64 %901, %128
-  %903 = add i64 %902, 8
-  %904 = inttoptr i64 %902 to ptr
-  %905 = load i64, ptr %904, align 8
-  %906 = xor i64 %905, -2960836687051489901
-  %907 = inttoptr i64 %903 to ptr
-  %908 = load i64, ptr %907, align 8
-  %909 = xor i64 %908, -7046029254386353131
-  %910 = zext i64 %906 to i128
-  %911 = zext i64 %909 to i128
-  %912 = mul nuw i128 %911, %910
-  %913 = lshr i128 %912, 64
-  %914 = xor i128 %913, %912
-  %915 = trunc i128 %914 to i64
-  %916 = xor i64 %915, -7046029254386353131
-  %917 = add nuw nsw i64 %900, 1
-  %918 = mul i64 %916, -2960836687051489901
-  %919 = lshr i64 %918, 49
-  %920 = and i64 %919, %682
-  %921 = shl nuw nsw i64 %920, 4
-  %922 = add nsw i64 %921, %681
-  %923 = shl i64 %900, 3
-  %924 = add i64 %923, %680
-  %925 = inttoptr i64 %924 to ptr
-  store i64 %922, ptr %925, align 8
-  %926 = icmp eq i64 %431, %917
-  br i1 %926, label %927, label %899
-927:
-  %928 = urem i64 %431, 60
-  %929 = icmp ne i64 %928, 0
-  %930 = udiv i64 %431, 60
-  %931 = zext i1 %929 to i64
-  %932 = add nuw nsw i64 %930, %931
-  %933 = icmp eq i64 %932, 0
-  br i1 %933, label %1694, label %934
-934:
-  %935 = sub nsw i64 64, %809
-  br label %936
-936:
-  %937 = phi i64 [ 0, %934 ], [ %868, %867 ]
-  %938 = phi i64 [ %932, %934 ], [ %940, %867 ]
-  %939 = phi i64 [ 0, %934 ], [ %941, %867 ]
-  %940 = add nsw i64 %938, -1
-  %941 = add i64 %939, 60
-  %942 = tail call i64 @llvm.smin.i64(i64 %941, i64 %431)
-  %943 = sub i64 %942, %939
-  %944 = icmp slt i64 %943, 1
-  br i1 %944, label %867, label %945
-945:
-  %946 = phi i64 [ %967, %945 ], [ 0, %936 ]
-  %947 = phi i64 [ %949, %945 ], [ %943, %936 ]
-  %948 = phi i64 [ %950, %945 ], [ %939, %936 ]
-  %949 = add nsw i64 %947, -1
-  %950 = add i64 %948, 1
-  %951 = shl i64 %948, 3
-  %952 = add i64 %951, %680
-  %953 = inttoptr i64 %952 to ptr
-  %954 = load i64, ptr %953, align 8
-  %955 = shl nsw i64 %948, 4
-  %956 = add nsw i64 %955, %128
-  %957 = inttoptr i64 %956 to ptr
-  %958 = load <2 x i64>, ptr %957, align 8
-  %959 = inttoptr i64 %954 to ptr
-  %960 = load <2 x i64>, ptr %959, align 8
-  %961 = icmp ne <2 x i64> %958, %960
-  %962 = bitcast <2 x i1> %961 to i2
-  %963 = icmp ne i2 %962, 0
-  %964 = zext i1 %963 to i64
-  store <2 x i64> %958, ptr %959, align 8
-  %965 = sub nsw i64 %948, %939
-  %966 = shl nuw i64 %964, %965
-  %967 = or i64 %966, %946
-  %968 = icmp samesign ugt i64 %947, 1
-  br i1 %968, label %945, label %814
-969:
-  %970 = load i64, ptr %21, align 8
-  %971 = load i64, ptr %36, align 8
-  %972 = load i64, ptr %37, align 8
-  %973 = sub i64 %433, %678
-  %974 = icmp slt i64 %973, 1
-  br i1 %974, label %975, label %1040
-975:
-  %976 = icmp sgt i64 %431, 0
-  br i1 %976, label %1075, label %1694
-977:
-  %978 = icmp eq i64 %1156, 0
-  br i1 %978, label %1037, label %979
-979:
-  %980 = phi i64 [ %1035, %979 ], [ %1116, %977 ]
-  %981 = phi i64 [ %1000, %979 ], [ %1156, %977 ]
-  %982 = tail call i64 @llvm.cttz.i64(i64 %981, i1 true)
-  %983 = add nsw i64 %982, %1118
-  %984 = mul nsw i64 %983, 24
-  %985 = add nsw i64 %984, %128
-  %986 = add i64 %985, 8
-  %987 = inttoptr i64 %985 to ptr
-  %988 = load i64, ptr %987, align 8
-  %989 = xor i64 %988, -2960836687051489901
-  %990 = inttoptr i64 %986 to ptr
-  %991 = load i64, ptr %990, align 8
-  %992 = xor i64 %991, -7046029254386353131
-  %993 = zext i64 %989 to i128
-  %994 = zext i64 %992 to i128
-  %995 = mul nuw i128 %994, %993
-  %996 = lshr i128 %995, 64
-  %997 = xor i128 %996, %995
-  %998 = trunc i128 %997 to i64
-  %999 = add nsw i64 %981, -1
-  %1000 = and i64 %999, %981
-  %1001 = add i64 %985, 16
-  %1002 = inttoptr i64 %1001 to ptr
-  %1003 = load i64, ptr %1002, align 8
-  %1004 = xor i64 %1003, %998
-  %1005 = lshr i64 %1004, 32
-  %1006 = xor i64 %1005, %1004
-  %1007 = mul i64 %1006, -2960836687051489901
-  %1008 = lshr i64 %1007, 32
-  %1009 = xor i64 %1008, %1007
-  %1010 = mul i64 %1009, -2960836687051489901
-  %1011 = lshr i64 %1010, 32
-  %1012 = xor i64 %1011, %1010
-  %1013 = or i64 %1012, 4294967296
-  %1014 = shl i64 %980, 3
-  %1015 = add i64 %1014, %679
-  %1016 = inttoptr i64 %1015 to ptr
-  store i64 %1013, ptr %1016, align 8
-  %1017 = lshr i64 %1013, %1114
-  %1018 = shl nsw i64 %1017, 6
-  %1019 = add nsw i64 %1018, %971
-  %1020 = inttoptr i64 %1019 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1020, i32 0, i32 3, i32 1)
-  %1021 = mul nsw i64 %980, 24
-  %1022 = add nsw i64 %1021, %128
-  %1023 = load <2 x i64>, ptr %987, align 8
-  %1024 = inttoptr i64 %1022 to ptr
-  store <2 x i64> %1023, ptr %1024, align 8
-  %1025 = load i64, ptr %1002, align 8
-  %1026 = add i64 %1022, 16
-  %1027 = inttoptr i64 %1026 to ptr
-  store i64 %1025, ptr %1027, align 8
-  %1028 = shl i64 %983, 2
-  %1029 = add i64 %1028, %129
-  %1030 = inttoptr i64 %1029 to ptr
-  %1031 = load i32, ptr %1030, align 4
-  %1032 = shl i64 %980, 2
-  %1033 = add i64 %1032, %129
-  %1034 = inttoptr i64 %1033 to ptr
-  store i32 %1031, ptr %1034, align 4
-  %1035 = add nsw i64 %980, 1
-  %1036 = icmp eq i64 %1000, 0
-  br i1 %1036, label %1037, label %979
-1037:
-  %1038 = phi i64 [ %1116, %977 ], [ %1116, %1115 ], [ %1035, %979 ]
-  %1039 = icmp samesign ugt i64 %1117, 1
-  br i1 %1039, label %1115, label %1694
-1040:
-  %1041 = phi i64 [ %1062, %1040 ], [ %973, %969 ]
-  %1042 = phi i64 [ %1063, %1040 ], [ %678, %969 ]
-  %1043 = mul nsw i64 %1042, 24
-  %1044 = add nsw i64 %1043, %970
-  %1045 = add i64 %1044, 16
-  %1046 = inttoptr i64 %1045 to ptr
-  %1047 = load i64, ptr %1046, align 8
-  %1048 = add i64 %1044, 8
-  %1049 = inttoptr i64 %1044 to ptr
-  %1050 = load i64, ptr %1049, align 8
-  %1051 = xor i64 %1050, -2960836687051489901
-  %1052 = inttoptr i64 %1048 to ptr
-  %1053 = load i64, ptr %1052, align 8
-  %1054 = xor i64 %1053, -7046029254386353131
-  %1055 = zext i64 %1051 to i128
-  %1056 = zext i64 %1054 to i128
-  %1057 = mul nuw i128 %1056, %1055
-  %1058 = lshr i128 %1057, 64
-  %1059 = xor i128 %1058, %1057
-  %1060 = trunc i128 %1059 to i64
-  %1061 = xor i64 %1047, %1060
-  %1062 = add nsw i64 %1041, -1
-  %1063 = add i64 %1042, 1
-  %1064 = mul i64 %1061, -2960836687051489901
-  %1065 = lshr i64 %1064, 49
-  %1066 = and i64 %1065, %682
-  %1067 = mul nuw nsw i64 %1066, 24
-  %1068 = add nsw i64 %1067, %681
-  %1069 = load <2 x i64>, ptr %1049, align 8
-  %1070 = inttoptr i64 %1068 to ptr
-  store <2 x i64> %1069, ptr %1070, align 8
-  %1071 = load i64, ptr %1046, align 8
-  %1072 = add i64 %1068, 16
-  %1073 = inttoptr i64 %1072 to ptr
-  store i64 %1071, ptr %1073, align 8
-  %1074 = icmp samesign ugt i64 %1041, 1
-  br i1 %1074, label %1040, label %975
-1075:
-  %1076 = phi i64 [ %1096, %1075 ], [ 0, %975 ]
-  %1077 = mul nuw nsw i64 %1076, 24
-  %1078 = add nsw i64 %1077, %128
-  %1079 = add i64 %1078, 16
-  %1080 = inttoptr i64 %1079 to ptr
-  %1081 = load i64, ptr %1080, align 8
-  %1082 = add i64 %1078, 8
-  %1083 = inttoptr i64 %1078 to ptr
-  %1084 = load i64, ptr %1083, align 8
-  %1085 = xor i64 %1084, -2960836687051489901
-  %1086 = inttoptr i64 %1082 to ptr
-  %1087 = load i64, ptr %1086, align 8
-  %1088 = xor i64 %1087, -7046029254386353131
-  %1089 = zext i64 %1085 to i128
-  %1090 = zext i64 %1088 to i128
-  %1091 = mul nuw i128 %1090, %1089
-  %1092 = lshr i128 %1091, 64
-  %1093 = xor i128 %1092, %1091
-  %1094 = trunc i128 %1093 to i64
-  %1095 = xor i64 %1081, %1094
-  %1096 = add nuw nsw i64 %1076, 1
-  %1097 = mul i64 %1095, -2960836687051489901
-  %1098 = lshr i64 %1097, 49
-  %1099 = and i64 %1098, %682
-  %1100 = mul nuw nsw i64 %1099, 24
-  %1101 = add nsw i64 %1100, %681
-  %1102 = shl i64 %1076, 3
-  %1103 = add i64 %1102, %680
-  %1104 = inttoptr i64 %1103 to ptr
-  store i64 %1101, ptr %1104, align 8
-  %1105 = icmp eq i64 %431, %1096
-  br i1 %1105, label %1106, label %1075
-1106:
-  %1107 = urem i64 %431, 60
-  %1108 = icmp ne i64 %1107, 0
-  %1109 = udiv i64 %431, 60
-  %1110 = zext i1 %1108 to i64
-  %1111 = add nuw nsw i64 %1109, %1110
-  %1112 = icmp eq i64 %1111, 0
-  br i1 %1112, label %1694, label %1113
-1113:
-  %1114 = sub nsw i64 64, %972
-  br label %1115
-1115:
-  %1116 = phi i64 [ 0, %1113 ], [ %1038, %1037 ]
-  %1117 = phi i64 [ %1111, %1113 ], [ %1119, %1037 ]
-  %1118 = phi i64 [ 0, %1113 ], [ %1120, %1037 ]
-  %1119 = add nsw i64 %1117, -1
-  %1120 = add i64 %1118, 60
-  %1121 = tail call i64 @llvm.smin.i64(i64 %1120, i64 %431)
-  %1122 = sub i64 %1121, %1118
-  %1123 = icmp slt i64 %1122, 1
-  br i1 %1123, label %1037, label %1124
-1124:
-  %1125 = phi i64 [ %1156, %1124 ], [ 0, %1115 ]
-  %1126 = phi i64 [ %1128, %1124 ], [ %1122, %1115 ]
-  %1127 = phi i64 [ %1129, %1124 ], [ %1118, %1115 ]
-  %1128 = add nsw i64 %1126, -1
-  %1129 = add i64 %1127, 1
-  %1130 = shl i64 %1127, 3
-  %1131 = add i64 %1130, %680
-  %1132 = inttoptr i64 %1131 to ptr
-  %1133 = load i64, ptr %1132, align 8
-  %1134 = mul nsw i64 %1127, 24
-  %1135 = add nsw i64 %1134, %128
-  %1136 = inttoptr i64 %1135 to ptr
-  %1137 = load <2 x i64>, ptr %1136, align 8
-  %1138 = inttoptr i64 %1133 to ptr
-  %1139 = load <2 x i64>, ptr %1138, align 8
-  %1140 = icmp ne <2 x i64> %1137, %1139
-  %1141 = bitcast <2 x i1> %1140 to i2
-  %1142 = add i64 %1135, 16
-  %1143 = inttoptr i64 %1142 to ptr
-  %1144 = load i64, ptr %1143, align 8
-  %1145 = add i64 %1133, 16
-  %1146 = inttoptr i64 %1145 to ptr
-  %1147 = load i64, ptr %1146, align 8
-  %1148 = icmp ne i64 %1144, %1147
-  %1149 = zext i1 %1148 to i2
-  %1150 = or i2 %1149, %1141
-  %1151 = icmp ne i2 %1150, 0
-  %1152 = zext i1 %1151 to i64
-  store <2 x i64> %1137, ptr %1138, align 8
-  %1153 = load i64, ptr %1143, align 8
-  store i64 %1153, ptr %1146, align 8
-  %1154 = sub nsw i64 %1127, %1118
-  %1155 = shl nuw i64 %1152, %1154
-  %1156 = or i64 %1155, %1125
-  %1157 = icmp samesign ugt i64 %1126, 1
-  br i1 %1157, label %1124, label %977
-1158:
-  %1159 = load i64, ptr %21, align 8
-  %1160 = load i64, ptr %36, align 8
-  %1161 = load i64, ptr %37, align 8
-  %1162 = sub i64 %433, %678
-  %1163 = icmp slt i64 %1162, 1
-  br i1 %1163, label %1200, label %1312
-1164:
-  %1165 = add nsw i64 %1313, -1
-  %1166 = add i64 %1314, 1
-  %1167 = mul i64 %1198, -2960836687051489901
-  %1168 = lshr i64 %1167, 49
-  %1169 = and i64 %1168, %682
-  %1170 = shl nuw nsw i64 %1169, 5
-  %1171 = add nsw i64 %1170, %681
-  %1172 = inttoptr i64 %1316 to ptr
-  %1173 = load <4 x i64>, ptr %1172, align 8
-  %1174 = inttoptr i64 %1171 to ptr
-  store <4 x i64> %1173, ptr %1174, align 8
-  %1175 = icmp sgt i64 %1313, 1
-  br i1 %1175, label %1312, label %1200
-1176:
-  %1177 = phi i64 [ -7046029254386353131, %1312 ], [ %1198, %1176 ]
-  %1178 = phi i64 [ 2, %1312 ], [ %1180, %1176 ]
-  %1179 = phi i64 [ 0, %1312 ], [ %1181, %1176 ]
-  %1180 = add nsw i64 %1178, -1
-  %1181 = add nuw nsw i64 %1179, 2
-  %1182 = shl i64 %1179, 3
-  %1183 = add i64 %1182, %1316
-  %1184 = inttoptr i64 %1183 to ptr
-  %1185 = load i64, ptr %1184, align 8
-  %1186 = xor i64 %1185, -2960836687051489901
-  %1187 = add i64 %1317, %1182
-  %1188 = inttoptr i64 %1187 to ptr
-  %1189 = load i64, ptr %1188, align 8
-  %1190 = add nuw nsw i64 %1179, -7046029254386353131
-  %1191 = xor i64 %1189, %1190
-  %1192 = zext i64 %1186 to i128
-  %1193 = zext i64 %1191 to i128
-  %1194 = mul nuw i128 %1193, %1192
-  %1195 = lshr i128 %1194, 64
-  %1196 = xor i128 %1195, %1194
-  %1197 = trunc i128 %1196 to i64
-  %1198 = xor i64 %1177, %1197
-  %1199 = icmp samesign ugt i64 %1178, 1
-  br i1 %1199, label %1176, label %1164
-1200:
-  %1201 = icmp sgt i64 %431, 0
-  br i1 %1201, label %1318, label %1694
-1202:
-  %1203 = add nuw nsw i64 %1319, 1
-  %1204 = mul i64 %1235, -2960836687051489901
-  %1205 = lshr i64 %1204, 49
-  %1206 = and i64 %1205, %682
-  %1207 = shl nuw nsw i64 %1206, 5
-  %1208 = add nsw i64 %1207, %681
-  %1209 = shl i64 %1319, 3
-  %1210 = add i64 %1209, %680
-  %1211 = inttoptr i64 %1210 to ptr
-  store i64 %1208, ptr %1211, align 8
-  %1212 = icmp eq i64 %431, %1203
-  br i1 %1212, label %1237, label %1318
-1213:
-  %1214 = phi i64 [ -7046029254386353131, %1318 ], [ %1235, %1213 ]
-  %1215 = phi i64 [ 2, %1318 ], [ %1217, %1213 ]
-  %1216 = phi i64 [ 0, %1318 ], [ %1218, %1213 ]
-  %1217 = add nsw i64 %1215, -1
-  %1218 = add nuw nsw i64 %1216, 2
-  %1219 = shl i64 %1216, 3
-  %1220 = add i64 %1219, %1321
-  %1221 = inttoptr i64 %1220 to ptr
-  %1222 = load i64, ptr %1221, align 8
-  %1223 = xor i64 %1222, -2960836687051489901
-  %1224 = add i64 %1322, %1219
-  %1225 = inttoptr i64 %1224 to ptr
-  %1226 = load i64, ptr %1225, align 8
-  %1227 = add nuw nsw i64 %1216, -7046029254386353131
-  %1228 = xor i64 %1226, %1227
-  %1229 = zext i64 %1223 to i128
-  %1230 = zext i64 %1228 to i128
-  %1231 = mul nuw i128 %1230, %1229
-  %1232 = lshr i128 %1231, 64
-  %1233 = xor i128 %1232, %1231
-  %1234 = trunc i128 %1233 to i64
-  %1235 = xor i64 %1214, %1234
-  %1236 = icmp samesign ugt i64 %1215, 1
-  br i1 %1236, label %1213, label %1202
-1237:
-  %1238 = urem i64 %431, 60
-  %1239 = icmp ne i64 %1238, 0
-  %1240 = udiv i64 %431, 60
-  %1241 = zext i1 %1239 to i64
-  %1242 = add nuw nsw i64 %1240, %1241
-  %1243 = icmp eq i64 %1242, 0
-  br i1 %1243, label %1694, label %1323
-1244:
-  %1245 = icmp eq i64 %1356, 0
-  br i1 %1245, label %1309, label %1246
-1246:
-  %1247 = phi i64 [ %1285, %1254 ], [ %1326, %1244 ]
-  %1248 = phi i64 [ %1256, %1254 ], [ %1356, %1244 ]
-  %1249 = tail call i64 @llvm.cttz.i64(i64 %1248, i1 true)
-  %1250 = add nsw i64 %1249, %1328
-  %1251 = shl nsw i64 %1250, 5
-  %1252 = add nsw i64 %1251, %128
-  %1253 = add i64 %1252, 8
-  br label %1287
-1254:
-  %1255 = add nsw i64 %1248, -1
-  %1256 = and i64 %1255, %1248
-  %1257 = lshr i64 %1307, 32
-  %1258 = xor i64 %1257, %1307
-  %1259 = mul i64 %1258, -2960836687051489901
-  %1260 = lshr i64 %1259, 32
-  %1261 = xor i64 %1260, %1259
-  %1262 = mul i64 %1261, -2960836687051489901
-  %1263 = lshr i64 %1262, 32
-  %1264 = xor i64 %1263, %1262
-  %1265 = or i64 %1264, 4294967296
-  %1266 = shl i64 %1247, 3
-  %1267 = add i64 %1266, %679
-  %1268 = inttoptr i64 %1267 to ptr
-  store i64 %1265, ptr %1268, align 8
-  %1269 = lshr i64 %1265, %1324
-  %1270 = shl nsw i64 %1269, 6
-  %1271 = add nsw i64 %1270, %1160
-  %1272 = inttoptr i64 %1271 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1272, i32 0, i32 3, i32 1)
-  %1273 = shl nsw i64 %1247, 5
-  %1274 = add nsw i64 %1273, %128
-  %1275 = inttoptr i64 %1252 to ptr
-  %1276 = load <4 x i64>, ptr %1275, align 8
-  %1277 = inttoptr i64 %1274 to ptr
-  store <4 x i64> %1276, ptr %1277, align 8
-  %1278 = shl i64 %1250, 2
-  %1279 = add i64 %1278, %129
-  %1280 = inttoptr i64 %1279 to ptr
-  %1281 = load i32, ptr %1280, align 4
-  %1282 = shl i64 %1247, 2
-  %1283 = add i64 %1282, %129
-  %1284 = inttoptr i64 %1283 to ptr
-  store i32 %1281, ptr %1284, align 4
-  %1285 = add nsw i64 %1247, 1
-  %1286 = icmp eq i64 %1256, 0
-  br i1 %1286, label %1309, label %1246
-1287:
-  %1288 = phi i64 [ -7046029254386353131, %1246 ], [ %1307, %1287 ]
-  %1289 = phi i64 [ 2, %1246 ], [ %1291, %1287 ]
-  %1290 = phi i64 [ 0, %1246 ], [ %1292, %1287 ]
-  %1291 = add nsw i64 %1289, -1
-  %1292 = add nuw nsw i64 %1290, 2
-  %1293 = shl i64 %1290, 3
-  %1294 = add i64 %1293, %1252
-  %1295 = inttoptr i64 %1294 to ptr
-  %1296 = load i64, ptr %1295, align 8
-  %1297 = xor i64 %1296, -2960836687051489901
-  %1298 = add i64 %1253, %1293
-  %1299 = inttoptr i64 %1298 to ptr
-  %1300 = load i64, ptr %1299, align 8
-  %1301 = xor i64 %1300, %1288
-  %1302 = zext i64 %1297 to i128
-  %1303 = zext i64 %1301 to i128
-  %1304 = mul nuw i128 %1303, %1302
-  %1305 = lshr i128 %1304, 64
-  %1306 = xor i128 %1305, %1304
-  %1307 = trunc i128 %1306 to i64
-  %1308 = icmp samesign ugt i64 %1289, 1
-  br i1 %1308, label %1287, label %1254
-1309:
-  %1310 = phi i64 [ %1326, %1244 ], [ %1326, %1325 ], [ %1285, %1254 ]
-  %1311 = icmp sgt i64 %1327, 1
-  br i1 %1311, label %1325, label %1694
-1312:
-  %1313 = phi i64 [ %1165, %1164 ], [ %1162, %1158 ]
-  %1314 = phi i64 [ %1166, %1164 ], [ %678, %1158 ]
-  %1315 = shl nsw i64 %1314, 5
-  %1316 = add nsw i64 %1315, %1159
-  %1317 = add i64 %1316, 8
-  br label %1176
-1318:
-  %1319 = phi i64 [ %1203, %1202 ], [ 0, %1200 ]
+  %800 = add nsw i64 %796, %130
+  %801 = inttoptr i64 %800 to ptr
+  %802 = load i64, ptr %801, align 8
+  %803 = inttoptr i64 %799 to ptr
+  %804 = load i64, ptr %803, align 8
+  %805 = icmp ne i64 %802, %804
+  %806 = zext i1 %805 to i64
+  store i64 %802, ptr %803, align 8
+  %807 = sub nsw i64 %793, %784
+  %808 = shl nuw i64 %806, %807
+  %809 = or i64 %808, %791
+  %810 = icmp samesign ugt i64 %792, 1
+  br i1 %810, label %790, label %696
+811:
+  %812 = load i64, ptr %21, align 8
+  %813 = load i64, ptr %37, align 8
+  %814 = load i64, ptr %38, align 8
+  %815 = sub i64 %435, %683
+  %816 = icmp slt i64 %815, 1
+  br i1 %816, label %817, label %875
+817:
+  %818 = icmp sgt i64 %433, 0
+  br i1 %818, label %904, label %1699
+819:
+  %820 = icmp eq i64 %972, 0
+  br i1 %820, label %872, label %821
+821:
+  %822 = phi i64 [ %870, %821 ], [ %942, %819 ]
+  %823 = phi i64 [ %842, %821 ], [ %972, %819 ]
+  %824 = tail call i64 @llvm.cttz.i64(i64 %823, i1 true)
+  %825 = add nsw i64 %824, %944
+  %826 = shl nsw i64 %825, 4
+  %827 = add nsw i64 %826, %130
+  %828 = add i64 %827, 8
+  %829 = inttoptr i64 %827 to ptr
+  %830 = load i64, ptr %829, align 8
+  %831 = xor i64 %830, -2960836687051489901
+  %832 = inttoptr i64 %828 to ptr
+  %833 = load i64, ptr %832, align 8
+  %834 = xor i64 %833, -7046029254386353131
+  %835 = zext i64 %831 to i128
+  %836 = zext i64 %834 to i128
+  %837 = mul nuw i128 %836, %835
+  %838 = lshr i128 %837, 64
+  %839 = xor i128 %838, %837
+  %840 = trunc i128 %839 to i64
+  %841 = add nsw i64 %823, -1
+  %842 = and i64 %841, %823
+  %843 = lshr i64 %840, 32
+  %844 = xor i64 %843, %840
+  %845 = mul i64 %844, -2960836687051489901
+  %846 = lshr i64 %845, 32
+  %847 = xor i64 %846, %845
+  %848 = mul i64 %847, -2960836687051489901
+  %849 = lshr i64 %848, 32
+  %850 = xor i64 %849, %848
+  %851 = or i64 %850, 4294967296
+  %852 = shl i64 %822, 3
+  %853 = add i64 %852, %684
+  %854 = inttoptr i64 %853 to ptr
+  store i64 %851, ptr %854, align 8
+  %855 = lshr i64 %851, %940
+  %856 = shl nsw i64 %855, 6
+  %857 = add nsw i64 %856, %813
+  %858 = inttoptr i64 %857 to ptr
+  tail call void @llvm.prefetch.p0(ptr %858, i32 0, i32 3, i32 1)
+  %859 = shl nsw i64 %822, 4
+  %860 = add nsw i64 %859, %130
+  %861 = load <2 x i64>, ptr %829, align 8
+  %862 = inttoptr i64 %860 to ptr
+  store <2 x i64> %861, ptr %862, align 8
+  %863 = shl i64 %825, 2
+  %864 = add i64 %863, %131
+  %865 = inttoptr i64 %864 to ptr
+  %866 = load i32, ptr %865, align 4
+  %867 = shl i64 %822, 2
+  %868 = add i64 %867, %131
+  %869 = inttoptr i64 %868 to ptr
+  store i32 %866, ptr %869, align 4
+  %870 = add nsw i64 %822, 1
+  %871 = icmp eq i64 %842, 0
+  br i1 %871, label %872, label %821
+872:
+  %873 = phi i64 [ %942, %819 ], [ %942, %941 ], [ %870, %821 ]
+  %874 = icmp samesign ugt i64 %943, 1
+  br i1 %874, label %941, label %1699
+875:
+  %876 = phi i64 [ %894, %875 ], [ %815, %811 ]
+  %877 = phi i64 [ %895, %875 ], [ %683, %811 ]
+  %878 = shl nsw i64 %877, 4
+  %879 = add nsw i64 %878, %812
+  %880 = add i64 %879, 8
+  %881 = inttoptr i64 %879 to ptr
+  %882 = load i64, ptr %881, align 8
+  %883 = xor i64 %882, -2960836687051489901
+  %884 = inttoptr i64 %880 to ptr
+  %885 = load i64, ptr %884, align 8
+  %886 = xor i64 %885, -7046029254386353131
+  %887 = zext i64 %883 to i128
+  %888 = zext i64 %886 to i128
+  %889 = mul nuw i128 %888, %887
+  %890 = lshr i128 %889, 64
+  %891 = xor i128 %890, %889
+  %892 = trunc i128 %891 to i64
+  %893 = xor i64 %892, -7046029254386353131
+  %894 = add nsw i64 %876, -1
+  %895 = add i64 %877, 1
+  %896 = mul i64 %893, -2960836687051489901
+  %897 = lshr i64 %896, 49
+  %898 = and i64 %897, %687
+  %899 = shl nuw nsw i64 %898, 4
+  %900 = add nsw i64 %899, %686
+  %901 = load <2 x i64>, ptr %881, align 8
+  %902 = inttoptr i64 %900 to ptr
+  store <2 x i64> %901, ptr %902, align 8
+  %903 = icmp samesign ugt i64 %876, 1
+  br i1 %903, label %875, label %817
+904:
+  %905 = phi i64 [ %922, %904 ], [ 0, %817 ]
+  %906 = shl nsw i64 %905, 4
+  %907 = add nsw i64 %906, %130
+  %908 = add i64 %907, 8
+  %909 = inttoptr i64 %907 to ptr
+  %910 = load i64, ptr %909, align 8
+  %911 = xor i64 %910, -2960836687051489901
+  %912 = inttoptr i64 %908 to ptr
+  %913 = load i64, ptr %912, align 8
+  %914 = xor i64 %913, -7046029254386353131
+  %915 = zext i64 %911 to i128
+  %916 = zext i64 %914 to i128
+  %917 = mul nuw i128 %916, %915
+  %918 = lshr i128 %917, 64
+  %919 = xor i128 %918, %917
+  %920 = trunc i128 %919 to i64
+  %921 = xor i64 %920, -7046029254386353131
+  %922 = add nuw nsw i64 %905, 1
+  %923 = mul i64 %921, -2960836687051489901
+  %924 = lshr i64 %923, 49
+  %925 = and i64 %924, %687
+  %926 = shl nuw nsw i64 %925, 4
+  %927 = add nsw i64 %926, %686
+  %928 = shl i64 %905, 3
+  %929 = add i64 %928, %685
+  %930 = inttoptr i64 %929 to ptr
+  store i64 %927, ptr %930, align 8
+  %931 = icmp eq i64 %433, %922
+  br i1 %931, label %932, label %904
+932:
+  %933 = urem i64 %433, 60
+  %934 = icmp ne i64 %933, 0
+  %935 = udiv i64 %433, 60
+  %936 = zext i1 %934 to i64
+  %937 = add nuw nsw i64 %935, %936
+  %938 = icmp eq i64 %937, 0
+  br i1 %938, label %1699, label %939
+939:
+  %940 = sub nsw i64 64, %814
+  br label %941
+941:
+  %942 = phi i64 [ 0, %939 ], [ %873, %872 ]
+  %943 = phi i64 [ %937, %939 ], [ %945, %872 ]
+  %944 = phi i64 [ 0, %939 ], [ %946, %872 ]
+  %945 = add nsw i64 %943, -1
+  %946 = add i64 %944, 60
+  %947 = tail call i64 @llvm.smin.i64(i64 %946, i64 %433)
+  %948 = sub i64 %947, %944
+  %949 = icmp slt i64 %948, 1
+  br i1 %949, label %872, label %950
+950:
+  %951 = phi i64 [ %972, %950 ], [ 0, %941 ]
+  %952 = phi i64 [ %954, %950 ], [ %948, %941 ]
+  %953 = phi i64 [ %955, %950 ], [ %944, %941 ]
+  %954 = add nsw i64 %952, -1
+  %955 = add i64 %953, 1
+  %956 = shl i64 %953, 3
+  %957 = add i64 %956, %685
+  %958 = inttoptr i64 %957 to ptr
+  %959 = load i64, ptr %958, align 8
+  %960 = shl nsw i64 %953, 4
+  %961 = add nsw i64 %960, %130
+  %962 = inttoptr i64 %961 to ptr
+  %963 = load <2 x i64>, ptr %962, align 8
+  %964 = inttoptr i64 %959 to ptr
+  %965 = load <2 x i64>, ptr %964, align 8
+  %966 = icmp ne <2 x i64> %963, %965
+  %967 = bitcast <2 x i1> %966 to i2
+  %968 = icmp ne i2 %967, 0
+  %969 = zext i1 %968 to i64
+  store <2 x i64> %963, ptr %964, align 8
+  %970 = sub nsw i64 %953, %944
+  %971 = shl nuw i64 %969, %970
+  %972 = or i64 %971, %951
+  %973 = icmp samesign ugt i64 %952, 1
+  br i1 %973, label %950, label %819
+974:
+  %975 = load i64, ptr %21, align 8
+  %976 = load i64, ptr %37, align 8
+  %977 = load i64, ptr %38, align 8
+  %978 = sub i64 %435, %683
+  %979 = icmp slt i64 %978, 1
+  br i1 %979, label %980, label %1045
+980:
+  %981 = icmp sgt i64 %433, 0
+  br i1 %981, label %1080, label %1699
+982:
+  %983 = icmp eq i64 %1161, 0
+  br i1 %983, label %1042, label %984
+984:
+  %985 = phi i64 [ %1040, %984 ], [ %1121, %982 ]
+  %986 = phi i64 [ %1005, %984 ], [ %1161, %982 ]
+  %987 = tail call i64 @llvm.cttz.i64(i64 %986, i1 true)
+  %988 = add nsw i64 %987, %1123
+  %989 = mul nsw i64 %988, 24
+  %990 = add nsw i64 %989, %130
+  %991 = add i64 %990, 8
+  %992 = inttoptr i64 %990 to ptr
+  %993 = load i64, ptr %992, align 8
+  %994 = xor i64 %993, -2960836687051489901
+  %995 = inttoptr i64 %991 to ptr
+  %996 = load i64, ptr %995, align 8
+  %997 = xor i64 %996, -7046029254386353131
+  %998 = zext i64 %994 to i128
+  %999 = zext i64 %997 to i128
+  %1000 = mul nuw i128 %999, %998
+  %1001 = lshr i128 %1000, 64
+  %1002 = xor i128 %1001, %1000
+  %1003 = trunc i128 %1002 to i64
+  %1004 = add nsw i64 %986, -1
+  %1005 = and i64 %1004, %986
+  %1006 = add i64 %990, 16
+  %1007 = inttoptr i64 %1006 to ptr
+  %1008 = load i64, ptr %1007, align 8
+  %1009 = xor i64 %1008, %1003
+  %1010 = lshr i64 %1009, 32
+  %1011 = xor i64 %1010, %1009
+  %1012 = mul i64 %1011, -2960836687051489901
+  %1013 = lshr i64 %1012, 32
+  %1014 = xor i64 %1013, %1012
+  %1015 = mul i64 %1014, -2960836687051489901
+  %1016 = lshr i64 %1015, 32
+  %1017 = xor i64 %1016, %1015
+  %1018 = or i64 %1017, 4294967296
+  %1019 = shl i64 %985, 3
+  %1020 = add i64 %1019, %684
+  %1021 = inttoptr i64 %1020 to ptr
+  store i64 %1018, ptr %1021, align 8
+  %1022 = lshr i64 %1018, %1119
+  %1023 = shl nsw i64 %1022, 6
+  %1024 = add nsw i64 %1023, %976
+  %1025 = inttoptr i64 %1024 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1025, i32 0, i32 3, i32 1)
+  %1026 = mul nsw i64 %985, 24
+  %1027 = add nsw i64 %1026, %130
+  %1028 = load <2 x i64>, ptr %992, align 8
+  %1029 = inttoptr i64 %1027 to ptr
+  store <2 x i64> %1028, ptr %1029, align 8
+  %1030 = load i64, ptr %1007, align 8
+  %1031 = add i64 %1027, 16
+  %1032 = inttoptr i64 %1031 to ptr
+  store i64 %1030, ptr %1032, align 8
+  %1033 = shl i64 %988, 2
+  %1034 = add i64 %1033, %131
+  %1035 = inttoptr i64 %1034 to ptr
+  %1036 = load i32, ptr %1035, align 4
+  %1037 = shl i64 %985, 2
+  %1038 = add i64 %1037, %131
+  %1039 = inttoptr i64 %1038 to ptr
+  store i32 %1036, ptr %1039, align 4
+  %1040 = add nsw i64 %985, 1
+  %1041 = icmp eq i64 %1005, 0
+  br i1 %1041, label %1042, label %984
+1042:
+  %1043 = phi i64 [ %1121, %982 ], [ %1121, %1120 ], [ %1040, %984 ]
+  %1044 = icmp samesign ugt i64 %1122, 1
+  br i1 %1044, label %1120, label %1699
+1045:
+  %1046 = phi i64 [ %1067, %1045 ], [ %978, %974 ]
+  %1047 = phi i64 [ %1068, %1045 ], [ %683, %974 ]
+  %1048 = mul nsw i64 %1047, 24
+  %1049 = add nsw i64 %1048, %975
+  %1050 = add i64 %1049, 16
+  %1051 = inttoptr i64 %1050 to ptr
+  %1052 = load i64, ptr %1051, align 8
+  %1053 = add i64 %1049, 8
+  %1054 = inttoptr i64 %1049 to ptr
+  %1055 = load i64, ptr %1054, align 8
+  %1056 = xor i64 %1055, -2960836687051489901
+  %1057 = inttoptr i64 %1053 to ptr
+  %1058 = load i64, ptr %1057, align 8
+  %1059 = xor i64 %1058, -7046029254386353131
+  %1060 = zext i64 %1056 to i128
+  %1061 = zext i64 %1059 to i128
+  %1062 = mul nuw i128 %1061, %1060
+  %1063 = lshr i128 %1062, 64
+  %1064 = xor i128 %1063, %1062
+  %1065 = trunc i128 %1064 to i64
+  %1066 = xor i64 %1052, %1065
+  %1067 = add nsw i64 %1046, -1
+  %1068 = add i64 %1047, 1
+  %1069 = mul i64 %1066, -2960836687051489901
+  %1070 = lshr i64 %1069, 49
+  %1071 = and i64 %1070, %687
+  %1072 = mul nuw nsw i64 %1071, 24
+  %1073 = add nsw i64 %1072, %686
+  %1074 = load <2 x i64>, ptr %1054, align 8
+  %1075 = inttoptr i64 %1073 to ptr
+  store <2 x i64> %1074, ptr %1075, align 8
+  %1076 = load i64, ptr %1051, align 8
+  %1077 = add i64 %1073, 16
+  %1078 = inttoptr i64 %1077 to ptr
+  store i64 %1076, ptr %1078, align 8
+  %1079 = icmp samesign ugt i64 %1046, 1
+  br i1 %1079, label %1045, label %980
+1080:
+  %1081 = phi i64 [ %1101, %1080 ], [ 0, %980 ]
+  %1082 = mul nuw nsw i64 %1081, 24
+  %1083 = add nsw i64 %1082, %130
+  %1084 = add i64 %1083, 16
+  %1085 = inttoptr i64 %1084 to ptr
+  %1086 = load i64, ptr %1085, align 8
+  %1087 = add i64 %1083, 8
+  %1088 = inttoptr i64 %1083 to ptr
+  %1089 = load i64, ptr %1088, align 8
+  %1090 = xor i64 %1089, -2960836687051489901
+  %1091 = inttoptr i64 %1087 to ptr
+  %1092 = load i64, ptr %1091, align 8
+  %1093 = xor i64 %1092, -7046029254386353131
+  %1094 = zext i64 %1090 to i128
+  %1095 = zext i64 %1093 to i128
+  %1096 = mul nuw i128 %1095, %1094
+  %1097 = lshr i128 %1096, 64
+  %1098 = xor i128 %1097, %1096
+  %1099 = trunc i128 %1098 to i64
+  %1100 = xor i64 %1086, %1099
+  %1101 = add nuw nsw i64 %1081, 1
+  %1102 = mul i64 %1100, -2960836687051489901
+  %1103 = lshr i64 %1102, 49
+  %1104 = and i64 %1103, %687
+  %1105 = mul nuw nsw i64 %1104, 24
+  %1106 = add nsw i64 %1105, %686
+  %1107 = shl i64 %1081, 3
+  %1108 = add i64 %1107, %685
+  %1109 = inttoptr i64 %1108 to ptr
+  store i64 %1106, ptr %1109, align 8
+  %1110 = icmp eq i64 %433, %1101
+  br i1 %1110, label %1111, label %1080
+1111:
+  %1112 = urem i64 %433, 60
+  %1113 = icmp ne i64 %1112, 0
+  %1114 = udiv i64 %433, 60
+  %1115 = zext i1 %1113 to i64
+  %1116 = add nuw nsw i64 %1114, %1115
+  %1117 = icmp eq i64 %1116, 0
+  br i1 %1117, label %1699, label %1118
+1118:
+  %1119 = sub nsw i64 64, %977
+  br label %1120
+1120:
+  %1121 = phi i64 [ 0, %1118 ], [ %1043, %1042 ]
+  %1122 = phi i64 [ %1116, %1118 ], [ %1124, %1042 ]
+  %1123 = phi i64 [ 0, %1118 ], [ %1125, %1042 ]
+  %1124 = add nsw i64 %1122, -1
+  %1125 = add i64 %1123, 60
+  %1126 = tail call i64 @llvm.smin.i64(i64 %1125, i64 %433)
+  %1127 = sub i64 %1126, %1123
+  %1128 = icmp slt i64 %1127, 1
+  br i1 %1128, label %1042, label %1129
+1129:
+  %1130 = phi i64 [ %1161, %1129 ], [ 0, %1120 ]
+  %1131 = phi i64 [ %1133, %1129 ], [ %1127, %1120 ]
+  %1132 = phi i64 [ %1134, %1129 ], [ %1123, %1120 ]
+  %1133 = add nsw i64 %1131, -1
+  %1134 = add i64 %1132, 1
+  %1135 = shl i64 %1132, 3
+  %1136 = add i64 %1135, %685
+  %1137 = inttoptr i64 %1136 to ptr
+  %1138 = load i64, ptr %1137, align 8
+  %1139 = mul nsw i64 %1132, 24
+  %1140 = add nsw i64 %1139, %130
+  %1141 = inttoptr i64 %1140 to ptr
+  %1142 = load <2 x i64>, ptr %1141, align 8
+  %1143 = inttoptr i64 %1138 to ptr
+  %1144 = load <2 x i64>, ptr %1143, align 8
+  %1145 = icmp ne <2 x i64> %1142, %1144
+  %1146 = bitcast <2 x i1> %1145 to i2
+  %1147 = add i64 %1140, 16
+  %1148 = inttoptr i64 %1147 to ptr
+  %1149 = load i64, ptr %1148, align 8
+  %1150 = add i64 %1138, 16
+  %1151 = inttoptr i64 %1150 to ptr
+  %1152 = load i64, ptr %1151, align 8
+  %1153 = icmp ne i64 %1149, %1152
+  %1154 = zext i1 %1153 to i2
+  %1155 = or i2 %1154, %1146
+  %1156 = icmp ne i2 %1155, 0
+  %1157 = zext i1 %1156 to i64
+  store <2 x i64> %1142, ptr %1143, align 8
+  %1158 = load i64, ptr %1148, align 8
+  store i64 %1158, ptr %1151, align 8
+  %1159 = sub nsw i64 %1132, %1123
+  %1160 = shl nuw i64 %1157, %1159
+  %1161 = or i64 %1160, %1130
+  %1162 = icmp samesign ugt i64 %1131, 1
+  br i1 %1162, label %1129, label %982
+1163:
+  %1164 = load i64, ptr %21, align 8
+  %1165 = load i64, ptr %37, align 8
+  %1166 = load i64, ptr %38, align 8
+  %1167 = sub i64 %435, %683
+  %1168 = icmp slt i64 %1167, 1
+  br i1 %1168, label %1205, label %1317
+1169:
+  %1170 = add nsw i64 %1318, -1
+  %1171 = add i64 %1319, 1
+  %1172 = mul i64 %1203, -2960836687051489901
+  %1173 = lshr i64 %1172, 49
+  %1174 = and i64 %1173, %687
+  %1175 = shl nuw nsw i64 %1174, 5
+  %1176 = add nsw i64 %1175, %686
+  %1177 = inttoptr i64 %1321 to ptr
+  %1178 = load <4 x i64>, ptr %1177, align 8
+  %1179 = inttoptr i64 %1176 to ptr
+  store <4 x i64> %1178, ptr %1179, align 8
+  %1180 = icmp sgt i64 %1318, 1
+  br i1 %1180, label %1317, label %1205
+1181:
+  %1182 = phi i64 [ -7046029254386353131, %1317 ], [ %1203, %1181 ]
+  %1183 = phi i64 [ 2, %1317 ], [ %1185, %1181 ]
+  %1184 = phi i64 [ 0, %1317 ], [ %1186, %1181 ]
+  %1185 = add nsw i64 %1183, -1
+  %1186 = add nuw nsw i64 %1184, 2
+  %1187 = shl i64 %1184, 3
+  %1188 = add i64 %1187, %1321
+  %1189 = inttoptr i64 %1188 to ptr
+  %1190 = load i64, ptr %1189, align 8
+  %1191 = xor i64 %1190, -2960836687051489901
+  %1192 = add i64 %1322, %1187
+  %1193 = inttoptr i64 %1192 to ptr
+  %1194 = load i64, ptr %1193, align 8
+  %1195 = add nuw nsw i64 %1184, -7046029254386353131
+  %1196 = xor i64 %1194, %1195
+  %1197 = zext i64 %1191 to i128
+  %1198 = zext i64 %1196 to i128
+  %1199 = mul nuw i128 %1198, %1197
+  %1200 = lshr i128 %1199, 64
+  %1201 = xor i128 %1200, %1199
+  %1202 = trunc i128 %1201 to i64
+  %1203 = xor i64 %1182, %1202
+  %1204 = icmp samesign ugt i64 %1183, 1
+  br i1 %1204, label %1181, label %1169
+1205:
+  %1206 = icmp sgt i64 %433, 0
+  br i1 %1206, label %1323, label %1699
+1207:
+  %1208 = add nuw nsw i64 %1324, 1
+  %1209 = mul i64 %1240, -2960836687051489901
+  %1210 = lshr i64 %1209, 49
+  %1211 = and i64 %1210, %687
+  %1212 = shl nuw nsw i64 %1211, 5
+  %1213 = add nsw i64 %1212, %686
+  %1214 = shl i64 %1324, 3
+  %1215 = add i64 %1214, %685
+  %1216 = inttoptr i64 %1215 to ptr
+  store i64 %1213, ptr %1216, align 8
+  %1217 = icmp eq i64 %433, %1208
+  br i1 %1217, label %1242, label %1323
+1218:
+  %1219 = phi i64 [ -7046029254386353131, %1323 ], [ %1240, %1218 ]
+  %1220 = phi i64 [ 2, %1323 ], [ %1222, %1218 ]
+  %1221 = phi i64 [ 0, %1323 ], [ %1223, %1218 ]
+  %1222 = add nsw i64 %1220, -1
+  %1223 = add nuw nsw i64 %1221, 2
+  %1224 = shl i64 %1221, 3
+  %1225 = add i64 %1224, %1326
+  %1226 = inttoptr i64 %1225 to ptr
+  %1227 = load i64, ptr %1226, align 8
+  %1228 = xor i64 %1227, -2960836687051489901
+  %1229 = add i64 %1327, %1224
+  %1230 = inttoptr i64 %1229 to ptr
+  %1231 = load i64, ptr %1230, align 8
+  %1232 = add nuw nsw i64 %1221, -7046029254386353131
+  %1233 = xor i64 %1231, %1232
+  %1234 = zext i64 %1228 to i128
+  %1235 = zext i64 %1233 to i128
+  %1236 = mul nuw i128 %1235, %1234
+  %1237 = lshr i128 %1236, 64
+  %1238 = xor i128 %1237, %1236
+  %1239 = trunc i128 %1238 to i64
+  %1240 = xor i64 %1219, %1239
+  %1241 = icmp samesign ugt i64 %1220, 1
+  br i1 %1241, label %1218, label %1207
+1242:
+  %1243 = urem i64 %433, 60
+  %1244 = icmp ne i64 %1243, 0
+  %1245 = udiv i64 %433, 60
+  %1246 = zext i1 %1244 to i64
+  %1247 = add nuw nsw i64 %1245, %1246
+  %1248 = icmp eq i64 %1247, 0
+  br i1 %1248, label %1699, label %1328
+1249:
+  %1250 = icmp eq i64 %1361, 0
+  br i1 %1250, label %1314, label %1251
+1251:
+  %1252 = phi i64 [ %1290, %1259 ], [ %1331, %1249 ]
+  %1253 = phi i64 [ %1261, %1259 ], [ %1361, %1249 ]
+  %1254 = tail call i64 @llvm.cttz.i64(i64 %1253, i1 true)
+  %1255 = add nsw i64 %1254, %1333
+  %1256 = shl nsw i64 %1255, 5
+  %1257 = add nsw i64 %1256, %130
+  %1258 = add i64 %1257, 8
+  br label %1292
+1259:
+  %1260 = add nsw i64 %1253, -1
+  %1261 = and i64 %1260, %1253
+  %1262 = lshr i64 %1312, 32
+  %1263 = xor i64 %1262, %1312
+  %1264 = mul i64 %1263, -2960836687051489901
+  %1265 = lshr i64 %1264, 32
+  %1266 = xor i64 %1265, %1264
+  %1267 = mul i64 %1266, -2960836687051489901
+  %1268 = lshr i64 %1267, 32
+  %1269 = xor i64 %1268, %1267
+  %1270 = or i64 %1269, 4294967296
+  %1271 = shl i64 %1252, 3
+  %1272 = add i64 %1271, %684
+  %1273 = inttoptr i64 %1272 to ptr
+  store i64 %1270, ptr %1273, align 8
+  %1274 = lshr i64 %1270, %1329
+  %1275 = shl nsw i64 %1274, 6
+  %1276 = add nsw i64 %1275, %1165
+  %1277 = inttoptr i64 %1276 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1277, i32 0, i32 3, i32 1)
+  %1278 = shl nsw i64 %1252, 5
+  %1279 = add nsw i64 %1278, %130
+  %1280 = inttoptr i64 %1257 to ptr
+  %1281 = load <4 x i64>, ptr %1280, align 8
+  %1282 = inttoptr i64 %1279 to ptr
+  store <4 x i64> %1281, ptr %1282, align 8
+  %1283 = shl i64 %1255, 2
+  %1284 = add i64 %1283, %131
+  %1285 = inttoptr i64 %1284 to ptr
+  %1286 = load i32, ptr %1285, align 4
+  %1287 = shl i64 %1252, 2
+  %1288 = add i64 %1287, %131
+  %1289 = inttoptr i64 %1288 to ptr
+  store i32 %1286, ptr %1289, align 4
+  %1290 = add nsw i64 %1252, 1
+  %1291 = icmp eq i64 %1261, 0
+  br i1 %1291, label %1314, label %1251
+1292:
+  %1293 = phi i64 [ -7046029254386353131, %1251 ], [ %1312, %1292 ]
+  %1294 = phi i64 [ 2, %1251 ], [ %1296, %1292 ]
+  %1295 = phi i64 [ 0, %1251 ], [ %1297, %1292 ]
+  %1296 = add nsw i64 %1294, -1
+  %1297 = add nuw nsw i64 %1295, 2
+  %1298 = shl i64 %1295, 3
+  %1299 = add i64 %1298, %1257
+  %1300 = inttoptr i64 %1299 to ptr
+  %1301 = load i64, ptr %1300, align 8
+  %1302 = xor i64 %1301, -2960836687051489901
+  %1303 = add i64 %1258, %1298
+  %1304 = inttoptr i64 %1303 to ptr
+  %1305 = load i64, ptr %1304, align 8
+  %1306 = xor i64 %1305, %1293
+  %1307 = zext i64 %1302 to i128
+  %1308 = zext i64 %1306 to i128
+  %1309 = mul nuw i128 %1308, %1307
+  %1310 = lshr i128 %1309, 64
+  %1311 = xor i128 %1310, %1309
+  %1312 = trunc i128 %1311 to i64
+  %1313 = icmp samesign ugt i64 %1294, 1
+  br i1 %1313, label %1292, label %1259
+1314:
+  %1315 = phi i64 [ %1331, %1249 ], [ %1331, %1330 ], [ %1290, %1259 ]
+  %1316 = icmp sgt i64 %1332, 1
+  br i1 %1316, label %1330, label %1699
+1317:
+  %1318 = phi i64 [ %1170, %1169 ], [ %1167, %1163 ]
+  %1319 = phi i64 [ %1171, %1169 ], [ %683, %1163 ]
   %1320 = shl nsw i64 %1319, 5
-  %1321 = add nsw i64 %1320, %128
+  %1321 = add nsw i64 %1320, %1164
   %1322 = add i64 %1321, 8
-  br label %1213
+  br label %1181
 1323:
-  %1324 = sub nsw i64 64, %1161
-  br label %1325
-1325:
-  %1326 = phi i64 [ 0, %1323 ], [ %1310, %1309 ]
-  %1327 = phi i64 [ %1242, %1323 ], [ %1329, %1309 ]
-  %1328 = phi i64 [ 0, %1323 ], [ %1330, %1309 ]
-  %1329 = add nsw i64 %1327, -1
-  %1330 = add i64 %1328, 60
-  %1331 = tail call i64 @llvm.smin.i64(i64 %1330, i64 %431)
-  %1332 = sub i64 %1331, %1328
-  %1333 = icmp slt i64 %1332, 1
-  br i1 %1333, label %1309, label %1334
-1334:
-  %1335 = phi i64 [ %1356, %1334 ], [ 0, %1325 ]
-  %1336 = phi i64 [ %1338, %1334 ], [ %1332, %1325 ]
-  %1337 = phi i64 [ %1339, %1334 ], [ %1328, %1325 ]
-  %1338 = add nsw i64 %1336, -1
-  %1339 = add i64 %1337, 1
-  %1340 = shl i64 %1337, 3
-  %1341 = add i64 %1340, %680
-  %1342 = inttoptr i64 %1341 to ptr
-  %1343 = load i64, ptr %1342, align 8
-  %1344 = shl nsw i64 %1337, 5
-  %1345 = add nsw i64 %1344, %128
-  %1346 = inttoptr i64 %1345 to ptr
-  %1347 = load <4 x i64>, ptr %1346, align 8
-  %1348 = inttoptr i64 %1343 to ptr
-  %1349 = load <4 x i64>, ptr %1348, align 8
-  %1350 = icmp ne <4 x i64> %1347, %1349
-  %1351 = bitcast <4 x i1> %1350 to i4
-  %1352 = icmp ne i4 %1351, 0
-  %1353 = zext i1 %1352 to i64
-  store <4 x i64> %1347, ptr %1348, align 8
-  %1354 = sub nsw i64 %1337, %1328
-  %1355 = shl nuw i64 %1353, %1354
-  %1356 = or i64 %1355, %1335
-  %1357 = icmp samesign ugt i64 %1336, 1
-  br i1 %1357, label %1334, label %1244
-1358:
-  %1359 = shl i64 %428, 3
-  %1360 = load i64, ptr %21, align 8
-  %1361 = load i64, ptr %36, align 8
-  %1362 = load i64, ptr %37, align 8
-  %1363 = sub i64 %433, %678
-  %1364 = icmp slt i64 %1363, 1
-  br i1 %1364, label %1382, label %1365
-1365:
-  %1366 = and i64 %428, 1
-  %1367 = icmp eq i64 %1366, 0
-  %1368 = add nsw i64 %1359, -8
-  %1369 = and i64 %428, 2
-  %1370 = icmp eq i64 %1369, 0
-  br label %1590
-1371:
-  %1372 = add i64 %1368, %1596
-  %1373 = inttoptr i64 %1372 to ptr
-  %1374 = load i64, ptr %1373, align 8
-  %1375 = mul i64 %1374, -2960836687051489901
-  %1376 = lshr i64 %1375, 49
-  br label %1377
-1377:
-  %1378 = phi i64 [ %1376, %1371 ], [ 9861, %1590 ]
-  %1379 = and i64 %1378, %682
-  %1380 = mul i64 %1379, %1359
-  %1381 = add nsw i64 %1380, %681
-  br i1 %1370, label %1601, label %1597
+  %1324 = phi i64 [ %1208, %1207 ], [ 0, %1205 ]
+  %1325 = shl nsw i64 %1324, 5
+  %1326 = add nsw i64 %1325, %130
+  %1327 = add i64 %1326, 8
+  br label %1218
+1328:
+  %1329 = sub nsw i64 64, %1166
+  br label %1330
+1330:
+  %1331 = phi i64 [ 0, %1328 ], [ %1315, %1314 ]
+  %1332 = phi i64 [ %1247, %1328 ], [ %1334, %1314 ]
+  %1333 = phi i64 [ 0, %1328 ], [ %1335, %1314 ]
+  %1334 = add nsw i64 %1332, -1
+  %1335 = add i64 %1333, 60
+  %1336 = tail call i64 @llvm.smin.i64(i64 %1335, i64 %433)
+  %1337 = sub i64 %1336, %1333
+  %1338 = icmp slt i64 %1337, 1
+  br i1 %1338, label %1314, label %1339
+1339:
+  %1340 = phi i64 [ %1361, %1339 ], [ 0, %1330 ]
+  %1341 = phi i64 [ %1343, %1339 ], [ %1337, %1330 ]
+  %1342 = phi i64 [ %1344, %1339 ], [ %1333, %1330 ]
+  %1343 = add nsw i64 %1341, -1
+  %1344 = add i64 %1342, 1
+  %1345 = shl i64 %1342, 3
+  %1346 = add i64 %1345, %685
+  %1347 = inttoptr i64 %1346 to ptr
+  %1348 = load i64, ptr %1347, align 8
+  %1349 = shl nsw i64 %1342, 5
+  %1350 = add nsw i64 %1349, %130
+  %1351 = inttoptr i64 %1350 to ptr
+  %1352 = load <4 x i64>, ptr %1351, align 8
+  %1353 = inttoptr i64 %1348 to ptr
+  %1354 = load <4 x i64>, ptr %1353, align 8
+  %1355 = icmp ne <4 x i64> %1352, %1354
+  %1356 = bitcast <4 x i1> %1355 to i4
+  %1357 = icmp ne i4 %1356, 0
+  %1358 = zext i1 %1357 to i64
+  store <4 x i64> %1352, ptr %1353, align 8
+  %1359 = sub nsw i64 %1342, %1333
+  %1360 = shl nuw i64 %1358, %1359
+  %1361 = or i64 %1360, %1340
+  %1362 = icmp samesign ugt i64 %1341, 1
+  br i1 %1362, label %1339, label %1249
+1363:
+  %1364 = shl i64 %430, 3
+  %1365 = load i64, ptr %21, align 8
+  %1366 = load i64, ptr %37, align 8
+  %1367 = load i64, ptr %38, align 8
+  %1368 = sub i64 %435, %683
+  %1369 = icmp slt i64 %1368, 1
+  br i1 %1369, label %1387, label %1370
+1370:
+  %1371 = and i64 %430, 1
+  %1372 = icmp eq i64 %1371, 0
+  %1373 = add nsw i64 %1364, -8
+  %1374 = and i64 %430, 2
+  %1375 = icmp eq i64 %1374, 0
+  br label %1595
+1376:
+  %1377 = add i64 %1373, %1601
+  %1378 = inttoptr i64 %1377 to ptr
+  %1379 = load i64, ptr %1378, align 8
+  %1380 = mul i64 %1379, -2960836687051489901
+  %1381 = lshr i64 %1380, 49
+  br label %1382
 1382:
-  %1383 = icmp sgt i64 %431, 0
-  br i1 %1383, label %1384, label %1694
-1384:
-  %1385 = and i64 %428, 1
-  %1386 = icmp eq i64 %1385, 0
-  %1387 = add nsw i64 %1359, -8
-  %1388 = icmp slt i64 %428, 2
-  %1389 = add nsw i64 %428, -1
-  %1390 = and i64 %1389, -9223372036854775807
-  %1391 = icmp eq i64 %1390, 1
-  %1392 = lshr i64 %1389, 1
-  %1393 = zext i1 %1391 to i64
-  %1394 = add nuw nsw i64 %1392, %1393
-  %1395 = icmp eq i64 %1394, 0
-  %1396 = select i1 %1388, i1 true, i1 %1395
-  br label %1611
-1397:
-  %1398 = add i64 %1615, %1387
-  %1399 = inttoptr i64 %1398 to ptr
-  %1400 = load i64, ptr %1399, align 8
-  br label %1401
-1401:
-  %1402 = phi i64 [ %1400, %1397 ], [ -7046029254386353131, %1611 ]
-  br i1 %1396, label %1403, label %1414
-1403:
-  %1404 = phi i64 [ %1402, %1401 ], [ %1438, %1416 ]
-  %1405 = mul i64 %1404, -2960836687051489901
-  %1406 = lshr i64 %1405, 49
-  %1407 = and i64 %1406, %682
-  %1408 = mul i64 %1407, %1359
-  %1409 = add nsw i64 %1408, %681
-  %1410 = shl i64 %1612, 3
-  %1411 = add i64 %1410, %680
-  %1412 = inttoptr i64 %1411 to ptr
-  store i64 %1409, ptr %1412, align 8
-  %1413 = icmp eq i64 %1613, %431
-  br i1 %1413, label %1440, label %1611
-1414:
-  %1415 = add i64 %1615, 8
-  br label %1416
-1416:
-  %1417 = phi i64 [ %1402, %1414 ], [ %1438, %1416 ]
-  %1418 = phi i64 [ %1394, %1414 ], [ %1420, %1416 ]
-  %1419 = phi i64 [ 0, %1414 ], [ %1421, %1416 ]
-  %1420 = add nsw i64 %1418, -1
-  %1421 = add nuw i64 %1419, 2
-  %1422 = shl i64 %1419, 3
-  %1423 = add i64 %1422, %1615
-  %1424 = inttoptr i64 %1423 to ptr
-  %1425 = load i64, ptr %1424, align 8
-  %1426 = xor i64 %1425, -2960836687051489901
-  %1427 = add i64 %1415, %1422
-  %1428 = inttoptr i64 %1427 to ptr
-  %1429 = load i64, ptr %1428, align 8
-  %1430 = add i64 %1419, -7046029254386353131
-  %1431 = xor i64 %1429, %1430
-  %1432 = zext i64 %1426 to i128
-  %1433 = zext i64 %1431 to i128
-  %1434 = mul nuw i128 %1433, %1432
-  %1435 = lshr i128 %1434, 64
-  %1436 = xor i128 %1435, %1434
-  %1437 = trunc i128 %1436 to i64
-  %1438 = xor i64 %1417, %1437
-  %1439 = icmp sgt i64 %1418, 1
-  br i1 %1439, label %1416, label %1403
-1440:
-  %1441 = urem i64 %431, 60
-  %1442 = icmp ne i64 %1441, 0
-  %1443 = udiv i64 %431, 60
-  %1444 = zext i1 %1442 to i64
-  %1445 = add nuw nsw i64 %1443, %1444
-  %1446 = icmp eq i64 %1445, 0
-  br i1 %1446, label %1694, label %1616
-1447:
-  %1448 = phi i64 [ 0, %1616 ], [ %1588, %1587 ]
-  %1449 = phi i64 [ %1445, %1616 ], [ %1451, %1587 ]
-  %1450 = phi i64 [ 0, %1616 ], [ %1452, %1587 ]
-  %1451 = add nsw i64 %1449, -1
-  %1452 = add i64 %1450, 60
-  %1453 = tail call i64 @llvm.smin.i64(i64 %1452, i64 %431)
-  %1454 = sub i64 %1453, %1450
-  %1455 = icmp slt i64 %1454, 1
-  br i1 %1455, label %1587, label %1629
-1456:
-  br i1 %1621, label %1512, label %1457
-1457:
-  %1458 = phi i64 [ %1488, %1457 ], [ 0, %1456 ]
-  %1459 = phi i64 [ %1487, %1457 ], [ 0, %1456 ]
-  %1460 = shl nsw i64 %1458, 3
-  %1461 = add nsw i64 %1460, %1640
-  %1462 = add nsw i64 %1460, %1638
-  %1463 = inttoptr i64 %1461 to ptr
-  %1464 = load <4 x i64>, ptr %1463, align 8
-  %1465 = add i64 %1461, 32
-  %1466 = inttoptr i64 %1465 to ptr
-  %1467 = load <4 x i64>, ptr %1466, align 8
-  %1468 = add i64 %1461, 64
-  %1469 = inttoptr i64 %1468 to ptr
-  %1470 = load <4 x i64>, ptr %1469, align 8
-  %1471 = inttoptr i64 %1462 to ptr
+  %1383 = phi i64 [ %1381, %1376 ], [ 9861, %1595 ]
+  %1384 = and i64 %1383, %687
+  %1385 = mul i64 %1384, %1364
+  %1386 = add nsw i64 %1385, %686
+  br i1 %1375, label %1606, label %1602
+1387:
+  %1388 = icmp sgt i64 %433, 0
+  br i1 %1388, label %1389, label %1699
+1389:
+  %1390 = and i64 %430, 1
+  %1391 = icmp eq i64 %1390, 0
+  %1392 = add nsw i64 %1364, -8
+  %1393 = icmp slt i64 %430, 2
+  %1394 = add nsw i64 %430, -1
+  %1395 = and i64 %1394, -9223372036854775807
+  %1396 = icmp eq i64 %1395, 1
+  %1397 = lshr i64 %1394, 1
+  %1398 = zext i1 %1396 to i64
+  %1399 = add nuw nsw i64 %1397, %1398
+  %1400 = icmp eq i64 %1399, 0
+  %1401 = select i1 %1393, i1 true, i1 %1400
+  br label %1616
+1402:
+  %1403 = add i64 %1620, %1392
+  %1404 = inttoptr i64 %1403 to ptr
+  %1405 = load i64, ptr %1404, align 8
+  br label %1406
+1406:
+  %1407 = phi i64 [ %1405, %1402 ], [ -7046029254386353131, %1616 ]
+  br i1 %1401, label %1408, label %1419
+1408:
+  %1409 = phi i64 [ %1407, %1406 ], [ %1443, %1421 ]
+  %1410 = mul i64 %1409, -2960836687051489901
+  %1411 = lshr i64 %1410, 49
+  %1412 = and i64 %1411, %687
+  %1413 = mul i64 %1412, %1364
+  %1414 = add nsw i64 %1413, %686
+  %1415 = shl i64 %1617, 3
+  %1416 = add i64 %1415, %685
+  %1417 = inttoptr i64 %1416 to ptr
+  store i64 %1414, ptr %1417, align 8
+  %1418 = icmp eq i64 %1618, %433
+  br i1 %1418, label %1445, label %1616
+1419:
+  %1420 = add i64 %1620, 8
+  br label %1421
+1421:
+  %1422 = phi i64 [ %1407, %1419 ], [ %1443, %1421 ]
+  %1423 = phi i64 [ %1399, %1419 ], [ %1425, %1421 ]
+  %1424 = phi i64 [ 0, %1419 ], [ %1426, %1421 ]
+  %1425 = add nsw i64 %1423, -1
+  %1426 = add nuw i64 %1424, 2
+  %1427 = shl i64 %1424, 3
+  %1428 = add i64 %1427, %1620
+  %1429 = inttoptr i64 %1428 to ptr
+  %1430 = load i64, ptr %1429, align 8
+  %1431 = xor i64 %1430, -2960836687051489901
+  %1432 = add i64 %1420, %1427
+  %1433 = inttoptr i64 %1432 to ptr
+  %1434 = load i64, ptr %1433, align 8
+  %1435 = add i64 %1424, -7046029254386353131
+  %1436 = xor i64 %1434, %1435
+  %1437 = zext i64 %1431 to i128
+  %1438 = zext i64 %1436 to i128
+  %1439 = mul nuw i128 %1438, %1437
+  %1440 = lshr i128 %1439, 64
+  %1441 = xor i128 %1440, %1439
+  %1442 = trunc i128 %1441 to i64
+  %1443 = xor i64 %1422, %1442
+  %1444 = icmp sgt i64 %1423, 1
+  br i1 %1444, label %1421, label %1408
+1445:
+  %1446 = urem i64 %433, 60
+  %1447 = icmp ne i64 %1446, 0
+  %1448 = udiv i64 %433, 60
+  %1449 = zext i1 %1447 to i64
+  %1450 = add nuw nsw i64 %1448, %1449
+  %1451 = icmp eq i64 %1450, 0
+  br i1 %1451, label %1699, label %1621
+1452:
+  %1453 = phi i64 [ 0, %1621 ], [ %1593, %1592 ]
+  %1454 = phi i64 [ %1450, %1621 ], [ %1456, %1592 ]
+  %1455 = phi i64 [ 0, %1621 ], [ %1457, %1592 ]
+  %1456 = add nsw i64 %1454, -1
+  %1457 = add i64 %1455, 60
+  %1458 = tail call i64 @llvm.smin.i64(i64 %1457, i64 %433)
+  %1459 = sub i64 %1458, %1455
+  %1460 = icmp slt i64 %1459, 1
+  br i1 %1460, label %1592, label %1634
+1461:
+  br i1 %1626, label %1517, label %1462
+1462:
+  %1463 = phi i64 [ %1493, %1462 ], [ 0, %1461 ]
+  %1464 = phi i64 [ %1492, %1462 ], [ 0, %1461 ]
+  %1465 = shl nsw i64 %1463, 3
+  %1466 = add nsw i64 %1465, %1645
+  %1467 = add nsw i64 %1465, %1643
+  %1468 = inttoptr i64 %1466 to ptr
+  %1469 = load <4 x i64>, ptr %1468, align 8
+  %1470 = add i64 %1466, 32
+  %1471 = inttoptr i64 %1470 to ptr
   %1472 = load <4 x i64>, ptr %1471, align 8
-  %1473 = add i64 %1462, 32
+  %1473 = add i64 %1466, 64
   %1474 = inttoptr i64 %1473 to ptr
   %1475 = load <4 x i64>, ptr %1474, align 8
-  %1476 = add i64 %1462, 64
-  %1477 = inttoptr i64 %1476 to ptr
-  %1478 = load <4 x i64>, ptr %1477, align 8
-  %1479 = icmp ne <4 x i64> %1464, %1472
-  %1480 = icmp ne <4 x i64> %1467, %1475
-  %1481 = or <4 x i1> %1479, %1480
-  %1482 = icmp ne <4 x i64> %1470, %1478
-  %1483 = or <4 x i1> %1481, %1482
-  %1484 = bitcast <4 x i1> %1483 to i4
-  %1485 = icmp ne i4 %1484, 0
-  %1486 = zext i1 %1485 to i64
-  %1487 = or i64 %1459, %1486
-  %1488 = add nuw nsw i64 %1458, 12
-  %1489 = icmp slt i64 %1488, %1620
-  br i1 %1489, label %1457, label %1512
-1490:
-  br i1 %1619, label %1499, label %1491
-1491:
-  %1492 = inttoptr i64 %1640 to ptr
-  %1493 = load <2 x i64>, ptr %1492, align 8
-  %1494 = inttoptr i64 %1638 to ptr
-  %1495 = load <2 x i64>, ptr %1494, align 8
-  %1496 = icmp ne <2 x i64> %1493, %1495
-  %1497 = bitcast <2 x i1> %1496 to i2
-  %1498 = zext i2 %1497 to i64
-  br label %1499
-1499:
-  %1500 = phi i64 [ 16, %1491 ], [ 0, %1490 ]
-  %1501 = phi i64 [ %1498, %1491 ], [ 0, %1490 ]
-  br i1 %1386, label %1544, label %1502
-1502:
-  %1503 = add i64 %1500, %1640
-  %1504 = inttoptr i64 %1503 to ptr
-  %1505 = load i64, ptr %1504, align 8
-  %1506 = add i64 %1500, %1638
-  %1507 = inttoptr i64 %1506 to ptr
-  %1508 = load i64, ptr %1507, align 8
-  %1509 = icmp ne i64 %1505, %1508
-  %1510 = zext i1 %1509 to i64
-  %1511 = or i64 %1501, %1510
-  br label %1544
-1512:
-  %1513 = phi i64 [ 0, %1456 ], [ %1487, %1457 ]
-  %1514 = add nsw i64 %1640, %1622
-  %1515 = add nsw i64 %1638, %1622
-  %1516 = inttoptr i64 %1514 to ptr
-  %1517 = load <4 x i64>, ptr %1516, align 8
-  %1518 = add i64 %1514, %1626
-  %1519 = inttoptr i64 %1518 to ptr
-  %1520 = load <4 x i64>, ptr %1519, align 8
-  %1521 = add i64 %1514, %1627
-  %1522 = inttoptr i64 %1521 to ptr
-  %1523 = load <4 x i64>, ptr %1522, align 8
-  %1524 = inttoptr i64 %1515 to ptr
+  %1476 = inttoptr i64 %1467 to ptr
+  %1477 = load <4 x i64>, ptr %1476, align 8
+  %1478 = add i64 %1467, 32
+  %1479 = inttoptr i64 %1478 to ptr
+  %1480 = load <4 x i64>, ptr %1479, align 8
+  %1481 = add i64 %1467, 64
+  %1482 = inttoptr i64 %1481 to ptr
+  %1483 = load <4 x i64>, ptr %1482, align 8
+  %1484 = icmp ne <4 x i64> %1469, %1477
+  %1485 = icmp ne <4 x i64> %1472, %1480
+  %1486 = or <4 x i1> %1484, %1485
+  %1487 = icmp ne <4 x i64> %1475, %1483
+  %1488 = or <4 x i1> %1486, %1487
+  %1489 = bitcast <4 x i1> %1488 to i4
+  %1490 = icmp ne i4 %1489, 0
+  %1491 = zext i1 %1490 to i64
+  %1492 = or i64 %1464, %1491
+  %1493 = add nuw nsw i64 %1463, 12
+  %1494 = icmp slt i64 %1493, %1625
+  br i1 %1494, label %1462, label %1517
+1495:
+  br i1 %1624, label %1504, label %1496
+1496:
+  %1497 = inttoptr i64 %1645 to ptr
+  %1498 = load <2 x i64>, ptr %1497, align 8
+  %1499 = inttoptr i64 %1643 to ptr
+  %1500 = load <2 x i64>, ptr %1499, align 8
+  %1501 = icmp ne <2 x i64> %1498, %1500
+  %1502 = bitcast <2 x i1> %1501 to i2
+  %1503 = zext i2 %1502 to i64
+  br label %1504
+1504:
+  %1505 = phi i64 [ 16, %1496 ], [ 0, %1495 ]
+  %1506 = phi i64 [ %1503, %1496 ], [ 0, %1495 ]
+  br i1 %1391, label %1549, label %1507
+1507:
+  %1508 = add i64 %1505, %1645
+  %1509 = inttoptr i64 %1508 to ptr
+  %1510 = load i64, ptr %1509, align 8
+  %1511 = add i64 %1505, %1643
+  %1512 = inttoptr i64 %1511 to ptr
+  %1513 = load i64, ptr %1512, align 8
+  %1514 = icmp ne i64 %1510, %1513
+  %1515 = zext i1 %1514 to i64
+  %1516 = or i64 %1506, %1515
+  br label %1549
+1517:
+  %1518 = phi i64 [ 0, %1461 ], [ %1492, %1462 ]
+  %1519 = add nsw i64 %1645, %1627
+  %1520 = add nsw i64 %1643, %1627
+  %1521 = inttoptr i64 %1519 to ptr
+  %1522 = load <4 x i64>, ptr %1521, align 8
+  %1523 = add i64 %1519, %1631
+  %1524 = inttoptr i64 %1523 to ptr
   %1525 = load <4 x i64>, ptr %1524, align 8
-  %1526 = add i64 %1515, %1626
+  %1526 = add i64 %1519, %1632
   %1527 = inttoptr i64 %1526 to ptr
   %1528 = load <4 x i64>, ptr %1527, align 8
-  %1529 = add i64 %1515, %1627
-  %1530 = inttoptr i64 %1529 to ptr
-  %1531 = load <4 x i64>, ptr %1530, align 8
-  %1532 = inttoptr i64 %1640 to ptr
+  %1529 = inttoptr i64 %1520 to ptr
+  %1530 = load <4 x i64>, ptr %1529, align 8
+  %1531 = add i64 %1520, %1631
+  %1532 = inttoptr i64 %1531 to ptr
   %1533 = load <4 x i64>, ptr %1532, align 8
-  %1534 = inttoptr i64 %1638 to ptr
-  store <4 x i64> %1533, ptr %1534, align 8
-  %1535 = icmp ne <4 x i64> %1517, %1525
-  %1536 = icmp ne <4 x i64> %1520, %1528
-  %1537 = or <4 x i1> %1535, %1536
-  %1538 = icmp ne <4 x i64> %1523, %1531
-  %1539 = or <4 x i1> %1537, %1538
-  %1540 = bitcast <4 x i1> %1539 to i4
-  %1541 = icmp ne i4 %1540, 0
-  %1542 = zext i1 %1541 to i64
-  %1543 = or i64 %1513, %1542
-  br label %1544
-1544:
-  %1545 = phi i64 [ %1511, %1502 ], [ %1501, %1499 ], [ %1543, %1512 ]
-  %1546 = phi i64 [ 0, %1502 ], [ 0, %1499 ], [ 4, %1512 ]
-  %1547 = icmp ne i64 %1545, 0
-  %1548 = zext i1 %1547 to i64
-  br i1 %1619, label %1557, label %1549
+  %1534 = add i64 %1520, %1632
+  %1535 = inttoptr i64 %1534 to ptr
+  %1536 = load <4 x i64>, ptr %1535, align 8
+  %1537 = inttoptr i64 %1645 to ptr
+  %1538 = load <4 x i64>, ptr %1537, align 8
+  %1539 = inttoptr i64 %1643 to ptr
+  store <4 x i64> %1538, ptr %1539, align 8
+  %1540 = icmp ne <4 x i64> %1522, %1530
+  %1541 = icmp ne <4 x i64> %1525, %1533
+  %1542 = or <4 x i1> %1540, %1541
+  %1543 = icmp ne <4 x i64> %1528, %1536
+  %1544 = or <4 x i1> %1542, %1543
+  %1545 = bitcast <4 x i1> %1544 to i4
+  %1546 = icmp ne i4 %1545, 0
+  %1547 = zext i1 %1546 to i64
+  %1548 = or i64 %1518, %1547
+  br label %1549
 1549:
-  %1550 = shl nuw nsw i64 %1546, 3
-  %1551 = add nsw i64 %1550, %1640
-  %1552 = add nsw i64 %1550, %1638
-  %1553 = inttoptr i64 %1551 to ptr
-  %1554 = load <2 x i64>, ptr %1553, align 8
-  %1555 = inttoptr i64 %1552 to ptr
-  store <2 x i64> %1554, ptr %1555, align 8
-  %1556 = or disjoint i64 %1546, 2
-  br label %1557
-1557:
-  %1558 = phi i64 [ %1556, %1549 ], [ %1546, %1544 ]
-  br i1 %1386, label %1566, label %1559
-1559:
-  %1560 = shl nuw nsw i64 %1558, 3
-  %1561 = add i64 %1560, %1640
-  %1562 = inttoptr i64 %1561 to ptr
-  %1563 = load i64, ptr %1562, align 8
-  %1564 = add i64 %1560, %1638
-  %1565 = inttoptr i64 %1564 to ptr
-  store i64 %1563, ptr %1565, align 8
-  br label %1566
-1566:
-  %1567 = sub nsw i64 %1632, %1450
-  %1568 = shl nuw i64 %1548, %1567
-  %1569 = or i64 %1568, %1630
-  %1570 = icmp samesign ugt i64 %1631, 1
-  br i1 %1570, label %1629, label %1571
+  %1550 = phi i64 [ %1516, %1507 ], [ %1506, %1504 ], [ %1548, %1517 ]
+  %1551 = phi i64 [ 0, %1507 ], [ 0, %1504 ], [ 4, %1517 ]
+  %1552 = icmp ne i64 %1550, 0
+  %1553 = zext i1 %1552 to i64
+  br i1 %1624, label %1562, label %1554
+1554:
+  %1555 = shl nuw nsw i64 %1551, 3
+  %1556 = add nsw i64 %1555, %1645
+  %1557 = add nsw i64 %1555, %1643
+  %1558 = inttoptr i64 %1556 to ptr
+  %1559 = load <2 x i64>, ptr %1558, align 8
+  %1560 = inttoptr i64 %1557 to ptr
+  store <2 x i64> %1559, ptr %1560, align 8
+  %1561 = or disjoint i64 %1551, 2
+  br label %1562
+1562:
+  %1563 = phi i64 [ %1561, %1554 ], [ %1551, %1549 ]
+  br i1 %1391, label %1571, label %1564
+1564:
+  %1565 = shl nuw nsw i64 %1563, 3
+  %1566 = add i64 %1565, %1645
+  %1567 = inttoptr i64 %1566 to ptr
+  %1568 = load i64, ptr %1567, align 8
+  %1569 = add i64 %1565, %1643
+  %1570 = inttoptr i64 %1569 to ptr
+  store i64 %1568, ptr %1570, align 8
+  br label %1571
 1571:
-  %1572 = icmp eq i64 %1569, 0
-  br i1 %1572, label %1587, label %1573
-1573:
-  %1574 = phi i64 [ %1579, %1684 ], [ %1569, %1571 ]
-  %1575 = phi i64 [ %1692, %1684 ], [ %1448, %1571 ]
-  %1576 = tail call i64 @llvm.cttz.i64(i64 %1574, i1 true)
-  %1577 = add nsw i64 %1576, %1450
-  %1578 = add nsw i64 %1574, -1
-  %1579 = and i64 %1578, %1574
-  %1580 = mul nsw i64 %1577, %1359
-  %1581 = add nsw i64 %1580, %128
-  br i1 %1386, label %1641, label %1582
-1582:
-  %1583 = add i64 %1581, %1387
-  %1584 = inttoptr i64 %1583 to ptr
-  %1585 = load i64, ptr %1584, align 8
-  %1586 = xor i64 %1585, -7046029254386353131
-  br label %1641
+  %1572 = sub nsw i64 %1637, %1455
+  %1573 = shl nuw i64 %1553, %1572
+  %1574 = or i64 %1573, %1635
+  %1575 = icmp samesign ugt i64 %1636, 1
+  br i1 %1575, label %1634, label %1576
+1576:
+  %1577 = icmp eq i64 %1574, 0
+  br i1 %1577, label %1592, label %1578
+1578:
+  %1579 = phi i64 [ %1584, %1689 ], [ %1574, %1576 ]
+  %1580 = phi i64 [ %1697, %1689 ], [ %1453, %1576 ]
+  %1581 = tail call i64 @llvm.cttz.i64(i64 %1579, i1 true)
+  %1582 = add nsw i64 %1581, %1455
+  %1583 = add nsw i64 %1579, -1
+  %1584 = and i64 %1583, %1579
+  %1585 = mul nsw i64 %1582, %1364
+  %1586 = add nsw i64 %1585, %130
+  br i1 %1391, label %1646, label %1587
 1587:
-  %1588 = phi i64 [ %1448, %1571 ], [ %1448, %1447 ], [ %1692, %1684 ]
-  %1589 = icmp sgt i64 %1449, 1
-  br i1 %1589, label %1447, label %1694
-1590:
-  %1591 = phi i64 [ %1363, %1365 ], [ %1593, %1609 ]
-  %1592 = phi i64 [ %678, %1365 ], [ %1594, %1609 ]
-  %1593 = add nsw i64 %1591, -1
-  %1594 = add i64 %1592, 1
-  %1595 = mul nsw i64 %1592, %1359
-  %1596 = add nsw i64 %1595, %1360
-  br i1 %1367, label %1377, label %1371
-1597:
-  %1598 = inttoptr i64 %1596 to ptr
-  %1599 = load <2 x i64>, ptr %1598, align 8
-  %1600 = inttoptr i64 %1381 to ptr
-  store <2 x i64> %1599, ptr %1600, align 8
-  br label %1601
-1601:
-  %1602 = phi i64 [ 16, %1597 ], [ 0, %1377 ]
-  br i1 %1367, label %1609, label %1603
-1603:
-  %1604 = add i64 %1602, %1596
-  %1605 = inttoptr i64 %1604 to ptr
-  %1606 = load i64, ptr %1605, align 8
-  %1607 = add i64 %1602, %1381
-  %1608 = inttoptr i64 %1607 to ptr
-  store i64 %1606, ptr %1608, align 8
-  br label %1609
-1609:
-  %1610 = icmp samesign ugt i64 %1591, 1
-  br i1 %1610, label %1590, label %1382
-1611:
-  %1612 = phi i64 [ 0, %1384 ], [ %1613, %1403 ]
-  %1613 = add nuw nsw i64 %1612, 1
-  %1614 = mul nsw i64 %1612, %1359
-  %1615 = add nsw i64 %1614, %128
-  br i1 %1386, label %1401, label %1397
+  %1588 = add i64 %1586, %1392
+  %1589 = inttoptr i64 %1588 to ptr
+  %1590 = load i64, ptr %1589, align 8
+  %1591 = xor i64 %1590, -7046029254386353131
+  br label %1646
+1592:
+  %1593 = phi i64 [ %1453, %1576 ], [ %1453, %1452 ], [ %1697, %1689 ]
+  %1594 = icmp sgt i64 %1454, 1
+  br i1 %1594, label %1452, label %1699
+1595:
+  %1596 = phi i64 [ %1368, %1370 ], [ %1598, %1614 ]
+  %1597 = phi i64 [ %683, %1370 ], [ %1599, %1614 ]
+  %1598 = add nsw i64 %1596, -1
+  %1599 = add i64 %1597, 1
+  %1600 = mul nsw i64 %1597, %1364
+  %1601 = add nsw i64 %1600, %1365
+  br i1 %1372, label %1382, label %1376
+1602:
+  %1603 = inttoptr i64 %1601 to ptr
+  %1604 = load <2 x i64>, ptr %1603, align 8
+  %1605 = inttoptr i64 %1386 to ptr
+  store <2 x i64> %1604, ptr %1605, align 8
+  br label %1606
+1606:
+  %1607 = phi i64 [ 16, %1602 ], [ 0, %1382 ]
+  br i1 %1372, label %1614, label %1608
+1608:
+  %1609 = add i64 %1607, %1601
+  %1610 = inttoptr i64 %1609 to ptr
+  %1611 = load i64, ptr %1610, align 8
+  %1612 = add i64 %1607, %1386
+  %1613 = inttoptr i64 %1612 to ptr
+  store i64 %1611, ptr %1613, align 8
+  br label %1614
+1614:
+  %1615 = icmp samesign ugt i64 %1596, 1
+  br i1 %1615, label %1595, label %1387
 1616:
-  %1617 = icmp sgt i64 %428, 3
-  %1618 = and i64 %428, 2
-  %1619 = icmp eq i64 %1618, 0
-  %1620 = tail call i64 @llvm.usub.sat.i64(i64 %428, i64 12)
-  %1621 = icmp ult i64 %428, 13
-  %1622 = shl nsw i64 %1620, 3
-  %1623 = sub nsw i64 %428, %1620
-  %1624 = add nsw i64 %1623, -4
-  %1625 = shl i64 %1624, 2
-  %1626 = and i64 %1625, -8
-  %1627 = shl i64 %1624, 3
-  %1628 = sub nsw i64 64, %1362
-  br label %1447
-1629:
-  %1630 = phi i64 [ %1569, %1566 ], [ 0, %1447 ]
-  %1631 = phi i64 [ %1633, %1566 ], [ %1454, %1447 ]
-  %1632 = phi i64 [ %1634, %1566 ], [ %1450, %1447 ]
-  %1633 = add nsw i64 %1631, -1
-  %1634 = add i64 %1632, 1
-  %1635 = shl i64 %1632, 3
-  %1636 = add i64 %1635, %680
-  %1637 = inttoptr i64 %1636 to ptr
-  %1638 = load i64, ptr %1637, align 8
-  %1639 = mul nsw i64 %1632, %1359
-  %1640 = add nsw i64 %1639, %128
-  br i1 %1617, label %1456, label %1490
-1641:
-  %1642 = phi i64 [ %1586, %1582 ], [ -7046029254386353131, %1573 ]
-  %1643 = lshr i64 %1642, 32
-  %1644 = xor i64 %1643, %1642
-  %1645 = mul i64 %1644, -2960836687051489901
-  %1646 = lshr i64 %1645, 32
-  %1647 = xor i64 %1646, %1645
-  %1648 = mul i64 %1647, -2960836687051489901
-  %1649 = lshr i64 %1648, 32
-  %1650 = xor i64 %1649, %1648
-  %1651 = or i64 %1650, 4294967296
-  %1652 = shl i64 %1575, 3
-  %1653 = add i64 %1652, %679
-  %1654 = inttoptr i64 %1653 to ptr
-  store i64 %1651, ptr %1654, align 8
-  %1655 = lshr i64 %1651, %1628
-  %1656 = shl nsw i64 %1655, 6
-  %1657 = add nsw i64 %1656, %1361
-  %1658 = inttoptr i64 %1657 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1658, i32 0, i32 3, i32 1)
-  %1659 = mul nsw i64 %1575, %1359
-  %1660 = add nsw i64 %1659, %128
-  br i1 %1617, label %1661, label %1665
-1661:
-  %1662 = inttoptr i64 %1581 to ptr
-  %1663 = load <4 x i64>, ptr %1662, align 8
-  %1664 = inttoptr i64 %1660 to ptr
-  store <4 x i64> %1663, ptr %1664, align 8
-  br label %1665
-1665:
-  %1666 = phi i64 [ 0, %1641 ], [ 4, %1661 ]
-  br i1 %1619, label %1675, label %1667
-1667:
-  %1668 = shl nuw nsw i64 %1666, 3
-  %1669 = add nsw i64 %1668, %1581
-  %1670 = add nsw i64 %1668, %1660
-  %1671 = inttoptr i64 %1669 to ptr
-  %1672 = load <2 x i64>, ptr %1671, align 8
-  %1673 = inttoptr i64 %1670 to ptr
-  store <2 x i64> %1672, ptr %1673, align 8
-  %1674 = or disjoint i64 %1666, 2
-  br label %1675
-1675:
-  %1676 = phi i64 [ %1674, %1667 ], [ %1666, %1665 ]
-  br i1 %1386, label %1684, label %1677
-1677:
-  %1678 = shl nuw nsw i64 %1676, 3
-  %1679 = add i64 %1678, %1581
-  %1680 = inttoptr i64 %1679 to ptr
-  %1681 = load i64, ptr %1680, align 8
-  %1682 = add i64 %1678, %1660
-  %1683 = inttoptr i64 %1682 to ptr
-  store i64 %1681, ptr %1683, align 8
-  br label %1684
-1684:
-  %1685 = shl i64 %1577, 2
-  %1686 = add i64 %1685, %129
-  %1687 = inttoptr i64 %1686 to ptr
-  %1688 = load i32, ptr %1687, align 4
-  %1689 = shl i64 %1575, 2
-  %1690 = add i64 %1689, %129
-  %1691 = inttoptr i64 %1690 to ptr
-  store i32 %1688, ptr %1691, align 4
-  %1692 = add nsw i64 %1575, 1
-  %1693 = icmp eq i64 %1579, 0
-  br i1 %1693, label %1587, label %1573
-1694:
-  %1695 = phi i64 [ 0, %1382 ], [ %868, %867 ], [ %431, %446 ], [ %734, %733 ], [ %1038, %1037 ], [ 0, %767 ], [ 0, %689 ], [ 0, %927 ], [ 0, %812 ], [ 0, %1106 ], [ 0, %975 ], [ 0, %1237 ], [ 0, %1200 ], [ %431, %452 ], [ 0, %1440 ], [ %431, %658 ], [ %1588, %1587 ], [ %1310, %1309 ]
-  store i64 %1695, ptr %30, align 8
-  store i64 %433, ptr %10, align 8
-  %1696 = load i64, ptr %5, align 8
-  %1697 = sub nsw i64 %1696, %429
-  store i64 %1697, ptr %5, align 8
-  %1698 = load i64, ptr %38, align 8
-  %1699 = add nsw i64 %1698, %430
-  store i64 %1699, ptr %38, align 8
-  br label %1747
-1700:
-  %1701 = phi i64 [ %1708, %1700 ], [ 0, %346 ]
-  %1702 = shl nsw i64 %1701, 3
-  %1703 = add nsw i64 %1702, %150
-  %1704 = add nsw i64 %1702, %353
-  %1705 = inttoptr i64 %1703 to ptr
-  %1706 = load <4 x i64>, ptr %1705, align 8
-  %1707 = inttoptr i64 %1704 to ptr
-  store <4 x i64> %1706, ptr %1707, align 8
-  %1708 = add nuw nsw i64 %1701, 4
-  %1709 = add nuw nsw i64 %1701, 8
-  %1710 = icmp sgt i64 %1709, %334
-  br i1 %1710, label %1711, label %1700
-1711:
-  %1712 = phi i64 [ 0, %346 ], [ %1708, %1700 ]
-  %1713 = and i64 %334, 2
-  %1714 = icmp eq i64 %1713, 0
-  br i1 %1714, label %1723, label %1715
-1715:
-  %1716 = shl nsw i64 %1712, 3
-  %1717 = add nsw i64 %1716, %150
-  %1718 = add nsw i64 %1716, %353
-  %1719 = inttoptr i64 %1717 to ptr
-  %1720 = load <2 x i64>, ptr %1719, align 8
-  %1721 = inttoptr i64 %1718 to ptr
-  store <2 x i64> %1720, ptr %1721, align 8
-  %1722 = add nsw i64 %1712, 2
-  br label %1723
-1723:
-  %1724 = phi i64 [ %1722, %1715 ], [ %1712, %1711 ]
-  br i1 %336, label %1732, label %1725
-1725:
-  %1726 = shl i64 %1724, 3
-  %1727 = add i64 %1726, %150
-  %1728 = inttoptr i64 %1727 to ptr
-  %1729 = load i64, ptr %1728, align 8
-  %1730 = add i64 %1726, %353
-  %1731 = inttoptr i64 %1730 to ptr
-  store i64 %1729, ptr %1731, align 8
-  br label %1732
-1732:
+  %1617 = phi i64 [ 0, %1389 ], [ %1618, %1408 ]
+  %1618 = add nuw nsw i64 %1617, 1
+  %1619 = mul nsw i64 %1617, %1364
+  %1620 = add nsw i64 %1619, %130
+  br i1 %1391, label %1406, label %1402
+1621:
+  %1622 = icmp sgt i64 %430, 3
+  %1623 = and i64 %430, 2
+  %1624 = icmp eq i64 %1623, 0
+  %1625 = tail call i64 @llvm.usub.sat.i64(i64 %430, i64 12)
+  %1626 = icmp ult i64 %430, 13
+  %1627 = shl nsw i64 %1625, 3
+  %1628 = sub nsw i64 %430, %1625
+  %1629 = add nsw i64 %1628, -4
+  %1630 = shl i64 %1629, 2
+  %1631 = and i64 %1630, -8
+  %1632 = shl i64 %1629, 3
+  %1633 = sub nsw i64 64, %1367
+  br label %1452
+1634:
+  %1635 = phi i64 [ %1574, %1571 ], [ 0, %1452 ]
+  %1636 = phi i64 [ %1638, %1571 ], [ %1459, %1452 ]
+  %1637 = phi i64 [ %1639, %1571 ], [ %1455, %1452 ]
+  %1638 = add nsw i64 %1636, -1
+  %1639 = add i64 %1637, 1
+  %1640 = shl i64 %1637, 3
+  %1641 = add i64 %1640, %685
+  %1642 = inttoptr i64 %1641 to ptr
+  %1643 = load i64, ptr %1642, align 8
+  %1644 = mul nsw i64 %1637, %1364
+  %1645 = add nsw i64 %1644, %130
+  br i1 %1622, label %1461, label %1495
+1646:
+  %1647 = phi i64 [ %1591, %1587 ], [ -7046029254386353131, %1578 ]
+  %1648 = lshr i64 %1647, 32
+  %1649 = xor i64 %1648, %1647
+  %1650 = mul i64 %1649, -2960836687051489901
+  %1651 = lshr i64 %1650, 32
+  %1652 = xor i64 %1651, %1650
+  %1653 = mul i64 %1652, -2960836687051489901
+  %1654 = lshr i64 %1653, 32
+  %1655 = xor i64 %1654, %1653
+  %1656 = or i64 %1655, 4294967296
+  %1657 = shl i64 %1580, 3
+  %1658 = add i64 %1657, %684
+  %1659 = inttoptr i64 %1658 to ptr
+  store i64 %1656, ptr %1659, align 8
+  %1660 = lshr i64 %1656, %1633
+  %1661 = shl nsw i64 %1660, 6
+  %1662 = add nsw i64 %1661, %1366
+  %1663 = inttoptr i64 %1662 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1663, i32 0, i32 3, i32 1)
+  %1664 = mul nsw i64 %1580, %1364
+  %1665 = add nsw i64 %1664, %130
+  br i1 %1622, label %1666, label %1670
+1666:
+  %1667 = inttoptr i64 %1586 to ptr
+  %1668 = load <4 x i64>, ptr %1667, align 8
+  %1669 = inttoptr i64 %1665 to ptr
+  store <4 x i64> %1668, ptr %1669, align 8
+  br label %1670
+1670:
+  %1671 = phi i64 [ 0, %1646 ], [ 4, %1666 ]
+  br i1 %1624, label %1680, label %1672
+1672:
+  %1673 = shl nuw nsw i64 %1671, 3
+  %1674 = add nsw i64 %1673, %1586
+  %1675 = add nsw i64 %1673, %1665
+  %1676 = inttoptr i64 %1674 to ptr
+  %1677 = load <2 x i64>, ptr %1676, align 8
+  %1678 = inttoptr i64 %1675 to ptr
+  store <2 x i64> %1677, ptr %1678, align 8
+  %1679 = or disjoint i64 %1671, 2
+  br label %1680
+1680:
+  %1681 = phi i64 [ %1679, %1672 ], [ %1671, %1670 ]
+  br i1 %1391, label %1689, label %1682
+1682:
+  %1683 = shl nuw nsw i64 %1681, 3
+  %1684 = add i64 %1683, %1586
+  %1685 = inttoptr i64 %1684 to ptr
+  %1686 = load i64, ptr %1685, align 8
+  %1687 = add i64 %1683, %1665
+  %1688 = inttoptr i64 %1687 to ptr
+  store i64 %1686, ptr %1688, align 8
+  br label %1689
+1689:
+  %1690 = shl i64 %1582, 2
+  %1691 = add i64 %1690, %131
+  %1692 = inttoptr i64 %1691 to ptr
+  %1693 = load i32, ptr %1692, align 4
+  %1694 = shl i64 %1580, 2
+  %1695 = add i64 %1694, %131
+  %1696 = inttoptr i64 %1695 to ptr
+  store i32 %1693, ptr %1696, align 4
+  %1697 = add nsw i64 %1580, 1
+  %1698 = icmp eq i64 %1584, 0
+  br i1 %1698, label %1592, label %1578
+1699:
+  %1700 = phi i64 [ 0, %1387 ], [ %873, %872 ], [ %433, %451 ], [ %739, %738 ], [ %1043, %1042 ], [ 0, %772 ], [ 0, %694 ], [ 0, %932 ], [ 0, %817 ], [ 0, %1111 ], [ 0, %980 ], [ 0, %1242 ], [ 0, %1205 ], [ %433, %457 ], [ 0, %1445 ], [ %433, %663 ], [ %1593, %1592 ], [ %1315, %1314 ]
+  store i64 %1700, ptr %30, align 8
+  store i64 %435, ptr %10, align 8
+  %1701 = load i64, ptr %5, align 8
+  %1702 = sub nsw i64 %1701, %431
+  store i64 %1702, ptr %5, align 8
+  %1703 = load i64, ptr %39, align 8
+  %1704 = add nsw i64 %1703, %432
+  store i64 %1704, ptr %39, align 8
+  br label %1752
+1705:
+  %1706 = phi i64 [ %1713, %1705 ], [ 0, %348 ]
+  %1707 = shl nsw i64 %1706, 3
+  %1708 = add nsw i64 %1707, %152
+  %1709 = add nsw i64 %1707, %355
+  %1710 = inttoptr i64 %1708 to ptr
+  %1711 = load <4 x i64>, ptr %1710, align 8
+  %1712 = inttoptr i64 %1709 to ptr
+  store <4 x i64> %1711, ptr %1712, align 8
+  %1713 = add nuw nsw i64 %1706, 4
+  %1714 = add nuw nsw i64 %1706, 8
+  %1715 = icmp sgt i64 %1714, %336
+  br i1 %1715, label %1716, label %1705
+1716:
+  %1717 = phi i64 [ 0, %348 ], [ %1713, %1705 ]
+  %1718 = and i64 %336, 2
+  %1719 = icmp eq i64 %1718, 0
+  br i1 %1719, label %1728, label %1720
+1720:
+  %1721 = shl nsw i64 %1717, 3
+  %1722 = add nsw i64 %1721, %152
+  %1723 = add nsw i64 %1721, %355
+  %1724 = inttoptr i64 %1722 to ptr
+  %1725 = load <2 x i64>, ptr %1724, align 8
+  %1726 = inttoptr i64 %1723 to ptr
+  store <2 x i64> %1725, ptr %1726, align 8
+  %1727 = add nsw i64 %1717, 2
+  br label %1728
+1728:
+  %1729 = phi i64 [ %1727, %1720 ], [ %1717, %1716 ]
+  br i1 %338, label %1737, label %1730
+1730:
+  %1731 = shl i64 %1729, 3
+  %1732 = add i64 %1731, %152
+  %1733 = inttoptr i64 %1732 to ptr
+  %1734 = load i64, ptr %1733, align 8
+  %1735 = add i64 %1731, %355
+  %1736 = inttoptr i64 %1735 to ptr
+  store i64 %1734, ptr %1736, align 8
+  br label %1737
+1737:
   store i64 0, ptr %3, align 8
-  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %152, i64 %154)
-  %1733 = load i64, ptr %3, align 8
-  br label %389
-1734:
-  %1735 = add nsw i64 %390, %145
-  %1736 = add nsw i64 %144, 1
-  %1737 = load i64, ptr %6, align 8
-  %1738 = inttoptr i64 %1737 to ptr
-  %1739 = load i64, ptr %1738, align 8
-  %1740 = icmp eq i64 %1739, 0
-  %1741 = icmp slt i64 %1736, %46
-  %1742 = select i1 %1740, i1 %1741, i1 false
-  %1743 = icmp slt i64 %1735, %115
-  %1744 = select i1 %1742, i1 %1743, i1 false
-  %1745 = icmp slt i64 %168, 4096
-  %1746 = select i1 %1744, i1 %1745, i1 false
-  br i1 %1746, label %143, label %416
-1747:
-  %1748 = phi i64 [ %1695, %1694 ], [ 0, %426 ]
-  %1749 = phi i64 [ %432, %1694 ], [ 1, %426 ]
-  %1750 = load i64, ptr %19, align 8
-  %1751 = load i64, ptr %20, align 8
+  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %154, i64 %156)
+  %1738 = load i64, ptr %3, align 8
+  br label %391
+1739:
+  %1740 = add nsw i64 %392, %147
+  %1741 = add nsw i64 %146, 1
+  %1742 = load i64, ptr %6, align 8
+  %1743 = inttoptr i64 %1742 to ptr
+  %1744 = load i64, ptr %1743, align 8
+  %1745 = icmp eq i64 %1744, 0
+  %1746 = icmp slt i64 %1741, %48
+  %1747 = select i1 %1745, i1 %1746, i1 false
+  %1748 = icmp slt i64 %1740, %117
+  %1749 = select i1 %1747, i1 %1748, i1 false
+  %1750 = icmp slt i64 %170, 4096
+  %1751 = select i1 %1749, i1 %1750, i1 false
+  br i1 %1751, label %145, label %418
+1752:
+  %1753 = phi i64 [ %1700, %1699 ], [ 0, %428 ]
+  %1754 = phi i64 [ %434, %1699 ], [ 1, %428 ]
+  %1755 = load i64, ptr %19, align 8
+  %1756 = load i64, ptr %20, align 8
   store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %1750, i64 %1751, i64 %1748)
-  %1752 = load i64, ptr %39, align 8
-  %1753 = icmp eq i64 %1752, 0
-  br i1 %1753, label %1754, label %1757
-1754:
-  %1755 = phi i64 [ 0, %83 ], [ %1749, %1747 ]
-  %1756 = icmp eq i64 %1755, 0
-  br i1 %1756, label %44, label %1757
-1757:
-  %1758 = phi i64 [ %1755, %1754 ], [ 2, %48 ], [ 2, %53 ], [ 2, %58 ], [ 2, %62 ], [ 2, %65 ], [ 3, %113 ], [ 1, %105 ], [ 5, %1747 ], [ 1, %108 ]
-  ret i64 %1758
+  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %1755, i64 %1756, i64 %1753)
+  %1757 = load i64, ptr %32, align 8
+  %1758 = icmp eq i64 %1757, 0
+  br i1 %1758, label %1999, label %1759
+1759:
+  %1760 = load i64, ptr %10, align 8
+  %1761 = load i64, ptr %30, align 8
+  %1762 = inttoptr i64 %1757 to ptr
+  %1763 = load i64, ptr %1762, align 8
+  %1764 = add i64 %1757, 128
+  %1765 = inttoptr i64 %1764 to ptr
+  %1766 = atomicrmw add ptr %1765, i64 %1761 acq_rel, align 8
+  %1767 = add nsw i64 %1766, %1761
+  %1768 = sub nsw i64 %1760, %1763
+  %1769 = tail call i64 @llvm.smax.i64(i64 %1768, i64 %1767)
+  %1770 = add i64 %1757, 8
+  %1771 = inttoptr i64 %1770 to ptr
+  %1772 = load i64, ptr %1771, align 8
+  %1773 = icmp sgt i64 %1769, %1772
+  br i1 %1773, label %1999, label %1774
+1774:
+  %1775 = sub i64 %1760, %47
+  %1776 = icmp slt i64 %1775, 1
+  br i1 %1776, label %1975, label %1777
+1777:
+  %1778 = add i64 %1757, 16
+  %1779 = inttoptr i64 %1778 to ptr
+  %1780 = add i64 %1757, 24
+  %1781 = inttoptr i64 %1780 to ptr
+  %1782 = add i64 %1757, 32
+  %1783 = inttoptr i64 %1782 to ptr
+  %1784 = add i64 %1761, -1
+  br label %1979
+1785:
+  %1786 = load i64, ptr %20, align 8
+  %1787 = shl i64 %1980, 2
+  %1788 = add i64 %1786, %1787
+  %1789 = inttoptr i64 %1788 to ptr
+  %1790 = load i32, ptr %1789, align 4
+  %1791 = zext i32 %1790 to i64
+  %1792 = icmp eq i64 %1983, %1791
+  br i1 %1792, label %1793, label %1960
+1793:
+  %1794 = phi i64 [ %1997, %1951 ], [ %1981, %1785 ]
+  %1795 = phi i64 [ %1952, %1951 ], [ %1980, %1785 ]
+  %1796 = load i64, ptr %19, align 8
+  %1797 = load i64, ptr %0, align 8
+  %1798 = shl i64 %1795, 3
+  %1799 = mul i64 %1797, %1798
+  %1800 = add nsw i64 %1799, %1796
+  %1801 = load i64, ptr %34, align 8
+  %1802 = add i64 %1801, %1798
+  %1803 = inttoptr i64 %1802 to ptr
+  %1804 = load i64, ptr %1803, align 8
+  %1805 = load i64, ptr %40, align 8
+  %1806 = add i64 %1805, %1798
+  %1807 = inttoptr i64 %1806 to ptr
+  %1808 = load i64, ptr %1807, align 8
+  %1809 = inttoptr i64 %1808 to ptr
+  %1810 = load atomic i64, ptr %1809 acquire, align 8
+  %1811 = and i64 %1810, 4294967295
+  %1812 = icmp eq i64 %1811, 0
+  br i1 %1812, label %1987, label %1813
+1813:
+  %1814 = inttoptr i64 %1800 to ptr
+  br label %1815
+1815:
+  %1816 = phi i64 [ %1811, %1813 ], [ %1850, %1839 ]
+  %1817 = phi i64 [ %1810, %1813 ], [ %1849, %1839 ]
+  %1818 = phi i64 [ %1808, %1813 ], [ %1847, %1839 ]
+  %1819 = xor i64 %1817, %1804
+  %1820 = icmp ult i64 %1819, 4294967296
+  br i1 %1820, label %1821, label %1839
+1821:
+  %1822 = load i64, ptr %0, align 8
+  %1823 = shl nsw i64 %1822, 3
+  %1824 = icmp samesign ult i64 %1816, 4026531841
+  br i1 %1824, label %1825, label %1830
+1825:
+  %1826 = load i64, ptr %21, align 8
+  %1827 = add nsw i64 %1816, -1
+  %1828 = mul nsw i64 %1823, %1827
+  %1829 = add nsw i64 %1826, %1828
+  br label %1835
+1830:
+  %1831 = add nsw i64 %1816, -4026531841
+  %1832 = add nsw i64 %1823, 8
+  %1833 = mul nsw i64 %1832, %1831
+  %1834 = add nsw i64 %1833, 8
+  br label %1835
+1835:
+  %1836 = phi i64 [ %1829, %1825 ], [ %1834, %1830 ]
+  %1837 = load i64, ptr %31, align 8
+  %1838 = icmp sgt i64 %1837, 3
+  br i1 %1838, label %1852, label %1923
+1839:
+  %1840 = load i64, ptr %37, align 8
+  %1841 = add nsw i64 %1818, 8
+  %1842 = sub i64 %1841, %1840
+  %1843 = load i64, ptr %38, align 8
+  %1844 = shl i64 64, %1843
+  %1845 = add nsw i64 %1844, -1
+  %1846 = and i64 %1845, %1842
+  %1847 = add nsw i64 %1846, %1840
+  %1848 = inttoptr i64 %1847 to ptr
+  %1849 = load atomic i64, ptr %1848 acquire, align 8
+  %1850 = and i64 %1849, 4294967295
+  %1851 = icmp eq i64 %1850, 0
+  br i1 %1851, label %1987, label %1815
+1852:
+  %1853 = tail call i64 @llvm.usub.sat.i64(i64 %1837, i64 12)
+  %1854 = icmp samesign ult i64 %1837, 13
+  br i1 %1854, label %1888, label %1855
+1855:
+  %1856 = phi i64 [ %1886, %1855 ], [ 0, %1852 ]
+  %1857 = phi i64 [ %1885, %1855 ], [ 0, %1852 ]
+  %1858 = shl nsw i64 %1856, 3
+  %1859 = add nsw i64 %1858, %1836
+  %1860 = add nsw i64 %1858, %1800
+  %1861 = inttoptr i64 %1859 to ptr
+  %1862 = load <4 x i64>, ptr %1861, align 8
+  %1863 = add i64 %1859, 32
+  %1864 = inttoptr i64 %1863 to ptr
+  %1865 = load <4 x i64>, ptr %1864, align 8
+  %1866 = add i64 %1859, 64
+  %1867 = inttoptr i64 %1866 to ptr
+  %1868 = load <4 x i64>, ptr %1867, align 8
+  %1869 = inttoptr i64 %1860 to ptr
+  %1870 = load <4 x i64>, ptr %1869, align 8
+  %1871 = add i64 %1860, 32
+  %1872 = inttoptr i64 %1871 to ptr
+  %1873 = load <4 x i64>, ptr %1872, align 8
+  %1874 = add i64 %1860, 64
+  %1875 = inttoptr i64 %1874 to ptr
+  %1876 = load <4 x i64>, ptr %1875, align 8
+  %1877 = icmp ne <4 x i64> %1862, %1870
+  %1878 = icmp ne <4 x i64> %1865, %1873
+  %1879 = or <4 x i1> %1877, %1878
+  %1880 = icmp ne <4 x i64> %1868, %1876
+  %1881 = or <4 x i1> %1879, %1880
+  %1882 = bitcast <4 x i1> %1881 to i4
+  %1883 = icmp ne i4 %1882, 0
+  %1884 = zext i1 %1883 to i64
+  %1885 = or i64 %1857, %1884
+  %1886 = add nuw nsw i64 %1856, 12
+  %1887 = icmp slt i64 %1886, %1853
+  br i1 %1887, label %1855, label %1888
+1888:
+  %1889 = phi i64 [ 0, %1852 ], [ %1885, %1855 ]
+  %1890 = shl nsw i64 %1853, 3
+  %1891 = add nsw i64 %1890, %1836
+  %1892 = add nsw i64 %1890, %1800
+  %1893 = sub nsw i64 %1837, %1853
+  %1894 = add nsw i64 %1893, -4
+  %1895 = inttoptr i64 %1891 to ptr
+  %1896 = load <4 x i64>, ptr %1895, align 8
+  %1897 = shl i64 %1894, 2
+  %1898 = and i64 %1897, -8
+  %1899 = add i64 %1898, %1891
+  %1900 = inttoptr i64 %1899 to ptr
+  %1901 = load <4 x i64>, ptr %1900, align 8
+  %1902 = shl i64 %1894, 3
+  %1903 = add i64 %1902, %1891
+  %1904 = inttoptr i64 %1903 to ptr
+  %1905 = load <4 x i64>, ptr %1904, align 8
+  %1906 = inttoptr i64 %1892 to ptr
+  %1907 = load <4 x i64>, ptr %1906, align 8
+  %1908 = add i64 %1898, %1892
+  %1909 = inttoptr i64 %1908 to ptr
+  %1910 = load <4 x i64>, ptr %1909, align 8
+  %1911 = add i64 %1902, %1892
+  %1912 = inttoptr i64 %1911 to ptr
+  %1913 = load <4 x i64>, ptr %1912, align 8
+  %1914 = icmp ne <4 x i64> %1896, %1907
+  %1915 = icmp ne <4 x i64> %1901, %1910
+  %1916 = or <4 x i1> %1914, %1915
+  %1917 = icmp ne <4 x i64> %1905, %1913
+  %1918 = or <4 x i1> %1916, %1917
+  %1919 = bitcast <4 x i1> %1918 to i4
+  %1920 = icmp ne i4 %1919, 0
+  %1921 = zext i1 %1920 to i64
+  %1922 = or i64 %1889, %1921
+  br label %1948
+1923:
+  %1924 = and i64 %1837, 2
+  %1925 = icmp eq i64 %1924, 0
+  br i1 %1925, label %1933, label %1926
+1926:
+  %1927 = inttoptr i64 %1836 to ptr
+  %1928 = load <2 x i64>, ptr %1927, align 8
+  %1929 = load <2 x i64>, ptr %1814, align 8
+  %1930 = icmp ne <2 x i64> %1928, %1929
+  %1931 = bitcast <2 x i1> %1930 to i2
+  %1932 = zext i2 %1931 to i64
+  br label %1933
+1933:
+  %1934 = phi i64 [ 16, %1926 ], [ 0, %1923 ]
+  %1935 = phi i64 [ %1932, %1926 ], [ 0, %1923 ]
+  %1936 = and i64 %1837, 1
+  %1937 = icmp eq i64 %1936, 0
+  br i1 %1937, label %1948, label %1938
+1938:
+  %1939 = add i64 %1934, %1836
+  %1940 = inttoptr i64 %1939 to ptr
+  %1941 = load i64, ptr %1940, align 8
+  %1942 = add i64 %1934, %1800
+  %1943 = inttoptr i64 %1942 to ptr
+  %1944 = load i64, ptr %1943, align 8
+  %1945 = icmp ne i64 %1941, %1944
+  %1946 = zext i1 %1945 to i64
+  %1947 = or i64 %1935, %1946
+  br label %1948
+1948:
+  %1949 = phi i64 [ %1922, %1888 ], [ %1947, %1938 ], [ %1935, %1933 ]
+  %1950 = icmp eq i64 %1949, 0
+  br i1 %1950, label %1987, label %1839
+1951:
+  %1952 = add i64 %1795, 1
+  %1953 = load i64, ptr %20, align 8
+  %1954 = shl i64 %1952, 2
+  %1955 = add i64 %1953, %1954
+  %1956 = inttoptr i64 %1955 to ptr
+  %1957 = load i32, ptr %1956, align 4
+  %1958 = zext i32 %1957 to i64
+  %1959 = icmp eq i64 %1983, %1958
+  br i1 %1959, label %1793, label %1960
+1960:
+  %1961 = phi i64 [ %1981, %1785 ], [ %1981, %1979 ], [ %1997, %1951 ], [ %1997, %1987 ]
+  %1962 = phi i64 [ %1980, %1785 ], [ %1980, %1979 ], [ %1761, %1987 ], [ %1952, %1951 ]
+  %1963 = load i64, ptr %1781, align 8
+  %1964 = sub nsw i64 %1983, %1763
+  %1965 = trunc i64 %1981 to i32
+  %1966 = shl i64 %1964, 2
+  %1967 = add i64 %1963, %1966
+  %1968 = inttoptr i64 %1967 to ptr
+  store i32 %1965, ptr %1968, align 4
+  %1969 = load i64, ptr %1783, align 8
+  %1970 = sub nsw i64 %1961, %1981
+  %1971 = trunc i64 %1970 to i32
+  %1972 = add i64 %1969, %1966
+  %1973 = inttoptr i64 %1972 to ptr
+  store i32 %1971, ptr %1973, align 4
+  %1974 = icmp sgt i64 %1982, 1
+  br i1 %1974, label %1979, label %1975
+1975:
+  %1976 = add i64 %1757, 136
+  %1977 = inttoptr i64 %1976 to ptr
+  %1978 = atomicrmw add ptr %1977, i64 %1775 acq_rel, align 8
+  br label %1999
+1979:
+  %1980 = phi i64 [ 0, %1777 ], [ %1962, %1960 ]
+  %1981 = phi i64 [ %1766, %1777 ], [ %1961, %1960 ]
+  %1982 = phi i64 [ %1775, %1777 ], [ %1984, %1960 ]
+  %1983 = phi i64 [ %47, %1777 ], [ %1985, %1960 ]
+  %1984 = add nsw i64 %1982, -1
+  %1985 = add i64 %1983, 1
+  %1986 = icmp slt i64 %1980, %1761
+  br i1 %1986, label %1785, label %1960
+1987:
+  %1988 = phi i64 [ %1810, %1793 ], [ %1817, %1948 ], [ %1849, %1839 ]
+  %1989 = phi i64 [ 0, %1793 ], [ %1816, %1948 ], [ 0, %1839 ]
+  %1990 = load i64, ptr %1779, align 8
+  %1991 = trunc i64 %1988 to i32
+  %1992 = shl i64 %1794, 2
+  %1993 = add i64 %1990, %1992
+  %1994 = inttoptr i64 %1993 to ptr
+  store i32 %1991, ptr %1994, align 4
+  %1995 = icmp ne i64 %1989, %1985
+  %1996 = zext i1 %1995 to i64
+  %1997 = add nsw i64 %1794, %1996
+  %1998 = icmp eq i64 %1795, %1784
+  br i1 %1998, label %1960, label %1951
+1999:
+  %2000 = load i64, ptr %41, align 8
+  %2001 = icmp eq i64 %2000, 0
+  br i1 %2001, label %2002, label %2005
+2002:
+  %2003 = phi i64 [ 0, %85 ], [ %1754, %1999 ]
+  %2004 = icmp eq i64 %2003, 0
+  br i1 %2004, label %46, label %2005
+2005:
+  %2006 = phi i64 [ %2003, %2002 ], [ 2, %50 ], [ 2, %55 ], [ 2, %60 ], [ 2, %64 ], [ 2, %67 ], [ 3, %115 ], [ 1, %107 ], [ 5, %1999 ], [ 1, %110 ]
+  ret i64 %2006
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
-  %6 = getelementptr i8, ptr %0, i64 216
+  %6 = getelementptr i8, ptr %0, i64 224
   %7 = load i64, ptr %6, align 8
-  %8 = getelementptr i8, ptr %0, i64 224
+  %8 = getelementptr i8, ptr %0, i64 232
   %9 = load i64, ptr %8, align 8
   %10 = icmp slt i64 %2, 1
   br i1 %10, label %157, label %11
 11:
   %12 = load i64, ptr %0, align 8
-  %13 = getelementptr i8, ptr %0, i64 384
+  %13 = getelementptr i8, ptr %0, i64 392
   %14 = getelementptr i8, ptr %0, i64 8
   %15 = getelementptr i8, ptr %0, i64 64
   %16 = shl nsw i64 %12, 3
-  %17 = getelementptr i8, ptr %0, i64 320
-  %18 = getelementptr i8, ptr %0, i64 328
+  %17 = getelementptr i8, ptr %0, i64 328
+  %18 = getelementptr i8, ptr %0, i64 336
   %19 = getelementptr i8, ptr %0, i64 32
   %20 = icmp sgt i64 %12, 3
   %21 = and i64 %12, 2
@@ -4572,7 +4850,7 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %51 = icmp sgt i64 %50, %9
   br i1 %51, label %52, label %54
 52:
-  %53 = getelementptr i8, ptr %0, i64 232
+  %53 = getelementptr i8, ptr %0, i64 240
   store i64 %50, ptr %53, align 8
   br label %157
 54:
@@ -4699,7 +4977,7 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   ret i64 %158
 }
 define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
-  %7 = getelementptr i8, ptr %0, i64 216
+  %7 = getelementptr i8, ptr %0, i64 224
   %8 = load i64, ptr %7, align 8
   %9 = icmp slt i64 %3, 1
   br i1 %9, label %180, label %10
@@ -4708,12 +4986,12 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
   %12 = shl nsw i64 %11, 3
   %13 = tail call i64 @llvm.smax.i64(i64 %11, i64 0)
   %14 = getelementptr i8, ptr %0, i64 8
-  %15 = getelementptr i8, ptr %0, i64 224
-  %16 = getelementptr i8, ptr %0, i64 320
-  %17 = getelementptr i8, ptr %0, i64 328
+  %15 = getelementptr i8, ptr %0, i64 232
+  %16 = getelementptr i8, ptr %0, i64 328
+  %17 = getelementptr i8, ptr %0, i64 336
   %18 = getelementptr i8, ptr %0, i64 32
   %19 = getelementptr i8, ptr %0, i64 40
-  %20 = getelementptr i8, ptr %0, i64 384
+  %20 = getelementptr i8, ptr %0, i64 392
   %21 = icmp sgt i64 %11, 3
   %22 = and i64 %11, 2
   %23 = icmp eq i64 %22, 0
@@ -4764,7 +5042,7 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
   %64 = icmp sgt i64 %62, %63
   br i1 %64, label %65, label %67
 65:
-  %66 = getelementptr i8, ptr %0, i64 232
+  %66 = getelementptr i8, ptr %0, i64 240
   store i64 %62, ptr %66, align 8
   br label %180
 67:
@@ -4902,21 +5180,21 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
 }
 define i64 @absorb(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca ptr, align 8
-  %7 = getelementptr i8, ptr %0, i64 240
+  %7 = getelementptr i8, ptr %0, i64 248
   %8 = load i64, ptr %7, align 8
-  %9 = getelementptr i8, ptr %0, i64 304
+  %9 = getelementptr i8, ptr %0, i64 312
   %10 = load i64, ptr %9, align 8
   %11 = icmp slt i64 %10, %4
   br i1 %11, label %12, label %283
 12:
-  %13 = getelementptr i8, ptr %0, i64 384
-  %14 = getelementptr i8, ptr %0, i64 112
-  %15 = getelementptr i8, ptr %0, i64 120
-  %16 = getelementptr i8, ptr %0, i64 424
-  %17 = getelementptr i8, ptr %0, i64 248
+  %13 = getelementptr i8, ptr %0, i64 392
+  %14 = getelementptr i8, ptr %0, i64 120
+  %15 = getelementptr i8, ptr %0, i64 128
+  %16 = getelementptr i8, ptr %0, i64 432
+  %17 = getelementptr i8, ptr %0, i64 256
   %18 = getelementptr i8, ptr %0, i64 96
   %19 = getelementptr i8, ptr %0, i64 104
-  %20 = getelementptr i8, ptr %0, i64 136
+  %20 = getelementptr i8, ptr %0, i64 144
   br label %21
 21:
   %22 = phi i64 [ %10, %12 ], [ %280, %47 ]
@@ -5214,7 +5492,7 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   ret i64 %284
 }
 define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
-  %4 = getelementptr i8, ptr %0, i64 424
+  %4 = getelementptr i8, ptr %0, i64 432
   %5 = load i64, ptr %4, align 8
   %6 = icmp sgt i64 %5, 4
   br i1 %6, label %7, label %98
@@ -5402,7 +5680,7 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %178 = insertelement <8 x i32> poison, i32 %177, i64 0
   %179 = shufflevector <8 x i32> %178, <8 x i32> poison, <8 x i32> zeroinitializer
   %180 = getelementptr i8, ptr %0, i64 72
-  %181 = getelementptr i8, ptr %0, i64 152
+  %181 = getelementptr i8, ptr %0, i64 160
   %182 = getelementptr i8, ptr %0, i64 80
   %183 = icmp slt i64 %5, 1
   %184 = getelementptr i8, ptr %0, i64 64
@@ -5623,7 +5901,7 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %379 = icmp eq i8 %378, 0
   br i1 %379, label %389, label %380
 380:
-  %381 = getelementptr i8, ptr %0, i64 144
+  %381 = getelementptr i8, ptr %0, i64 152
   %382 = load i64, ptr %381, align 8
   %383 = tail call i64 @llvm.smax.i64(i64 %201, i64 %382)
   store i64 %383, ptr %381, align 8
@@ -5646,7 +5924,7 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   ret i64 %397
 }
 define noundef i64 @canonise_rows(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = getelementptr i8, ptr %0, i64 384
+  %5 = getelementptr i8, ptr %0, i64 392
   %6 = icmp slt i64 %3, 1
   br i1 %6, label %27, label %7
 7:

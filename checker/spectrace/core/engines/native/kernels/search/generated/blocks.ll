@@ -1,4 +1,4 @@
-; made from b7df08fa0f173b05a9ed4bb414c898e43a92dec48f2bd93bd0875e3714122f13
+; made from 8f6cc3d83f23eb07228cf95aabc898b35837a22babba58f952128153cf018192
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

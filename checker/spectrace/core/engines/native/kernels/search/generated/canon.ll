@@ -1,4 +1,4 @@
-; made from d533323d44e080c055817c3427a6fed92bebab781d1292d9ae1b5e94ec4df424
+; made from 9eb8ed28976cef03397040b7f3ab40009c9517040cacba4e41864343dc0d04e3
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

@@ -1,4 +1,4 @@
-; made from 958896d0f118bad54152f636ff3aeb56e893fe7a8461f0295120101fa92b7335
+; made from b2e914809ac90b119fc2b98332783ce623727d8e10827dd47d15eed4019c61ee
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
@@ -581,10 +581,10 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
 }
 define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = load i64, ptr %0, align 8
-  %9 = getelementptr i8, ptr %0, i64 216
+  %9 = getelementptr i8, ptr %0, i64 224
   %10 = load i64, ptr %9, align 8
   %11 = shl nsw i64 %8, 3
-  %12 = getelementptr i8, ptr %0, i64 224
+  %12 = getelementptr i8, ptr %0, i64 232
   %13 = load i64, ptr %12, align 8
   %14 = mul nsw i64 %13, %11
   %15 = add nsw i64 %14, %10
@@ -592,7 +592,7 @@ define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %17 = icmp slt i64 %16, 1
   br i1 %17, label %168, label %18
 18:
-  %19 = getelementptr i8, ptr %0, i64 384
+  %19 = getelementptr i8, ptr %0, i64 392
   %20 = getelementptr i8, ptr %0, i64 64
   %21 = inttoptr i64 %6 to ptr
   %22 = getelementptr i8, ptr %0, i64 8

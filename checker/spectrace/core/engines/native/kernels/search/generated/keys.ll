@@ -1,4 +1,4 @@
-; made from aac0cee1e7b120f6f229a0503a77110b412a9ee3a467c5d5705d78ad2f34660f
+; made from be3514c6c53c3b147a5147aba72d26eb1c2b171172773dfb515d2a934f4a4703
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @hash_records(i64 %0, ptr readonly %1, i64 %2, ptr writeonly %3, i64 %4) nounwind {
   %6 = icmp slt i64 %4, 1

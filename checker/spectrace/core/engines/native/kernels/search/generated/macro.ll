@@ -1,4 +1,4 @@
-; made from 1f2e3668e941ac7a081f7bc8d56bf1d0cf5fbca574acf833a2fe5c49a6e7fbb5
+; made from 663a8ae3b5b4df093fcc9ebea00bbf61e8272ce108cf854867283128e370b42d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 16

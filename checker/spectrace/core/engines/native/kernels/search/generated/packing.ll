@@ -1,4 +1,4 @@
-; made from 6d46153d606826102234499ab9f1c70d449e0a3c3d487a21e90c3d1f84f0f9c2
+; made from 6109e268e8e924fad16d0c7f1d7216105b194ea07921e229df27df995c3887b1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr %9, i64 %10) nounwind {
   %12 = ptrtoint ptr %4 to i64

@@ -1,11 +1,11 @@
-; made from bcd6342a198cdd1a46c0115d65cf6e44bf5a2de047ade3ae039c72fc303a5946
+; made from b826aa2ed918056328b765dcc519f49c461ffea9b2ffe43303b7dbb20c156005
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
-  br label %62
+  br label %63
 5:
-  %6 = getelementptr i8, ptr %1, i64 160
-  %7 = getelementptr i8, ptr %1, i64 168
+  %6 = getelementptr i8, ptr %1, i64 168
+  %7 = getelementptr i8, ptr %1, i64 176
   %8 = add i64 %2, 384
   %9 = inttoptr i64 %8 to ptr
   %10 = add i64 %2, 56
@@ -16,4944 +16,5223 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %15 = inttoptr i64 %14 to ptr
   %16 = add i64 %2, 8
   %17 = inttoptr i64 %16 to ptr
-  %18 = getelementptr i8, ptr %1, i64 312
+  %18 = getelementptr i8, ptr %1, i64 320
   %19 = add i64 %2, 64
   %20 = inttoptr i64 %19 to ptr
-  %21 = getelementptr i8, ptr %1, i64 224
-  %22 = getelementptr i8, ptr %1, i64 328
-  %23 = getelementptr i8, ptr %1, i64 392
-  %24 = getelementptr i8, ptr %1, i64 416
-  %25 = getelementptr i8, ptr %1, i64 320
-  %26 = getelementptr i8, ptr %1, i64 240
-  %27 = getelementptr i8, ptr %1, i64 280
-  %28 = getelementptr i8, ptr %1, i64 288
+  %21 = getelementptr i8, ptr %1, i64 232
+  %22 = getelementptr i8, ptr %1, i64 336
+  %23 = getelementptr i8, ptr %1, i64 400
+  %24 = getelementptr i8, ptr %1, i64 424
+  %25 = getelementptr i8, ptr %1, i64 328
+  %26 = getelementptr i8, ptr %1, i64 248
+  %27 = getelementptr i8, ptr %1, i64 288
+  %28 = getelementptr i8, ptr %1, i64 296
   %29 = getelementptr i8, ptr %1, i64 64
-  %30 = getelementptr i8, ptr %1, i64 336
-  %31 = getelementptr i8, ptr %1, i64 344
+  %30 = getelementptr i8, ptr %1, i64 344
+  %31 = getelementptr i8, ptr %1, i64 352
   %32 = getelementptr i8, ptr %1, i64 48
-  %33 = getelementptr i8, ptr %1, i64 376
+  %33 = getelementptr i8, ptr %1, i64 384
   %34 = getelementptr i8, ptr %1, i64 32
-  %35 = getelementptr i8, ptr %1, i64 264
-  %36 = getelementptr i8, ptr %1, i64 272
-  %37 = getelementptr i8, ptr %1, i64 384
+  %35 = getelementptr i8, ptr %1, i64 272
+  %36 = getelementptr i8, ptr %1, i64 280
+  %37 = getelementptr i8, ptr %1, i64 392
   %38 = getelementptr i8, ptr %1, i64 40
-  %39 = getelementptr i8, ptr %1, i64 232
-  %40 = getelementptr i8, ptr %1, i64 296
-  %41 = getelementptr i8, ptr %1, i64 424
-  %42 = getelementptr i8, ptr %1, i64 8
-  %43 = getelementptr i8, ptr %1, i64 248
-  %44 = getelementptr i8, ptr %1, i64 432
-  %45 = getelementptr i8, ptr %1, i64 256
-  %46 = getelementptr i8, ptr %1, i64 96
-  %47 = getelementptr i8, ptr %1, i64 104
-  %48 = getelementptr i8, ptr %1, i64 360
-  %49 = getelementptr i8, ptr %1, i64 352
-  %50 = getelementptr i8, ptr %1, i64 440
-  %51 = getelementptr i8, ptr %1, i64 72
-  %52 = getelementptr i8, ptr %1, i64 112
-  %53 = add i64 %2, 24
-  %54 = inttoptr i64 %53 to ptr
-  %55 = getelementptr i8, ptr %1, i64 80
-  %56 = getelementptr i8, ptr %1, i64 152
-  %57 = add i64 %2, 32
-  %58 = inttoptr i64 %57 to ptr
-  %59 = add i64 %2, 40
-  %60 = inttoptr i64 %59 to ptr
-  %61 = getelementptr i8, ptr %1, i64 144
-  br label %72
-62:
-  %63 = phi i64 [ 7, %3 ], [ %64, %62 ]
-  %64 = add nuw nsw i64 %63, 1
-  %65 = load i64, ptr %4, align 8
-  %66 = shl i64 %63, 3
-  %67 = add i64 %65, %66
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i64, ptr %68, align 8
-  %70 = getelementptr i64, ptr %1, i64 %63
-  store i64 %69, ptr %70, align 8
-  %71 = icmp eq i64 %64, 17
-  br i1 %71, label %5, label %62
-72:
-  %73 = load i64, ptr %6, align 8
-  %74 = load i64, ptr %7, align 8
-  %75 = icmp eq i64 %73, %74
-  br i1 %75, label %76, label %97
-76:
-  %77 = load atomic i64, ptr %9 acquire, align 8
-  %78 = load i64, ptr %11, align 8
-  %79 = icmp sgt i64 %77, %78
-  br i1 %79, label %80, label %82
-80:
-  %81 = phi i64 [ 3, %97 ], [ 0, %82 ], [ 0, %76 ], [ %1933, %4369 ]
-  store i64 %81, ptr %0, align 8
+  %39 = getelementptr i8, ptr %1, i64 240
+  %40 = getelementptr i8, ptr %1, i64 304
+  %41 = getelementptr i8, ptr %1, i64 432
+  %42 = getelementptr i8, ptr %1, i64 112
+  %43 = getelementptr i8, ptr %1, i64 8
+  %44 = getelementptr i8, ptr %1, i64 256
+  %45 = getelementptr i8, ptr %1, i64 440
+  %46 = getelementptr i8, ptr %1, i64 264
+  %47 = getelementptr i8, ptr %1, i64 96
+  %48 = getelementptr i8, ptr %1, i64 104
+  %49 = getelementptr i8, ptr %1, i64 368
+  %50 = getelementptr i8, ptr %1, i64 360
+  %51 = getelementptr i8, ptr %1, i64 448
+  %52 = getelementptr i8, ptr %1, i64 72
+  %53 = getelementptr i8, ptr %1, i64 120
+  %54 = add i64 %2, 24
+  %55 = inttoptr i64 %54 to ptr
+  %56 = getelementptr i8, ptr %1, i64 80
+  %57 = getelementptr i8, ptr %1, i64 160
+  %58 = add i64 %2, 32
+  %59 = inttoptr i64 %58 to ptr
+  %60 = add i64 %2, 40
+  %61 = inttoptr i64 %60 to ptr
+  %62 = getelementptr i8, ptr %1, i64 152
+  br label %73
+63:
+  %64 = phi i64 [ 7, %3 ], [ %65, %63 ]
+  %65 = add nuw nsw i64 %64, 1
+  %66 = load i64, ptr %4, align 8
+  %67 = shl i64 %64, 3
+  %68 = add i64 %66, %67
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = getelementptr i64, ptr %1, i64 %64
+  store i64 %70, ptr %71, align 8
+  %72 = icmp eq i64 %65, 18
+  br i1 %72, label %5, label %63
+73:
+  %74 = load i64, ptr %6, align 8
+  %75 = load i64, ptr %7, align 8
+  %76 = icmp eq i64 %74, %75
+  br i1 %76, label %77, label %98
+77:
+  %78 = load atomic i64, ptr %9 acquire, align 8
+  %79 = load i64, ptr %11, align 8
+  %80 = icmp sgt i64 %78, %79
+  br i1 %80, label %81, label %83
+81:
+  %82 = phi i64 [ 3, %98 ], [ 0, %83 ], [ 0, %77 ], [ %1937, %4619 ]
+  store i64 %82, ptr %0, align 8
   ret void
-82:
-  %83 = atomicrmw add ptr %13, i64 1 acq_rel, align 8
-  %84 = load i64, ptr %15, align 8
-  %85 = icmp slt i64 %83, %84
-  br i1 %85, label %86, label %80
-86:
-  %87 = load i64, ptr %17, align 8
-  %88 = shl i64 %83, 3
-  %89 = add i64 %87, %88
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load i64, ptr %90, align 8
-  store i64 %91, ptr %6, align 8
-  %92 = load i64, ptr %17, align 8
-  %93 = add i64 %88, 8
-  %94 = add i64 %93, %92
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i64, ptr %95, align 8
-  store i64 %96, ptr %7, align 8
+83:
+  %84 = atomicrmw add ptr %13, i64 1 acq_rel, align 8
+  %85 = load i64, ptr %15, align 8
+  %86 = icmp slt i64 %84, %85
+  br i1 %86, label %87, label %81
+87:
+  %88 = load i64, ptr %17, align 8
+  %89 = shl i64 %84, 3
+  %90 = add i64 %88, %89
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  store i64 %92, ptr %6, align 8
+  %93 = load i64, ptr %17, align 8
+  %94 = add i64 %89, 8
+  %95 = add i64 %94, %93
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  store i64 %97, ptr %7, align 8
   store i64 -1, ptr %18, align 8
-  br label %97
-97:
-  %98 = load atomic i64, ptr %9 acquire, align 8
-  %99 = load i64, ptr %20, align 8
-  %100 = icmp sgt i64 %98, %99
-  br i1 %100, label %80, label %101
-101:
-  %102 = load i64, ptr %1, align 8
-  %103 = shl nsw i64 %102, 3
-  %104 = load i64, ptr %21, align 8
-  %105 = load i64, ptr %22, align 8
-  %106 = load i64, ptr %23, align 8
-  %107 = load i64, ptr %24, align 8
-  %108 = load i64, ptr %25, align 8
-  %109 = load i64, ptr %26, align 8
-  %110 = load i64, ptr %27, align 8
-  %111 = load i64, ptr %28, align 8
-  %112 = load i64, ptr %6, align 8
-  %113 = load i64, ptr %7, align 8
-  %114 = icmp slt i64 %112, %113
-  %115 = icmp sgt i64 %109, 0
-  %116 = select i1 %114, i1 %115, i1 false
-  br i1 %116, label %117, label %397
-117:
-  %118 = inttoptr i64 %105 to ptr
-  %119 = add i64 %105, 8
-  %120 = inttoptr i64 %119 to ptr
-  %121 = add i64 %105, 16
-  %122 = inttoptr i64 %121 to ptr
-  %123 = add i64 %105, 24
-  %124 = inttoptr i64 %123 to ptr
-  %125 = inttoptr i64 %106 to ptr
-  %126 = inttoptr i64 %107 to ptr
-  br label %127
-127:
-  %128 = phi i64 [ %1920, %1918 ], [ %112, %117 ]
-  %129 = phi i64 [ %1919, %1918 ], [ 0, %117 ]
-  %130 = phi i64 [ %147, %1918 ], [ 0, %117 ]
-  %131 = phi i64 [ %149, %1918 ], [ 0, %117 ]
-  %132 = load i64, ptr %29, align 8
-  %133 = mul nsw i64 %128, %103
-  %134 = add nsw i64 %132, %133
-  %135 = mul nsw i64 %129, %103
-  %136 = add nsw i64 %135, %110
-  %137 = load i64, ptr %118, align 8
-  store i64 0, ptr %120, align 8
-  store i64 0, ptr %122, align 8
-  store i64 0, ptr %124, align 8
-  %138 = tail call i64 %125(i64 %134, i64 %136, i64 %104, i64 %108, i64 %105, i64 %107)
-  %139 = icmp sgt i64 %138, %104
-  br i1 %139, label %140, label %141
-140:
-  store i64 %138, ptr %39, align 8
-  br label %397
+  br label %98
+98:
+  %99 = load atomic i64, ptr %9 acquire, align 8
+  %100 = load i64, ptr %20, align 8
+  %101 = icmp sgt i64 %99, %100
+  br i1 %101, label %81, label %102
+102:
+  %103 = load i64, ptr %6, align 8
+  %104 = load i64, ptr %1, align 8
+  %105 = shl nsw i64 %104, 3
+  %106 = load i64, ptr %21, align 8
+  %107 = load i64, ptr %22, align 8
+  %108 = load i64, ptr %23, align 8
+  %109 = load i64, ptr %24, align 8
+  %110 = load i64, ptr %25, align 8
+  %111 = load i64, ptr %26, align 8
+  %112 = load i64, ptr %27, align 8
+  %113 = load i64, ptr %28, align 8
+  %114 = load i64, ptr %7, align 8
+  %115 = icmp slt i64 %103, %114
+  %116 = icmp sgt i64 %111, 0
+  %117 = select i1 %115, i1 %116, i1 false
+  br i1 %117, label %118, label %398
+118:
+  %119 = inttoptr i64 %107 to ptr
+  %120 = add i64 %107, 8
+  %121 = inttoptr i64 %120 to ptr
+  %122 = add i64 %107, 16
+  %123 = inttoptr i64 %122 to ptr
+  %124 = add i64 %107, 24
+  %125 = inttoptr i64 %124 to ptr
+  %126 = inttoptr i64 %108 to ptr
+  %127 = inttoptr i64 %109 to ptr
+  br label %128
+128:
+  %129 = phi i64 [ %1924, %1922 ], [ %103, %118 ]
+  %130 = phi i64 [ %1923, %1922 ], [ 0, %118 ]
+  %131 = phi i64 [ %148, %1922 ], [ 0, %118 ]
+  %132 = phi i64 [ %150, %1922 ], [ 0, %118 ]
+  %133 = load i64, ptr %29, align 8
+  %134 = mul nsw i64 %129, %105
+  %135 = add nsw i64 %133, %134
+  %136 = mul nsw i64 %130, %105
+  %137 = add nsw i64 %136, %112
+  %138 = load i64, ptr %119, align 8
+  store i64 0, ptr %121, align 8
+  store i64 0, ptr %123, align 8
+  store i64 0, ptr %125, align 8
+  %139 = tail call i64 %126(i64 %135, i64 %137, i64 %106, i64 %110, i64 %107, i64 %109)
+  %140 = icmp sgt i64 %139, %106
+  br i1 %140, label %141, label %142
 141:
-  %142 = load i64, ptr %118, align 8
-  %143 = sub nsw i64 %142, %137
-  %144 = load i64, ptr %126, align 8
-  %145 = add nsw i64 %144, %138
-  %146 = add nsw i64 %145, %143
-  %147 = add nsw i64 %146, %130
-  %148 = add nsw i64 %131, 1
-  %149 = add i64 %148, %145
-  %150 = icmp eq i64 %145, 0
-  br i1 %150, label %159, label %151
-151:
-  %152 = load i64, ptr %120, align 8
-  %153 = load i64, ptr %122, align 8
-  %154 = or i64 %153, %152
-  %155 = icmp eq i64 %154, 0
-  br i1 %155, label %156, label %159
-156:
-  %157 = load i64, ptr %124, align 8
-  %158 = icmp sgt i64 %157, 1
-  br i1 %158, label %159, label %309
-159:
-  %160 = load i64, ptr %22, align 8
-  %161 = add i64 %160, 8
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = add i64 %160, 24
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = add i64 %160, 16
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load i64, ptr %168, align 8
-  %170 = icmp eq i64 %169, 0
-  br i1 %170, label %307, label %171
-171:
-  %172 = add nsw i64 %128, 1
-  br label %173
-173:
-  %174 = phi i64 [ %214, %212 ], [ 64, %171 ]
-  %175 = phi i64 [ %213, %212 ], [ %169, %171 ]
-  %176 = and i64 %175, 1
-  %177 = icmp eq i64 %176, 0
-  br i1 %177, label %212, label %178
-178:
-  %179 = load i64, ptr %30, align 8
-  %180 = shl i64 %174, 3
-  %181 = add i64 %179, %180
-  %182 = inttoptr i64 %181 to ptr
-  %183 = load i64, ptr %182, align 8
-  %184 = icmp slt i64 %183, 1
-  br i1 %184, label %210, label %185
-185:
-  %186 = add nsw i64 %183, -1
-  %187 = load i64, ptr %29, align 8
-  %188 = load i64, ptr %1, align 8
-  %189 = shl nsw i64 %188, 3
-  %190 = mul nsw i64 %189, %128
-  %191 = add nsw i64 %190, %187
-  %192 = mul nsw i64 %189, %186
-  %193 = add nsw i64 %192, %187
-  %194 = tail call i64 @llvm.smax.i64(i64 %188, i64 0)
-  br label %195
-195:
-  %196 = phi i64 [ 0, %185 ], [ %201, %200 ]
-  %197 = icmp eq i64 %196, %194
-  br i1 %197, label %211, label %200
-198:
-  %199 = icmp ult i64 %205, %208
-  br i1 %199, label %210, label %211
-200:
-  %201 = add nuw i64 %196, 1
-  %202 = shl i64 %196, 3
-  %203 = add i64 %191, %202
-  %204 = inttoptr i64 %203 to ptr
-  %205 = load i64, ptr %204, align 8
-  %206 = add i64 %193, %202
-  %207 = inttoptr i64 %206 to ptr
-  %208 = load i64, ptr %207, align 8
-  %209 = icmp eq i64 %205, %208
-  br i1 %209, label %195, label %198
-210:
-  store i64 %172, ptr %182, align 8
-  br label %211
+  store i64 %139, ptr %39, align 8
+  br label %398
+142:
+  %143 = load i64, ptr %119, align 8
+  %144 = sub nsw i64 %143, %138
+  %145 = load i64, ptr %127, align 8
+  %146 = add nsw i64 %145, %139
+  %147 = add nsw i64 %146, %144
+  %148 = add nsw i64 %147, %131
+  %149 = add nsw i64 %132, 1
+  %150 = add i64 %149, %146
+  %151 = icmp eq i64 %146, 0
+  br i1 %151, label %160, label %152
+152:
+  %153 = load i64, ptr %121, align 8
+  %154 = load i64, ptr %123, align 8
+  %155 = or i64 %154, %153
+  %156 = icmp eq i64 %155, 0
+  br i1 %156, label %157, label %160
+157:
+  %158 = load i64, ptr %125, align 8
+  %159 = icmp sgt i64 %158, 1
+  br i1 %159, label %160, label %310
+160:
+  %161 = load i64, ptr %22, align 8
+  %162 = add i64 %161, 8
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i64, ptr %163, align 8
+  %165 = add i64 %161, 24
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i64, ptr %166, align 8
+  %168 = add i64 %161, 16
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = icmp eq i64 %170, 0
+  br i1 %171, label %308, label %172
+172:
+  %173 = add nsw i64 %129, 1
+  br label %174
+174:
+  %175 = phi i64 [ %215, %213 ], [ 64, %172 ]
+  %176 = phi i64 [ %214, %213 ], [ %170, %172 ]
+  %177 = and i64 %176, 1
+  %178 = icmp eq i64 %177, 0
+  br i1 %178, label %213, label %179
+179:
+  %180 = load i64, ptr %30, align 8
+  %181 = shl i64 %175, 3
+  %182 = add i64 %180, %181
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i64, ptr %183, align 8
+  %185 = icmp slt i64 %184, 1
+  br i1 %185, label %211, label %186
+186:
+  %187 = add nsw i64 %184, -1
+  %188 = load i64, ptr %29, align 8
+  %189 = load i64, ptr %1, align 8
+  %190 = shl nsw i64 %189, 3
+  %191 = mul nsw i64 %190, %129
+  %192 = add nsw i64 %191, %188
+  %193 = mul nsw i64 %190, %187
+  %194 = add nsw i64 %193, %188
+  %195 = tail call i64 @llvm.smax.i64(i64 %189, i64 0)
+  br label %196
+196:
+  %197 = phi i64 [ 0, %186 ], [ %202, %201 ]
+  %198 = icmp eq i64 %197, %195
+  br i1 %198, label %212, label %201
+199:
+  %200 = icmp ult i64 %206, %209
+  br i1 %200, label %211, label %212
+201:
+  %202 = add nuw i64 %197, 1
+  %203 = shl i64 %197, 3
+  %204 = add i64 %192, %203
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load i64, ptr %205, align 8
+  %207 = add i64 %194, %203
+  %208 = inttoptr i64 %207 to ptr
+  %209 = load i64, ptr %208, align 8
+  %210 = icmp eq i64 %206, %209
+  br i1 %210, label %196, label %199
 211:
-  store i64 1, ptr %31, align 8
+  store i64 %173, ptr %183, align 8
   br label %212
 212:
-  %213 = ashr i64 %175, 1
-  %214 = add nuw nsw i64 %174, 1
-  %215 = icmp eq i64 %213, 0
-  br i1 %215, label %307, label %173
-216:
-  %217 = icmp slt i64 %163, 1048577
-  %218 = shl i64 %163, 3
-  %219 = add i64 %218, 1024
-  %220 = select i1 %217, i64 %219, i64 8389632
-  %221 = load i64, ptr %30, align 8
-  %222 = add i64 %221, %220
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load i64, ptr %223, align 8
-  %225 = icmp slt i64 %224, 1
-  br i1 %225, label %251, label %226
-226:
-  %227 = add nsw i64 %224, -1
-  %228 = load i64, ptr %29, align 8
-  %229 = load i64, ptr %1, align 8
-  %230 = shl nsw i64 %229, 3
-  %231 = mul nsw i64 %230, %128
-  %232 = add nsw i64 %231, %228
-  %233 = mul nsw i64 %230, %227
-  %234 = add nsw i64 %233, %228
-  %235 = tail call i64 @llvm.smax.i64(i64 %229, i64 0)
-  br label %236
-236:
-  %237 = phi i64 [ 0, %226 ], [ %242, %241 ]
-  %238 = icmp eq i64 %237, %235
-  br i1 %238, label %253, label %241
-239:
-  %240 = icmp ult i64 %246, %249
-  br i1 %240, label %251, label %253
-241:
-  %242 = add nuw i64 %237, 1
-  %243 = shl i64 %237, 3
-  %244 = add i64 %232, %243
-  %245 = inttoptr i64 %244 to ptr
-  %246 = load i64, ptr %245, align 8
-  %247 = add i64 %234, %243
-  %248 = inttoptr i64 %247 to ptr
-  %249 = load i64, ptr %248, align 8
-  %250 = icmp eq i64 %246, %249
-  br i1 %250, label %236, label %239
-251:
-  %252 = add nsw i64 %128, 1
-  store i64 %252, ptr %223, align 8
-  br label %253
-253:
   store i64 1, ptr %31, align 8
-  br label %309
+  br label %213
+213:
+  %214 = ashr i64 %176, 1
+  %215 = add nuw nsw i64 %175, 1
+  %216 = icmp eq i64 %214, 0
+  br i1 %216, label %308, label %174
+217:
+  %218 = icmp slt i64 %164, 1048577
+  %219 = shl i64 %164, 3
+  %220 = add i64 %219, 1024
+  %221 = select i1 %218, i64 %220, i64 8389632
+  %222 = load i64, ptr %30, align 8
+  %223 = add i64 %222, %221
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i64, ptr %224, align 8
+  %226 = icmp slt i64 %225, 1
+  br i1 %226, label %252, label %227
+227:
+  %228 = add nsw i64 %225, -1
+  %229 = load i64, ptr %29, align 8
+  %230 = load i64, ptr %1, align 8
+  %231 = shl nsw i64 %230, 3
+  %232 = mul nsw i64 %231, %129
+  %233 = add nsw i64 %232, %229
+  %234 = mul nsw i64 %231, %228
+  %235 = add nsw i64 %234, %229
+  %236 = tail call i64 @llvm.smax.i64(i64 %230, i64 0)
+  br label %237
+237:
+  %238 = phi i64 [ 0, %227 ], [ %243, %242 ]
+  %239 = icmp eq i64 %238, %236
+  br i1 %239, label %254, label %242
+240:
+  %241 = icmp ult i64 %247, %250
+  br i1 %241, label %252, label %254
+242:
+  %243 = add nuw i64 %238, 1
+  %244 = shl i64 %238, 3
+  %245 = add i64 %233, %244
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load i64, ptr %246, align 8
+  %248 = add i64 %235, %244
+  %249 = inttoptr i64 %248 to ptr
+  %250 = load i64, ptr %249, align 8
+  %251 = icmp eq i64 %247, %250
+  br i1 %251, label %237, label %240
+252:
+  %253 = add nsw i64 %129, 1
+  store i64 %253, ptr %224, align 8
+  br label %254
 254:
-  %255 = icmp eq i64 %166, 3
-  br i1 %255, label %256, label %265
-256:
-  %257 = load i64, ptr %33, align 8
-  %258 = load i64, ptr %25, align 8
-  %259 = shl i64 %257, 3
-  %260 = add i64 %259, -8
-  %261 = add i64 %260, %258
-  %262 = inttoptr i64 %261 to ptr
-  %263 = load i64, ptr %262, align 8
-  %264 = add nsw i64 %263, 1
-  store i64 %264, ptr %262, align 8
-  br label %309
-265:
-  %266 = load i64, ptr %32, align 8
-  %267 = icmp eq i64 %266, 0
-  br i1 %267, label %309, label %268
-268:
-  %269 = icmp eq i64 %166, 2
-  %270 = sub i64 0, %166
-  %271 = icmp eq i64 %146, %270
-  %272 = select i1 %269, i1 true, i1 %271
-  br i1 %272, label %273, label %309
-273:
-  %274 = load i64, ptr %30, align 8
-  %275 = add i64 %274, 1024
-  %276 = inttoptr i64 %275 to ptr
-  %277 = load i64, ptr %276, align 8
-  %278 = icmp slt i64 %277, 1
-  br i1 %278, label %304, label %279
-279:
-  %280 = add nsw i64 %277, -1
-  %281 = load i64, ptr %29, align 8
-  %282 = load i64, ptr %1, align 8
-  %283 = shl nsw i64 %282, 3
-  %284 = mul nsw i64 %283, %128
-  %285 = add nsw i64 %284, %281
-  %286 = mul nsw i64 %283, %280
-  %287 = add nsw i64 %286, %281
-  %288 = tail call i64 @llvm.smax.i64(i64 %282, i64 0)
-  br label %289
-289:
-  %290 = phi i64 [ 0, %279 ], [ %295, %294 ]
-  %291 = icmp eq i64 %290, %288
-  br i1 %291, label %306, label %294
-292:
-  %293 = icmp ult i64 %299, %302
-  br i1 %293, label %304, label %306
-294:
-  %295 = add nuw i64 %290, 1
-  %296 = shl i64 %290, 3
-  %297 = add i64 %285, %296
-  %298 = inttoptr i64 %297 to ptr
-  %299 = load i64, ptr %298, align 8
-  %300 = add i64 %287, %296
-  %301 = inttoptr i64 %300 to ptr
-  %302 = load i64, ptr %301, align 8
-  %303 = icmp eq i64 %299, %302
-  br i1 %303, label %289, label %292
-304:
-  %305 = add nsw i64 %128, 1
-  store i64 %305, ptr %276, align 8
-  br label %306
-306:
   store i64 1, ptr %31, align 8
-  br label %309
+  br label %310
+255:
+  %256 = icmp eq i64 %167, 3
+  br i1 %256, label %257, label %266
+257:
+  %258 = load i64, ptr %33, align 8
+  %259 = load i64, ptr %25, align 8
+  %260 = shl i64 %258, 3
+  %261 = add i64 %260, -8
+  %262 = add i64 %261, %259
+  %263 = inttoptr i64 %262 to ptr
+  %264 = load i64, ptr %263, align 8
+  %265 = add nsw i64 %264, 1
+  store i64 %265, ptr %263, align 8
+  br label %310
+266:
+  %267 = load i64, ptr %32, align 8
+  %268 = icmp eq i64 %267, 0
+  br i1 %268, label %310, label %269
+269:
+  %270 = icmp eq i64 %167, 2
+  %271 = sub i64 0, %167
+  %272 = icmp eq i64 %147, %271
+  %273 = select i1 %270, i1 true, i1 %272
+  br i1 %273, label %274, label %310
+274:
+  %275 = load i64, ptr %30, align 8
+  %276 = add i64 %275, 1024
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load i64, ptr %277, align 8
+  %279 = icmp slt i64 %278, 1
+  br i1 %279, label %305, label %280
+280:
+  %281 = add nsw i64 %278, -1
+  %282 = load i64, ptr %29, align 8
+  %283 = load i64, ptr %1, align 8
+  %284 = shl nsw i64 %283, 3
+  %285 = mul nsw i64 %284, %129
+  %286 = add nsw i64 %285, %282
+  %287 = mul nsw i64 %284, %281
+  %288 = add nsw i64 %287, %282
+  %289 = tail call i64 @llvm.smax.i64(i64 %283, i64 0)
+  br label %290
+290:
+  %291 = phi i64 [ 0, %280 ], [ %296, %295 ]
+  %292 = icmp eq i64 %291, %289
+  br i1 %292, label %307, label %295
+293:
+  %294 = icmp ult i64 %300, %303
+  br i1 %294, label %305, label %307
+295:
+  %296 = add nuw i64 %291, 1
+  %297 = shl i64 %291, 3
+  %298 = add i64 %286, %297
+  %299 = inttoptr i64 %298 to ptr
+  %300 = load i64, ptr %299, align 8
+  %301 = add i64 %288, %297
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 8
+  %304 = icmp eq i64 %300, %303
+  br i1 %304, label %290, label %293
+305:
+  %306 = add nsw i64 %129, 1
+  store i64 %306, ptr %277, align 8
+  br label %307
 307:
-  %308 = icmp eq i64 %163, 0
-  br i1 %308, label %254, label %216
-309:
-  %310 = load i64, ptr %34, align 8
-  %311 = icmp eq i64 %310, 0
-  br i1 %311, label %370, label %312
-312:
-  %313 = load i64, ptr %35, align 8
-  %314 = load i64, ptr %36, align 8
-  %315 = load i64, ptr %1, align 8
-  %316 = and i64 %315, 1
-  %317 = icmp eq i64 %316, 0
-  br i1 %317, label %324, label %318
-318:
-  %319 = shl i64 %315, 3
-  %320 = add i64 %134, -8
-  %321 = add i64 %320, %319
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i64, ptr %322, align 8
-  br label %324
-324:
-  %325 = phi i64 [ %323, %318 ], [ -7046029254386353131, %312 ]
-  %326 = icmp slt i64 %315, 2
-  br i1 %326, label %327, label %336
-327:
-  %328 = phi i64 [ %325, %336 ], [ %325, %324 ], [ %368, %346 ]
-  %329 = mul i64 %328, -2960836687051489901
-  %330 = lshr i64 %329, 49
-  %331 = and i64 %330, %314
-  %332 = shl i64 %315, 3
-  %333 = mul i64 %332, %331
-  %334 = add nsw i64 %333, %313
-  %335 = icmp sgt i64 %315, 3
-  br i1 %335, label %1676, label %1687
-336:
-  %337 = add nsw i64 %315, -1
-  %338 = and i64 %337, -9223372036854775807
-  %339 = icmp eq i64 %338, 1
-  %340 = lshr i64 %337, 1
-  %341 = zext i1 %339 to i64
-  %342 = add nuw nsw i64 %340, %341
-  %343 = icmp eq i64 %342, 0
-  br i1 %343, label %327, label %344
-344:
-  %345 = add i64 %134, 8
-  br label %346
-346:
-  %347 = phi i64 [ %325, %344 ], [ %368, %346 ]
-  %348 = phi i64 [ %342, %344 ], [ %350, %346 ]
-  %349 = phi i64 [ 0, %344 ], [ %351, %346 ]
-  %350 = add nsw i64 %348, -1
-  %351 = add nuw i64 %349, 2
-  %352 = shl i64 %349, 3
-  %353 = add i64 %352, %134
-  %354 = inttoptr i64 %353 to ptr
-  %355 = load i64, ptr %354, align 8
-  %356 = xor i64 %355, -2960836687051489901
-  %357 = add i64 %345, %352
-  %358 = inttoptr i64 %357 to ptr
-  %359 = load i64, ptr %358, align 8
-  %360 = add i64 %349, -7046029254386353131
-  %361 = xor i64 %359, %360
-  %362 = zext i64 %356 to i128
-  %363 = zext i64 %361 to i128
-  %364 = mul nuw i128 %363, %362
-  %365 = lshr i128 %364, 64
-  %366 = xor i128 %365, %364
-  %367 = trunc i128 %366 to i64
-  %368 = xor i64 %347, %367
-  %369 = icmp samesign ugt i64 %348, 1
-  br i1 %369, label %346, label %327
-370:
-  %371 = phi i64 [ %138, %309 ], [ 0, %1708 ], [ %1792, %1791 ], [ %1789, %1788 ]
-  %372 = trunc i64 %128 to i32
-  %373 = insertelement <24 x i32> poison, i32 %372, i64 0
-  %374 = shufflevector <24 x i32> %373, <24 x i32> poison, <24 x i32> zeroinitializer
-  %375 = shl i64 %129, 2
-  %376 = add i64 %375, %111
-  %377 = inttoptr i64 %376 to ptr
-  store <24 x i32> %374, ptr %377, align 4
-  %378 = add i64 %371, -24
-  %379 = icmp slt i64 %378, 1
-  br i1 %379, label %1918, label %380
-380:
-  %381 = urem i64 %378, 24
-  %382 = icmp ne i64 %381, 0
-  %383 = udiv i64 %378, 24
-  %384 = zext i1 %382 to i64
-  %385 = add nuw nsw i64 %383, %384
-  %386 = icmp eq i64 %385, 0
-  br i1 %386, label %1918, label %387
-387:
-  %388 = phi i64 [ %390, %387 ], [ %385, %380 ]
-  %389 = phi i64 [ %391, %387 ], [ 24, %380 ]
-  %390 = add nsw i64 %388, -1
-  %391 = add i64 %389, 24
-  %392 = add nsw i64 %389, %129
-  %393 = shl i64 %392, 2
-  %394 = add i64 %393, %111
-  %395 = inttoptr i64 %394 to ptr
-  store <24 x i32> %374, ptr %395, align 4
-  %396 = icmp samesign ugt i64 %388, 1
-  br i1 %396, label %387, label %1918
-397:
-  %398 = phi i64 [ %128, %140 ], [ %112, %101 ], [ %1920, %1918 ]
-  %399 = phi i64 [ 4, %140 ], [ 0, %101 ], [ 0, %1918 ]
-  %400 = phi i64 [ %129, %140 ], [ 0, %101 ], [ %1919, %1918 ]
-  %401 = phi i64 [ %130, %140 ], [ 0, %101 ], [ %147, %1918 ]
-  %402 = phi i64 [ %131, %140 ], [ 0, %101 ], [ %149, %1918 ]
-  %403 = load i64, ptr %37, align 8
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i64, ptr %404, align 8
-  %406 = icmp eq i64 %405, 0
-  br i1 %406, label %408, label %407
-407:
-  store i64 0, ptr %40, align 8
-  br label %1931
+  store i64 1, ptr %31, align 8
+  br label %310
+308:
+  %309 = icmp eq i64 %164, 0
+  br i1 %309, label %255, label %217
+310:
+  %311 = load i64, ptr %34, align 8
+  %312 = icmp eq i64 %311, 0
+  br i1 %312, label %371, label %313
+313:
+  %314 = load i64, ptr %35, align 8
+  %315 = load i64, ptr %36, align 8
+  %316 = load i64, ptr %1, align 8
+  %317 = and i64 %316, 1
+  %318 = icmp eq i64 %317, 0
+  br i1 %318, label %325, label %319
+319:
+  %320 = shl i64 %316, 3
+  %321 = add i64 %135, -8
+  %322 = add i64 %321, %320
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i64, ptr %323, align 8
+  br label %325
+325:
+  %326 = phi i64 [ %324, %319 ], [ -7046029254386353131, %313 ]
+  %327 = icmp slt i64 %316, 2
+  br i1 %327, label %328, label %337
+328:
+  %329 = phi i64 [ %326, %337 ], [ %326, %325 ], [ %369, %347 ]
+  %330 = mul i64 %329, -2960836687051489901
+  %331 = lshr i64 %330, 49
+  %332 = and i64 %331, %315
+  %333 = shl i64 %316, 3
+  %334 = mul i64 %333, %332
+  %335 = add nsw i64 %334, %314
+  %336 = icmp sgt i64 %316, 3
+  br i1 %336, label %1680, label %1691
+337:
+  %338 = add nsw i64 %316, -1
+  %339 = and i64 %338, -9223372036854775807
+  %340 = icmp eq i64 %339, 1
+  %341 = lshr i64 %338, 1
+  %342 = zext i1 %340 to i64
+  %343 = add nuw nsw i64 %341, %342
+  %344 = icmp eq i64 %343, 0
+  br i1 %344, label %328, label %345
+345:
+  %346 = add i64 %135, 8
+  br label %347
+347:
+  %348 = phi i64 [ %326, %345 ], [ %369, %347 ]
+  %349 = phi i64 [ %343, %345 ], [ %351, %347 ]
+  %350 = phi i64 [ 0, %345 ], [ %352, %347 ]
+  %351 = add nsw i64 %349, -1
+  %352 = add nuw i64 %350, 2
+  %353 = shl i64 %350, 3
+  %354 = add i64 %353, %135
+  %355 = inttoptr i64 %354 to ptr
+  %356 = load i64, ptr %355, align 8
+  %357 = xor i64 %356, -2960836687051489901
+  %358 = add i64 %346, %353
+  %359 = inttoptr i64 %358 to ptr
+  %360 = load i64, ptr %359, align 8
+  %361 = add i64 %350, -7046029254386353131
+  %362 = xor i64 %360, %361
+  %363 = zext i64 %357 to i128
+  %364 = zext i64 %362 to i128
+  %365 = mul nuw i128 %364, %363
+  %366 = lshr i128 %365, 64
+  %367 = xor i128 %366, %365
+  %368 = trunc i128 %367 to i64
+  %369 = xor i64 %348, %368
+  %370 = icmp samesign ugt i64 %349, 1
+  br i1 %370, label %347, label %328
+371:
+  %372 = phi i64 [ %139, %310 ], [ 0, %1712 ], [ %1796, %1795 ], [ %1793, %1792 ]
+  %373 = trunc i64 %129 to i32
+  %374 = insertelement <24 x i32> poison, i32 %373, i64 0
+  %375 = shufflevector <24 x i32> %374, <24 x i32> poison, <24 x i32> zeroinitializer
+  %376 = shl i64 %130, 2
+  %377 = add i64 %376, %113
+  %378 = inttoptr i64 %377 to ptr
+  store <24 x i32> %375, ptr %378, align 4
+  %379 = add i64 %372, -24
+  %380 = icmp slt i64 %379, 1
+  br i1 %380, label %1922, label %381
+381:
+  %382 = urem i64 %379, 24
+  %383 = icmp ne i64 %382, 0
+  %384 = udiv i64 %379, 24
+  %385 = zext i1 %383 to i64
+  %386 = add nuw nsw i64 %384, %385
+  %387 = icmp eq i64 %386, 0
+  br i1 %387, label %1922, label %388
+388:
+  %389 = phi i64 [ %391, %388 ], [ %386, %381 ]
+  %390 = phi i64 [ %392, %388 ], [ 24, %381 ]
+  %391 = add nsw i64 %389, -1
+  %392 = add i64 %390, 24
+  %393 = add nsw i64 %390, %130
+  %394 = shl i64 %393, 2
+  %395 = add i64 %394, %113
+  %396 = inttoptr i64 %395 to ptr
+  store <24 x i32> %375, ptr %396, align 4
+  %397 = icmp samesign ugt i64 %389, 1
+  br i1 %397, label %388, label %1922
+398:
+  %399 = phi i64 [ %129, %141 ], [ %103, %102 ], [ %1924, %1922 ]
+  %400 = phi i64 [ 4, %141 ], [ 0, %102 ], [ 0, %1922 ]
+  %401 = phi i64 [ %130, %141 ], [ 0, %102 ], [ %1923, %1922 ]
+  %402 = phi i64 [ %131, %141 ], [ 0, %102 ], [ %148, %1922 ]
+  %403 = phi i64 [ %132, %141 ], [ 0, %102 ], [ %150, %1922 ]
+  %404 = load i64, ptr %37, align 8
+  %405 = inttoptr i64 %404 to ptr
+  %406 = load i64, ptr %405, align 8
+  %407 = icmp eq i64 %406, 0
+  br i1 %407, label %409, label %408
 408:
-  %409 = load i64, ptr %41, align 8
+  store i64 0, ptr %40, align 8
+  br label %1935
+409:
   %410 = load i64, ptr %1, align 8
-  %411 = icmp slt i64 %409, %410
-  %412 = icmp sgt i64 %410, 4
-  %413 = or i1 %411, %412
-  br i1 %413, label %414, label %646
-414:
-  %415 = load i64, ptr %43, align 8
-  %416 = load i64, ptr %46, align 8
-  %417 = load i64, ptr %47, align 8
-  %418 = icmp sgt i64 %409, 4
-  %419 = add i64 %409, -5
-  %420 = icmp ult i64 %419, 8
-  %421 = icmp slt i64 %400, 1
-  br i1 %420, label %422, label %428
-422:
-  br i1 %421, label %1670, label %423
-423:
-  %424 = add nsw i64 %409, -4
-  %425 = shl nuw nsw i64 %424, 2
-  %426 = and i64 %425, 9223372036854775800
-  %427 = shl nuw nsw i64 %424, 3
-  br label %577
-428:
-  br i1 %421, label %1670, label %429
-429:
-  %430 = add nsw i64 %409, -1
-  %431 = icmp slt i64 %409, 2
-  %432 = and i64 %430, -9223372036854775807
-  %433 = icmp eq i64 %432, 1
-  %434 = icmp ugt i64 %430, 1
-  %435 = zext i1 %434 to i64
-  %436 = zext i1 %433 to i64
-  %437 = add nuw nsw i64 %436, %435
-  %438 = and i64 %409, 1
-  %439 = icmp eq i64 %438, 0
-  %440 = shl i64 %430, 3
-  %441 = tail call i64 @llvm.usub.sat.i64(i64 %409, i64 12)
-  %442 = icmp sgt i64 %441, 0
-  %443 = shl nsw i64 %441, 3
-  %444 = sub nsw i64 %409, %441
-  %445 = shl i64 %444, 2
-  %446 = and i64 %445, -8
-  %447 = add i64 %446, -16
-  %448 = shl i64 %409, 3
-  %449 = add i64 %448, -32
-  %450 = icmp eq i64 %437, 0
-  %451 = select i1 %431, i1 true, i1 %450
-  br label %622
-452:
-  br i1 %442, label %453, label %495
-453:
-  %454 = phi i64 [ %493, %453 ], [ 0, %452 ]
-  %455 = phi i64 [ %492, %453 ], [ -7046029254386353131, %452 ]
-  %456 = shl nsw i64 %454, 3
-  %457 = add nsw i64 %456, %627
-  %458 = inttoptr i64 %457 to ptr
-  %459 = load <8 x i32>, ptr %458, align 8
-  %460 = add i64 %457, 32
-  %461 = inttoptr i64 %460 to ptr
-  %462 = load <8 x i32>, ptr %461, align 8
-  %463 = add i64 %457, 64
-  %464 = inttoptr i64 %463 to ptr
-  %465 = load <8 x i32>, ptr %464, align 8
-  %466 = add <8 x i32> %459, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %467 = bitcast <8 x i32> %466 to <4 x i64>
-  %468 = bitcast <8 x i32> %466 to <4 x i64>
-  %469 = and <4 x i64> %468, splat (i64 4294967295)
-  %470 = lshr <4 x i64> %467, splat (i64 32)
-  %471 = mul nuw <4 x i64> %469, %470
-  %472 = add <8 x i32> %462, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %473 = bitcast <8 x i32> %472 to <4 x i64>
-  %474 = bitcast <8 x i32> %472 to <4 x i64>
-  %475 = and <4 x i64> %474, splat (i64 4294967295)
-  %476 = lshr <4 x i64> %473, splat (i64 32)
-  %477 = mul nuw <4 x i64> %475, %476
-  %478 = add <8 x i32> %465, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %479 = bitcast <8 x i32> %478 to <4 x i64>
-  %480 = bitcast <8 x i32> %478 to <4 x i64>
-  %481 = and <4 x i64> %480, splat (i64 4294967295)
-  %482 = lshr <4 x i64> %479, splat (i64 32)
-  %483 = mul nuw <4 x i64> %481, %482
-  %484 = add <4 x i64> %477, %471
-  %485 = add <4 x i64> %484, %483
-  %486 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %485)
-  %487 = xor i64 %486, %455
-  %488 = zext i64 %487 to i128
-  %489 = mul nuw i128 %488, 15485907386658061715
-  %490 = lshr i128 %489, 64
-  %491 = xor i128 %490, %489
-  %492 = trunc i128 %491 to i64
-  %493 = add nuw nsw i64 %454, 12
-  %494 = icmp slt i64 %493, %441
-  br i1 %494, label %453, label %495
-495:
-  %496 = phi i64 [ -7046029254386353131, %452 ], [ %492, %453 ]
-  %497 = add nsw i64 %627, %443
-  %498 = inttoptr i64 %497 to ptr
-  %499 = load <8 x i32>, ptr %498, align 8
-  %500 = add i64 %447, %497
-  %501 = inttoptr i64 %500 to ptr
-  %502 = load <8 x i32>, ptr %501, align 8
-  %503 = add i64 %449, %627
-  %504 = inttoptr i64 %503 to ptr
-  %505 = load <8 x i32>, ptr %504, align 8
-  %506 = add <8 x i32> %499, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %507 = bitcast <8 x i32> %506 to <4 x i64>
-  %508 = bitcast <8 x i32> %506 to <4 x i64>
-  %509 = and <4 x i64> %508, splat (i64 4294967295)
-  %510 = lshr <4 x i64> %507, splat (i64 32)
-  %511 = mul nuw <4 x i64> %509, %510
-  %512 = add <8 x i32> %502, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %513 = bitcast <8 x i32> %512 to <4 x i64>
-  %514 = bitcast <8 x i32> %512 to <4 x i64>
-  %515 = and <4 x i64> %514, splat (i64 4294967295)
-  %516 = lshr <4 x i64> %513, splat (i64 32)
-  %517 = mul nuw <4 x i64> %515, %516
-  %518 = add <8 x i32> %505, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %519 = bitcast <8 x i32> %518 to <4 x i64>
-  %520 = bitcast <8 x i32> %518 to <4 x i64>
-  %521 = and <4 x i64> %520, splat (i64 4294967295)
-  %522 = lshr <4 x i64> %519, splat (i64 32)
-  %523 = mul nuw <4 x i64> %521, %522
-  %524 = add <4 x i64> %517, %511
-  %525 = add <4 x i64> %524, %523
-  %526 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %525)
-  %527 = xor i64 %526, %496
-  %528 = zext i64 %527 to i128
-  %529 = mul nuw i128 %528, 15485907386658061715
-  %530 = lshr i128 %529, 64
-  %531 = xor i128 %530, %529
-  %532 = trunc i128 %531 to i64
-  br label %628
-533:
-  br i1 %451, label %534, label %551
-534:
-  %535 = phi i64 [ -7046029254386353131, %533 ], [ %573, %553 ]
-  br i1 %439, label %541, label %536
-536:
-  %537 = add i64 %627, %440
-  %538 = inttoptr i64 %537 to ptr
-  %539 = load i64, ptr %538, align 8
-  %540 = xor i64 %539, %535
-  br label %541
-541:
-  %542 = phi i64 [ %540, %536 ], [ %535, %534 ]
-  %543 = lshr i64 %542, 32
-  %544 = xor i64 %543, %542
-  %545 = mul i64 %544, -2960836687051489901
-  %546 = lshr i64 %545, 32
-  %547 = xor i64 %546, %545
-  %548 = mul i64 %547, -2960836687051489901
-  %549 = lshr i64 %548, 32
-  %550 = xor i64 %549, %548
-  br label %628
-551:
-  %552 = add i64 %627, 8
-  br label %553
-553:
-  %554 = phi i64 [ -7046029254386353131, %551 ], [ %573, %553 ]
-  %555 = phi i64 [ 0, %551 ], [ %558, %553 ]
-  %556 = phi i64 [ %437, %551 ], [ %557, %553 ]
-  %557 = add nsw i64 %556, -1
-  %558 = add nuw nsw i64 %555, 2
-  %559 = shl i64 %555, 3
-  %560 = add i64 %559, %627
-  %561 = inttoptr i64 %560 to ptr
-  %562 = load i64, ptr %561, align 8
-  %563 = xor i64 %562, -2960836687051489901
-  %564 = add i64 %552, %559
+  %411 = load i64, ptr %41, align 8
+  %412 = icmp slt i64 %411, %410
+  %413 = icmp sgt i64 %410, 4
+  %414 = or i1 %413, %412
+  br i1 %414, label %418, label %415
+415:
+  %416 = load i64, ptr %42, align 8
+  %417 = icmp eq i64 %416, 0
+  br i1 %417, label %650, label %418
+418:
+  %419 = load i64, ptr %44, align 8
+  %420 = load i64, ptr %47, align 8
+  %421 = load i64, ptr %48, align 8
+  %422 = icmp sgt i64 %411, 4
+  %423 = add i64 %411, -5
+  %424 = icmp ult i64 %423, 8
+  %425 = icmp slt i64 %401, 1
+  br i1 %424, label %426, label %432
+426:
+  br i1 %425, label %1674, label %427
+427:
+  %428 = add nsw i64 %411, -4
+  %429 = shl nuw nsw i64 %428, 2
+  %430 = and i64 %429, 9223372036854775800
+  %431 = shl nuw nsw i64 %428, 3
+  br label %581
+432:
+  br i1 %425, label %1674, label %433
+433:
+  %434 = add nsw i64 %411, -1
+  %435 = icmp slt i64 %411, 2
+  %436 = and i64 %434, -9223372036854775807
+  %437 = icmp eq i64 %436, 1
+  %438 = icmp ugt i64 %434, 1
+  %439 = zext i1 %438 to i64
+  %440 = zext i1 %437 to i64
+  %441 = add nuw nsw i64 %440, %439
+  %442 = and i64 %411, 1
+  %443 = icmp eq i64 %442, 0
+  %444 = shl i64 %434, 3
+  %445 = tail call i64 @llvm.usub.sat.i64(i64 %411, i64 12)
+  %446 = icmp sgt i64 %445, 0
+  %447 = shl nsw i64 %445, 3
+  %448 = sub nsw i64 %411, %445
+  %449 = shl i64 %448, 2
+  %450 = and i64 %449, -8
+  %451 = add i64 %450, -16
+  %452 = shl i64 %411, 3
+  %453 = add i64 %452, -32
+  %454 = icmp eq i64 %441, 0
+  %455 = select i1 %435, i1 true, i1 %454
+  br label %626
+456:
+  br i1 %446, label %457, label %499
+457:
+  %458 = phi i64 [ %497, %457 ], [ 0, %456 ]
+  %459 = phi i64 [ %496, %457 ], [ -7046029254386353131, %456 ]
+  %460 = shl nsw i64 %458, 3
+  %461 = add nsw i64 %460, %631
+  %462 = inttoptr i64 %461 to ptr
+  %463 = load <8 x i32>, ptr %462, align 8
+  %464 = add i64 %461, 32
+  %465 = inttoptr i64 %464 to ptr
+  %466 = load <8 x i32>, ptr %465, align 8
+  %467 = add i64 %461, 64
+  %468 = inttoptr i64 %467 to ptr
+  %469 = load <8 x i32>, ptr %468, align 8
+  %470 = add <8 x i32> %463, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %471 = bitcast <8 x i32> %470 to <4 x i64>
+  %472 = bitcast <8 x i32> %470 to <4 x i64>
+  %473 = and <4 x i64> %472, splat (i64 4294967295)
+  %474 = lshr <4 x i64> %471, splat (i64 32)
+  %475 = mul nuw <4 x i64> %473, %474
+  %476 = add <8 x i32> %466, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %477 = bitcast <8 x i32> %476 to <4 x i64>
+  %478 = bitcast <8 x i32> %476 to <4 x i64>
+  %479 = and <4 x i64> %478, splat (i64 4294967295)
+  %480 = lshr <4 x i64> %477, splat (i64 32)
+  %481 = mul nuw <4 x i64> %479, %480
+  %482 = add <8 x i32> %469, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %483 = bitcast <8 x i32> %482 to <4 x i64>
+  %484 = bitcast <8 x i32> %482 to <4 x i64>
+  %485 = and <4 x i64> %484, splat (i64 4294967295)
+  %486 = lshr <4 x i64> %483, splat (i64 32)
+  %487 = mul nuw <4 x i64> %485, %486
+  %488 = add <4 x i64> %481, %475
+  %489 = add <4 x i64> %488, %487
+  %490 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %489)
+  %491 = xor i64 %490, %459
+  %492 = zext i64 %491 to i128
+  %493 = mul nuw i128 %492, 15485907386658061715
+  %494 = lshr i128 %493, 64
+  %495 = xor i128 %494, %493
+  %496 = trunc i128 %495 to i64
+  %497 = add nuw nsw i64 %458, 12
+  %498 = icmp slt i64 %497, %445
+  br i1 %498, label %457, label %499
+499:
+  %500 = phi i64 [ -7046029254386353131, %456 ], [ %496, %457 ]
+  %501 = add nsw i64 %631, %447
+  %502 = inttoptr i64 %501 to ptr
+  %503 = load <8 x i32>, ptr %502, align 8
+  %504 = add i64 %451, %501
+  %505 = inttoptr i64 %504 to ptr
+  %506 = load <8 x i32>, ptr %505, align 8
+  %507 = add i64 %453, %631
+  %508 = inttoptr i64 %507 to ptr
+  %509 = load <8 x i32>, ptr %508, align 8
+  %510 = add <8 x i32> %503, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %511 = bitcast <8 x i32> %510 to <4 x i64>
+  %512 = bitcast <8 x i32> %510 to <4 x i64>
+  %513 = and <4 x i64> %512, splat (i64 4294967295)
+  %514 = lshr <4 x i64> %511, splat (i64 32)
+  %515 = mul nuw <4 x i64> %513, %514
+  %516 = add <8 x i32> %506, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %517 = bitcast <8 x i32> %516 to <4 x i64>
+  %518 = bitcast <8 x i32> %516 to <4 x i64>
+  %519 = and <4 x i64> %518, splat (i64 4294967295)
+  %520 = lshr <4 x i64> %517, splat (i64 32)
+  %521 = mul nuw <4 x i64> %519, %520
+  %522 = add <8 x i32> %509, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %523 = bitcast <8 x i32> %522 to <4 x i64>
+  %524 = bitcast <8 x i32> %522 to <4 x i64>
+  %525 = and <4 x i64> %524, splat (i64 4294967295)
+  %526 = lshr <4 x i64> %523, splat (i64 32)
+  %527 = mul nuw <4 x i64> %525, %526
+  %528 = add <4 x i64> %521, %515
+  %529 = add <4 x i64> %528, %527
+  %530 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %529)
+  %531 = xor i64 %530, %500
+  %532 = zext i64 %531 to i128
+  %533 = mul nuw i128 %532, 15485907386658061715
+  %534 = lshr i128 %533, 64
+  %535 = xor i128 %534, %533
+  %536 = trunc i128 %535 to i64
+  br label %632
+537:
+  br i1 %455, label %538, label %555
+538:
+  %539 = phi i64 [ -7046029254386353131, %537 ], [ %577, %557 ]
+  br i1 %443, label %545, label %540
+540:
+  %541 = add i64 %631, %444
+  %542 = inttoptr i64 %541 to ptr
+  %543 = load i64, ptr %542, align 8
+  %544 = xor i64 %543, %539
+  br label %545
+545:
+  %546 = phi i64 [ %544, %540 ], [ %539, %538 ]
+  %547 = lshr i64 %546, 32
+  %548 = xor i64 %547, %546
+  %549 = mul i64 %548, -2960836687051489901
+  %550 = lshr i64 %549, 32
+  %551 = xor i64 %550, %549
+  %552 = mul i64 %551, -2960836687051489901
+  %553 = lshr i64 %552, 32
+  %554 = xor i64 %553, %552
+  br label %632
+555:
+  %556 = add i64 %631, 8
+  br label %557
+557:
+  %558 = phi i64 [ -7046029254386353131, %555 ], [ %577, %557 ]
+  %559 = phi i64 [ 0, %555 ], [ %562, %557 ]
+  %560 = phi i64 [ %441, %555 ], [ %561, %557 ]
+  %561 = add nsw i64 %560, -1
+  %562 = add nuw nsw i64 %559, 2
+  %563 = shl i64 %559, 3
+  %564 = add i64 %563, %631
   %565 = inttoptr i64 %564 to ptr
   %566 = load i64, ptr %565, align 8
-  %567 = xor i64 %566, %554
-  %568 = zext i64 %563 to i128
-  %569 = zext i64 %567 to i128
-  %570 = mul nuw i128 %569, %568
-  %571 = lshr i128 %570, 64
-  %572 = xor i128 %571, %570
-  %573 = trunc i128 %572 to i64
-  %574 = icmp sgt i64 %556, 1
-  br i1 %574, label %553, label %534
-575:
-  %576 = sub nsw i64 64, %417
-  br label %634
-577:
-  %578 = phi i64 [ 0, %423 ], [ %579, %577 ]
-  %579 = add nuw nsw i64 %578, 1
-  %580 = shl i64 %578, 3
-  %581 = mul nsw i64 %580, %410
-  %582 = add nsw i64 %581, %110
-  %583 = inttoptr i64 %582 to ptr
-  %584 = load <8 x i32>, ptr %583, align 8
-  %585 = add i64 %582, %426
-  %586 = inttoptr i64 %585 to ptr
-  %587 = load <8 x i32>, ptr %586, align 8
-  %588 = add i64 %582, %427
-  %589 = inttoptr i64 %588 to ptr
-  %590 = load <8 x i32>, ptr %589, align 8
-  %591 = add <8 x i32> %584, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %592 = bitcast <8 x i32> %591 to <4 x i64>
-  %593 = bitcast <8 x i32> %591 to <4 x i64>
-  %594 = and <4 x i64> %593, splat (i64 4294967295)
-  %595 = lshr <4 x i64> %592, splat (i64 32)
-  %596 = mul nuw <4 x i64> %594, %595
-  %597 = add <8 x i32> %587, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %598 = bitcast <8 x i32> %597 to <4 x i64>
-  %599 = bitcast <8 x i32> %597 to <4 x i64>
-  %600 = and <4 x i64> %599, splat (i64 4294967295)
-  %601 = lshr <4 x i64> %598, splat (i64 32)
-  %602 = mul nuw <4 x i64> %600, %601
-  %603 = add <8 x i32> %590, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %604 = bitcast <8 x i32> %603 to <4 x i64>
-  %605 = bitcast <8 x i32> %603 to <4 x i64>
-  %606 = and <4 x i64> %605, splat (i64 4294967295)
-  %607 = lshr <4 x i64> %604, splat (i64 32)
-  %608 = mul nuw <4 x i64> %606, %607
-  %609 = add <4 x i64> %602, %596
-  %610 = add <4 x i64> %609, %608
-  %611 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %610)
-  %612 = xor i64 %611, -7046029254386353131
-  %613 = zext i64 %612 to i128
-  %614 = mul nuw i128 %613, 15485907386658061715
-  %615 = lshr i128 %614, 64
-  %616 = xor i128 %615, %614
-  %617 = trunc i128 %616 to i64
-  %618 = or i64 %617, 4294967296
-  %619 = add i64 %580, %415
-  %620 = inttoptr i64 %619 to ptr
-  store i64 %618, ptr %620, align 8
-  %621 = icmp eq i64 %579, %400
-  br i1 %621, label %575, label %577
-622:
-  %623 = phi i64 [ 0, %429 ], [ %624, %628 ]
-  %624 = add nuw nsw i64 %623, 1
-  %625 = shl i64 %623, 3
-  %626 = mul nsw i64 %625, %410
-  %627 = add nsw i64 %626, %110
-  br i1 %418, label %452, label %533
-628:
-  %629 = phi i64 [ %532, %495 ], [ %550, %541 ]
-  %630 = or i64 %629, 4294967296
-  %631 = add i64 %625, %415
-  %632 = inttoptr i64 %631 to ptr
-  store i64 %630, ptr %632, align 8
-  %633 = icmp eq i64 %624, %400
-  br i1 %633, label %575, label %622
-634:
-  %635 = phi i64 [ 0, %575 ], [ %636, %634 ]
-  %636 = add nuw nsw i64 %635, 1
-  %637 = shl i64 %635, 3
-  %638 = add i64 %637, %415
-  %639 = inttoptr i64 %638 to ptr
-  %640 = load i64, ptr %639, align 8
-  %641 = lshr i64 %640, %576
-  %642 = shl nsw i64 %641, 6
-  %643 = add nsw i64 %642, %416
-  %644 = inttoptr i64 %643 to ptr
-  tail call void @llvm.prefetch.p0(ptr %644, i32 0, i32 3, i32 1)
-  %645 = icmp eq i64 %636, %400
-  br i1 %645, label %1670, label %634
-646:
-  %647 = load i64, ptr %42, align 8
-  %648 = icmp eq i64 %106, %647
-  br i1 %648, label %653, label %649
-649:
-  %650 = load i64, ptr %34, align 8
-  %651 = icmp eq i64 %650, 0
-  %652 = select i1 %651, i64 %398, i64 %112
-  br label %653
+  %567 = xor i64 %566, -2960836687051489901
+  %568 = add i64 %556, %563
+  %569 = inttoptr i64 %568 to ptr
+  %570 = load i64, ptr %569, align 8
+  %571 = xor i64 %570, %558
+  %572 = zext i64 %567 to i128
+  %573 = zext i64 %571 to i128
+  %574 = mul nuw i128 %573, %572
+  %575 = lshr i128 %574, 64
+  %576 = xor i128 %575, %574
+  %577 = trunc i128 %576 to i64
+  %578 = icmp sgt i64 %560, 1
+  br i1 %578, label %557, label %538
+579:
+  %580 = sub nsw i64 64, %421
+  br label %638
+581:
+  %582 = phi i64 [ 0, %427 ], [ %583, %581 ]
+  %583 = add nuw nsw i64 %582, 1
+  %584 = shl i64 %582, 3
+  %585 = mul nsw i64 %584, %410
+  %586 = add nsw i64 %585, %112
+  %587 = inttoptr i64 %586 to ptr
+  %588 = load <8 x i32>, ptr %587, align 8
+  %589 = add i64 %586, %430
+  %590 = inttoptr i64 %589 to ptr
+  %591 = load <8 x i32>, ptr %590, align 8
+  %592 = add i64 %586, %431
+  %593 = inttoptr i64 %592 to ptr
+  %594 = load <8 x i32>, ptr %593, align 8
+  %595 = add <8 x i32> %588, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %596 = bitcast <8 x i32> %595 to <4 x i64>
+  %597 = bitcast <8 x i32> %595 to <4 x i64>
+  %598 = and <4 x i64> %597, splat (i64 4294967295)
+  %599 = lshr <4 x i64> %596, splat (i64 32)
+  %600 = mul nuw <4 x i64> %598, %599
+  %601 = add <8 x i32> %591, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %602 = bitcast <8 x i32> %601 to <4 x i64>
+  %603 = bitcast <8 x i32> %601 to <4 x i64>
+  %604 = and <4 x i64> %603, splat (i64 4294967295)
+  %605 = lshr <4 x i64> %602, splat (i64 32)
+  %606 = mul nuw <4 x i64> %604, %605
+  %607 = add <8 x i32> %594, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %608 = bitcast <8 x i32> %607 to <4 x i64>
+  %609 = bitcast <8 x i32> %607 to <4 x i64>
+  %610 = and <4 x i64> %609, splat (i64 4294967295)
+  %611 = lshr <4 x i64> %608, splat (i64 32)
+  %612 = mul nuw <4 x i64> %610, %611
+  %613 = add <4 x i64> %606, %600
+  %614 = add <4 x i64> %613, %612
+  %615 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %614)
+  %616 = xor i64 %615, -7046029254386353131
+  %617 = zext i64 %616 to i128
+  %618 = mul nuw i128 %617, 15485907386658061715
+  %619 = lshr i128 %618, 64
+  %620 = xor i128 %619, %618
+  %621 = trunc i128 %620 to i64
+  %622 = or i64 %621, 4294967296
+  %623 = add i64 %584, %419
+  %624 = inttoptr i64 %623 to ptr
+  store i64 %622, ptr %624, align 8
+  %625 = icmp eq i64 %583, %401
+  br i1 %625, label %579, label %581
+626:
+  %627 = phi i64 [ 0, %433 ], [ %628, %632 ]
+  %628 = add nuw nsw i64 %627, 1
+  %629 = shl i64 %627, 3
+  %630 = mul nsw i64 %629, %410
+  %631 = add nsw i64 %630, %112
+  br i1 %422, label %456, label %537
+632:
+  %633 = phi i64 [ %536, %499 ], [ %554, %545 ]
+  %634 = or i64 %633, 4294967296
+  %635 = add i64 %629, %419
+  %636 = inttoptr i64 %635 to ptr
+  store i64 %634, ptr %636, align 8
+  %637 = icmp eq i64 %628, %401
+  br i1 %637, label %579, label %626
+638:
+  %639 = phi i64 [ 0, %579 ], [ %640, %638 ]
+  %640 = add nuw nsw i64 %639, 1
+  %641 = shl i64 %639, 3
+  %642 = add i64 %641, %419
+  %643 = inttoptr i64 %642 to ptr
+  %644 = load i64, ptr %643, align 8
+  %645 = lshr i64 %644, %580
+  %646 = shl nsw i64 %645, 6
+  %647 = add nsw i64 %646, %420
+  %648 = inttoptr i64 %647 to ptr
+  tail call void @llvm.prefetch.p0(ptr %648, i32 0, i32 3, i32 1)
+  %649 = icmp eq i64 %640, %401
+  br i1 %649, label %1674, label %638
+650:
+  %651 = load i64, ptr %43, align 8
+  %652 = icmp eq i64 %108, %651
+  br i1 %652, label %657, label %653
 653:
-  %654 = phi i64 [ %112, %646 ], [ %652, %649 ]
-  %655 = load i64, ptr %43, align 8
-  %656 = load i64, ptr %44, align 8
-  %657 = load i64, ptr %45, align 8
-  %658 = load i64, ptr %36, align 8
-  switch i64 %410, label %1334 [
-    i64 1, label %659
-    i64 2, label %782
-    i64 3, label %945
-    i64 4, label %1134
-  ]
-659:
-  %660 = load i64, ptr %29, align 8
+  %654 = load i64, ptr %34, align 8
+  %655 = icmp eq i64 %654, 0
+  %656 = select i1 %655, i64 %399, i64 %103
+  br label %657
+657:
+  %658 = phi i64 [ %103, %650 ], [ %656, %653 ]
+  %659 = load i64, ptr %44, align 8
+  %660 = load i64, ptr %45, align 8
   %661 = load i64, ptr %46, align 8
-  %662 = load i64, ptr %47, align 8
-  %663 = sub i64 %398, %654
-  %664 = icmp slt i64 %663, 1
-  br i1 %664, label %665, label %712
-665:
-  %666 = icmp sgt i64 %400, 0
-  br i1 %666, label %728, label %1670
-667:
-  %668 = icmp eq i64 %780, 0
-  br i1 %668, label %709, label %669
+  %662 = load i64, ptr %36, align 8
+  switch i64 %410, label %1338 [
+    i64 1, label %663
+    i64 2, label %786
+    i64 3, label %949
+    i64 4, label %1138
+  ]
+663:
+  %664 = load i64, ptr %29, align 8
+  %665 = load i64, ptr %47, align 8
+  %666 = load i64, ptr %48, align 8
+  %667 = sub i64 %399, %658
+  %668 = icmp slt i64 %667, 1
+  br i1 %668, label %669, label %716
 669:
-  %670 = phi i64 [ %707, %669 ], [ %753, %667 ]
-  %671 = phi i64 [ %675, %669 ], [ %780, %667 ]
-  %672 = tail call i64 @llvm.cttz.i64(i64 %671, i1 true)
-  %673 = add nsw i64 %672, %755
-  %674 = add nsw i64 %671, -1
-  %675 = and i64 %674, %671
-  %676 = shl nsw i64 %673, 3
-  %677 = add nsw i64 %676, %110
-  %678 = inttoptr i64 %677 to ptr
-  %679 = load i64, ptr %678, align 8
-  %680 = xor i64 %679, -7046029254386353131
-  %681 = lshr i64 %680, 32
-  %682 = xor i64 %681, %680
-  %683 = mul i64 %682, -2960836687051489901
-  %684 = lshr i64 %683, 32
-  %685 = xor i64 %684, %683
-  %686 = mul i64 %685, -2960836687051489901
-  %687 = lshr i64 %686, 32
-  %688 = xor i64 %687, %686
-  %689 = or i64 %688, 4294967296
-  %690 = shl i64 %670, 3
-  %691 = add i64 %690, %655
-  %692 = inttoptr i64 %691 to ptr
-  store i64 %689, ptr %692, align 8
-  %693 = lshr i64 %689, %751
-  %694 = shl nsw i64 %693, 6
-  %695 = add nsw i64 %694, %661
+  %670 = icmp sgt i64 %401, 0
+  br i1 %670, label %732, label %1674
+671:
+  %672 = icmp eq i64 %784, 0
+  br i1 %672, label %713, label %673
+673:
+  %674 = phi i64 [ %711, %673 ], [ %757, %671 ]
+  %675 = phi i64 [ %679, %673 ], [ %784, %671 ]
+  %676 = tail call i64 @llvm.cttz.i64(i64 %675, i1 true)
+  %677 = add nsw i64 %676, %759
+  %678 = add nsw i64 %675, -1
+  %679 = and i64 %678, %675
+  %680 = shl nsw i64 %677, 3
+  %681 = add nsw i64 %680, %112
+  %682 = inttoptr i64 %681 to ptr
+  %683 = load i64, ptr %682, align 8
+  %684 = xor i64 %683, -7046029254386353131
+  %685 = lshr i64 %684, 32
+  %686 = xor i64 %685, %684
+  %687 = mul i64 %686, -2960836687051489901
+  %688 = lshr i64 %687, 32
+  %689 = xor i64 %688, %687
+  %690 = mul i64 %689, -2960836687051489901
+  %691 = lshr i64 %690, 32
+  %692 = xor i64 %691, %690
+  %693 = or i64 %692, 4294967296
+  %694 = shl i64 %674, 3
+  %695 = add i64 %694, %659
   %696 = inttoptr i64 %695 to ptr
-  tail call void @llvm.prefetch.p0(ptr %696, i32 0, i32 3, i32 1)
-  %697 = add nsw i64 %690, %110
-  %698 = load i64, ptr %678, align 8
-  %699 = inttoptr i64 %697 to ptr
-  store i64 %698, ptr %699, align 8
-  %700 = shl i64 %673, 2
-  %701 = add i64 %700, %111
-  %702 = inttoptr i64 %701 to ptr
-  %703 = load i32, ptr %702, align 4
-  %704 = shl i64 %670, 2
-  %705 = add i64 %704, %111
+  store i64 %693, ptr %696, align 8
+  %697 = lshr i64 %693, %755
+  %698 = shl nsw i64 %697, 6
+  %699 = add nsw i64 %698, %665
+  %700 = inttoptr i64 %699 to ptr
+  tail call void @llvm.prefetch.p0(ptr %700, i32 0, i32 3, i32 1)
+  %701 = add nsw i64 %694, %112
+  %702 = load i64, ptr %682, align 8
+  %703 = inttoptr i64 %701 to ptr
+  store i64 %702, ptr %703, align 8
+  %704 = shl i64 %677, 2
+  %705 = add i64 %704, %113
   %706 = inttoptr i64 %705 to ptr
-  store i32 %703, ptr %706, align 4
-  %707 = add nsw i64 %670, 1
-  %708 = icmp eq i64 %675, 0
-  br i1 %708, label %709, label %669
-709:
-  %710 = phi i64 [ %753, %667 ], [ %753, %752 ], [ %707, %669 ]
-  %711 = icmp samesign ugt i64 %754, 1
-  br i1 %711, label %752, label %1670
-712:
-  %713 = phi i64 [ %715, %712 ], [ %663, %659 ]
-  %714 = phi i64 [ %716, %712 ], [ %654, %659 ]
-  %715 = add nsw i64 %713, -1
-  %716 = add i64 %714, 1
-  %717 = shl nsw i64 %714, 3
-  %718 = add nsw i64 %717, %660
-  %719 = inttoptr i64 %718 to ptr
-  %720 = load i64, ptr %719, align 8
-  %721 = mul i64 %720, -2960836687051489901
-  %722 = lshr i64 %721, 49
-  %723 = and i64 %722, %658
-  %724 = shl nuw nsw i64 %723, 3
-  %725 = add nsw i64 %724, %657
-  %726 = inttoptr i64 %725 to ptr
-  store i64 %720, ptr %726, align 8
-  %727 = icmp samesign ugt i64 %713, 1
-  br i1 %727, label %712, label %665
-728:
-  %729 = phi i64 [ %730, %728 ], [ 0, %665 ]
-  %730 = add nuw nsw i64 %729, 1
-  %731 = shl i64 %729, 3
-  %732 = add nsw i64 %731, %110
-  %733 = inttoptr i64 %732 to ptr
-  %734 = load i64, ptr %733, align 8
-  %735 = mul i64 %734, -2960836687051489901
-  %736 = lshr i64 %735, 49
-  %737 = and i64 %736, %658
-  %738 = shl nuw nsw i64 %737, 3
-  %739 = add nsw i64 %738, %657
-  %740 = add i64 %731, %656
-  %741 = inttoptr i64 %740 to ptr
-  store i64 %739, ptr %741, align 8
-  %742 = icmp eq i64 %400, %730
-  br i1 %742, label %743, label %728
-743:
-  %744 = urem i64 %400, 60
-  %745 = icmp ne i64 %744, 0
-  %746 = udiv i64 %400, 60
-  %747 = zext i1 %745 to i64
-  %748 = add nuw nsw i64 %746, %747
-  %749 = icmp eq i64 %748, 0
-  br i1 %749, label %1670, label %750
-750:
-  %751 = sub nsw i64 64, %662
-  br label %752
-752:
-  %753 = phi i64 [ 0, %750 ], [ %710, %709 ]
-  %754 = phi i64 [ %748, %750 ], [ %756, %709 ]
-  %755 = phi i64 [ 0, %750 ], [ %757, %709 ]
-  %756 = add nsw i64 %754, -1
-  %757 = add i64 %755, 60
-  %758 = tail call i64 @llvm.smin.i64(i64 %757, i64 %400)
-  %759 = sub i64 %758, %755
-  %760 = icmp slt i64 %759, 1
-  br i1 %760, label %709, label %761
-761:
-  %762 = phi i64 [ %780, %761 ], [ 0, %752 ]
-  %763 = phi i64 [ %765, %761 ], [ %759, %752 ]
-  %764 = phi i64 [ %766, %761 ], [ %755, %752 ]
-  %765 = add nsw i64 %763, -1
-  %766 = add i64 %764, 1
-  %767 = shl i64 %764, 3
-  %768 = add i64 %767, %656
-  %769 = inttoptr i64 %768 to ptr
-  %770 = load i64, ptr %769, align 8
-  %771 = add nsw i64 %767, %110
-  %772 = inttoptr i64 %771 to ptr
-  %773 = load i64, ptr %772, align 8
-  %774 = inttoptr i64 %770 to ptr
-  %775 = load i64, ptr %774, align 8
-  %776 = icmp ne i64 %773, %775
-  %777 = zext i1 %776 to i64
-  store i64 %773, ptr %774, align 8
-  %778 = sub nsw i64 %764, %755
-  %779 = shl nuw i64 %777, %778
-  %780 = or i64 %779, %762
-  %781 = icmp samesign ugt i64 %763, 1
-  br i1 %781, label %761, label %667
-782:
-  %783 = load i64, ptr %29, align 8
-  %784 = load i64, ptr %46, align 8
-  %785 = load i64, ptr %47, align 8
-  %786 = sub i64 %398, %654
-  %787 = icmp slt i64 %786, 1
-  br i1 %787, label %788, label %846
-788:
-  %789 = icmp sgt i64 %400, 0
-  br i1 %789, label %875, label %1670
-790:
-  %791 = icmp eq i64 %943, 0
-  br i1 %791, label %843, label %792
+  %707 = load i32, ptr %706, align 4
+  %708 = shl i64 %674, 2
+  %709 = add i64 %708, %113
+  %710 = inttoptr i64 %709 to ptr
+  store i32 %707, ptr %710, align 4
+  %711 = add nsw i64 %674, 1
+  %712 = icmp eq i64 %679, 0
+  br i1 %712, label %713, label %673
+713:
+  %714 = phi i64 [ %757, %671 ], [ %757, %756 ], [ %711, %673 ]
+  %715 = icmp samesign ugt i64 %758, 1
+  br i1 %715, label %756, label %1674
+716:
+  %717 = phi i64 [ %719, %716 ], [ %667, %663 ]
+  %718 = phi i64 [ %720, %716 ], [ %658, %663 ]
+  %719 = add nsw i64 %717, -1
+  %720 = add i64 %718, 1
+  %721 = shl nsw i64 %718, 3
+  %722 = add nsw i64 %721, %664
+  %723 = inttoptr i64 %722 to ptr
+  %724 = load i64, ptr %723, align 8
+  %725 = mul i64 %724, -2960836687051489901
+  %726 = lshr i64 %725, 49
+  %727 = and i64 %726, %662
+  %728 = shl nuw nsw i64 %727, 3
+  %729 = add nsw i64 %728, %661
+  %730 = inttoptr i64 %729 to ptr
+  store i64 %724, ptr %730, align 8
+  %731 = icmp samesign ugt i64 %717, 1
+  br i1 %731, label %716, label %669
+732:
+  %733 = phi i64 [ %734, %732 ], [ 0, %669 ]
+  %734 = add nuw nsw i64 %733, 1
+  %735 = shl i64 %733, 3
+  %736 = add nsw i64 %735, %112
+  %737 = inttoptr i64 %736 to ptr
+  %738 = load i64, ptr %737, align 8
+  %739 = mul i64 %738, -2960836687051489901
+  %740 = lshr i64 %739, 49
+  %741 = and i64 %740, %662
+  %742 = shl nuw nsw i64 %741, 3
+  %743 = add nsw i64 %742, %661
+  %744 = add i64 %735, %660
+  %745 = inttoptr i64 %744 to ptr
+  store i64 %743, ptr %745, align 8
+  %746 = icmp eq i64 %401, %734
+  br i1 %746, label %747, label %732
+747:
+  %748 = urem i64 %401, 60
+  %749 = icmp ne i64 %748, 0
+  %750 = udiv i64 %401, 60
+  %751 = zext i1 %749 to i64
+  %752 = add nuw nsw i64 %750, %751
+  %753 = icmp eq i64 %752, 0
+  br i1 %753, label %1674, label %754
+754:
+  %755 = sub nsw i64 64, %666
+  br label %756
+756:
+  %757 = phi i64 [ 0, %754 ], [ %714, %713 ]
+  %758 = phi i64 [ %752, %754 ], [ %760, %713 ]
+  %759 = phi i64 [ 0, %754 ], [ %761, %713 ]
+  %760 = add nsw i64 %758, -1
+  %761 = add i64 %759, 60
+  %762 = tail call i64 @llvm.smin.i64(i64 %761, i64 %401)
+  %763 = sub i64 %762, %759
+  %764 = icmp slt i64 %763, 1
+  br i1 %764, label %713, label %765
+765:
+  %766 = phi i64 [ %784, %765 ], [ 0, %756 ]
+  %767 = phi i64 [ %769, %765 ], [ %763, %756 ]
+  %768 = phi i64 [ %770, %765 ], [ %759, %756 ]
+  %769 = add nsw i64 %767, -1
+  %770 = add i64 %768, 1
+  %771 = shl i64 %768, 3
+  %772 = add i64 %771, %660
+  %773 = inttoptr i64 %772 to ptr
+  %774 = load i64, ptr %773, align 8
+  %775 = add nsw i64 %771, %112
+  %776 = inttoptr i64 %775 to ptr
+  %777 = load i64, ptr %776, align 8
+  %778 = inttoptr i64 %774 to ptr
+  %779 = load i64, ptr %778, align 8
+  %780 = icmp ne i64 %777, %779
+  %781 = zext i1 %780 to i64
+  store i64 %777, ptr %778, align 8
+  %782 = sub nsw i64 %768, %759
+  %783 = shl nuw i64 %781, %782
+  %784 = or i64 %783, %766
+  %785 = icmp samesign ugt i64 %767, 1
+  br i1 %785, label %765, label %671
+786:
+  %787 = load i64, ptr %29, align 8
+  %788 = load i64, ptr %47, align 8
+  %789 = load i64, ptr %48, align 8
+  %790 = sub i64 %399, %658
+  %791 = icmp slt i64 %790, 1
+  br i1 %791, label %792, label %850
 792:
-  %793 = phi i64 [ %841, %792 ], [ %913, %790 ]
-  %794 = phi i64 [ %813, %792 ], [ %943, %790 ]
-  %795 = tail call i64 @llvm.cttz.i64(i64 %794, i1 true)
-  %796 = add nsw i64 %795, %915
-  %797 = shl nsw i64 %796, 4
-  %798 = add nsw i64 %797, %110
-  %799 = add i64 %798, 8
-  %800 = inttoptr i64 %798 to ptr
-  %801 = load i64, ptr %800, align 8
-  %802 = xor i64 %801, -2960836687051489901
-  %803 = inttoptr i64 %799 to ptr
-  %804 = load i64, ptr %803, align 8
-  %805 = xor i64 %804, -7046029254386353131
-  %806 = zext i64 %802 to i128
-  %807 = zext i64 %805 to i128
-  %808 = mul nuw i128 %807, %806
-  %809 = lshr i128 %808, 64
-  %810 = xor i128 %809, %808
-  %811 = trunc i128 %810 to i64
-  %812 = add nsw i64 %794, -1
-  %813 = and i64 %812, %794
-  %814 = lshr i64 %811, 32
-  %815 = xor i64 %814, %811
-  %816 = mul i64 %815, -2960836687051489901
-  %817 = lshr i64 %816, 32
-  %818 = xor i64 %817, %816
-  %819 = mul i64 %818, -2960836687051489901
-  %820 = lshr i64 %819, 32
-  %821 = xor i64 %820, %819
-  %822 = or i64 %821, 4294967296
-  %823 = shl i64 %793, 3
-  %824 = add i64 %823, %655
-  %825 = inttoptr i64 %824 to ptr
-  store i64 %822, ptr %825, align 8
-  %826 = lshr i64 %822, %911
-  %827 = shl nsw i64 %826, 6
-  %828 = add nsw i64 %827, %784
+  %793 = icmp sgt i64 %401, 0
+  br i1 %793, label %879, label %1674
+794:
+  %795 = icmp eq i64 %947, 0
+  br i1 %795, label %847, label %796
+796:
+  %797 = phi i64 [ %845, %796 ], [ %917, %794 ]
+  %798 = phi i64 [ %817, %796 ], [ %947, %794 ]
+  %799 = tail call i64 @llvm.cttz.i64(i64 %798, i1 true)
+  %800 = add nsw i64 %799, %919
+  %801 = shl nsw i64 %800, 4
+  %802 = add nsw i64 %801, %112
+  %803 = add i64 %802, 8
+  %804 = inttoptr i64 %802 to ptr
+  %805 = load i64, ptr %804, align 8
+  %806 = xor i64 %805, -2960836687051489901
+  %807 = inttoptr i64 %803 to ptr
+  %808 = load i64, ptr %807, align 8
+  %809 = xor i64 %808, -7046029254386353131
+  %810 = zext i64 %806 to i128
+  %811 = zext i64 %809 to i128
+  %812 = mul nuw i128 %811, %810
+  %813 = lshr i128 %812, 64
+  %814 = xor i128 %813, %812
+  %815 = trunc i128 %814 to i64
+  %816 = add nsw i64 %798, -1
+  %817 = and i64 %816, %798
+  %818 = lshr i64 %815, 32
+  %819 = xor i64 %818, %815
+  %820 = mul i64 %819, -2960836687051489901
+  %821 = lshr i64 %820, 32
+  %822 = xor i64 %821, %820
+  %823 = mul i64 %822, -2960836687051489901
+  %824 = lshr i64 %823, 32
+  %825 = xor i64 %824, %823
+  %826 = or i64 %825, 4294967296
+  %827 = shl i64 %797, 3
+  %828 = add i64 %827, %659
   %829 = inttoptr i64 %828 to ptr
-  tail call void @llvm.prefetch.p0(ptr %829, i32 0, i32 3, i32 1)
-  %830 = shl nsw i64 %793, 4
-  %831 = add nsw i64 %830, %110
-  %832 = load <2 x i64>, ptr %800, align 8
-  %833 = inttoptr i64 %831 to ptr
-  store <2 x i64> %832, ptr %833, align 8
-  %834 = shl i64 %796, 2
-  %835 = add i64 %834, %111
-  %836 = inttoptr i64 %835 to ptr
-  %837 = load i32, ptr %836, align 4
-  %838 = shl i64 %793, 2
-  %839 = add i64 %838, %111
+  store i64 %826, ptr %829, align 8
+  %830 = lshr i64 %826, %915
+  %831 = shl nsw i64 %830, 6
+  %832 = add nsw i64 %831, %788
+  %833 = inttoptr i64 %832 to ptr
+  tail call void @llvm.prefetch.p0(ptr %833, i32 0, i32 3, i32 1)
+  %834 = shl nsw i64 %797, 4
+  %835 = add nsw i64 %834, %112
+  %836 = load <2 x i64>, ptr %804, align 8
+  %837 = inttoptr i64 %835 to ptr
+  store <2 x i64> %836, ptr %837, align 8
+  %838 = shl i64 %800, 2
+  %839 = add i64 %838, %113
   %840 = inttoptr i64 %839 to ptr
-  store i32 %837, ptr %840, align 4
-  %841 = add nsw i64 %793, 1
-  %842 = icmp eq i64 %813, 0
-  br i1 %842, label %843, label %792
-843:
-  %844 = phi i64 [ %913, %790 ], [ %913, %912 ], [ %841, %792 ]
-  %845 = icmp samesign ugt i64 %914, 1
-  br i1 %845, label %912, label %1670
-846:
-  %847 = phi i64 [ %865, %846 ], [ %786, %782 ]
-  %848 = phi i64 [ %866, %846 ], [ %654, %782 ]
-  %849 = shl nsw i64 %848, 4
-  %850 = add nsw i64 %849, %783
-  %851 = add i64 %850, 8
-  %852 = inttoptr i64 %850 to ptr
-  %853 = load i64, ptr %852, align 8
-  %854 = xor i64 %853, -2960836687051489901
-  %855 = inttoptr i64 %851 to ptr
-  %856 = load i64, ptr %855, align 8
-  %857 = xor i64 %856, -7046029254386353131
-  %858 = zext i64 %854 to i128
-  %859 = zext i64 %857 to i128
-  %860 = mul nuw i128 %859, %858
-  %861 = lshr i128 %860, 64
-  %862 = xor i128 %861, %860
-  %863 = trunc i128 %862 to i64
-  %864 = xor i64 %863, -7046029254386353131
-  %865 = add nsw i64 %847, -1
-  %866 = add i64 %848, 1
-  %867 = mul i64 %864, -2960836687051489901
-  %868 = lshr i64 %867, 49
-  %869 = and i64 %868, %658
-  %870 = shl nuw nsw i64 %869, 4
-  %871 = add nsw i64 %870, %657
-  %872 = load <2 x i64>, ptr %852, align 8
-  %873 = inttoptr i64 %871 to ptr
-  store <2 x i64> %872, ptr %873, align 8
-  %874 = icmp samesign ugt i64 %847, 1
-  br i1 %874, label %846, label %788
-875:
-  %876 = phi i64 [ %893, %875 ], [ 0, %788 ]
-  %877 = shl nsw i64 %876, 4
-  %878 = add nsw i64 %877, %110
-  %879 = add i64 %878, 8
-  %880 = inttoptr i64 %878 to ptr
-  %881 = load i64, ptr %880, align 8
-  %882 = xor i64 %881, -2960836687051489901
-  %883 = inttoptr i64 %879 to ptr
-  %884 = load i64, ptr %883, align 8
-  %885 = xor i64 %884, -7046029254386353131
-  %886 = zext i64 %882 to i128
-  %887 = zext i64 %885 to i128
-  %888 = mul nuw i128 %887, %886
-  %889 = lshr i128 %888, 64
-  %890 = xor i128 %889, %888
-  %891 = trunc i128 %890 to i64
-  %892 = xor i64 %891, -7046029254386353131
-  %893 = add nuw nsw i64 %876, 1
-  %894 = mul i64 %892, -2960836687051489901
-  %895 = lshr i64 %894, 49
-  %896 = and i64 %895, %658
-  %897 = shl nuw nsw i64 %896, 4
-  %898 = add nsw i64 %897, %657
-  %899 = shl i64 %876, 3
-  %900 = add i64 %899, %656
-  %901 = inttoptr i64 %900 to ptr
-  store i64 %898, ptr %901, align 8
-  %902 = icmp eq i64 %400, %893
-  br i1 %902, label %903, label %875
-903:
-  %904 = urem i64 %400, 60
-  %905 = icmp ne i64 %904, 0
-  %906 = udiv i64 %400, 60
-  %907 = zext i1 %905 to i64
-  %908 = add nuw nsw i64 %906, %907
-  %909 = icmp eq i64 %908, 0
-  br i1 %909, label %1670, label %910
-910:
-  %911 = sub nsw i64 64, %785
-  br label %912
-912:
-  %913 = phi i64 [ 0, %910 ], [ %844, %843 ]
-  %914 = phi i64 [ %908, %910 ], [ %916, %843 ]
-  %915 = phi i64 [ 0, %910 ], [ %917, %843 ]
-  %916 = add nsw i64 %914, -1
-  %917 = add i64 %915, 60
-  %918 = tail call i64 @llvm.smin.i64(i64 %917, i64 %400)
-  %919 = sub i64 %918, %915
-  %920 = icmp slt i64 %919, 1
-  br i1 %920, label %843, label %921
-921:
-  %922 = phi i64 [ %943, %921 ], [ 0, %912 ]
-  %923 = phi i64 [ %925, %921 ], [ %919, %912 ]
-  %924 = phi i64 [ %926, %921 ], [ %915, %912 ]
-  %925 = add nsw i64 %923, -1
-  %926 = add i64 %924, 1
-  %927 = shl i64 %924, 3
-  %928 = add i64 %927, %656
-  %929 = inttoptr i64 %928 to ptr
-  %930 = load i64, ptr %929, align 8
-  %931 = shl nsw i64 %924, 4
-  %932 = add nsw i64 %931, %110
+  %841 = load i32, ptr %840, align 4
+  %842 = shl i64 %797, 2
+  %843 = add i64 %842, %113
+  %844 = inttoptr i64 %843 to ptr
+  store i32 %841, ptr %844, align 4
+  %845 = add nsw i64 %797, 1
+  %846 = icmp eq i64 %817, 0
+  br i1 %846, label %847, label %796
+847:
+  %848 = phi i64 [ %917, %794 ], [ %917, %916 ], [ %845, %796 ]
+  %849 = icmp samesign ugt i64 %918, 1
+  br i1 %849, label %916, label %1674
+850:
+  %851 = phi i64 [ %869, %850 ], [ %790, %786 ]
+  %852 = phi i64 [ %870, %850 ], [ %658, %786 ]
+  %853 = shl nsw i64 %852, 4
+  %854 = add nsw i64 %853, %787
+  %855 = add i64 %854, 8
+  %856 = inttoptr i64 %854 to ptr
+  %857 = load i64, ptr %856, align 8
+  %858 = xor i64 %857, -2960836687051489901
+  %859 = inttoptr i64 %855 to ptr
+  %860 = load i64, ptr %859, align 8
+  %861 = xor i64 %860, -7046029254386353131
+  %862 = zext i64 %858 to i128
+  %863 = zext i64 %861 to i128
+  %864 = mul nuw i128 %863, %862
+  %865 = lshr i128 %864, 64
+  %866 = xor i128 %865, %864
+  %867 = trunc i128 %866 to i64
+  %868 = xor i64 %867, -7046029254386353131
+  %869 = add nsw i64 %851, -1
+  %870 = add i64 %852, 1
+  %871 = mul i64 %868, -2960836687051489901
+  %872 = lshr i64 %871, 49
+  %873 = and i64 %872, %662
+  %874 = shl nuw nsw i64 %873, 4
+  %875 = add nsw i64 %874, %661
+  %876 = load <2 x i64>, ptr %856, align 8
+  %877 = inttoptr i64 %875 to ptr
+  store <2 x i64> %876, ptr %877, align 8
+  %878 = icmp samesign ugt i64 %851, 1
+  br i1 %878, label %850, label %792
+879:
+  %880 = phi i64 [ %897, %879 ], [ 0, %792 ]
+  %881 = shl nsw i64 %880, 4
+  %882 = add nsw i64 %881, %112
+  %883 = add i64 %882, 8
+  %884 = inttoptr i64 %882 to ptr
+  %885 = load i64, ptr %884, align 8
+  %886 = xor i64 %885, -2960836687051489901
+  %887 = inttoptr i64 %883 to ptr
+  %888 = load i64, ptr %887, align 8
+  %889 = xor i64 %888, -7046029254386353131
+  %890 = zext i64 %886 to i128
+  %891 = zext i64 %889 to i128
+  %892 = mul nuw i128 %891, %890
+  %893 = lshr i128 %892, 64
+  %894 = xor i128 %893, %892
+  %895 = trunc i128 %894 to i64
+  %896 = xor i64 %895, -7046029254386353131
+  %897 = add nuw nsw i64 %880, 1
+  %898 = mul i64 %896, -2960836687051489901
+  %899 = lshr i64 %898, 49
+  %900 = and i64 %899, %662
+  %901 = shl nuw nsw i64 %900, 4
+  %902 = add nsw i64 %901, %661
+  %903 = shl i64 %880, 3
+  %904 = add i64 %903, %660
+  %905 = inttoptr i64 %904 to ptr
+  store i64 %902, ptr %905, align 8
+  %906 = icmp eq i64 %401, %897
+  br i1 %906, label %907, label %879
+907:
+  %908 = urem i64 %401, 60
+  %909 = icmp ne i64 %908, 0
+  %910 = udiv i64 %401, 60
+  %911 = zext i1 %909 to i64
+  %912 = add nuw nsw i64 %910, %911
+  %913 = icmp eq i64 %912, 0
+  br i1 %913, label %1674, label %914
+914:
+  %915 = sub nsw i64 64, %789
+  br label %916
+916:
+  %917 = phi i64 [ 0, %914 ], [ %848, %847 ]
+  %918 = phi i64 [ %912, %914 ], [ %920, %847 ]
+  %919 = phi i64 [ 0, %914 ], [ %921, %847 ]
+  %920 = add nsw i64 %918, -1
+  %921 = add i64 %919, 60
+  %922 = tail call i64 @llvm.smin.i64(i64 %921, i64 %401)
+  %923 = sub i64 %922, %919
+  %924 = icmp slt i64 %923, 1
+  br i1 %924, label %847, label %925
+925:
+  %926 = phi i64 [ %947, %925 ], [ 0, %916 ]
+  %927 = phi i64 [ %929, %925 ], [ %923, %916 ]
+  %928 = phi i64 [ %930, %925 ], [ %919, %916 ]
+  %929 = add nsw i64 %927, -1
+  %930 = add i64 %928, 1
+  %931 = shl i64 %928, 3
+  %932 = add i64 %931, %660
   %933 = inttoptr i64 %932 to ptr
-  %934 = load <2 x i64>, ptr %933, align 8
-  %935 = inttoptr i64 %930 to ptr
-  %936 = load <2 x i64>, ptr %935, align 8
-  %937 = icmp ne <2 x i64> %934, %936
-  %938 = bitcast <2 x i1> %937 to i2
-  %939 = icmp ne i2 %938, 0
-  %940 = zext i1 %939 to i64
-  store <2 x i64> %934, ptr %935, align 8
-  %941 = sub nsw i64 %924, %915
-  %942 = shl nuw i64 %940, %941
-  %943 = or i64 %942, %922
-  %944 = icmp samesign ugt i64 %923, 1
-  br i1 %944, label %921, label %790
-945:
-  %946 = load i64, ptr %29, align 8
-  %947 = load i64, ptr %46, align 8
-  %948 = load i64, ptr %47, align 8
-  %949 = sub i64 %398, %654
-  %950 = icmp slt i64 %949, 1
-  br i1 %950, label %951, label %1016
-951:
-  %952 = icmp sgt i64 %400, 0
-  br i1 %952, label %1051, label %1670
-953:
-  %954 = icmp eq i64 %1132, 0
-  br i1 %954, label %1013, label %955
+  %934 = load i64, ptr %933, align 8
+  %935 = shl nsw i64 %928, 4
+  %936 = add nsw i64 %935, %112
+  %937 = inttoptr i64 %936 to ptr
+  %938 = load <2 x i64>, ptr %937, align 8
+  %939 = inttoptr i64 %934 to ptr
+  %940 = load <2 x i64>, ptr %939, align 8
+  %941 = icmp ne <2 x i64> %938, %940
+  %942 = bitcast <2 x i1> %941 to i2
+  %943 = icmp ne i2 %942, 0
+  %944 = zext i1 %943 to i64
+  store <2 x i64> %938, ptr %939, align 8
+  %945 = sub nsw i64 %928, %919
+  %946 = shl nuw i64 %944, %945
+  %947 = or i64 %946, %926
+  %948 = icmp samesign ugt i64 %927, 1
+  br i1 %948, label %925, label %794
+949:
+  %950 = load i64, ptr %29, align 8
+  %951 = load i64, ptr %47, align 8
+  %952 = load i64, ptr %48, align 8
+  %953 = sub i64 %399, %658
+  %954 = icmp slt i64 %953, 1
+  br i1 %954, label %955, label %1020
 955:
-  %956 = phi i64 [ %1011, %955 ], [ %1092, %953 ]
-  %957 = phi i64 [ %976, %955 ], [ %1132, %953 ]
-  %958 = tail call i64 @llvm.cttz.i64(i64 %957, i1 true)
-  %959 = add nsw i64 %958, %1094
-  %960 = mul nsw i64 %959, 24
-  %961 = add nsw i64 %960, %110
-  %962 = add i64 %961, 8
-  %963 = inttoptr i64 %961 to ptr
-  %964 = load i64, ptr %963, align 8
-  %965 = xor i64 %964, -2960836687051489901
-  %966 = inttoptr i64 %962 to ptr
-  %967 = load i64, ptr %966, align 8
-  %968 = xor i64 %967, -7046029254386353131
-  %969 = zext i64 %965 to i128
-  %970 = zext i64 %968 to i128
-  %971 = mul nuw i128 %970, %969
-  %972 = lshr i128 %971, 64
-  %973 = xor i128 %972, %971
-  %974 = trunc i128 %973 to i64
-  %975 = add nsw i64 %957, -1
-  %976 = and i64 %975, %957
-  %977 = add i64 %961, 16
-  %978 = inttoptr i64 %977 to ptr
-  %979 = load i64, ptr %978, align 8
-  %980 = xor i64 %979, %974
-  %981 = lshr i64 %980, 32
-  %982 = xor i64 %981, %980
-  %983 = mul i64 %982, -2960836687051489901
-  %984 = lshr i64 %983, 32
-  %985 = xor i64 %984, %983
-  %986 = mul i64 %985, -2960836687051489901
-  %987 = lshr i64 %986, 32
-  %988 = xor i64 %987, %986
-  %989 = or i64 %988, 4294967296
-  %990 = shl i64 %956, 3
-  %991 = add i64 %990, %655
-  %992 = inttoptr i64 %991 to ptr
-  store i64 %989, ptr %992, align 8
-  %993 = lshr i64 %989, %1090
-  %994 = shl nsw i64 %993, 6
-  %995 = add nsw i64 %994, %947
+  %956 = icmp sgt i64 %401, 0
+  br i1 %956, label %1055, label %1674
+957:
+  %958 = icmp eq i64 %1136, 0
+  br i1 %958, label %1017, label %959
+959:
+  %960 = phi i64 [ %1015, %959 ], [ %1096, %957 ]
+  %961 = phi i64 [ %980, %959 ], [ %1136, %957 ]
+  %962 = tail call i64 @llvm.cttz.i64(i64 %961, i1 true)
+  %963 = add nsw i64 %962, %1098
+  %964 = mul nsw i64 %963, 24
+  %965 = add nsw i64 %964, %112
+  %966 = add i64 %965, 8
+  %967 = inttoptr i64 %965 to ptr
+  %968 = load i64, ptr %967, align 8
+  %969 = xor i64 %968, -2960836687051489901
+  %970 = inttoptr i64 %966 to ptr
+  %971 = load i64, ptr %970, align 8
+  %972 = xor i64 %971, -7046029254386353131
+  %973 = zext i64 %969 to i128
+  %974 = zext i64 %972 to i128
+  %975 = mul nuw i128 %974, %973
+  %976 = lshr i128 %975, 64
+  %977 = xor i128 %976, %975
+  %978 = trunc i128 %977 to i64
+  %979 = add nsw i64 %961, -1
+  %980 = and i64 %979, %961
+  %981 = add i64 %965, 16
+  %982 = inttoptr i64 %981 to ptr
+  %983 = load i64, ptr %982, align 8
+  %984 = xor i64 %983, %978
+  %985 = lshr i64 %984, 32
+  %986 = xor i64 %985, %984
+  %987 = mul i64 %986, -2960836687051489901
+  %988 = lshr i64 %987, 32
+  %989 = xor i64 %988, %987
+  %990 = mul i64 %989, -2960836687051489901
+  %991 = lshr i64 %990, 32
+  %992 = xor i64 %991, %990
+  %993 = or i64 %992, 4294967296
+  %994 = shl i64 %960, 3
+  %995 = add i64 %994, %659
   %996 = inttoptr i64 %995 to ptr
-  tail call void @llvm.prefetch.p0(ptr %996, i32 0, i32 3, i32 1)
-  %997 = mul nsw i64 %956, 24
-  %998 = add nsw i64 %997, %110
-  %999 = load <2 x i64>, ptr %963, align 8
-  %1000 = inttoptr i64 %998 to ptr
-  store <2 x i64> %999, ptr %1000, align 8
-  %1001 = load i64, ptr %978, align 8
-  %1002 = add i64 %998, 16
-  %1003 = inttoptr i64 %1002 to ptr
-  store i64 %1001, ptr %1003, align 8
-  %1004 = shl i64 %959, 2
-  %1005 = add i64 %1004, %111
-  %1006 = inttoptr i64 %1005 to ptr
-  %1007 = load i32, ptr %1006, align 4
-  %1008 = shl i64 %956, 2
-  %1009 = add i64 %1008, %111
+  store i64 %993, ptr %996, align 8
+  %997 = lshr i64 %993, %1094
+  %998 = shl nsw i64 %997, 6
+  %999 = add nsw i64 %998, %951
+  %1000 = inttoptr i64 %999 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1000, i32 0, i32 3, i32 1)
+  %1001 = mul nsw i64 %960, 24
+  %1002 = add nsw i64 %1001, %112
+  %1003 = load <2 x i64>, ptr %967, align 8
+  %1004 = inttoptr i64 %1002 to ptr
+  store <2 x i64> %1003, ptr %1004, align 8
+  %1005 = load i64, ptr %982, align 8
+  %1006 = add i64 %1002, 16
+  %1007 = inttoptr i64 %1006 to ptr
+  store i64 %1005, ptr %1007, align 8
+  %1008 = shl i64 %963, 2
+  %1009 = add i64 %1008, %113
   %1010 = inttoptr i64 %1009 to ptr
-  store i32 %1007, ptr %1010, align 4
-  %1011 = add nsw i64 %956, 1
-  %1012 = icmp eq i64 %976, 0
-  br i1 %1012, label %1013, label %955
-1013:
-  %1014 = phi i64 [ %1092, %953 ], [ %1092, %1091 ], [ %1011, %955 ]
-  %1015 = icmp samesign ugt i64 %1093, 1
-  br i1 %1015, label %1091, label %1670
-1016:
-  %1017 = phi i64 [ %1038, %1016 ], [ %949, %945 ]
-  %1018 = phi i64 [ %1039, %1016 ], [ %654, %945 ]
-  %1019 = mul nsw i64 %1018, 24
-  %1020 = add nsw i64 %1019, %946
-  %1021 = add i64 %1020, 16
-  %1022 = inttoptr i64 %1021 to ptr
-  %1023 = load i64, ptr %1022, align 8
-  %1024 = add i64 %1020, 8
-  %1025 = inttoptr i64 %1020 to ptr
-  %1026 = load i64, ptr %1025, align 8
-  %1027 = xor i64 %1026, -2960836687051489901
-  %1028 = inttoptr i64 %1024 to ptr
-  %1029 = load i64, ptr %1028, align 8
-  %1030 = xor i64 %1029, -7046029254386353131
-  %1031 = zext i64 %1027 to i128
-  %1032 = zext i64 %1030 to i128
-  %1033 = mul nuw i128 %1032, %1031
-  %1034 = lshr i128 %1033, 64
-  %1035 = xor i128 %1034, %1033
-  %1036 = trunc i128 %1035 to i64
-  %1037 = xor i64 %1023, %1036
-  %1038 = add nsw i64 %1017, -1
-  %1039 = add i64 %1018, 1
-  %1040 = mul i64 %1037, -2960836687051489901
-  %1041 = lshr i64 %1040, 49
-  %1042 = and i64 %1041, %658
-  %1043 = mul nuw nsw i64 %1042, 24
-  %1044 = add nsw i64 %1043, %657
-  %1045 = load <2 x i64>, ptr %1025, align 8
-  %1046 = inttoptr i64 %1044 to ptr
-  store <2 x i64> %1045, ptr %1046, align 8
-  %1047 = load i64, ptr %1022, align 8
-  %1048 = add i64 %1044, 16
-  %1049 = inttoptr i64 %1048 to ptr
-  store i64 %1047, ptr %1049, align 8
-  %1050 = icmp samesign ugt i64 %1017, 1
-  br i1 %1050, label %1016, label %951
-1051:
-  %1052 = phi i64 [ %1072, %1051 ], [ 0, %951 ]
-  %1053 = mul nuw nsw i64 %1052, 24
-  %1054 = add nsw i64 %1053, %110
-  %1055 = add i64 %1054, 16
-  %1056 = inttoptr i64 %1055 to ptr
-  %1057 = load i64, ptr %1056, align 8
-  %1058 = add i64 %1054, 8
-  %1059 = inttoptr i64 %1054 to ptr
-  %1060 = load i64, ptr %1059, align 8
-  %1061 = xor i64 %1060, -2960836687051489901
-  %1062 = inttoptr i64 %1058 to ptr
-  %1063 = load i64, ptr %1062, align 8
-  %1064 = xor i64 %1063, -7046029254386353131
-  %1065 = zext i64 %1061 to i128
-  %1066 = zext i64 %1064 to i128
-  %1067 = mul nuw i128 %1066, %1065
-  %1068 = lshr i128 %1067, 64
-  %1069 = xor i128 %1068, %1067
-  %1070 = trunc i128 %1069 to i64
-  %1071 = xor i64 %1057, %1070
-  %1072 = add nuw nsw i64 %1052, 1
-  %1073 = mul i64 %1071, -2960836687051489901
-  %1074 = lshr i64 %1073, 49
-  %1075 = and i64 %1074, %658
-  %1076 = mul nuw nsw i64 %1075, 24
-  %1077 = add nsw i64 %1076, %657
-  %1078 = shl i64 %1052, 3
-  %1079 = add i64 %1078, %656
-  %1080 = inttoptr i64 %1079 to ptr
-  store i64 %1077, ptr %1080, align 8
-  %1081 = icmp eq i64 %400, %1072
-  br i1 %1081, label %1082, label %1051
-1082:
-  %1083 = urem i64 %400, 60
-  %1084 = icmp ne i64 %1083, 0
-  %1085 = udiv i64 %400, 60
-  %1086 = zext i1 %1084 to i64
-  %1087 = add nuw nsw i64 %1085, %1086
-  %1088 = icmp eq i64 %1087, 0
-  br i1 %1088, label %1670, label %1089
-1089:
-  %1090 = sub nsw i64 64, %948
-  br label %1091
-1091:
-  %1092 = phi i64 [ 0, %1089 ], [ %1014, %1013 ]
-  %1093 = phi i64 [ %1087, %1089 ], [ %1095, %1013 ]
-  %1094 = phi i64 [ 0, %1089 ], [ %1096, %1013 ]
-  %1095 = add nsw i64 %1093, -1
-  %1096 = add i64 %1094, 60
-  %1097 = tail call i64 @llvm.smin.i64(i64 %1096, i64 %400)
-  %1098 = sub i64 %1097, %1094
-  %1099 = icmp slt i64 %1098, 1
-  br i1 %1099, label %1013, label %1100
-1100:
-  %1101 = phi i64 [ %1132, %1100 ], [ 0, %1091 ]
-  %1102 = phi i64 [ %1104, %1100 ], [ %1098, %1091 ]
-  %1103 = phi i64 [ %1105, %1100 ], [ %1094, %1091 ]
-  %1104 = add nsw i64 %1102, -1
-  %1105 = add i64 %1103, 1
-  %1106 = shl i64 %1103, 3
-  %1107 = add i64 %1106, %656
-  %1108 = inttoptr i64 %1107 to ptr
-  %1109 = load i64, ptr %1108, align 8
-  %1110 = mul nsw i64 %1103, 24
-  %1111 = add nsw i64 %1110, %110
+  %1011 = load i32, ptr %1010, align 4
+  %1012 = shl i64 %960, 2
+  %1013 = add i64 %1012, %113
+  %1014 = inttoptr i64 %1013 to ptr
+  store i32 %1011, ptr %1014, align 4
+  %1015 = add nsw i64 %960, 1
+  %1016 = icmp eq i64 %980, 0
+  br i1 %1016, label %1017, label %959
+1017:
+  %1018 = phi i64 [ %1096, %957 ], [ %1096, %1095 ], [ %1015, %959 ]
+  %1019 = icmp samesign ugt i64 %1097, 1
+  br i1 %1019, label %1095, label %1674
+1020:
+  %1021 = phi i64 [ %1042, %1020 ], [ %953, %949 ]
+  %1022 = phi i64 [ %1043, %1020 ], [ %658, %949 ]
+  %1023 = mul nsw i64 %1022, 24
+  %1024 = add nsw i64 %1023, %950
+  %1025 = add i64 %1024, 16
+  %1026 = inttoptr i64 %1025 to ptr
+  %1027 = load i64, ptr %1026, align 8
+  %1028 = add i64 %1024, 8
+  %1029 = inttoptr i64 %1024 to ptr
+  %1030 = load i64, ptr %1029, align 8
+  %1031 = xor i64 %1030, -2960836687051489901
+  %1032 = inttoptr i64 %1028 to ptr
+  %1033 = load i64, ptr %1032, align 8
+  %1034 = xor i64 %1033, -7046029254386353131
+  %1035 = zext i64 %1031 to i128
+  %1036 = zext i64 %1034 to i128
+  %1037 = mul nuw i128 %1036, %1035
+  %1038 = lshr i128 %1037, 64
+  %1039 = xor i128 %1038, %1037
+  %1040 = trunc i128 %1039 to i64
+  %1041 = xor i64 %1027, %1040
+  %1042 = add nsw i64 %1021, -1
+  %1043 = add i64 %1022, 1
+  %1044 = mul i64 %1041, -2960836687051489901
+  %1045 = lshr i64 %1044, 49
+  %1046 = and i64 %1045, %662
+  %1047 = mul nuw nsw i64 %1046, 24
+  %1048 = add nsw i64 %1047, %661
+  %1049 = load <2 x i64>, ptr %1029, align 8
+  %1050 = inttoptr i64 %1048 to ptr
+  store <2 x i64> %1049, ptr %1050, align 8
+  %1051 = load i64, ptr %1026, align 8
+  %1052 = add i64 %1048, 16
+  %1053 = inttoptr i64 %1052 to ptr
+  store i64 %1051, ptr %1053, align 8
+  %1054 = icmp samesign ugt i64 %1021, 1
+  br i1 %1054, label %1020, label %955
+1055:
+  %1056 = phi i64 [ %1076, %1055 ], [ 0, %955 ]
+  %1057 = mul nuw nsw i64 %1056, 24
+  %1058 = add nsw i64 %1057, %112
+  %1059 = add i64 %1058, 16
+  %1060 = inttoptr i64 %1059 to ptr
+  %1061 = load i64, ptr %1060, align 8
+  %1062 = add i64 %1058, 8
+  %1063 = inttoptr i64 %1058 to ptr
+  %1064 = load i64, ptr %1063, align 8
+  %1065 = xor i64 %1064, -2960836687051489901
+  %1066 = inttoptr i64 %1062 to ptr
+  %1067 = load i64, ptr %1066, align 8
+  %1068 = xor i64 %1067, -7046029254386353131
+  %1069 = zext i64 %1065 to i128
+  %1070 = zext i64 %1068 to i128
+  %1071 = mul nuw i128 %1070, %1069
+  %1072 = lshr i128 %1071, 64
+  %1073 = xor i128 %1072, %1071
+  %1074 = trunc i128 %1073 to i64
+  %1075 = xor i64 %1061, %1074
+  %1076 = add nuw nsw i64 %1056, 1
+  %1077 = mul i64 %1075, -2960836687051489901
+  %1078 = lshr i64 %1077, 49
+  %1079 = and i64 %1078, %662
+  %1080 = mul nuw nsw i64 %1079, 24
+  %1081 = add nsw i64 %1080, %661
+  %1082 = shl i64 %1056, 3
+  %1083 = add i64 %1082, %660
+  %1084 = inttoptr i64 %1083 to ptr
+  store i64 %1081, ptr %1084, align 8
+  %1085 = icmp eq i64 %401, %1076
+  br i1 %1085, label %1086, label %1055
+1086:
+  %1087 = urem i64 %401, 60
+  %1088 = icmp ne i64 %1087, 0
+  %1089 = udiv i64 %401, 60
+  %1090 = zext i1 %1088 to i64
+  %1091 = add nuw nsw i64 %1089, %1090
+  %1092 = icmp eq i64 %1091, 0
+  br i1 %1092, label %1674, label %1093
+1093:
+  %1094 = sub nsw i64 64, %952
+  br label %1095
+1095:
+  %1096 = phi i64 [ 0, %1093 ], [ %1018, %1017 ]
+  %1097 = phi i64 [ %1091, %1093 ], [ %1099, %1017 ]
+  %1098 = phi i64 [ 0, %1093 ], [ %1100, %1017 ]
+  %1099 = add nsw i64 %1097, -1
+  %1100 = add i64 %1098, 60
+  %1101 = tail call i64 @llvm.smin.i64(i64 %1100, i64 %401)
+  %1102 = sub i64 %1101, %1098
+  %1103 = icmp slt i64 %1102, 1
+  br i1 %1103, label %1017, label %1104
+1104:
+  %1105 = phi i64 [ %1136, %1104 ], [ 0, %1095 ]
+  %1106 = phi i64 [ %1108, %1104 ], [ %1102, %1095 ]
+  %1107 = phi i64 [ %1109, %1104 ], [ %1098, %1095 ]
+  %1108 = add nsw i64 %1106, -1
+  %1109 = add i64 %1107, 1
+  %1110 = shl i64 %1107, 3
+  %1111 = add i64 %1110, %660
   %1112 = inttoptr i64 %1111 to ptr
-  %1113 = load <2 x i64>, ptr %1112, align 8
-  %1114 = inttoptr i64 %1109 to ptr
-  %1115 = load <2 x i64>, ptr %1114, align 8
-  %1116 = icmp ne <2 x i64> %1113, %1115
-  %1117 = bitcast <2 x i1> %1116 to i2
-  %1118 = add i64 %1111, 16
-  %1119 = inttoptr i64 %1118 to ptr
-  %1120 = load i64, ptr %1119, align 8
-  %1121 = add i64 %1109, 16
-  %1122 = inttoptr i64 %1121 to ptr
-  %1123 = load i64, ptr %1122, align 8
-  %1124 = icmp ne i64 %1120, %1123
-  %1125 = zext i1 %1124 to i2
-  %1126 = or i2 %1125, %1117
-  %1127 = icmp ne i2 %1126, 0
-  %1128 = zext i1 %1127 to i64
-  store <2 x i64> %1113, ptr %1114, align 8
-  %1129 = load i64, ptr %1119, align 8
-  store i64 %1129, ptr %1122, align 8
-  %1130 = sub nsw i64 %1103, %1094
-  %1131 = shl nuw i64 %1128, %1130
-  %1132 = or i64 %1131, %1101
-  %1133 = icmp samesign ugt i64 %1102, 1
-  br i1 %1133, label %1100, label %953
-1134:
-  %1135 = load i64, ptr %29, align 8
-  %1136 = load i64, ptr %46, align 8
-  %1137 = load i64, ptr %47, align 8
-  %1138 = sub i64 %398, %654
-  %1139 = icmp slt i64 %1138, 1
-  br i1 %1139, label %1176, label %1288
-1140:
-  %1141 = add nsw i64 %1289, -1
-  %1142 = add i64 %1290, 1
-  %1143 = mul i64 %1174, -2960836687051489901
-  %1144 = lshr i64 %1143, 49
-  %1145 = and i64 %1144, %658
-  %1146 = shl nuw nsw i64 %1145, 5
-  %1147 = add nsw i64 %1146, %657
-  %1148 = inttoptr i64 %1292 to ptr
-  %1149 = load <4 x i64>, ptr %1148, align 8
-  %1150 = inttoptr i64 %1147 to ptr
-  store <4 x i64> %1149, ptr %1150, align 8
-  %1151 = icmp sgt i64 %1289, 1
-  br i1 %1151, label %1288, label %1176
-1152:
-  %1153 = phi i64 [ -7046029254386353131, %1288 ], [ %1174, %1152 ]
-  %1154 = phi i64 [ 2, %1288 ], [ %1156, %1152 ]
-  %1155 = phi i64 [ 0, %1288 ], [ %1157, %1152 ]
-  %1156 = add nsw i64 %1154, -1
-  %1157 = add nuw nsw i64 %1155, 2
-  %1158 = shl i64 %1155, 3
-  %1159 = add i64 %1158, %1292
-  %1160 = inttoptr i64 %1159 to ptr
-  %1161 = load i64, ptr %1160, align 8
-  %1162 = xor i64 %1161, -2960836687051489901
-  %1163 = add i64 %1293, %1158
+  %1113 = load i64, ptr %1112, align 8
+  %1114 = mul nsw i64 %1107, 24
+  %1115 = add nsw i64 %1114, %112
+  %1116 = inttoptr i64 %1115 to ptr
+  %1117 = load <2 x i64>, ptr %1116, align 8
+  %1118 = inttoptr i64 %1113 to ptr
+  %1119 = load <2 x i64>, ptr %1118, align 8
+  %1120 = icmp ne <2 x i64> %1117, %1119
+  %1121 = bitcast <2 x i1> %1120 to i2
+  %1122 = add i64 %1115, 16
+  %1123 = inttoptr i64 %1122 to ptr
+  %1124 = load i64, ptr %1123, align 8
+  %1125 = add i64 %1113, 16
+  %1126 = inttoptr i64 %1125 to ptr
+  %1127 = load i64, ptr %1126, align 8
+  %1128 = icmp ne i64 %1124, %1127
+  %1129 = zext i1 %1128 to i2
+  %1130 = or i2 %1129, %1121
+  %1131 = icmp ne i2 %1130, 0
+  %1132 = zext i1 %1131 to i64
+  store <2 x i64> %1117, ptr %1118, align 8
+  %1133 = load i64, ptr %1123, align 8
+  store i64 %1133, ptr %1126, align 8
+  %1134 = sub nsw i64 %1107, %1098
+  %1135 = shl nuw i64 %1132, %1134
+  %1136 = or i64 %1135, %1105
+  %1137 = icmp samesign ugt i64 %1106, 1
+  br i1 %1137, label %1104, label %957
+1138:
+  %1139 = load i64, ptr %29, align 8
+  %1140 = load i64, ptr %47, align 8
+  %1141 = load i64, ptr %48, align 8
+  %1142 = sub i64 %399, %658
+  %1143 = icmp slt i64 %1142, 1
+  br i1 %1143, label %1180, label %1292
+1144:
+  %1145 = add nsw i64 %1293, -1
+  %1146 = add i64 %1294, 1
+  %1147 = mul i64 %1178, -2960836687051489901
+  %1148 = lshr i64 %1147, 49
+  %1149 = and i64 %1148, %662
+  %1150 = shl nuw nsw i64 %1149, 5
+  %1151 = add nsw i64 %1150, %661
+  %1152 = inttoptr i64 %1296 to ptr
+  %1153 = load <4 x i64>, ptr %1152, align 8
+  %1154 = inttoptr i64 %1151 to ptr
+  store <4 x i64> %1153, ptr %1154, align 8
+  %1155 = icmp sgt i64 %1293, 1
+  br i1 %1155, label %1292, label %1180
+1156:
+  %1157 = phi i64 [ -7046029254386353131, %1292 ], [ %1178, %1156 ]
+  %1158 = phi i64 [ 2, %1292 ], [ %1160, %1156 ]
+  %1159 = phi i64 [ 0, %1292 ], [ %1161, %1156 ]
+  %1160 = add nsw i64 %1158, -1
+  %1161 = add nuw nsw i64 %1159, 2
+  %1162 = shl i64 %1159, 3
+  %1163 = add i64 %1162, %1296
   %1164 = inttoptr i64 %1163 to ptr
   %1165 = load i64, ptr %1164, align 8
-  %1166 = add nuw nsw i64 %1155, -7046029254386353131
-  %1167 = xor i64 %1165, %1166
-  %1168 = zext i64 %1162 to i128
-  %1169 = zext i64 %1167 to i128
-  %1170 = mul nuw i128 %1169, %1168
-  %1171 = lshr i128 %1170, 64
-  %1172 = xor i128 %1171, %1170
-  %1173 = trunc i128 %1172 to i64
-  %1174 = xor i64 %1153, %1173
-  %1175 = icmp samesign ugt i64 %1154, 1
-  br i1 %1175, label %1152, label %1140
-1176:
-  %1177 = icmp sgt i64 %400, 0
-  br i1 %1177, label %1294, label %1670
-1178:
-  %1179 = add nuw nsw i64 %1295, 1
-  %1180 = mul i64 %1211, -2960836687051489901
-  %1181 = lshr i64 %1180, 49
-  %1182 = and i64 %1181, %658
-  %1183 = shl nuw nsw i64 %1182, 5
-  %1184 = add nsw i64 %1183, %657
-  %1185 = shl i64 %1295, 3
-  %1186 = add i64 %1185, %656
-  %1187 = inttoptr i64 %1186 to ptr
-  store i64 %1184, ptr %1187, align 8
-  %1188 = icmp eq i64 %400, %1179
-  br i1 %1188, label %1213, label %1294
-1189:
-  %1190 = phi i64 [ -7046029254386353131, %1294 ], [ %1211, %1189 ]
-  %1191 = phi i64 [ 2, %1294 ], [ %1193, %1189 ]
-  %1192 = phi i64 [ 0, %1294 ], [ %1194, %1189 ]
-  %1193 = add nsw i64 %1191, -1
-  %1194 = add nuw nsw i64 %1192, 2
-  %1195 = shl i64 %1192, 3
-  %1196 = add i64 %1195, %1297
-  %1197 = inttoptr i64 %1196 to ptr
-  %1198 = load i64, ptr %1197, align 8
-  %1199 = xor i64 %1198, -2960836687051489901
-  %1200 = add i64 %1298, %1195
+  %1166 = xor i64 %1165, -2960836687051489901
+  %1167 = add i64 %1297, %1162
+  %1168 = inttoptr i64 %1167 to ptr
+  %1169 = load i64, ptr %1168, align 8
+  %1170 = add nuw nsw i64 %1159, -7046029254386353131
+  %1171 = xor i64 %1169, %1170
+  %1172 = zext i64 %1166 to i128
+  %1173 = zext i64 %1171 to i128
+  %1174 = mul nuw i128 %1173, %1172
+  %1175 = lshr i128 %1174, 64
+  %1176 = xor i128 %1175, %1174
+  %1177 = trunc i128 %1176 to i64
+  %1178 = xor i64 %1157, %1177
+  %1179 = icmp samesign ugt i64 %1158, 1
+  br i1 %1179, label %1156, label %1144
+1180:
+  %1181 = icmp sgt i64 %401, 0
+  br i1 %1181, label %1298, label %1674
+1182:
+  %1183 = add nuw nsw i64 %1299, 1
+  %1184 = mul i64 %1215, -2960836687051489901
+  %1185 = lshr i64 %1184, 49
+  %1186 = and i64 %1185, %662
+  %1187 = shl nuw nsw i64 %1186, 5
+  %1188 = add nsw i64 %1187, %661
+  %1189 = shl i64 %1299, 3
+  %1190 = add i64 %1189, %660
+  %1191 = inttoptr i64 %1190 to ptr
+  store i64 %1188, ptr %1191, align 8
+  %1192 = icmp eq i64 %401, %1183
+  br i1 %1192, label %1217, label %1298
+1193:
+  %1194 = phi i64 [ -7046029254386353131, %1298 ], [ %1215, %1193 ]
+  %1195 = phi i64 [ 2, %1298 ], [ %1197, %1193 ]
+  %1196 = phi i64 [ 0, %1298 ], [ %1198, %1193 ]
+  %1197 = add nsw i64 %1195, -1
+  %1198 = add nuw nsw i64 %1196, 2
+  %1199 = shl i64 %1196, 3
+  %1200 = add i64 %1199, %1301
   %1201 = inttoptr i64 %1200 to ptr
   %1202 = load i64, ptr %1201, align 8
-  %1203 = add nuw nsw i64 %1192, -7046029254386353131
-  %1204 = xor i64 %1202, %1203
-  %1205 = zext i64 %1199 to i128
-  %1206 = zext i64 %1204 to i128
-  %1207 = mul nuw i128 %1206, %1205
-  %1208 = lshr i128 %1207, 64
-  %1209 = xor i128 %1208, %1207
-  %1210 = trunc i128 %1209 to i64
-  %1211 = xor i64 %1190, %1210
-  %1212 = icmp samesign ugt i64 %1191, 1
-  br i1 %1212, label %1189, label %1178
-1213:
-  %1214 = urem i64 %400, 60
-  %1215 = icmp ne i64 %1214, 0
-  %1216 = udiv i64 %400, 60
-  %1217 = zext i1 %1215 to i64
-  %1218 = add nuw nsw i64 %1216, %1217
-  %1219 = icmp eq i64 %1218, 0
-  br i1 %1219, label %1670, label %1299
-1220:
-  %1221 = icmp eq i64 %1332, 0
-  br i1 %1221, label %1285, label %1222
-1222:
-  %1223 = phi i64 [ %1261, %1230 ], [ %1302, %1220 ]
-  %1224 = phi i64 [ %1232, %1230 ], [ %1332, %1220 ]
-  %1225 = tail call i64 @llvm.cttz.i64(i64 %1224, i1 true)
-  %1226 = add nsw i64 %1225, %1304
-  %1227 = shl nsw i64 %1226, 5
-  %1228 = add nsw i64 %1227, %110
-  %1229 = add i64 %1228, 8
-  br label %1263
-1230:
-  %1231 = add nsw i64 %1224, -1
-  %1232 = and i64 %1231, %1224
-  %1233 = lshr i64 %1283, 32
-  %1234 = xor i64 %1233, %1283
-  %1235 = mul i64 %1234, -2960836687051489901
-  %1236 = lshr i64 %1235, 32
-  %1237 = xor i64 %1236, %1235
-  %1238 = mul i64 %1237, -2960836687051489901
-  %1239 = lshr i64 %1238, 32
-  %1240 = xor i64 %1239, %1238
-  %1241 = or i64 %1240, 4294967296
-  %1242 = shl i64 %1223, 3
-  %1243 = add i64 %1242, %655
-  %1244 = inttoptr i64 %1243 to ptr
-  store i64 %1241, ptr %1244, align 8
-  %1245 = lshr i64 %1241, %1300
-  %1246 = shl nsw i64 %1245, 6
-  %1247 = add nsw i64 %1246, %1136
+  %1203 = xor i64 %1202, -2960836687051489901
+  %1204 = add i64 %1302, %1199
+  %1205 = inttoptr i64 %1204 to ptr
+  %1206 = load i64, ptr %1205, align 8
+  %1207 = add nuw nsw i64 %1196, -7046029254386353131
+  %1208 = xor i64 %1206, %1207
+  %1209 = zext i64 %1203 to i128
+  %1210 = zext i64 %1208 to i128
+  %1211 = mul nuw i128 %1210, %1209
+  %1212 = lshr i128 %1211, 64
+  %1213 = xor i128 %1212, %1211
+  %1214 = trunc i128 %1213 to i64
+  %1215 = xor i64 %1194, %1214
+  %1216 = icmp samesign ugt i64 %1195, 1
+  br i1 %1216, label %1193, label %1182
+1217:
+  %1218 = urem i64 %401, 60
+  %1219 = icmp ne i64 %1218, 0
+  %1220 = udiv i64 %401, 60
+  %1221 = zext i1 %1219 to i64
+  %1222 = add nuw nsw i64 %1220, %1221
+  %1223 = icmp eq i64 %1222, 0
+  br i1 %1223, label %1674, label %1303
+1224:
+  %1225 = icmp eq i64 %1336, 0
+  br i1 %1225, label %1289, label %1226
+1226:
+  %1227 = phi i64 [ %1265, %1234 ], [ %1306, %1224 ]
+  %1228 = phi i64 [ %1236, %1234 ], [ %1336, %1224 ]
+  %1229 = tail call i64 @llvm.cttz.i64(i64 %1228, i1 true)
+  %1230 = add nsw i64 %1229, %1308
+  %1231 = shl nsw i64 %1230, 5
+  %1232 = add nsw i64 %1231, %112
+  %1233 = add i64 %1232, 8
+  br label %1267
+1234:
+  %1235 = add nsw i64 %1228, -1
+  %1236 = and i64 %1235, %1228
+  %1237 = lshr i64 %1287, 32
+  %1238 = xor i64 %1237, %1287
+  %1239 = mul i64 %1238, -2960836687051489901
+  %1240 = lshr i64 %1239, 32
+  %1241 = xor i64 %1240, %1239
+  %1242 = mul i64 %1241, -2960836687051489901
+  %1243 = lshr i64 %1242, 32
+  %1244 = xor i64 %1243, %1242
+  %1245 = or i64 %1244, 4294967296
+  %1246 = shl i64 %1227, 3
+  %1247 = add i64 %1246, %659
   %1248 = inttoptr i64 %1247 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1248, i32 0, i32 3, i32 1)
-  %1249 = shl nsw i64 %1223, 5
-  %1250 = add nsw i64 %1249, %110
-  %1251 = inttoptr i64 %1228 to ptr
-  %1252 = load <4 x i64>, ptr %1251, align 8
-  %1253 = inttoptr i64 %1250 to ptr
-  store <4 x i64> %1252, ptr %1253, align 8
-  %1254 = shl i64 %1226, 2
-  %1255 = add i64 %1254, %111
-  %1256 = inttoptr i64 %1255 to ptr
-  %1257 = load i32, ptr %1256, align 4
-  %1258 = shl i64 %1223, 2
-  %1259 = add i64 %1258, %111
+  store i64 %1245, ptr %1248, align 8
+  %1249 = lshr i64 %1245, %1304
+  %1250 = shl nsw i64 %1249, 6
+  %1251 = add nsw i64 %1250, %1140
+  %1252 = inttoptr i64 %1251 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1252, i32 0, i32 3, i32 1)
+  %1253 = shl nsw i64 %1227, 5
+  %1254 = add nsw i64 %1253, %112
+  %1255 = inttoptr i64 %1232 to ptr
+  %1256 = load <4 x i64>, ptr %1255, align 8
+  %1257 = inttoptr i64 %1254 to ptr
+  store <4 x i64> %1256, ptr %1257, align 8
+  %1258 = shl i64 %1230, 2
+  %1259 = add i64 %1258, %113
   %1260 = inttoptr i64 %1259 to ptr
-  store i32 %1257, ptr %1260, align 4
-  %1261 = add nsw i64 %1223, 1
-  %1262 = icmp eq i64 %1232, 0
-  br i1 %1262, label %1285, label %1222
-1263:
-  %1264 = phi i64 [ -7046029254386353131, %1222 ], [ %1283, %1263 ]
-  %1265 = phi i64 [ 2, %1222 ], [ %1267, %1263 ]
-  %1266 = phi i64 [ 0, %1222 ], [ %1268, %1263 ]
-  %1267 = add nsw i64 %1265, -1
-  %1268 = add nuw nsw i64 %1266, 2
-  %1269 = shl i64 %1266, 3
-  %1270 = add i64 %1269, %1228
-  %1271 = inttoptr i64 %1270 to ptr
-  %1272 = load i64, ptr %1271, align 8
-  %1273 = xor i64 %1272, -2960836687051489901
-  %1274 = add i64 %1229, %1269
+  %1261 = load i32, ptr %1260, align 4
+  %1262 = shl i64 %1227, 2
+  %1263 = add i64 %1262, %113
+  %1264 = inttoptr i64 %1263 to ptr
+  store i32 %1261, ptr %1264, align 4
+  %1265 = add nsw i64 %1227, 1
+  %1266 = icmp eq i64 %1236, 0
+  br i1 %1266, label %1289, label %1226
+1267:
+  %1268 = phi i64 [ -7046029254386353131, %1226 ], [ %1287, %1267 ]
+  %1269 = phi i64 [ 2, %1226 ], [ %1271, %1267 ]
+  %1270 = phi i64 [ 0, %1226 ], [ %1272, %1267 ]
+  %1271 = add nsw i64 %1269, -1
+  %1272 = add nuw nsw i64 %1270, 2
+  %1273 = shl i64 %1270, 3
+  %1274 = add i64 %1273, %1232
   %1275 = inttoptr i64 %1274 to ptr
   %1276 = load i64, ptr %1275, align 8
-  %1277 = xor i64 %1276, %1264
-  %1278 = zext i64 %1273 to i128
-  %1279 = zext i64 %1277 to i128
-  %1280 = mul nuw i128 %1279, %1278
-  %1281 = lshr i128 %1280, 64
-  %1282 = xor i128 %1281, %1280
-  %1283 = trunc i128 %1282 to i64
-  %1284 = icmp samesign ugt i64 %1265, 1
-  br i1 %1284, label %1263, label %1230
-1285:
-  %1286 = phi i64 [ %1302, %1220 ], [ %1302, %1301 ], [ %1261, %1230 ]
-  %1287 = icmp sgt i64 %1303, 1
-  br i1 %1287, label %1301, label %1670
-1288:
-  %1289 = phi i64 [ %1141, %1140 ], [ %1138, %1134 ]
-  %1290 = phi i64 [ %1142, %1140 ], [ %654, %1134 ]
-  %1291 = shl nsw i64 %1290, 5
-  %1292 = add nsw i64 %1291, %1135
-  %1293 = add i64 %1292, 8
-  br label %1152
-1294:
-  %1295 = phi i64 [ %1179, %1178 ], [ 0, %1176 ]
-  %1296 = shl nsw i64 %1295, 5
-  %1297 = add nsw i64 %1296, %110
-  %1298 = add i64 %1297, 8
-  br label %1189
-1299:
-  %1300 = sub nsw i64 64, %1137
-  br label %1301
-1301:
-  %1302 = phi i64 [ 0, %1299 ], [ %1286, %1285 ]
-  %1303 = phi i64 [ %1218, %1299 ], [ %1305, %1285 ]
-  %1304 = phi i64 [ 0, %1299 ], [ %1306, %1285 ]
-  %1305 = add nsw i64 %1303, -1
-  %1306 = add i64 %1304, 60
-  %1307 = tail call i64 @llvm.smin.i64(i64 %1306, i64 %400)
-  %1308 = sub i64 %1307, %1304
-  %1309 = icmp slt i64 %1308, 1
-  br i1 %1309, label %1285, label %1310
-1310:
-  %1311 = phi i64 [ %1332, %1310 ], [ 0, %1301 ]
-  %1312 = phi i64 [ %1314, %1310 ], [ %1308, %1301 ]
-  %1313 = phi i64 [ %1315, %1310 ], [ %1304, %1301 ]
-  %1314 = add nsw i64 %1312, -1
-  %1315 = add i64 %1313, 1
-  %1316 = shl i64 %1313, 3
-  %1317 = add i64 %1316, %656
-  %1318 = inttoptr i64 %1317 to ptr
-  %1319 = load i64, ptr %1318, align 8
-  %1320 = shl nsw i64 %1313, 5
-  %1321 = add nsw i64 %1320, %110
+  %1277 = xor i64 %1276, -2960836687051489901
+  %1278 = add i64 %1233, %1273
+  %1279 = inttoptr i64 %1278 to ptr
+  %1280 = load i64, ptr %1279, align 8
+  %1281 = xor i64 %1280, %1268
+  %1282 = zext i64 %1277 to i128
+  %1283 = zext i64 %1281 to i128
+  %1284 = mul nuw i128 %1283, %1282
+  %1285 = lshr i128 %1284, 64
+  %1286 = xor i128 %1285, %1284
+  %1287 = trunc i128 %1286 to i64
+  %1288 = icmp samesign ugt i64 %1269, 1
+  br i1 %1288, label %1267, label %1234
+1289:
+  %1290 = phi i64 [ %1306, %1224 ], [ %1306, %1305 ], [ %1265, %1234 ]
+  %1291 = icmp sgt i64 %1307, 1
+  br i1 %1291, label %1305, label %1674
+1292:
+  %1293 = phi i64 [ %1145, %1144 ], [ %1142, %1138 ]
+  %1294 = phi i64 [ %1146, %1144 ], [ %658, %1138 ]
+  %1295 = shl nsw i64 %1294, 5
+  %1296 = add nsw i64 %1295, %1139
+  %1297 = add i64 %1296, 8
+  br label %1156
+1298:
+  %1299 = phi i64 [ %1183, %1182 ], [ 0, %1180 ]
+  %1300 = shl nsw i64 %1299, 5
+  %1301 = add nsw i64 %1300, %112
+  %1302 = add i64 %1301, 8
+  br label %1193
+1303:
+  %1304 = sub nsw i64 64, %1141
+  br label %1305
+1305:
+  %1306 = phi i64 [ 0, %1303 ], [ %1290, %1289 ]
+  %1307 = phi i64 [ %1222, %1303 ], [ %1309, %1289 ]
+  %1308 = phi i64 [ 0, %1303 ], [ %1310, %1289 ]
+  %1309 = add nsw i64 %1307, -1
+  %1310 = add i64 %1308, 60
+  %1311 = tail call i64 @llvm.smin.i64(i64 %1310, i64 %401)
+  %1312 = sub i64 %1311, %1308
+  %1313 = icmp slt i64 %1312, 1
+  br i1 %1313, label %1289, label %1314
+1314:
+  %1315 = phi i64 [ %1336, %1314 ], [ 0, %1305 ]
+  %1316 = phi i64 [ %1318, %1314 ], [ %1312, %1305 ]
+  %1317 = phi i64 [ %1319, %1314 ], [ %1308, %1305 ]
+  %1318 = add nsw i64 %1316, -1
+  %1319 = add i64 %1317, 1
+  %1320 = shl i64 %1317, 3
+  %1321 = add i64 %1320, %660
   %1322 = inttoptr i64 %1321 to ptr
-  %1323 = load <4 x i64>, ptr %1322, align 8
-  %1324 = inttoptr i64 %1319 to ptr
-  %1325 = load <4 x i64>, ptr %1324, align 8
-  %1326 = icmp ne <4 x i64> %1323, %1325
-  %1327 = bitcast <4 x i1> %1326 to i4
-  %1328 = icmp ne i4 %1327, 0
-  %1329 = zext i1 %1328 to i64
-  store <4 x i64> %1323, ptr %1324, align 8
-  %1330 = sub nsw i64 %1313, %1304
-  %1331 = shl nuw i64 %1329, %1330
-  %1332 = or i64 %1331, %1311
-  %1333 = icmp samesign ugt i64 %1312, 1
-  br i1 %1333, label %1310, label %1220
-1334:
-  %1335 = shl i64 %410, 3
-  %1336 = load i64, ptr %29, align 8
-  %1337 = load i64, ptr %46, align 8
-  %1338 = load i64, ptr %47, align 8
-  %1339 = sub i64 %398, %654
-  %1340 = icmp slt i64 %1339, 1
-  br i1 %1340, label %1358, label %1341
-1341:
-  %1342 = and i64 %410, 1
-  %1343 = icmp eq i64 %1342, 0
-  %1344 = add nsw i64 %1335, -8
-  %1345 = and i64 %410, 2
-  %1346 = icmp eq i64 %1345, 0
-  br label %1566
-1347:
-  %1348 = add i64 %1344, %1572
-  %1349 = inttoptr i64 %1348 to ptr
-  %1350 = load i64, ptr %1349, align 8
-  %1351 = mul i64 %1350, -2960836687051489901
-  %1352 = lshr i64 %1351, 49
-  br label %1353
-1353:
-  %1354 = phi i64 [ %1352, %1347 ], [ 9861, %1566 ]
-  %1355 = and i64 %1354, %658
-  %1356 = mul i64 %1355, %1335
-  %1357 = add nsw i64 %1356, %657
-  br i1 %1346, label %1577, label %1573
-1358:
-  %1359 = icmp sgt i64 %400, 0
-  br i1 %1359, label %1360, label %1670
-1360:
-  %1361 = and i64 %410, 1
-  %1362 = icmp eq i64 %1361, 0
-  %1363 = add nsw i64 %1335, -8
-  %1364 = icmp slt i64 %410, 2
-  %1365 = add nsw i64 %410, -1
-  %1366 = and i64 %1365, -9223372036854775807
-  %1367 = icmp eq i64 %1366, 1
-  %1368 = lshr i64 %1365, 1
-  %1369 = zext i1 %1367 to i64
-  %1370 = add nuw nsw i64 %1368, %1369
-  %1371 = icmp eq i64 %1370, 0
-  %1372 = select i1 %1364, i1 true, i1 %1371
-  br label %1587
-1373:
-  %1374 = add i64 %1591, %1363
-  %1375 = inttoptr i64 %1374 to ptr
-  %1376 = load i64, ptr %1375, align 8
-  br label %1377
+  %1323 = load i64, ptr %1322, align 8
+  %1324 = shl nsw i64 %1317, 5
+  %1325 = add nsw i64 %1324, %112
+  %1326 = inttoptr i64 %1325 to ptr
+  %1327 = load <4 x i64>, ptr %1326, align 8
+  %1328 = inttoptr i64 %1323 to ptr
+  %1329 = load <4 x i64>, ptr %1328, align 8
+  %1330 = icmp ne <4 x i64> %1327, %1329
+  %1331 = bitcast <4 x i1> %1330 to i4
+  %1332 = icmp ne i4 %1331, 0
+  %1333 = zext i1 %1332 to i64
+  store <4 x i64> %1327, ptr %1328, align 8
+  %1334 = sub nsw i64 %1317, %1308
+  %1335 = shl nuw i64 %1333, %1334
+  %1336 = or i64 %1335, %1315
+  %1337 = icmp samesign ugt i64 %1316, 1
+  br i1 %1337, label %1314, label %1224
+1338:
+  %1339 = shl i64 %410, 3
+  %1340 = load i64, ptr %29, align 8
+  %1341 = load i64, ptr %47, align 8
+  %1342 = load i64, ptr %48, align 8
+  %1343 = sub i64 %399, %658
+  %1344 = icmp slt i64 %1343, 1
+  br i1 %1344, label %1362, label %1345
+1345:
+  %1346 = and i64 %410, 1
+  %1347 = icmp eq i64 %1346, 0
+  %1348 = add nsw i64 %1339, -8
+  %1349 = and i64 %410, 2
+  %1350 = icmp eq i64 %1349, 0
+  br label %1570
+1351:
+  %1352 = add i64 %1348, %1576
+  %1353 = inttoptr i64 %1352 to ptr
+  %1354 = load i64, ptr %1353, align 8
+  %1355 = mul i64 %1354, -2960836687051489901
+  %1356 = lshr i64 %1355, 49
+  br label %1357
+1357:
+  %1358 = phi i64 [ %1356, %1351 ], [ 9861, %1570 ]
+  %1359 = and i64 %1358, %662
+  %1360 = mul i64 %1359, %1339
+  %1361 = add nsw i64 %1360, %661
+  br i1 %1350, label %1581, label %1577
+1362:
+  %1363 = icmp sgt i64 %401, 0
+  br i1 %1363, label %1364, label %1674
+1364:
+  %1365 = and i64 %410, 1
+  %1366 = icmp eq i64 %1365, 0
+  %1367 = add nsw i64 %1339, -8
+  %1368 = icmp slt i64 %410, 2
+  %1369 = add nsw i64 %410, -1
+  %1370 = and i64 %1369, -9223372036854775807
+  %1371 = icmp eq i64 %1370, 1
+  %1372 = lshr i64 %1369, 1
+  %1373 = zext i1 %1371 to i64
+  %1374 = add nuw nsw i64 %1372, %1373
+  %1375 = icmp eq i64 %1374, 0
+  %1376 = select i1 %1368, i1 true, i1 %1375
+  br label %1591
 1377:
-  %1378 = phi i64 [ %1376, %1373 ], [ -7046029254386353131, %1587 ]
-  br i1 %1372, label %1379, label %1390
-1379:
-  %1380 = phi i64 [ %1378, %1377 ], [ %1414, %1392 ]
-  %1381 = mul i64 %1380, -2960836687051489901
-  %1382 = lshr i64 %1381, 49
-  %1383 = and i64 %1382, %658
-  %1384 = mul i64 %1383, %1335
-  %1385 = add nsw i64 %1384, %657
-  %1386 = shl i64 %1588, 3
-  %1387 = add i64 %1386, %656
-  %1388 = inttoptr i64 %1387 to ptr
-  store i64 %1385, ptr %1388, align 8
-  %1389 = icmp eq i64 %1589, %400
-  br i1 %1389, label %1416, label %1587
-1390:
-  %1391 = add i64 %1591, 8
-  br label %1392
-1392:
-  %1393 = phi i64 [ %1378, %1390 ], [ %1414, %1392 ]
-  %1394 = phi i64 [ %1370, %1390 ], [ %1396, %1392 ]
-  %1395 = phi i64 [ 0, %1390 ], [ %1397, %1392 ]
-  %1396 = add nsw i64 %1394, -1
-  %1397 = add nuw i64 %1395, 2
-  %1398 = shl i64 %1395, 3
-  %1399 = add i64 %1398, %1591
-  %1400 = inttoptr i64 %1399 to ptr
-  %1401 = load i64, ptr %1400, align 8
-  %1402 = xor i64 %1401, -2960836687051489901
-  %1403 = add i64 %1391, %1398
+  %1378 = add i64 %1595, %1367
+  %1379 = inttoptr i64 %1378 to ptr
+  %1380 = load i64, ptr %1379, align 8
+  br label %1381
+1381:
+  %1382 = phi i64 [ %1380, %1377 ], [ -7046029254386353131, %1591 ]
+  br i1 %1376, label %1383, label %1394
+1383:
+  %1384 = phi i64 [ %1382, %1381 ], [ %1418, %1396 ]
+  %1385 = mul i64 %1384, -2960836687051489901
+  %1386 = lshr i64 %1385, 49
+  %1387 = and i64 %1386, %662
+  %1388 = mul i64 %1387, %1339
+  %1389 = add nsw i64 %1388, %661
+  %1390 = shl i64 %1592, 3
+  %1391 = add i64 %1390, %660
+  %1392 = inttoptr i64 %1391 to ptr
+  store i64 %1389, ptr %1392, align 8
+  %1393 = icmp eq i64 %1593, %401
+  br i1 %1393, label %1420, label %1591
+1394:
+  %1395 = add i64 %1595, 8
+  br label %1396
+1396:
+  %1397 = phi i64 [ %1382, %1394 ], [ %1418, %1396 ]
+  %1398 = phi i64 [ %1374, %1394 ], [ %1400, %1396 ]
+  %1399 = phi i64 [ 0, %1394 ], [ %1401, %1396 ]
+  %1400 = add nsw i64 %1398, -1
+  %1401 = add nuw i64 %1399, 2
+  %1402 = shl i64 %1399, 3
+  %1403 = add i64 %1402, %1595
   %1404 = inttoptr i64 %1403 to ptr
   %1405 = load i64, ptr %1404, align 8
-  %1406 = add i64 %1395, -7046029254386353131
-  %1407 = xor i64 %1405, %1406
-  %1408 = zext i64 %1402 to i128
-  %1409 = zext i64 %1407 to i128
-  %1410 = mul nuw i128 %1409, %1408
-  %1411 = lshr i128 %1410, 64
-  %1412 = xor i128 %1411, %1410
-  %1413 = trunc i128 %1412 to i64
-  %1414 = xor i64 %1393, %1413
-  %1415 = icmp sgt i64 %1394, 1
-  br i1 %1415, label %1392, label %1379
-1416:
-  %1417 = urem i64 %400, 60
-  %1418 = icmp ne i64 %1417, 0
-  %1419 = udiv i64 %400, 60
-  %1420 = zext i1 %1418 to i64
-  %1421 = add nuw nsw i64 %1419, %1420
-  %1422 = icmp eq i64 %1421, 0
-  br i1 %1422, label %1670, label %1592
-1423:
-  %1424 = phi i64 [ 0, %1592 ], [ %1564, %1563 ]
-  %1425 = phi i64 [ %1421, %1592 ], [ %1427, %1563 ]
-  %1426 = phi i64 [ 0, %1592 ], [ %1428, %1563 ]
-  %1427 = add nsw i64 %1425, -1
-  %1428 = add i64 %1426, 60
-  %1429 = tail call i64 @llvm.smin.i64(i64 %1428, i64 %400)
-  %1430 = sub i64 %1429, %1426
-  %1431 = icmp slt i64 %1430, 1
-  br i1 %1431, label %1563, label %1605
-1432:
-  br i1 %1597, label %1488, label %1433
-1433:
-  %1434 = phi i64 [ %1464, %1433 ], [ 0, %1432 ]
-  %1435 = phi i64 [ %1463, %1433 ], [ 0, %1432 ]
-  %1436 = shl nsw i64 %1434, 3
-  %1437 = add nsw i64 %1436, %1616
-  %1438 = add nsw i64 %1436, %1614
-  %1439 = inttoptr i64 %1437 to ptr
-  %1440 = load <4 x i64>, ptr %1439, align 8
-  %1441 = add i64 %1437, 32
-  %1442 = inttoptr i64 %1441 to ptr
-  %1443 = load <4 x i64>, ptr %1442, align 8
-  %1444 = add i64 %1437, 64
-  %1445 = inttoptr i64 %1444 to ptr
-  %1446 = load <4 x i64>, ptr %1445, align 8
-  %1447 = inttoptr i64 %1438 to ptr
-  %1448 = load <4 x i64>, ptr %1447, align 8
-  %1449 = add i64 %1438, 32
-  %1450 = inttoptr i64 %1449 to ptr
-  %1451 = load <4 x i64>, ptr %1450, align 8
-  %1452 = add i64 %1438, 64
-  %1453 = inttoptr i64 %1452 to ptr
-  %1454 = load <4 x i64>, ptr %1453, align 8
-  %1455 = icmp ne <4 x i64> %1440, %1448
-  %1456 = icmp ne <4 x i64> %1443, %1451
-  %1457 = or <4 x i1> %1455, %1456
-  %1458 = icmp ne <4 x i64> %1446, %1454
-  %1459 = or <4 x i1> %1457, %1458
-  %1460 = bitcast <4 x i1> %1459 to i4
-  %1461 = icmp ne i4 %1460, 0
-  %1462 = zext i1 %1461 to i64
-  %1463 = or i64 %1435, %1462
-  %1464 = add nuw nsw i64 %1434, 12
-  %1465 = icmp slt i64 %1464, %1596
-  br i1 %1465, label %1433, label %1488
-1466:
-  br i1 %1595, label %1475, label %1467
-1467:
-  %1468 = inttoptr i64 %1616 to ptr
-  %1469 = load <2 x i64>, ptr %1468, align 8
-  %1470 = inttoptr i64 %1614 to ptr
-  %1471 = load <2 x i64>, ptr %1470, align 8
-  %1472 = icmp ne <2 x i64> %1469, %1471
-  %1473 = bitcast <2 x i1> %1472 to i2
-  %1474 = zext i2 %1473 to i64
-  br label %1475
-1475:
-  %1476 = phi i64 [ 16, %1467 ], [ 0, %1466 ]
-  %1477 = phi i64 [ %1474, %1467 ], [ 0, %1466 ]
-  br i1 %1362, label %1520, label %1478
-1478:
-  %1479 = add i64 %1476, %1616
-  %1480 = inttoptr i64 %1479 to ptr
-  %1481 = load i64, ptr %1480, align 8
-  %1482 = add i64 %1476, %1614
-  %1483 = inttoptr i64 %1482 to ptr
-  %1484 = load i64, ptr %1483, align 8
-  %1485 = icmp ne i64 %1481, %1484
-  %1486 = zext i1 %1485 to i64
-  %1487 = or i64 %1477, %1486
-  br label %1520
-1488:
-  %1489 = phi i64 [ 0, %1432 ], [ %1463, %1433 ]
-  %1490 = add nsw i64 %1616, %1598
-  %1491 = add nsw i64 %1614, %1598
-  %1492 = inttoptr i64 %1490 to ptr
-  %1493 = load <4 x i64>, ptr %1492, align 8
-  %1494 = add i64 %1490, %1602
-  %1495 = inttoptr i64 %1494 to ptr
-  %1496 = load <4 x i64>, ptr %1495, align 8
-  %1497 = add i64 %1490, %1603
-  %1498 = inttoptr i64 %1497 to ptr
-  %1499 = load <4 x i64>, ptr %1498, align 8
-  %1500 = inttoptr i64 %1491 to ptr
-  %1501 = load <4 x i64>, ptr %1500, align 8
-  %1502 = add i64 %1491, %1602
-  %1503 = inttoptr i64 %1502 to ptr
-  %1504 = load <4 x i64>, ptr %1503, align 8
-  %1505 = add i64 %1491, %1603
-  %1506 = inttoptr i64 %1505 to ptr
-  %1507 = load <4 x i64>, ptr %1506, align 8
-  %1508 = inttoptr i64 %1616 to ptr
-  %1509 = load <4 x i64>, ptr %1508, align 8
-  %1510 = inttoptr i64 %1614 to ptr
-  store <4 x i64> %1509, ptr %1510, align 8
-  %1511 = icmp ne <4 x i64> %1493, %1501
-  %1512 = icmp ne <4 x i64> %1496, %1504
-  %1513 = or <4 x i1> %1511, %1512
-  %1514 = icmp ne <4 x i64> %1499, %1507
-  %1515 = or <4 x i1> %1513, %1514
-  %1516 = bitcast <4 x i1> %1515 to i4
-  %1517 = icmp ne i4 %1516, 0
-  %1518 = zext i1 %1517 to i64
-  %1519 = or i64 %1489, %1518
-  br label %1520
-1520:
-  %1521 = phi i64 [ %1487, %1478 ], [ %1477, %1475 ], [ %1519, %1488 ]
-  %1522 = phi i64 [ 0, %1478 ], [ 0, %1475 ], [ 4, %1488 ]
-  %1523 = icmp ne i64 %1521, 0
-  %1524 = zext i1 %1523 to i64
-  br i1 %1595, label %1533, label %1525
-1525:
-  %1526 = shl nuw nsw i64 %1522, 3
-  %1527 = add nsw i64 %1526, %1616
-  %1528 = add nsw i64 %1526, %1614
-  %1529 = inttoptr i64 %1527 to ptr
-  %1530 = load <2 x i64>, ptr %1529, align 8
-  %1531 = inttoptr i64 %1528 to ptr
-  store <2 x i64> %1530, ptr %1531, align 8
-  %1532 = or disjoint i64 %1522, 2
-  br label %1533
-1533:
-  %1534 = phi i64 [ %1532, %1525 ], [ %1522, %1520 ]
-  br i1 %1362, label %1542, label %1535
-1535:
-  %1536 = shl nuw nsw i64 %1534, 3
-  %1537 = add i64 %1536, %1616
-  %1538 = inttoptr i64 %1537 to ptr
-  %1539 = load i64, ptr %1538, align 8
-  %1540 = add i64 %1536, %1614
-  %1541 = inttoptr i64 %1540 to ptr
-  store i64 %1539, ptr %1541, align 8
-  br label %1542
-1542:
-  %1543 = sub nsw i64 %1608, %1426
-  %1544 = shl nuw i64 %1524, %1543
-  %1545 = or i64 %1544, %1606
-  %1546 = icmp samesign ugt i64 %1607, 1
-  br i1 %1546, label %1605, label %1547
-1547:
-  %1548 = icmp eq i64 %1545, 0
-  br i1 %1548, label %1563, label %1549
-1549:
-  %1550 = phi i64 [ %1555, %1660 ], [ %1545, %1547 ]
-  %1551 = phi i64 [ %1668, %1660 ], [ %1424, %1547 ]
-  %1552 = tail call i64 @llvm.cttz.i64(i64 %1550, i1 true)
-  %1553 = add nsw i64 %1552, %1426
-  %1554 = add nsw i64 %1550, -1
-  %1555 = and i64 %1554, %1550
-  %1556 = mul nsw i64 %1553, %1335
-  %1557 = add nsw i64 %1556, %110
-  br i1 %1362, label %1617, label %1558
-1558:
-  %1559 = add i64 %1557, %1363
-  %1560 = inttoptr i64 %1559 to ptr
-  %1561 = load i64, ptr %1560, align 8
-  %1562 = xor i64 %1561, -7046029254386353131
-  br label %1617
-1563:
-  %1564 = phi i64 [ %1424, %1547 ], [ %1424, %1423 ], [ %1668, %1660 ]
-  %1565 = icmp sgt i64 %1425, 1
-  br i1 %1565, label %1423, label %1670
-1566:
-  %1567 = phi i64 [ %1339, %1341 ], [ %1569, %1585 ]
-  %1568 = phi i64 [ %654, %1341 ], [ %1570, %1585 ]
-  %1569 = add nsw i64 %1567, -1
-  %1570 = add i64 %1568, 1
-  %1571 = mul nsw i64 %1568, %1335
-  %1572 = add nsw i64 %1571, %1336
-  br i1 %1343, label %1353, label %1347
-1573:
-  %1574 = inttoptr i64 %1572 to ptr
-  %1575 = load <2 x i64>, ptr %1574, align 8
-  %1576 = inttoptr i64 %1357 to ptr
-  store <2 x i64> %1575, ptr %1576, align 8
-  br label %1577
+  %1406 = xor i64 %1405, -2960836687051489901
+  %1407 = add i64 %1395, %1402
+  %1408 = inttoptr i64 %1407 to ptr
+  %1409 = load i64, ptr %1408, align 8
+  %1410 = add i64 %1399, -7046029254386353131
+  %1411 = xor i64 %1409, %1410
+  %1412 = zext i64 %1406 to i128
+  %1413 = zext i64 %1411 to i128
+  %1414 = mul nuw i128 %1413, %1412
+  %1415 = lshr i128 %1414, 64
+  %1416 = xor i128 %1415, %1414
+  %1417 = trunc i128 %1416 to i64
+  %1418 = xor i64 %1397, %1417
+  %1419 = icmp sgt i64 %1398, 1
+  br i1 %1419, label %1396, label %1383
+1420:
+  %1421 = urem i64 %401, 60
+  %1422 = icmp ne i64 %1421, 0
+  %1423 = udiv i64 %401, 60
+  %1424 = zext i1 %1422 to i64
+  %1425 = add nuw nsw i64 %1423, %1424
+  %1426 = icmp eq i64 %1425, 0
+  br i1 %1426, label %1674, label %1596
+1427:
+  %1428 = phi i64 [ 0, %1596 ], [ %1568, %1567 ]
+  %1429 = phi i64 [ %1425, %1596 ], [ %1431, %1567 ]
+  %1430 = phi i64 [ 0, %1596 ], [ %1432, %1567 ]
+  %1431 = add nsw i64 %1429, -1
+  %1432 = add i64 %1430, 60
+  %1433 = tail call i64 @llvm.smin.i64(i64 %1432, i64 %401)
+  %1434 = sub i64 %1433, %1430
+  %1435 = icmp slt i64 %1434, 1
+  br i1 %1435, label %1567, label %1609
+1436:
+  br i1 %1601, label %1492, label %1437
+1437:
+  %1438 = phi i64 [ %1468, %1437 ], [ 0, %1436 ]
+  %1439 = phi i64 [ %1467, %1437 ], [ 0, %1436 ]
+  %1440 = shl nsw i64 %1438, 3
+  %1441 = add nsw i64 %1440, %1620
+  %1442 = add nsw i64 %1440, %1618
+  %1443 = inttoptr i64 %1441 to ptr
+  %1444 = load <4 x i64>, ptr %1443, align 8
+  %1445 = add i64 %1441, 32
+  %1446 = inttoptr i64 %1445 to ptr
+  %1447 = load <4 x i64>, ptr %1446, align 8
+  %1448 = add i64 %1441, 64
+  %1449 = inttoptr i64 %1448 to ptr
+  %1450 = load <4 x i64>, ptr %1449, align 8
+  %1451 = inttoptr i64 %1442 to ptr
+  %1452 = load <4 x i64>, ptr %1451, align 8
+  %1453 = add i64 %1442, 32
+  %1454 = inttoptr i64 %1453 to ptr
+  %1455 = load <4 x i64>, ptr %1454, align 8
+  %1456 = add i64 %1442, 64
+  %1457 = inttoptr i64 %1456 to ptr
+  %1458 = load <4 x i64>, ptr %1457, align 8
+  %1459 = icmp ne <4 x i64> %1444, %1452
+  %1460 = icmp ne <4 x i64> %1447, %1455
+  %1461 = or <4 x i1> %1459, %1460
+  %1462 = icmp ne <4 x i64> %1450, %1458
+  %1463 = or <4 x i1> %1461, %1462
+  %1464 = bitcast <4 x i1> %1463 to i4
+  %1465 = icmp ne i4 %1464, 0
+  %1466 = zext i1 %1465 to i64
+  %1467 = or i64 %1439, %1466
+  %1468 = add nuw nsw i64 %1438, 12
+  %1469 = icmp slt i64 %1468, %1600
+  br i1 %1469, label %1437, label %1492
+1470:
+  br i1 %1599, label %1479, label %1471
+1471:
+  %1472 = inttoptr i64 %1620 to ptr
+  %1473 = load <2 x i64>, ptr %1472, align 8
+  %1474 = inttoptr i64 %1618 to ptr
+  %1475 = load <2 x i64>, ptr %1474, align 8
+  %1476 = icmp ne <2 x i64> %1473, %1475
+  %1477 = bitcast <2 x i1> %1476 to i2
+  %1478 = zext i2 %1477 to i64
+  br label %1479
+1479:
+  %1480 = phi i64 [ 16, %1471 ], [ 0, %1470 ]
+  %1481 = phi i64 [ %1478, %1471 ], [ 0, %1470 ]
+  br i1 %1366, label %1524, label %1482
+1482:
+  %1483 = add i64 %1480, %1620
+  %1484 = inttoptr i64 %1483 to ptr
+  %1485 = load i64, ptr %1484, align 8
+  %1486 = add i64 %1480, %1618
+  %1487 = inttoptr i64 %1486 to ptr
+  %1488 = load i64, ptr %1487, align 8
+  %1489 = icmp ne i64 %1485, %1488
+  %1490 = zext i1 %1489 to i64
+  %1491 = or i64 %1481, %1490
+  br label %1524
+1492:
+  %1493 = phi i64 [ 0, %1436 ], [ %1467, %1437 ]
+  %1494 = add nsw i64 %1620, %1602
+  %1495 = add nsw i64 %1618, %1602
+  %1496 = inttoptr i64 %1494 to ptr
+  %1497 = load <4 x i64>, ptr %1496, align 8
+  %1498 = add i64 %1494, %1606
+  %1499 = inttoptr i64 %1498 to ptr
+  %1500 = load <4 x i64>, ptr %1499, align 8
+  %1501 = add i64 %1494, %1607
+  %1502 = inttoptr i64 %1501 to ptr
+  %1503 = load <4 x i64>, ptr %1502, align 8
+  %1504 = inttoptr i64 %1495 to ptr
+  %1505 = load <4 x i64>, ptr %1504, align 8
+  %1506 = add i64 %1495, %1606
+  %1507 = inttoptr i64 %1506 to ptr
+  %1508 = load <4 x i64>, ptr %1507, align 8
+  %1509 = add i64 %1495, %1607
+  %1510 = inttoptr i64 %1509 to ptr
+  %1511 = load <4 x i64>, ptr %1510, align 8
+  %1512 = inttoptr i64 %1620 to ptr
+  %1513 = load <4 x i64>, ptr %1512, align 8
+  %1514 = inttoptr i64 %1618 to ptr
+  store <4 x i64> %1513, ptr %1514, align 8
+  %1515 = icmp ne <4 x i64> %1497, %1505
+  %1516 = icmp ne <4 x i64> %1500, %1508
+  %1517 = or <4 x i1> %1515, %1516
+  %1518 = icmp ne <4 x i64> %1503, %1511
+  %1519 = or <4 x i1> %1517, %1518
+  %1520 = bitcast <4 x i1> %1519 to i4
+  %1521 = icmp ne i4 %1520, 0
+  %1522 = zext i1 %1521 to i64
+  %1523 = or i64 %1493, %1522
+  br label %1524
+1524:
+  %1525 = phi i64 [ %1491, %1482 ], [ %1481, %1479 ], [ %1523, %1492 ]
+  %1526 = phi i64 [ 0, %1482 ], [ 0, %1479 ], [ 4, %1492 ]
+  %1527 = icmp ne i64 %1525, 0
+  %1528 = zext i1 %1527 to i64
+  br i1 %1599, label %1537, label %1529
+1529:
+  %1530 = shl nuw nsw i64 %1526, 3
+  %1531 = add nsw i64 %1530, %1620
+  %1532 = add nsw i64 %1530, %1618
+  %1533 = inttoptr i64 %1531 to ptr
+  %1534 = load <2 x i64>, ptr %1533, align 8
+  %1535 = inttoptr i64 %1532 to ptr
+  store <2 x i64> %1534, ptr %1535, align 8
+  %1536 = or disjoint i64 %1526, 2
+  br label %1537
+1537:
+  %1538 = phi i64 [ %1536, %1529 ], [ %1526, %1524 ]
+  br i1 %1366, label %1546, label %1539
+1539:
+  %1540 = shl nuw nsw i64 %1538, 3
+  %1541 = add i64 %1540, %1620
+  %1542 = inttoptr i64 %1541 to ptr
+  %1543 = load i64, ptr %1542, align 8
+  %1544 = add i64 %1540, %1618
+  %1545 = inttoptr i64 %1544 to ptr
+  store i64 %1543, ptr %1545, align 8
+  br label %1546
+1546:
+  %1547 = sub nsw i64 %1612, %1430
+  %1548 = shl nuw i64 %1528, %1547
+  %1549 = or i64 %1548, %1610
+  %1550 = icmp samesign ugt i64 %1611, 1
+  br i1 %1550, label %1609, label %1551
+1551:
+  %1552 = icmp eq i64 %1549, 0
+  br i1 %1552, label %1567, label %1553
+1553:
+  %1554 = phi i64 [ %1559, %1664 ], [ %1549, %1551 ]
+  %1555 = phi i64 [ %1672, %1664 ], [ %1428, %1551 ]
+  %1556 = tail call i64 @llvm.cttz.i64(i64 %1554, i1 true)
+  %1557 = add nsw i64 %1556, %1430
+  %1558 = add nsw i64 %1554, -1
+  %1559 = and i64 %1558, %1554
+  %1560 = mul nsw i64 %1557, %1339
+  %1561 = add nsw i64 %1560, %112
+  br i1 %1366, label %1621, label %1562
+1562:
+  %1563 = add i64 %1561, %1367
+  %1564 = inttoptr i64 %1563 to ptr
+  %1565 = load i64, ptr %1564, align 8
+  %1566 = xor i64 %1565, -7046029254386353131
+  br label %1621
+1567:
+  %1568 = phi i64 [ %1428, %1551 ], [ %1428, %1427 ], [ %1672, %1664 ]
+  %1569 = icmp sgt i64 %1429, 1
+  br i1 %1569, label %1427, label %1674
+1570:
+  %1571 = phi i64 [ %1343, %1345 ], [ %1573, %1589 ]
+  %1572 = phi i64 [ %658, %1345 ], [ %1574, %1589 ]
+  %1573 = add nsw i64 %1571, -1
+  %1574 = add i64 %1572, 1
+  %1575 = mul nsw i64 %1572, %1339
+  %1576 = add nsw i64 %1575, %1340
+  br i1 %1347, label %1357, label %1351
 1577:
-  %1578 = phi i64 [ 16, %1573 ], [ 0, %1353 ]
-  br i1 %1343, label %1585, label %1579
-1579:
-  %1580 = add i64 %1578, %1572
-  %1581 = inttoptr i64 %1580 to ptr
-  %1582 = load i64, ptr %1581, align 8
-  %1583 = add i64 %1578, %1357
-  %1584 = inttoptr i64 %1583 to ptr
-  store i64 %1582, ptr %1584, align 8
-  br label %1585
-1585:
-  %1586 = icmp samesign ugt i64 %1567, 1
-  br i1 %1586, label %1566, label %1358
-1587:
-  %1588 = phi i64 [ 0, %1360 ], [ %1589, %1379 ]
-  %1589 = add nuw nsw i64 %1588, 1
-  %1590 = mul nsw i64 %1588, %1335
-  %1591 = add nsw i64 %1590, %110
-  br i1 %1362, label %1377, label %1373
-1592:
-  %1593 = icmp sgt i64 %410, 3
-  %1594 = and i64 %410, 2
-  %1595 = icmp eq i64 %1594, 0
-  %1596 = tail call i64 @llvm.usub.sat.i64(i64 %410, i64 12)
-  %1597 = icmp ult i64 %410, 13
-  %1598 = shl nsw i64 %1596, 3
-  %1599 = sub nsw i64 %410, %1596
-  %1600 = add nsw i64 %1599, -4
-  %1601 = shl i64 %1600, 2
-  %1602 = and i64 %1601, -8
-  %1603 = shl i64 %1600, 3
-  %1604 = sub nsw i64 64, %1338
-  br label %1423
-1605:
-  %1606 = phi i64 [ %1545, %1542 ], [ 0, %1423 ]
-  %1607 = phi i64 [ %1609, %1542 ], [ %1430, %1423 ]
-  %1608 = phi i64 [ %1610, %1542 ], [ %1426, %1423 ]
-  %1609 = add nsw i64 %1607, -1
-  %1610 = add i64 %1608, 1
-  %1611 = shl i64 %1608, 3
-  %1612 = add i64 %1611, %656
-  %1613 = inttoptr i64 %1612 to ptr
-  %1614 = load i64, ptr %1613, align 8
-  %1615 = mul nsw i64 %1608, %1335
-  %1616 = add nsw i64 %1615, %110
-  br i1 %1593, label %1432, label %1466
-1617:
-  %1618 = phi i64 [ %1562, %1558 ], [ -7046029254386353131, %1549 ]
-  %1619 = lshr i64 %1618, 32
-  %1620 = xor i64 %1619, %1618
-  %1621 = mul i64 %1620, -2960836687051489901
-  %1622 = lshr i64 %1621, 32
-  %1623 = xor i64 %1622, %1621
-  %1624 = mul i64 %1623, -2960836687051489901
-  %1625 = lshr i64 %1624, 32
-  %1626 = xor i64 %1625, %1624
-  %1627 = or i64 %1626, 4294967296
-  %1628 = shl i64 %1551, 3
-  %1629 = add i64 %1628, %655
-  %1630 = inttoptr i64 %1629 to ptr
-  store i64 %1627, ptr %1630, align 8
-  %1631 = lshr i64 %1627, %1604
-  %1632 = shl nsw i64 %1631, 6
-  %1633 = add nsw i64 %1632, %1337
+  %1578 = inttoptr i64 %1576 to ptr
+  %1579 = load <2 x i64>, ptr %1578, align 8
+  %1580 = inttoptr i64 %1361 to ptr
+  store <2 x i64> %1579, ptr %1580, align 8
+  br label %1581
+1581:
+  %1582 = phi i64 [ 16, %1577 ], [ 0, %1357 ]
+  br i1 %1347, label %1589, label %1583
+1583:
+  %1584 = add i64 %1582, %1576
+  %1585 = inttoptr i64 %1584 to ptr
+  %1586 = load i64, ptr %1585, align 8
+  %1587 = add i64 %1582, %1361
+  %1588 = inttoptr i64 %1587 to ptr
+  store i64 %1586, ptr %1588, align 8
+  br label %1589
+1589:
+  %1590 = icmp samesign ugt i64 %1571, 1
+  br i1 %1590, label %1570, label %1362
+1591:
+  %1592 = phi i64 [ 0, %1364 ], [ %1593, %1383 ]
+  %1593 = add nuw nsw i64 %1592, 1
+  %1594 = mul nsw i64 %1592, %1339
+  %1595 = add nsw i64 %1594, %112
+  br i1 %1366, label %1381, label %1377
+1596:
+  %1597 = icmp sgt i64 %410, 3
+  %1598 = and i64 %410, 2
+  %1599 = icmp eq i64 %1598, 0
+  %1600 = tail call i64 @llvm.usub.sat.i64(i64 %410, i64 12)
+  %1601 = icmp ult i64 %410, 13
+  %1602 = shl nsw i64 %1600, 3
+  %1603 = sub nsw i64 %410, %1600
+  %1604 = add nsw i64 %1603, -4
+  %1605 = shl i64 %1604, 2
+  %1606 = and i64 %1605, -8
+  %1607 = shl i64 %1604, 3
+  %1608 = sub nsw i64 64, %1342
+  br label %1427
+1609:
+  %1610 = phi i64 [ %1549, %1546 ], [ 0, %1427 ]
+  %1611 = phi i64 [ %1613, %1546 ], [ %1434, %1427 ]
+  %1612 = phi i64 [ %1614, %1546 ], [ %1430, %1427 ]
+  %1613 = add nsw i64 %1611, -1
+  %1614 = add i64 %1612, 1
+  %1615 = shl i64 %1612, 3
+  %1616 = add i64 %1615, %660
+  %1617 = inttoptr i64 %1616 to ptr
+  %1618 = load i64, ptr %1617, align 8
+  %1619 = mul nsw i64 %1612, %1339
+  %1620 = add nsw i64 %1619, %112
+  br i1 %1597, label %1436, label %1470
+1621:
+  %1622 = phi i64 [ %1566, %1562 ], [ -7046029254386353131, %1553 ]
+  %1623 = lshr i64 %1622, 32
+  %1624 = xor i64 %1623, %1622
+  %1625 = mul i64 %1624, -2960836687051489901
+  %1626 = lshr i64 %1625, 32
+  %1627 = xor i64 %1626, %1625
+  %1628 = mul i64 %1627, -2960836687051489901
+  %1629 = lshr i64 %1628, 32
+  %1630 = xor i64 %1629, %1628
+  %1631 = or i64 %1630, 4294967296
+  %1632 = shl i64 %1555, 3
+  %1633 = add i64 %1632, %659
   %1634 = inttoptr i64 %1633 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1634, i32 0, i32 3, i32 1)
-  %1635 = mul nsw i64 %1551, %1335
-  %1636 = add nsw i64 %1635, %110
-  br i1 %1593, label %1637, label %1641
-1637:
-  %1638 = inttoptr i64 %1557 to ptr
-  %1639 = load <4 x i64>, ptr %1638, align 8
-  %1640 = inttoptr i64 %1636 to ptr
-  store <4 x i64> %1639, ptr %1640, align 8
-  br label %1641
+  store i64 %1631, ptr %1634, align 8
+  %1635 = lshr i64 %1631, %1608
+  %1636 = shl nsw i64 %1635, 6
+  %1637 = add nsw i64 %1636, %1341
+  %1638 = inttoptr i64 %1637 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1638, i32 0, i32 3, i32 1)
+  %1639 = mul nsw i64 %1555, %1339
+  %1640 = add nsw i64 %1639, %112
+  br i1 %1597, label %1641, label %1645
 1641:
-  %1642 = phi i64 [ 0, %1617 ], [ 4, %1637 ]
-  br i1 %1595, label %1651, label %1643
-1643:
-  %1644 = shl nuw nsw i64 %1642, 3
-  %1645 = add nsw i64 %1644, %1557
-  %1646 = add nsw i64 %1644, %1636
-  %1647 = inttoptr i64 %1645 to ptr
-  %1648 = load <2 x i64>, ptr %1647, align 8
-  %1649 = inttoptr i64 %1646 to ptr
-  store <2 x i64> %1648, ptr %1649, align 8
-  %1650 = or disjoint i64 %1642, 2
-  br label %1651
-1651:
-  %1652 = phi i64 [ %1650, %1643 ], [ %1642, %1641 ]
-  br i1 %1362, label %1660, label %1653
-1653:
-  %1654 = shl nuw nsw i64 %1652, 3
-  %1655 = add i64 %1654, %1557
-  %1656 = inttoptr i64 %1655 to ptr
-  %1657 = load i64, ptr %1656, align 8
-  %1658 = add i64 %1654, %1636
-  %1659 = inttoptr i64 %1658 to ptr
-  store i64 %1657, ptr %1659, align 8
-  br label %1660
-1660:
-  %1661 = shl i64 %1553, 2
-  %1662 = add i64 %1661, %111
+  %1642 = inttoptr i64 %1561 to ptr
+  %1643 = load <4 x i64>, ptr %1642, align 8
+  %1644 = inttoptr i64 %1640 to ptr
+  store <4 x i64> %1643, ptr %1644, align 8
+  br label %1645
+1645:
+  %1646 = phi i64 [ 0, %1621 ], [ 4, %1641 ]
+  br i1 %1599, label %1655, label %1647
+1647:
+  %1648 = shl nuw nsw i64 %1646, 3
+  %1649 = add nsw i64 %1648, %1561
+  %1650 = add nsw i64 %1648, %1640
+  %1651 = inttoptr i64 %1649 to ptr
+  %1652 = load <2 x i64>, ptr %1651, align 8
+  %1653 = inttoptr i64 %1650 to ptr
+  store <2 x i64> %1652, ptr %1653, align 8
+  %1654 = or disjoint i64 %1646, 2
+  br label %1655
+1655:
+  %1656 = phi i64 [ %1654, %1647 ], [ %1646, %1645 ]
+  br i1 %1366, label %1664, label %1657
+1657:
+  %1658 = shl nuw nsw i64 %1656, 3
+  %1659 = add i64 %1658, %1561
+  %1660 = inttoptr i64 %1659 to ptr
+  %1661 = load i64, ptr %1660, align 8
+  %1662 = add i64 %1658, %1640
   %1663 = inttoptr i64 %1662 to ptr
-  %1664 = load i32, ptr %1663, align 4
-  %1665 = shl i64 %1551, 2
-  %1666 = add i64 %1665, %111
+  store i64 %1661, ptr %1663, align 8
+  br label %1664
+1664:
+  %1665 = shl i64 %1557, 2
+  %1666 = add i64 %1665, %113
   %1667 = inttoptr i64 %1666 to ptr
-  store i32 %1664, ptr %1667, align 4
-  %1668 = add nsw i64 %1551, 1
-  %1669 = icmp eq i64 %1555, 0
-  br i1 %1669, label %1563, label %1549
-1670:
-  %1671 = phi i64 [ 0, %1358 ], [ %1014, %1013 ], [ %400, %422 ], [ %844, %843 ], [ %400, %634 ], [ 0, %743 ], [ 0, %665 ], [ 0, %903 ], [ 0, %788 ], [ 0, %1082 ], [ 0, %951 ], [ 0, %1213 ], [ 0, %1176 ], [ %400, %428 ], [ 0, %1416 ], [ %1564, %1563 ], [ %710, %709 ], [ %1286, %1285 ]
-  store i64 %1671, ptr %40, align 8
-  store i64 %398, ptr %6, align 8
-  %1672 = load i64, ptr %48, align 8
-  %1673 = sub nsw i64 %1672, %402
-  store i64 %1673, ptr %48, align 8
-  %1674 = load i64, ptr %49, align 8
-  %1675 = add nsw i64 %1674, %401
-  store i64 %1675, ptr %49, align 8
-  br label %1931
-1676:
-  %1677 = phi i64 [ %1684, %1676 ], [ 0, %327 ]
-  %1678 = shl nsw i64 %1677, 3
-  %1679 = add nsw i64 %1678, %134
-  %1680 = add nsw i64 %1678, %334
-  %1681 = inttoptr i64 %1679 to ptr
-  %1682 = load <4 x i64>, ptr %1681, align 8
-  %1683 = inttoptr i64 %1680 to ptr
-  store <4 x i64> %1682, ptr %1683, align 8
-  %1684 = add nuw nsw i64 %1677, 4
-  %1685 = add nuw nsw i64 %1677, 8
-  %1686 = icmp sgt i64 %1685, %315
-  br i1 %1686, label %1687, label %1676
-1687:
-  %1688 = phi i64 [ 0, %327 ], [ %1684, %1676 ]
-  %1689 = and i64 %315, 2
-  %1690 = icmp eq i64 %1689, 0
-  br i1 %1690, label %1699, label %1691
+  %1668 = load i32, ptr %1667, align 4
+  %1669 = shl i64 %1555, 2
+  %1670 = add i64 %1669, %113
+  %1671 = inttoptr i64 %1670 to ptr
+  store i32 %1668, ptr %1671, align 4
+  %1672 = add nsw i64 %1555, 1
+  %1673 = icmp eq i64 %1559, 0
+  br i1 %1673, label %1567, label %1553
+1674:
+  %1675 = phi i64 [ 0, %1362 ], [ %1018, %1017 ], [ %401, %426 ], [ %848, %847 ], [ %401, %638 ], [ 0, %747 ], [ 0, %669 ], [ 0, %907 ], [ 0, %792 ], [ 0, %1086 ], [ 0, %955 ], [ 0, %1217 ], [ 0, %1180 ], [ %401, %432 ], [ 0, %1420 ], [ %1568, %1567 ], [ %714, %713 ], [ %1290, %1289 ]
+  store i64 %1675, ptr %40, align 8
+  store i64 %399, ptr %6, align 8
+  %1676 = load i64, ptr %49, align 8
+  %1677 = sub nsw i64 %1676, %403
+  store i64 %1677, ptr %49, align 8
+  %1678 = load i64, ptr %50, align 8
+  %1679 = add nsw i64 %1678, %402
+  store i64 %1679, ptr %50, align 8
+  br label %1935
+1680:
+  %1681 = phi i64 [ %1688, %1680 ], [ 0, %328 ]
+  %1682 = shl nsw i64 %1681, 3
+  %1683 = add nsw i64 %1682, %135
+  %1684 = add nsw i64 %1682, %335
+  %1685 = inttoptr i64 %1683 to ptr
+  %1686 = load <4 x i64>, ptr %1685, align 8
+  %1687 = inttoptr i64 %1684 to ptr
+  store <4 x i64> %1686, ptr %1687, align 8
+  %1688 = add nuw nsw i64 %1681, 4
+  %1689 = add nuw nsw i64 %1681, 8
+  %1690 = icmp sgt i64 %1689, %316
+  br i1 %1690, label %1691, label %1680
 1691:
-  %1692 = shl nsw i64 %1688, 3
-  %1693 = add nsw i64 %1692, %134
-  %1694 = add nsw i64 %1692, %334
-  %1695 = inttoptr i64 %1693 to ptr
-  %1696 = load <2 x i64>, ptr %1695, align 8
-  %1697 = inttoptr i64 %1694 to ptr
-  store <2 x i64> %1696, ptr %1697, align 8
-  %1698 = add nsw i64 %1688, 2
-  br label %1699
-1699:
-  %1700 = phi i64 [ %1698, %1691 ], [ %1688, %1687 ]
-  br i1 %317, label %1708, label %1701
-1701:
-  %1702 = shl i64 %1700, 3
-  %1703 = add i64 %1702, %134
-  %1704 = inttoptr i64 %1703 to ptr
-  %1705 = load i64, ptr %1704, align 8
-  %1706 = add i64 %1702, %334
-  %1707 = inttoptr i64 %1706 to ptr
-  store i64 %1705, ptr %1707, align 8
-  br label %1708
-1708:
-  %1709 = load i64, ptr %1, align 8
-  %1710 = load i64, ptr %36, align 8
-  %1711 = icmp slt i64 %138, 1
-  br i1 %1711, label %370, label %1712
+  %1692 = phi i64 [ 0, %328 ], [ %1688, %1680 ]
+  %1693 = and i64 %316, 2
+  %1694 = icmp eq i64 %1693, 0
+  br i1 %1694, label %1703, label %1695
+1695:
+  %1696 = shl nsw i64 %1692, 3
+  %1697 = add nsw i64 %1696, %135
+  %1698 = add nsw i64 %1696, %335
+  %1699 = inttoptr i64 %1697 to ptr
+  %1700 = load <2 x i64>, ptr %1699, align 8
+  %1701 = inttoptr i64 %1698 to ptr
+  store <2 x i64> %1700, ptr %1701, align 8
+  %1702 = add nsw i64 %1692, 2
+  br label %1703
+1703:
+  %1704 = phi i64 [ %1702, %1695 ], [ %1692, %1691 ]
+  br i1 %318, label %1712, label %1705
+1705:
+  %1706 = shl i64 %1704, 3
+  %1707 = add i64 %1706, %135
+  %1708 = inttoptr i64 %1707 to ptr
+  %1709 = load i64, ptr %1708, align 8
+  %1710 = add i64 %1706, %335
+  %1711 = inttoptr i64 %1710 to ptr
+  store i64 %1709, ptr %1711, align 8
+  br label %1712
 1712:
-  %1713 = shl i64 %1709, 3
-  %1714 = and i64 %1709, 1
-  %1715 = icmp eq i64 %1714, 0
-  %1716 = add nsw i64 %1713, -8
-  %1717 = icmp slt i64 %1709, 2
-  %1718 = add nsw i64 %1709, -1
-  %1719 = and i64 %1718, -9223372036854775807
-  %1720 = icmp eq i64 %1719, 1
-  %1721 = lshr i64 %1718, 1
-  %1722 = zext i1 %1720 to i64
-  %1723 = add nuw nsw i64 %1721, %1722
-  %1724 = icmp sgt i64 %1709, 3
-  %1725 = and i64 %1709, 2
-  %1726 = icmp eq i64 %1725, 0
-  %1727 = tail call i64 @llvm.usub.sat.i64(i64 %1709, i64 12)
-  %1728 = icmp sgt i64 %1727, 0
-  %1729 = shl nsw i64 %1727, 3
-  %1730 = sub nsw i64 %1709, %1727
-  %1731 = add nsw i64 %1730, -4
-  %1732 = shl i64 %1731, 2
-  %1733 = and i64 %1732, -8
-  %1734 = shl i64 %1731, 3
-  %1735 = icmp eq i64 %1723, 0
-  %1736 = select i1 %1717, i1 true, i1 %1735
-  br label %1791
-1737:
-  %1738 = mul i64 %1793, %1713
-  %1739 = add nsw i64 %1738, %136
-  %1740 = load i64, ptr %35, align 8
-  br i1 %1715, label %1745, label %1741
+  %1713 = load i64, ptr %1, align 8
+  %1714 = load i64, ptr %36, align 8
+  %1715 = icmp slt i64 %139, 1
+  br i1 %1715, label %371, label %1716
+1716:
+  %1717 = shl i64 %1713, 3
+  %1718 = and i64 %1713, 1
+  %1719 = icmp eq i64 %1718, 0
+  %1720 = add nsw i64 %1717, -8
+  %1721 = icmp slt i64 %1713, 2
+  %1722 = add nsw i64 %1713, -1
+  %1723 = and i64 %1722, -9223372036854775807
+  %1724 = icmp eq i64 %1723, 1
+  %1725 = lshr i64 %1722, 1
+  %1726 = zext i1 %1724 to i64
+  %1727 = add nuw nsw i64 %1725, %1726
+  %1728 = icmp sgt i64 %1713, 3
+  %1729 = and i64 %1713, 2
+  %1730 = icmp eq i64 %1729, 0
+  %1731 = tail call i64 @llvm.usub.sat.i64(i64 %1713, i64 12)
+  %1732 = icmp sgt i64 %1731, 0
+  %1733 = shl nsw i64 %1731, 3
+  %1734 = sub nsw i64 %1713, %1731
+  %1735 = add nsw i64 %1734, -4
+  %1736 = shl i64 %1735, 2
+  %1737 = and i64 %1736, -8
+  %1738 = shl i64 %1735, 3
+  %1739 = icmp eq i64 %1727, 0
+  %1740 = select i1 %1721, i1 true, i1 %1739
+  br label %1795
 1741:
-  %1742 = add i64 %1716, %1739
-  %1743 = inttoptr i64 %1742 to ptr
-  %1744 = load i64, ptr %1743, align 8
-  br label %1745
+  %1742 = mul i64 %1797, %1717
+  %1743 = add nsw i64 %1742, %137
+  %1744 = load i64, ptr %35, align 8
+  br i1 %1719, label %1749, label %1745
 1745:
-  %1746 = phi i64 [ %1744, %1741 ], [ -7046029254386353131, %1737 ]
-  br i1 %1736, label %1747, label %1754
-1747:
-  %1748 = phi i64 [ %1746, %1745 ], [ %1778, %1756 ]
-  %1749 = mul i64 %1748, -2960836687051489901
-  %1750 = lshr i64 %1749, 49
-  %1751 = and i64 %1750, %1710
-  %1752 = mul i64 %1751, %1713
-  %1753 = add nsw i64 %1752, %1740
-  br i1 %1724, label %1799, label %1833
-1754:
-  %1755 = add i64 %1739, 8
-  br label %1756
-1756:
-  %1757 = phi i64 [ %1746, %1754 ], [ %1778, %1756 ]
-  %1758 = phi i64 [ %1723, %1754 ], [ %1760, %1756 ]
-  %1759 = phi i64 [ 0, %1754 ], [ %1761, %1756 ]
-  %1760 = add nsw i64 %1758, -1
-  %1761 = add nuw i64 %1759, 2
-  %1762 = shl i64 %1759, 3
-  %1763 = add i64 %1762, %1739
-  %1764 = inttoptr i64 %1763 to ptr
-  %1765 = load i64, ptr %1764, align 8
-  %1766 = xor i64 %1765, -2960836687051489901
-  %1767 = add i64 %1755, %1762
+  %1746 = add i64 %1720, %1743
+  %1747 = inttoptr i64 %1746 to ptr
+  %1748 = load i64, ptr %1747, align 8
+  br label %1749
+1749:
+  %1750 = phi i64 [ %1748, %1745 ], [ -7046029254386353131, %1741 ]
+  br i1 %1740, label %1751, label %1758
+1751:
+  %1752 = phi i64 [ %1750, %1749 ], [ %1782, %1760 ]
+  %1753 = mul i64 %1752, -2960836687051489901
+  %1754 = lshr i64 %1753, 49
+  %1755 = and i64 %1754, %1714
+  %1756 = mul i64 %1755, %1717
+  %1757 = add nsw i64 %1756, %1744
+  br i1 %1728, label %1803, label %1837
+1758:
+  %1759 = add i64 %1743, 8
+  br label %1760
+1760:
+  %1761 = phi i64 [ %1750, %1758 ], [ %1782, %1760 ]
+  %1762 = phi i64 [ %1727, %1758 ], [ %1764, %1760 ]
+  %1763 = phi i64 [ 0, %1758 ], [ %1765, %1760 ]
+  %1764 = add nsw i64 %1762, -1
+  %1765 = add nuw i64 %1763, 2
+  %1766 = shl i64 %1763, 3
+  %1767 = add i64 %1766, %1743
   %1768 = inttoptr i64 %1767 to ptr
   %1769 = load i64, ptr %1768, align 8
-  %1770 = add i64 %1759, -7046029254386353131
-  %1771 = xor i64 %1769, %1770
-  %1772 = zext i64 %1766 to i128
-  %1773 = zext i64 %1771 to i128
-  %1774 = mul nuw i128 %1773, %1772
-  %1775 = lshr i128 %1774, 64
-  %1776 = xor i128 %1775, %1774
-  %1777 = trunc i128 %1776 to i64
-  %1778 = xor i64 %1757, %1777
-  %1779 = icmp sgt i64 %1758, 1
-  br i1 %1779, label %1756, label %1747
-1780:
-  %1781 = load i64, ptr %34, align 8
-  %1782 = mul i64 %1792, %1713
-  %1783 = add nsw i64 %1782, %136
-  %1784 = load i64, ptr %38, align 8
-  %1785 = inttoptr i64 %1781 to ptr
-  %1786 = tail call i64 %1785(i64 %1739, i64 %1783, i64 %1784)
-  %1787 = add nsw i64 %1792, 1
-  br label %1788
-1788:
-  %1789 = phi i64 [ %1787, %1780 ], [ %1792, %1917 ]
-  %1790 = icmp eq i64 %1794, %138
-  br i1 %1790, label %370, label %1791
-1791:
-  %1792 = phi i64 [ 0, %1712 ], [ %1789, %1788 ]
-  %1793 = phi i64 [ 0, %1712 ], [ %1794, %1788 ]
-  %1794 = add nuw nsw i64 %1793, 1
-  %1795 = load i64, ptr %37, align 8
-  %1796 = inttoptr i64 %1795 to ptr
-  %1797 = load i64, ptr %1796, align 8
-  %1798 = icmp eq i64 %1797, 0
-  br i1 %1798, label %1737, label %370
-1799:
-  br i1 %1728, label %1800, label %1855
-1800:
-  %1801 = phi i64 [ %1831, %1800 ], [ 0, %1799 ]
-  %1802 = phi i64 [ %1830, %1800 ], [ 0, %1799 ]
-  %1803 = shl nsw i64 %1801, 3
-  %1804 = add nsw i64 %1803, %1739
-  %1805 = add nsw i64 %1803, %1753
-  %1806 = inttoptr i64 %1804 to ptr
-  %1807 = load <4 x i64>, ptr %1806, align 8
-  %1808 = add i64 %1804, 32
-  %1809 = inttoptr i64 %1808 to ptr
-  %1810 = load <4 x i64>, ptr %1809, align 8
-  %1811 = add i64 %1804, 64
-  %1812 = inttoptr i64 %1811 to ptr
-  %1813 = load <4 x i64>, ptr %1812, align 8
-  %1814 = inttoptr i64 %1805 to ptr
-  %1815 = load <4 x i64>, ptr %1814, align 8
-  %1816 = add i64 %1805, 32
-  %1817 = inttoptr i64 %1816 to ptr
-  %1818 = load <4 x i64>, ptr %1817, align 8
-  %1819 = add i64 %1805, 64
-  %1820 = inttoptr i64 %1819 to ptr
-  %1821 = load <4 x i64>, ptr %1820, align 8
-  %1822 = icmp ne <4 x i64> %1807, %1815
-  %1823 = icmp ne <4 x i64> %1810, %1818
-  %1824 = or <4 x i1> %1822, %1823
-  %1825 = icmp ne <4 x i64> %1813, %1821
-  %1826 = or <4 x i1> %1824, %1825
-  %1827 = bitcast <4 x i1> %1826 to i4
-  %1828 = icmp ne i4 %1827, 0
-  %1829 = zext i1 %1828 to i64
-  %1830 = or i64 %1802, %1829
-  %1831 = add nuw nsw i64 %1801, 12
-  %1832 = icmp slt i64 %1831, %1727
-  br i1 %1832, label %1800, label %1855
-1833:
-  br i1 %1726, label %1842, label %1834
-1834:
-  %1835 = inttoptr i64 %1739 to ptr
-  %1836 = load <2 x i64>, ptr %1835, align 8
-  %1837 = inttoptr i64 %1753 to ptr
-  %1838 = load <2 x i64>, ptr %1837, align 8
-  %1839 = icmp ne <2 x i64> %1836, %1838
-  %1840 = bitcast <2 x i1> %1839 to i2
-  %1841 = zext i2 %1840 to i64
-  br label %1842
-1842:
-  %1843 = phi i64 [ 16, %1834 ], [ 0, %1833 ]
-  %1844 = phi i64 [ %1841, %1834 ], [ 0, %1833 ]
-  br i1 %1715, label %1896, label %1845
-1845:
-  %1846 = add i64 %1843, %1739
-  %1847 = inttoptr i64 %1846 to ptr
-  %1848 = load i64, ptr %1847, align 8
-  %1849 = add i64 %1843, %1753
-  %1850 = inttoptr i64 %1849 to ptr
-  %1851 = load i64, ptr %1850, align 8
-  %1852 = icmp ne i64 %1848, %1851
-  %1853 = zext i1 %1852 to i64
-  %1854 = or i64 %1844, %1853
-  br label %1896
-1855:
-  %1856 = phi i64 [ 0, %1799 ], [ %1830, %1800 ]
-  %1857 = add nsw i64 %1739, %1729
-  %1858 = add nsw i64 %1753, %1729
-  %1859 = inttoptr i64 %1857 to ptr
-  %1860 = load <4 x i64>, ptr %1859, align 8
-  %1861 = add i64 %1857, %1733
-  %1862 = inttoptr i64 %1861 to ptr
-  %1863 = load <4 x i64>, ptr %1862, align 8
-  %1864 = add i64 %1857, %1734
-  %1865 = inttoptr i64 %1864 to ptr
-  %1866 = load <4 x i64>, ptr %1865, align 8
-  %1867 = inttoptr i64 %1858 to ptr
-  %1868 = load <4 x i64>, ptr %1867, align 8
-  %1869 = add i64 %1858, %1733
-  %1870 = inttoptr i64 %1869 to ptr
-  %1871 = load <4 x i64>, ptr %1870, align 8
-  %1872 = add i64 %1858, %1734
-  %1873 = inttoptr i64 %1872 to ptr
-  %1874 = load <4 x i64>, ptr %1873, align 8
-  br label %1875
-1875:
-  %1876 = phi i64 [ 0, %1855 ], [ %1883, %1875 ]
-  %1877 = shl nsw i64 %1876, 3
-  %1878 = add nsw i64 %1877, %1739
-  %1879 = add nsw i64 %1877, %1753
-  %1880 = inttoptr i64 %1878 to ptr
-  %1881 = load <4 x i64>, ptr %1880, align 8
-  %1882 = inttoptr i64 %1879 to ptr
-  store <4 x i64> %1881, ptr %1882, align 8
-  %1883 = add nuw nsw i64 %1876, 4
-  %1884 = add nuw nsw i64 %1876, 8
-  %1885 = icmp sgt i64 %1884, %1709
-  br i1 %1885, label %1886, label %1875
-1886:
-  %1887 = icmp ne <4 x i64> %1860, %1868
-  %1888 = icmp ne <4 x i64> %1863, %1871
-  %1889 = or <4 x i1> %1887, %1888
-  %1890 = icmp ne <4 x i64> %1866, %1874
-  %1891 = or <4 x i1> %1889, %1890
-  %1892 = bitcast <4 x i1> %1891 to i4
-  %1893 = icmp ne i4 %1892, 0
-  %1894 = zext i1 %1893 to i64
-  %1895 = or i64 %1856, %1894
-  br label %1896
-1896:
-  %1897 = phi i64 [ %1854, %1845 ], [ %1844, %1842 ], [ %1895, %1886 ]
-  %1898 = phi i64 [ 0, %1845 ], [ 0, %1842 ], [ %1883, %1886 ]
-  %1899 = icmp eq i64 %1897, 0
-  br i1 %1726, label %1908, label %1900
+  %1770 = xor i64 %1769, -2960836687051489901
+  %1771 = add i64 %1759, %1766
+  %1772 = inttoptr i64 %1771 to ptr
+  %1773 = load i64, ptr %1772, align 8
+  %1774 = add i64 %1763, -7046029254386353131
+  %1775 = xor i64 %1773, %1774
+  %1776 = zext i64 %1770 to i128
+  %1777 = zext i64 %1775 to i128
+  %1778 = mul nuw i128 %1777, %1776
+  %1779 = lshr i128 %1778, 64
+  %1780 = xor i128 %1779, %1778
+  %1781 = trunc i128 %1780 to i64
+  %1782 = xor i64 %1761, %1781
+  %1783 = icmp sgt i64 %1762, 1
+  br i1 %1783, label %1760, label %1751
+1784:
+  %1785 = load i64, ptr %34, align 8
+  %1786 = mul i64 %1796, %1717
+  %1787 = add nsw i64 %1786, %137
+  %1788 = load i64, ptr %38, align 8
+  %1789 = inttoptr i64 %1785 to ptr
+  %1790 = tail call i64 %1789(i64 %1743, i64 %1787, i64 %1788)
+  %1791 = add nsw i64 %1796, 1
+  br label %1792
+1792:
+  %1793 = phi i64 [ %1791, %1784 ], [ %1796, %1921 ]
+  %1794 = icmp eq i64 %1798, %139
+  br i1 %1794, label %371, label %1795
+1795:
+  %1796 = phi i64 [ 0, %1716 ], [ %1793, %1792 ]
+  %1797 = phi i64 [ 0, %1716 ], [ %1798, %1792 ]
+  %1798 = add nuw nsw i64 %1797, 1
+  %1799 = load i64, ptr %37, align 8
+  %1800 = inttoptr i64 %1799 to ptr
+  %1801 = load i64, ptr %1800, align 8
+  %1802 = icmp eq i64 %1801, 0
+  br i1 %1802, label %1741, label %371
+1803:
+  br i1 %1732, label %1804, label %1859
+1804:
+  %1805 = phi i64 [ %1835, %1804 ], [ 0, %1803 ]
+  %1806 = phi i64 [ %1834, %1804 ], [ 0, %1803 ]
+  %1807 = shl nsw i64 %1805, 3
+  %1808 = add nsw i64 %1807, %1743
+  %1809 = add nsw i64 %1807, %1757
+  %1810 = inttoptr i64 %1808 to ptr
+  %1811 = load <4 x i64>, ptr %1810, align 8
+  %1812 = add i64 %1808, 32
+  %1813 = inttoptr i64 %1812 to ptr
+  %1814 = load <4 x i64>, ptr %1813, align 8
+  %1815 = add i64 %1808, 64
+  %1816 = inttoptr i64 %1815 to ptr
+  %1817 = load <4 x i64>, ptr %1816, align 8
+  %1818 = inttoptr i64 %1809 to ptr
+  %1819 = load <4 x i64>, ptr %1818, align 8
+  %1820 = add i64 %1809, 32
+  %1821 = inttoptr i64 %1820 to ptr
+  %1822 = load <4 x i64>, ptr %1821, align 8
+  %1823 = add i64 %1809, 64
+  %1824 = inttoptr i64 %1823 to ptr
+  %1825 = load <4 x i64>, ptr %1824, align 8
+  %1826 = icmp ne <4 x i64> %1811, %1819
+  %1827 = icmp ne <4 x i64> %1814, %1822
+  %1828 = or <4 x i1> %1826, %1827
+  %1829 = icmp ne <4 x i64> %1817, %1825
+  %1830 = or <4 x i1> %1828, %1829
+  %1831 = bitcast <4 x i1> %1830 to i4
+  %1832 = icmp ne i4 %1831, 0
+  %1833 = zext i1 %1832 to i64
+  %1834 = or i64 %1806, %1833
+  %1835 = add nuw nsw i64 %1805, 12
+  %1836 = icmp slt i64 %1835, %1731
+  br i1 %1836, label %1804, label %1859
+1837:
+  br i1 %1730, label %1846, label %1838
+1838:
+  %1839 = inttoptr i64 %1743 to ptr
+  %1840 = load <2 x i64>, ptr %1839, align 8
+  %1841 = inttoptr i64 %1757 to ptr
+  %1842 = load <2 x i64>, ptr %1841, align 8
+  %1843 = icmp ne <2 x i64> %1840, %1842
+  %1844 = bitcast <2 x i1> %1843 to i2
+  %1845 = zext i2 %1844 to i64
+  br label %1846
+1846:
+  %1847 = phi i64 [ 16, %1838 ], [ 0, %1837 ]
+  %1848 = phi i64 [ %1845, %1838 ], [ 0, %1837 ]
+  br i1 %1719, label %1900, label %1849
+1849:
+  %1850 = add i64 %1847, %1743
+  %1851 = inttoptr i64 %1850 to ptr
+  %1852 = load i64, ptr %1851, align 8
+  %1853 = add i64 %1847, %1757
+  %1854 = inttoptr i64 %1853 to ptr
+  %1855 = load i64, ptr %1854, align 8
+  %1856 = icmp ne i64 %1852, %1855
+  %1857 = zext i1 %1856 to i64
+  %1858 = or i64 %1848, %1857
+  br label %1900
+1859:
+  %1860 = phi i64 [ 0, %1803 ], [ %1834, %1804 ]
+  %1861 = add nsw i64 %1743, %1733
+  %1862 = add nsw i64 %1757, %1733
+  %1863 = inttoptr i64 %1861 to ptr
+  %1864 = load <4 x i64>, ptr %1863, align 8
+  %1865 = add i64 %1861, %1737
+  %1866 = inttoptr i64 %1865 to ptr
+  %1867 = load <4 x i64>, ptr %1866, align 8
+  %1868 = add i64 %1861, %1738
+  %1869 = inttoptr i64 %1868 to ptr
+  %1870 = load <4 x i64>, ptr %1869, align 8
+  %1871 = inttoptr i64 %1862 to ptr
+  %1872 = load <4 x i64>, ptr %1871, align 8
+  %1873 = add i64 %1862, %1737
+  %1874 = inttoptr i64 %1873 to ptr
+  %1875 = load <4 x i64>, ptr %1874, align 8
+  %1876 = add i64 %1862, %1738
+  %1877 = inttoptr i64 %1876 to ptr
+  %1878 = load <4 x i64>, ptr %1877, align 8
+  br label %1879
+1879:
+  %1880 = phi i64 [ 0, %1859 ], [ %1887, %1879 ]
+  %1881 = shl nsw i64 %1880, 3
+  %1882 = add nsw i64 %1881, %1743
+  %1883 = add nsw i64 %1881, %1757
+  %1884 = inttoptr i64 %1882 to ptr
+  %1885 = load <4 x i64>, ptr %1884, align 8
+  %1886 = inttoptr i64 %1883 to ptr
+  store <4 x i64> %1885, ptr %1886, align 8
+  %1887 = add nuw nsw i64 %1880, 4
+  %1888 = add nuw nsw i64 %1880, 8
+  %1889 = icmp sgt i64 %1888, %1713
+  br i1 %1889, label %1890, label %1879
+1890:
+  %1891 = icmp ne <4 x i64> %1864, %1872
+  %1892 = icmp ne <4 x i64> %1867, %1875
+  %1893 = or <4 x i1> %1891, %1892
+  %1894 = icmp ne <4 x i64> %1870, %1878
+  %1895 = or <4 x i1> %1893, %1894
+  %1896 = bitcast <4 x i1> %1895 to i4
+  %1897 = icmp ne i4 %1896, 0
+  %1898 = zext i1 %1897 to i64
+  %1899 = or i64 %1860, %1898
+  br label %1900
 1900:
-  %1901 = shl nsw i64 %1898, 3
-  %1902 = add nsw i64 %1901, %1739
-  %1903 = add nsw i64 %1901, %1753
-  %1904 = inttoptr i64 %1902 to ptr
-  %1905 = load <2 x i64>, ptr %1904, align 8
-  %1906 = inttoptr i64 %1903 to ptr
-  store <2 x i64> %1905, ptr %1906, align 8
-  %1907 = add nsw i64 %1898, 2
-  br label %1908
-1908:
-  %1909 = phi i64 [ %1907, %1900 ], [ %1898, %1896 ]
-  br i1 %1715, label %1917, label %1910
-1910:
-  %1911 = shl i64 %1909, 3
-  %1912 = add i64 %1911, %1739
-  %1913 = inttoptr i64 %1912 to ptr
-  %1914 = load i64, ptr %1913, align 8
-  %1915 = add i64 %1911, %1753
-  %1916 = inttoptr i64 %1915 to ptr
-  store i64 %1914, ptr %1916, align 8
-  br label %1917
-1917:
-  br i1 %1899, label %1788, label %1780
-1918:
-  %1919 = add nsw i64 %371, %129
-  %1920 = add nsw i64 %128, 1
-  %1921 = load i64, ptr %37, align 8
-  %1922 = inttoptr i64 %1921 to ptr
-  %1923 = load i64, ptr %1922, align 8
-  %1924 = icmp eq i64 %1923, 0
-  %1925 = icmp slt i64 %1920, %113
-  %1926 = select i1 %1924, i1 %1925, i1 false
-  %1927 = icmp slt i64 %1919, %109
-  %1928 = select i1 %1926, i1 %1927, i1 false
-  %1929 = icmp slt i64 %149, 4096
+  %1901 = phi i64 [ %1858, %1849 ], [ %1848, %1846 ], [ %1899, %1890 ]
+  %1902 = phi i64 [ 0, %1849 ], [ 0, %1846 ], [ %1887, %1890 ]
+  %1903 = icmp eq i64 %1901, 0
+  br i1 %1730, label %1912, label %1904
+1904:
+  %1905 = shl nsw i64 %1902, 3
+  %1906 = add nsw i64 %1905, %1743
+  %1907 = add nsw i64 %1905, %1757
+  %1908 = inttoptr i64 %1906 to ptr
+  %1909 = load <2 x i64>, ptr %1908, align 8
+  %1910 = inttoptr i64 %1907 to ptr
+  store <2 x i64> %1909, ptr %1910, align 8
+  %1911 = add nsw i64 %1902, 2
+  br label %1912
+1912:
+  %1913 = phi i64 [ %1911, %1904 ], [ %1902, %1900 ]
+  br i1 %1719, label %1921, label %1914
+1914:
+  %1915 = shl i64 %1913, 3
+  %1916 = add i64 %1915, %1743
+  %1917 = inttoptr i64 %1916 to ptr
+  %1918 = load i64, ptr %1917, align 8
+  %1919 = add i64 %1915, %1757
+  %1920 = inttoptr i64 %1919 to ptr
+  store i64 %1918, ptr %1920, align 8
+  br label %1921
+1921:
+  br i1 %1903, label %1792, label %1784
+1922:
+  %1923 = add nsw i64 %372, %130
+  %1924 = add nsw i64 %129, 1
+  %1925 = load i64, ptr %37, align 8
+  %1926 = inttoptr i64 %1925 to ptr
+  %1927 = load i64, ptr %1926, align 8
+  %1928 = icmp eq i64 %1927, 0
+  %1929 = icmp slt i64 %1924, %114
   %1930 = select i1 %1928, i1 %1929, i1 false
-  br i1 %1930, label %127, label %397
-1931:
-  %1932 = phi i64 [ %1671, %1670 ], [ 0, %407 ]
-  %1933 = phi i64 [ %399, %1670 ], [ 1, %407 ]
-  %1934 = load i64, ptr %29, align 8
-  %1935 = load i64, ptr %46, align 8
-  %1936 = load i64, ptr %43, align 8
-  %1937 = load i64, ptr %44, align 8
-  %1938 = load i64, ptr %50, align 8
-  %1939 = load i64, ptr %51, align 8
-  %1940 = load i64, ptr %52, align 8
-  %1941 = load i64, ptr %1, align 8
-  %1942 = shl nsw i64 %1941, 3
-  %1943 = load i64, ptr %54, align 8
-  %1944 = add nsw i64 %1943, 9
-  %1945 = icmp slt i64 %1932, 1
-  br i1 %1945, label %2015, label %1946
-1946:
-  %1947 = load i64, ptr %47, align 8
-  %1948 = sub nsw i64 64, %1947
-  %1949 = add nsw i64 %1942, 8
-  %1950 = shl nsw i64 %1941, 2
-  %1951 = add i64 %1942, -8
-  br label %1952
-1952:
-  %1953 = phi i64 [ 0, %1946 ], [ %1954, %1952 ]
-  %1954 = add nuw nsw i64 %1953, 1
-  %1955 = shl i64 %1953, 3
-  %1956 = add i64 %1955, %1936
-  %1957 = inttoptr i64 %1956 to ptr
-  %1958 = load i64, ptr %1957, align 8
-  %1959 = lshr i64 %1958, %1948
-  %1960 = shl nsw i64 %1959, 6
-  %1961 = add nsw i64 %1960, %1935
-  %1962 = inttoptr i64 %1961 to ptr
-  %1963 = load <16 x i32>, ptr %1962, align 64
-  %1964 = shufflevector <16 x i32> %1963, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1965 = lshr i64 %1958, 32
-  %1966 = trunc nuw i64 %1965 to i32
-  %1967 = insertelement <8 x i32> poison, i32 %1966, i64 0
-  %1968 = shufflevector <8 x i32> %1967, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1969 = icmp eq <8 x i32> %1964, %1968
-  %1970 = icmp eq <8 x i32> %1964, zeroinitializer
-  %1971 = or <8 x i1> %1970, %1969
-  %1972 = bitcast <8 x i1> %1971 to i8
-  %1973 = zext i8 %1972 to i64
-  %1974 = or disjoint i64 %1973, 256
-  %1975 = tail call i64 @llvm.cttz.i64(i64 %1974, i1 true)
-  %1976 = shl nuw nsw i64 %1975, 3
-  %1977 = add nsw i64 %1976, %1961
-  %1978 = inttoptr i64 %1977 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1978, i32 0, i32 3, i32 1)
-  %1979 = lshr i64 %1975, 3
-  %1980 = sub nsw i64 %1975, %1979
-  %1981 = shl nsw i64 %1980, 3
-  %1982 = add nsw i64 %1981, %1961
-  %1983 = inttoptr i64 %1982 to ptr
-  %1984 = load atomic i64, ptr %1983 acquire, align 8
-  %1985 = and i64 %1984, 4294967295
-  %1986 = sub nsw i64 %1940, %1985
-  %1987 = ashr i64 %1986, 32
-  %1988 = add nsw i64 %1985, -4026531841
-  %1989 = mul nsw i64 %1988, %1949
-  %1990 = add nsw i64 %1944, %1989
-  %1991 = add nsw i64 %1985, -1
-  %1992 = sub nsw i64 %1939, %1985
-  %1993 = ashr i64 %1992, 32
-  %1994 = and i64 %1993, %1991
-  %1995 = mul nsw i64 %1994, %1942
-  %1996 = add nsw i64 %1995, %1934
-  %1997 = xor i64 %1996, %1990
-  %1998 = and i64 %1997, %1987
-  %1999 = xor i64 %1998, %1996
-  %2000 = add i64 %1955, %1938
-  %2001 = inttoptr i64 %2000 to ptr
-  store i64 %1982, ptr %2001, align 8
-  %2002 = add i64 %1955, %1937
-  %2003 = inttoptr i64 %2002 to ptr
-  store i64 %1999, ptr %2003, align 8
-  %2004 = shl i64 %1999, 3
-  %2005 = and i64 %2004, 8
-  %2006 = sub nsw i64 %1999, %2005
+  %1931 = icmp slt i64 %1923, %111
+  %1932 = select i1 %1930, i1 %1931, i1 false
+  %1933 = icmp slt i64 %150, 4096
+  %1934 = select i1 %1932, i1 %1933, i1 false
+  br i1 %1934, label %128, label %398
+1935:
+  %1936 = phi i64 [ %1675, %1674 ], [ 0, %408 ]
+  %1937 = phi i64 [ %400, %1674 ], [ 1, %408 ]
+  %1938 = load i64, ptr %29, align 8
+  %1939 = load i64, ptr %47, align 8
+  %1940 = load i64, ptr %44, align 8
+  %1941 = load i64, ptr %45, align 8
+  %1942 = load i64, ptr %51, align 8
+  %1943 = load i64, ptr %52, align 8
+  %1944 = load i64, ptr %53, align 8
+  %1945 = load i64, ptr %1, align 8
+  %1946 = shl nsw i64 %1945, 3
+  %1947 = load i64, ptr %55, align 8
+  %1948 = add nsw i64 %1947, 9
+  %1949 = icmp slt i64 %1936, 1
+  br i1 %1949, label %2019, label %1950
+1950:
+  %1951 = load i64, ptr %48, align 8
+  %1952 = sub nsw i64 64, %1951
+  %1953 = add nsw i64 %1946, 8
+  %1954 = shl nsw i64 %1945, 2
+  %1955 = add i64 %1946, -8
+  br label %1956
+1956:
+  %1957 = phi i64 [ 0, %1950 ], [ %1958, %1956 ]
+  %1958 = add nuw nsw i64 %1957, 1
+  %1959 = shl i64 %1957, 3
+  %1960 = add i64 %1959, %1940
+  %1961 = inttoptr i64 %1960 to ptr
+  %1962 = load i64, ptr %1961, align 8
+  %1963 = lshr i64 %1962, %1952
+  %1964 = shl nsw i64 %1963, 6
+  %1965 = add nsw i64 %1964, %1939
+  %1966 = inttoptr i64 %1965 to ptr
+  %1967 = load <16 x i32>, ptr %1966, align 64
+  %1968 = shufflevector <16 x i32> %1967, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1969 = lshr i64 %1962, 32
+  %1970 = trunc nuw i64 %1969 to i32
+  %1971 = insertelement <8 x i32> poison, i32 %1970, i64 0
+  %1972 = shufflevector <8 x i32> %1971, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1973 = icmp eq <8 x i32> %1968, %1972
+  %1974 = icmp eq <8 x i32> %1968, zeroinitializer
+  %1975 = or <8 x i1> %1974, %1973
+  %1976 = bitcast <8 x i1> %1975 to i8
+  %1977 = zext i8 %1976 to i64
+  %1978 = or disjoint i64 %1977, 256
+  %1979 = tail call i64 @llvm.cttz.i64(i64 %1978, i1 true)
+  %1980 = shl nuw nsw i64 %1979, 3
+  %1981 = add nsw i64 %1980, %1965
+  %1982 = inttoptr i64 %1981 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1982, i32 0, i32 3, i32 1)
+  %1983 = lshr i64 %1979, 3
+  %1984 = sub nsw i64 %1979, %1983
+  %1985 = shl nsw i64 %1984, 3
+  %1986 = add nsw i64 %1985, %1965
+  %1987 = inttoptr i64 %1986 to ptr
+  %1988 = load atomic i64, ptr %1987 acquire, align 8
+  %1989 = and i64 %1988, 4294967295
+  %1990 = sub nsw i64 %1944, %1989
+  %1991 = ashr i64 %1990, 32
+  %1992 = add nsw i64 %1989, -4026531841
+  %1993 = mul nsw i64 %1992, %1953
+  %1994 = add nsw i64 %1948, %1993
+  %1995 = add nsw i64 %1989, -1
+  %1996 = sub nsw i64 %1943, %1989
+  %1997 = ashr i64 %1996, 32
+  %1998 = and i64 %1997, %1995
+  %1999 = mul nsw i64 %1998, %1946
+  %2000 = add nsw i64 %1999, %1938
+  %2001 = xor i64 %2000, %1994
+  %2002 = and i64 %2001, %1991
+  %2003 = xor i64 %2002, %2000
+  %2004 = add i64 %1959, %1942
+  %2005 = inttoptr i64 %2004 to ptr
+  store i64 %1986, ptr %2005, align 8
+  %2006 = add i64 %1959, %1941
   %2007 = inttoptr i64 %2006 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2007, i32 0, i32 3, i32 1)
-  %2008 = add nsw i64 %1999, %1950
-  %2009 = inttoptr i64 %2008 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2009, i32 0, i32 3, i32 1)
-  %2010 = add i64 %1951, %1999
+  store i64 %2003, ptr %2007, align 8
+  %2008 = shl i64 %2003, 3
+  %2009 = and i64 %2008, 8
+  %2010 = sub nsw i64 %2003, %2009
   %2011 = inttoptr i64 %2010 to ptr
   tail call void @llvm.prefetch.p0(ptr %2011, i32 0, i32 3, i32 1)
-  %2012 = icmp eq i64 %1954, %1932
-  br i1 %2012, label %2013, label %1952
-2013:
-  %2014 = load i64, ptr %51, align 8
-  br label %2015
-2015:
-  %2016 = phi i64 [ %2014, %2013 ], [ %1939, %1931 ]
-  %2017 = icmp eq i64 %2016, 0
-  br i1 %2017, label %2186, label %2018
-2018:
-  %2019 = load i64, ptr %27, align 8
-  %2020 = load i64, ptr %40, align 8
-  %2021 = load i64, ptr %50, align 8
-  %2022 = load i64, ptr %44, align 8
-  %2023 = load i64, ptr %55, align 8
-  %2024 = icmp slt i64 %2020, 1
-  br i1 %2024, label %2186, label %2145
-2025:
-  %2026 = icmp eq i64 %2184, 0
-  br i1 %2026, label %2143, label %2027
-2027:
-  %2028 = load i64, ptr %2153, align 8
-  %2029 = shl nsw i64 -1, %2028
-  %2030 = xor i64 %2029, -1
-  br label %2031
+  %2012 = add nsw i64 %2003, %1954
+  %2013 = inttoptr i64 %2012 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2013, i32 0, i32 3, i32 1)
+  %2014 = add i64 %1955, %2003
+  %2015 = inttoptr i64 %2014 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2015, i32 0, i32 3, i32 1)
+  %2016 = icmp eq i64 %1958, %1936
+  br i1 %2016, label %2017, label %1956
+2017:
+  %2018 = load i64, ptr %52, align 8
+  br label %2019
+2019:
+  %2020 = phi i64 [ %2018, %2017 ], [ %1943, %1935 ]
+  %2021 = icmp eq i64 %2020, 0
+  br i1 %2021, label %2190, label %2022
+2022:
+  %2023 = load i64, ptr %27, align 8
+  %2024 = load i64, ptr %40, align 8
+  %2025 = load i64, ptr %51, align 8
+  %2026 = load i64, ptr %45, align 8
+  %2027 = load i64, ptr %56, align 8
+  %2028 = icmp slt i64 %2024, 1
+  br i1 %2028, label %2190, label %2149
+2029:
+  %2030 = icmp eq i64 %2188, 0
+  br i1 %2030, label %2147, label %2031
 2031:
-  %2032 = phi i64 [ %2059, %2031 ], [ %2184, %2027 ]
-  %2033 = tail call i64 @llvm.cttz.i64(i64 %2032, i1 true)
-  %2034 = add nsw i64 %2033, %2157
-  %2035 = shl i64 %2034, 3
-  %2036 = add i64 %2035, %2021
-  %2037 = inttoptr i64 %2036 to ptr
-  %2038 = load i64, ptr %2037, align 8
-  %2039 = inttoptr i64 %2038 to ptr
-  %2040 = load i32, ptr %2039, align 4
-  %2041 = zext i32 %2040 to i64
-  %2042 = add nsw i64 %2041, -1
-  %2043 = ashr i64 %2042, %2028
-  %2044 = shl nsw i64 %2043, 3
-  %2045 = add i64 %2044, %2154
-  %2046 = inttoptr i64 %2045 to ptr
-  %2047 = load i64, ptr %2046, align 8
-  %2048 = add i64 %2047, 8
-  %2049 = inttoptr i64 %2048 to ptr
-  %2050 = load i64, ptr %2049, align 8
-  %2051 = add nsw i64 %2050, %2047
-  %2052 = and i64 %2042, %2030
-  %2053 = inttoptr i64 %2047 to ptr
+  %2032 = load i64, ptr %2157, align 8
+  %2033 = shl nsw i64 -1, %2032
+  %2034 = xor i64 %2033, -1
+  br label %2035
+2035:
+  %2036 = phi i64 [ %2063, %2035 ], [ %2188, %2031 ]
+  %2037 = tail call i64 @llvm.cttz.i64(i64 %2036, i1 true)
+  %2038 = add nsw i64 %2037, %2161
+  %2039 = shl i64 %2038, 3
+  %2040 = add i64 %2039, %2025
+  %2041 = inttoptr i64 %2040 to ptr
+  %2042 = load i64, ptr %2041, align 8
+  %2043 = inttoptr i64 %2042 to ptr
+  %2044 = load i32, ptr %2043, align 4
+  %2045 = zext i32 %2044 to i64
+  %2046 = add nsw i64 %2045, -1
+  %2047 = ashr i64 %2046, %2032
+  %2048 = shl nsw i64 %2047, 3
+  %2049 = add i64 %2048, %2158
+  %2050 = inttoptr i64 %2049 to ptr
+  %2051 = load i64, ptr %2050, align 8
+  %2052 = add i64 %2051, 8
+  %2053 = inttoptr i64 %2052 to ptr
   %2054 = load i64, ptr %2053, align 8
-  %2055 = mul nsw i64 %2054, %2052
-  %2056 = add nsw i64 %2051, %2055
-  %2057 = inttoptr i64 %2056 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2057, i32 0, i32 3, i32 1)
-  %2058 = add nsw i64 %2032, -1
-  %2059 = and i64 %2058, %2032
-  %2060 = icmp eq i64 %2059, 0
-  br i1 %2060, label %2061, label %2031
-2061:
-  %2062 = load i64, ptr %56, align 8
-  %2063 = tail call i64 @llvm.ctpop.i64(i64 %2184)
-  %2064 = add nsw i64 %2062, %2063
-  store i64 %2064, ptr %56, align 8
-  br label %2065
+  %2055 = add nsw i64 %2054, %2051
+  %2056 = and i64 %2046, %2034
+  %2057 = inttoptr i64 %2051 to ptr
+  %2058 = load i64, ptr %2057, align 8
+  %2059 = mul nsw i64 %2058, %2056
+  %2060 = add nsw i64 %2055, %2059
+  %2061 = inttoptr i64 %2060 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2061, i32 0, i32 3, i32 1)
+  %2062 = add nsw i64 %2036, -1
+  %2063 = and i64 %2062, %2036
+  %2064 = icmp eq i64 %2063, 0
+  br i1 %2064, label %2065, label %2035
 2065:
-  %2066 = phi i64 [ %2184, %2061 ], [ %2070, %2141 ]
-  %2067 = tail call i64 @llvm.cttz.i64(i64 %2066, i1 true)
-  %2068 = add nsw i64 %2067, %2157
-  %2069 = add nsw i64 %2066, -1
-  %2070 = and i64 %2069, %2066
-  %2071 = load i64, ptr %1, align 8
-  %2072 = shl nsw i64 %2071, 3
-  %2073 = mul nsw i64 %2072, %2068
-  %2074 = add nsw i64 %2073, %2019
-  %2075 = shl i64 %2068, 3
-  %2076 = add i64 %2075, %2021
-  %2077 = inttoptr i64 %2076 to ptr
-  %2078 = load i64, ptr %2077, align 8
-  %2079 = inttoptr i64 %2078 to ptr
-  %2080 = load i32, ptr %2079, align 4
-  %2081 = zext i32 %2080 to i64
-  %2082 = add nsw i64 %2081, -1
-  %2083 = load i64, ptr %41, align 8
-  %2084 = load i64, ptr %2153, align 8
-  %2085 = ashr i64 %2082, %2084
-  %2086 = shl nsw i64 %2085, 3
-  %2087 = add i64 %2086, %2154
-  %2088 = inttoptr i64 %2087 to ptr
-  %2089 = load i64, ptr %2088, align 8
-  %2090 = add i64 %2089, 8
-  %2091 = inttoptr i64 %2090 to ptr
-  %2092 = load i64, ptr %2091, align 8
-  %2093 = add nsw i64 %2092, %2089
-  %2094 = shl nsw i64 -1, %2084
-  %2095 = xor i64 %2094, -1
-  %2096 = and i64 %2082, %2095
-  %2097 = inttoptr i64 %2089 to ptr
-  %2098 = load i64, ptr %2097, align 8
-  %2099 = mul nsw i64 %2098, %2096
-  %2100 = add nsw i64 %2093, %2099
-  %2101 = icmp slt i64 %2083, 1
-  br i1 %2101, label %2138, label %2102
-2102:
-  %2103 = add i64 %2089, 16
-  br label %2104
-2104:
-  %2105 = phi i64 [ 0, %2102 ], [ %2134, %2104 ]
-  %2106 = phi i64 [ 0, %2102 ], [ %2107, %2104 ]
-  %2107 = add nuw nsw i64 %2106, 1
-  %2108 = shl i64 %2106, 3
-  %2109 = add i64 %2103, %2108
-  %2110 = inttoptr i64 %2109 to ptr
-  %2111 = load i64, ptr %2110, align 8
-  %2112 = and i64 %2111, 15
-  %2113 = lshr i64 %2111, 4
-  %2114 = lshr i64 %2111, 7
-  %2115 = and i64 %2114, 33554431
-  %2116 = add nsw i64 %2100, %2115
-  %2117 = inttoptr i64 %2116 to ptr
-  %2118 = load i64, ptr %2117, align 1
-  %2119 = and i64 %2113, 7
-  %2120 = ashr i64 %2118, %2119
-  %2121 = shl nsw i64 -1, %2112
-  %2122 = xor i64 %2121, -1
-  %2123 = and i64 %2120, %2122
-  %2124 = ashr i64 %2111, 32
-  %2125 = add nsw i64 %2123, %2124
-  %2126 = shl nsw i64 %2125, 3
-  %2127 = add i64 %2126, %2089
-  %2128 = inttoptr i64 %2127 to ptr
-  %2129 = load i64, ptr %2128, align 8
-  %2130 = add i64 %2108, %2074
-  %2131 = inttoptr i64 %2130 to ptr
-  %2132 = load i64, ptr %2131, align 8
-  %2133 = xor i64 %2132, %2129
-  %2134 = or i64 %2133, %2105
-  %2135 = icmp eq i64 %2107, %2083
-  br i1 %2135, label %2136, label %2104
-2136:
-  %2137 = icmp eq i64 %2134, 0
-  br i1 %2137, label %2138, label %2141
-2138:
-  %2139 = add i64 %2075, %2022
-  %2140 = inttoptr i64 %2139 to ptr
-  store i64 %2074, ptr %2140, align 8
-  br label %2141
-2141:
-  %2142 = icmp eq i64 %2070, 0
-  br i1 %2142, label %2143, label %2065
-2143:
-  %2144 = icmp sgt i64 %2156, 1
-  br i1 %2144, label %2155, label %2186
+  %2066 = load i64, ptr %57, align 8
+  %2067 = tail call i64 @llvm.ctpop.i64(i64 %2188)
+  %2068 = add nsw i64 %2066, %2067
+  store i64 %2068, ptr %57, align 8
+  br label %2069
+2069:
+  %2070 = phi i64 [ %2188, %2065 ], [ %2074, %2145 ]
+  %2071 = tail call i64 @llvm.cttz.i64(i64 %2070, i1 true)
+  %2072 = add nsw i64 %2071, %2161
+  %2073 = add nsw i64 %2070, -1
+  %2074 = and i64 %2073, %2070
+  %2075 = load i64, ptr %1, align 8
+  %2076 = shl nsw i64 %2075, 3
+  %2077 = mul nsw i64 %2076, %2072
+  %2078 = add nsw i64 %2077, %2023
+  %2079 = shl i64 %2072, 3
+  %2080 = add i64 %2079, %2025
+  %2081 = inttoptr i64 %2080 to ptr
+  %2082 = load i64, ptr %2081, align 8
+  %2083 = inttoptr i64 %2082 to ptr
+  %2084 = load i32, ptr %2083, align 4
+  %2085 = zext i32 %2084 to i64
+  %2086 = add nsw i64 %2085, -1
+  %2087 = load i64, ptr %41, align 8
+  %2088 = load i64, ptr %2157, align 8
+  %2089 = ashr i64 %2086, %2088
+  %2090 = shl nsw i64 %2089, 3
+  %2091 = add i64 %2090, %2158
+  %2092 = inttoptr i64 %2091 to ptr
+  %2093 = load i64, ptr %2092, align 8
+  %2094 = add i64 %2093, 8
+  %2095 = inttoptr i64 %2094 to ptr
+  %2096 = load i64, ptr %2095, align 8
+  %2097 = add nsw i64 %2096, %2093
+  %2098 = shl nsw i64 -1, %2088
+  %2099 = xor i64 %2098, -1
+  %2100 = and i64 %2086, %2099
+  %2101 = inttoptr i64 %2093 to ptr
+  %2102 = load i64, ptr %2101, align 8
+  %2103 = mul nsw i64 %2102, %2100
+  %2104 = add nsw i64 %2097, %2103
+  %2105 = icmp slt i64 %2087, 1
+  br i1 %2105, label %2142, label %2106
+2106:
+  %2107 = add i64 %2093, 16
+  br label %2108
+2108:
+  %2109 = phi i64 [ 0, %2106 ], [ %2138, %2108 ]
+  %2110 = phi i64 [ 0, %2106 ], [ %2111, %2108 ]
+  %2111 = add nuw nsw i64 %2110, 1
+  %2112 = shl i64 %2110, 3
+  %2113 = add i64 %2107, %2112
+  %2114 = inttoptr i64 %2113 to ptr
+  %2115 = load i64, ptr %2114, align 8
+  %2116 = and i64 %2115, 15
+  %2117 = lshr i64 %2115, 4
+  %2118 = lshr i64 %2115, 7
+  %2119 = and i64 %2118, 33554431
+  %2120 = add nsw i64 %2104, %2119
+  %2121 = inttoptr i64 %2120 to ptr
+  %2122 = load i64, ptr %2121, align 1
+  %2123 = and i64 %2117, 7
+  %2124 = ashr i64 %2122, %2123
+  %2125 = shl nsw i64 -1, %2116
+  %2126 = xor i64 %2125, -1
+  %2127 = and i64 %2124, %2126
+  %2128 = ashr i64 %2115, 32
+  %2129 = add nsw i64 %2127, %2128
+  %2130 = shl nsw i64 %2129, 3
+  %2131 = add i64 %2130, %2093
+  %2132 = inttoptr i64 %2131 to ptr
+  %2133 = load i64, ptr %2132, align 8
+  %2134 = add i64 %2112, %2078
+  %2135 = inttoptr i64 %2134 to ptr
+  %2136 = load i64, ptr %2135, align 8
+  %2137 = xor i64 %2136, %2133
+  %2138 = or i64 %2137, %2109
+  %2139 = icmp eq i64 %2111, %2087
+  br i1 %2139, label %2140, label %2108
+2140:
+  %2141 = icmp eq i64 %2138, 0
+  br i1 %2141, label %2142, label %2145
+2142:
+  %2143 = add i64 %2079, %2026
+  %2144 = inttoptr i64 %2143 to ptr
+  store i64 %2078, ptr %2144, align 8
+  br label %2145
 2145:
-  %2146 = urem i64 %2020, 60
-  %2147 = icmp ne i64 %2146, 0
-  %2148 = udiv i64 %2020, 60
-  %2149 = zext i1 %2147 to i64
-  %2150 = add nuw nsw i64 %2148, %2149
-  %2151 = icmp eq i64 %2150, 0
-  br i1 %2151, label %2186, label %2152
-2152:
-  %2153 = inttoptr i64 %2023 to ptr
-  %2154 = add i64 %2023, 16
-  br label %2155
-2155:
-  %2156 = phi i64 [ %2150, %2152 ], [ %2158, %2143 ]
-  %2157 = phi i64 [ 0, %2152 ], [ %2159, %2143 ]
-  %2158 = add nsw i64 %2156, -1
-  %2159 = add i64 %2157, 60
-  %2160 = tail call i64 @llvm.smin.i64(i64 %2020, i64 %2159)
-  %2161 = sub i64 %2160, %2157
-  %2162 = icmp slt i64 %2161, 1
-  br i1 %2162, label %2143, label %2163
-2163:
-  %2164 = load i64, ptr %51, align 8
-  br label %2165
-2165:
-  %2166 = phi i64 [ 0, %2163 ], [ %2184, %2165 ]
-  %2167 = phi i64 [ %2161, %2163 ], [ %2169, %2165 ]
-  %2168 = phi i64 [ %2157, %2163 ], [ %2170, %2165 ]
-  %2169 = add nsw i64 %2167, -1
-  %2170 = add i64 %2168, 1
-  %2171 = shl i64 %2168, 3
-  %2172 = add i64 %2171, %2021
-  %2173 = inttoptr i64 %2172 to ptr
-  %2174 = load i64, ptr %2173, align 8
-  %2175 = inttoptr i64 %2174 to ptr
-  %2176 = load i32, ptr %2175, align 4
-  %2177 = zext i32 %2176 to i64
-  %2178 = icmp ne i32 %2176, 0
-  %2179 = icmp sge i64 %2164, %2177
-  %2180 = and i1 %2178, %2179
-  %2181 = zext i1 %2180 to i64
-  %2182 = sub nsw i64 %2168, %2157
-  %2183 = shl nuw i64 %2181, %2182
-  %2184 = or i64 %2183, %2166
-  %2185 = icmp samesign ugt i64 %2167, 1
-  br i1 %2185, label %2165, label %2025
-2186:
-  %2187 = load i64, ptr %1, align 8
-  %2188 = icmp sgt i64 %2187, 3
-  %2189 = load i64, ptr %41, align 8
-  %2190 = icmp slt i64 %2189, %2187
-  %2191 = select i1 %2188, i1 true, i1 %2190
-  %2192 = load i64, ptr %29, align 8
-  %2193 = load i64, ptr %27, align 8
-  %2194 = load i64, ptr %28, align 8
-  %2195 = load i64, ptr %44, align 8
-  %2196 = load i64, ptr %54, align 8
-  %2197 = load i64, ptr %58, align 8
-  %2198 = shl nuw i64 1, %2197
-  br i1 %2191, label %2199, label %2835
-2199:
-  %2200 = shl nsw i64 %2187, 3
-  %2201 = load i64, ptr %18, align 8
-  %2202 = load i64, ptr %40, align 8
-  %2203 = icmp slt i64 %2202, 1
-  br i1 %2203, label %2778, label %2781
-2204:
-  %2205 = phi i64 [ %2201, %2788 ], [ %2776, %2775 ]
-  %2206 = phi i64 [ %2786, %2788 ], [ %2208, %2775 ]
-  %2207 = phi i64 [ 0, %2788 ], [ %2209, %2775 ]
-  %2208 = add nsw i64 %2206, -1
-  %2209 = add i64 %2207, 60
-  %2210 = load i64, ptr %40, align 8
-  %2211 = tail call i64 @llvm.smin.i64(i64 %2210, i64 %2209)
-  %2212 = sub i64 %2211, %2207
-  %2213 = icmp slt i64 %2212, 1
-  br i1 %2213, label %2775, label %2809
-2214:
-  br i1 %2795, label %2215, label %2248
-2215:
-  %2216 = phi i64 [ %2245, %2215 ], [ 0, %2214 ]
-  %2217 = phi i64 [ %2246, %2215 ], [ 0, %2214 ]
-  %2218 = shl nsw i64 %2217, 3
-  %2219 = add nsw i64 %2218, %2819
-  %2220 = add nsw i64 %2218, %2834
-  %2221 = inttoptr i64 %2219 to ptr
-  %2222 = load <4 x i64>, ptr %2221, align 8
-  %2223 = add i64 %2219, 32
-  %2224 = inttoptr i64 %2223 to ptr
-  %2225 = load <4 x i64>, ptr %2224, align 8
-  %2226 = add i64 %2219, 64
-  %2227 = inttoptr i64 %2226 to ptr
-  %2228 = load <4 x i64>, ptr %2227, align 8
-  %2229 = inttoptr i64 %2220 to ptr
-  %2230 = load <4 x i64>, ptr %2229, align 8
-  %2231 = add i64 %2220, 32
-  %2232 = inttoptr i64 %2231 to ptr
-  %2233 = load <4 x i64>, ptr %2232, align 8
-  %2234 = add i64 %2220, 64
-  %2235 = inttoptr i64 %2234 to ptr
-  %2236 = load <4 x i64>, ptr %2235, align 8
-  %2237 = icmp ne <4 x i64> %2222, %2230
-  %2238 = icmp ne <4 x i64> %2225, %2233
-  %2239 = or <4 x i1> %2237, %2238
-  %2240 = icmp ne <4 x i64> %2228, %2236
-  %2241 = or <4 x i1> %2239, %2240
-  %2242 = bitcast <4 x i1> %2241 to i4
-  %2243 = icmp ne i4 %2242, 0
-  %2244 = zext i1 %2243 to i64
-  %2245 = or i64 %2216, %2244
-  %2246 = add nuw nsw i64 %2217, 12
-  %2247 = icmp slt i64 %2246, %2794
-  br i1 %2247, label %2215, label %2248
-2248:
-  %2249 = phi i64 [ 0, %2214 ], [ %2245, %2215 ]
-  %2250 = add nsw i64 %2819, %2796
-  %2251 = add nsw i64 %2834, %2796
-  %2252 = inttoptr i64 %2250 to ptr
-  %2253 = load <4 x i64>, ptr %2252, align 8
-  %2254 = add i64 %2250, %2800
-  %2255 = inttoptr i64 %2254 to ptr
-  %2256 = load <4 x i64>, ptr %2255, align 8
-  %2257 = add i64 %2250, %2801
-  %2258 = inttoptr i64 %2257 to ptr
-  %2259 = load <4 x i64>, ptr %2258, align 8
-  %2260 = inttoptr i64 %2251 to ptr
-  %2261 = load <4 x i64>, ptr %2260, align 8
-  %2262 = add i64 %2251, %2800
-  %2263 = inttoptr i64 %2262 to ptr
-  %2264 = load <4 x i64>, ptr %2263, align 8
-  %2265 = add i64 %2251, %2801
-  %2266 = inttoptr i64 %2265 to ptr
-  %2267 = load <4 x i64>, ptr %2266, align 8
-  %2268 = icmp ne <4 x i64> %2253, %2261
-  %2269 = icmp ne <4 x i64> %2256, %2264
-  %2270 = or <4 x i1> %2268, %2269
-  %2271 = icmp ne <4 x i64> %2259, %2267
-  %2272 = or <4 x i1> %2270, %2271
-  %2273 = bitcast <4 x i1> %2272 to i4
-  %2274 = icmp ne i4 %2273, 0
-  %2275 = zext i1 %2274 to i64
-  %2276 = or i64 %2249, %2275
-  br label %2299
-2277:
-  br i1 %2791, label %2286, label %2278
-2278:
-  %2279 = inttoptr i64 %2819 to ptr
-  %2280 = load <2 x i64>, ptr %2279, align 8
-  %2281 = inttoptr i64 %2834 to ptr
-  %2282 = load <2 x i64>, ptr %2281, align 8
-  %2283 = icmp ne <2 x i64> %2280, %2282
-  %2284 = bitcast <2 x i1> %2283 to i2
-  %2285 = zext i2 %2284 to i64
-  br label %2286
-2286:
-  %2287 = phi i64 [ %2285, %2278 ], [ 0, %2277 ]
-  %2288 = phi i64 [ 16, %2278 ], [ 0, %2277 ]
-  br i1 %2793, label %2299, label %2289
-2289:
-  %2290 = add i64 %2288, %2819
-  %2291 = inttoptr i64 %2290 to ptr
-  %2292 = load i64, ptr %2291, align 8
-  %2293 = add i64 %2288, %2834
-  %2294 = inttoptr i64 %2293 to ptr
-  %2295 = load i64, ptr %2294, align 8
-  %2296 = icmp ne i64 %2292, %2295
-  %2297 = zext i1 %2296 to i64
-  %2298 = or i64 %2287, %2297
-  br label %2299
-2299:
-  %2300 = phi i64 [ %2276, %2248 ], [ %2298, %2289 ], [ %2287, %2286 ]
-  %2301 = icmp ne i64 %2300, 0
-  %2302 = or i1 %2832, %2301
-  %2303 = zext i1 %2302 to i64
-  %2304 = or i64 %2831, %2303
-  %2305 = sub nsw i64 %2812, %2207
-  %2306 = shl nuw i64 %2304, %2305
-  %2307 = or i64 %2306, %2810
-  %2308 = icmp samesign ugt i64 %2811, 1
-  br i1 %2308, label %2809, label %2309
-2309:
-  %2310 = icmp eq i64 %2307, 0
-  br i1 %2310, label %2775, label %2311
-2311:
-  %2312 = phi i64 [ %2773, %2772 ], [ %2205, %2309 ]
-  %2313 = phi i64 [ %2317, %2772 ], [ %2307, %2309 ]
-  %2314 = tail call i64 @llvm.cttz.i64(i64 %2313, i1 true)
-  %2315 = add nsw i64 %2314, %2207
-  %2316 = add nsw i64 %2313, -1
-  %2317 = and i64 %2316, %2313
-  %2318 = icmp slt i64 %2312, 0
-  br i1 %2318, label %2323, label %2319
-2319:
-  %2320 = shl i64 %2315, 2
-  %2321 = add i64 %2320, %2194
-  %2322 = inttoptr i64 %2321 to ptr
-  br label %2337
+  %2146 = icmp eq i64 %2074, 0
+  br i1 %2146, label %2147, label %2069
+2147:
+  %2148 = icmp sgt i64 %2160, 1
+  br i1 %2148, label %2159, label %2190
+2149:
+  %2150 = urem i64 %2024, 60
+  %2151 = icmp ne i64 %2150, 0
+  %2152 = udiv i64 %2024, 60
+  %2153 = zext i1 %2151 to i64
+  %2154 = add nuw nsw i64 %2152, %2153
+  %2155 = icmp eq i64 %2154, 0
+  br i1 %2155, label %2190, label %2156
+2156:
+  %2157 = inttoptr i64 %2027 to ptr
+  %2158 = add i64 %2027, 16
+  br label %2159
+2159:
+  %2160 = phi i64 [ %2154, %2156 ], [ %2162, %2147 ]
+  %2161 = phi i64 [ 0, %2156 ], [ %2163, %2147 ]
+  %2162 = add nsw i64 %2160, -1
+  %2163 = add i64 %2161, 60
+  %2164 = tail call i64 @llvm.smin.i64(i64 %2024, i64 %2163)
+  %2165 = sub i64 %2164, %2161
+  %2166 = icmp slt i64 %2165, 1
+  br i1 %2166, label %2147, label %2167
+2167:
+  %2168 = load i64, ptr %52, align 8
+  br label %2169
+2169:
+  %2170 = phi i64 [ 0, %2167 ], [ %2188, %2169 ]
+  %2171 = phi i64 [ %2165, %2167 ], [ %2173, %2169 ]
+  %2172 = phi i64 [ %2161, %2167 ], [ %2174, %2169 ]
+  %2173 = add nsw i64 %2171, -1
+  %2174 = add i64 %2172, 1
+  %2175 = shl i64 %2172, 3
+  %2176 = add i64 %2175, %2025
+  %2177 = inttoptr i64 %2176 to ptr
+  %2178 = load i64, ptr %2177, align 8
+  %2179 = inttoptr i64 %2178 to ptr
+  %2180 = load i32, ptr %2179, align 4
+  %2181 = zext i32 %2180 to i64
+  %2182 = icmp ne i32 %2180, 0
+  %2183 = icmp sge i64 %2168, %2181
+  %2184 = and i1 %2182, %2183
+  %2185 = zext i1 %2184 to i64
+  %2186 = sub nsw i64 %2172, %2161
+  %2187 = shl nuw i64 %2185, %2186
+  %2188 = or i64 %2187, %2170
+  %2189 = icmp samesign ugt i64 %2171, 1
+  br i1 %2189, label %2169, label %2029
+2190:
+  %2191 = load i64, ptr %1, align 8
+  %2192 = icmp sgt i64 %2191, 3
+  %2193 = load i64, ptr %41, align 8
+  %2194 = icmp slt i64 %2193, %2191
+  %2195 = select i1 %2192, i1 true, i1 %2194
+  %2196 = load i64, ptr %29, align 8
+  %2197 = load i64, ptr %27, align 8
+  %2198 = load i64, ptr %28, align 8
+  %2199 = load i64, ptr %45, align 8
+  %2200 = load i64, ptr %55, align 8
+  %2201 = load i64, ptr %59, align 8
+  %2202 = shl nuw i64 1, %2201
+  br i1 %2195, label %2203, label %2839
+2203:
+  %2204 = shl nsw i64 %2191, 3
+  %2205 = load i64, ptr %18, align 8
+  %2206 = load i64, ptr %40, align 8
+  %2207 = icmp slt i64 %2206, 1
+  br i1 %2207, label %2782, label %2785
+2208:
+  %2209 = phi i64 [ %2205, %2792 ], [ %2780, %2779 ]
+  %2210 = phi i64 [ %2790, %2792 ], [ %2212, %2779 ]
+  %2211 = phi i64 [ 0, %2792 ], [ %2213, %2779 ]
+  %2212 = add nsw i64 %2210, -1
+  %2213 = add i64 %2211, 60
+  %2214 = load i64, ptr %40, align 8
+  %2215 = tail call i64 @llvm.smin.i64(i64 %2214, i64 %2213)
+  %2216 = sub i64 %2215, %2211
+  %2217 = icmp slt i64 %2216, 1
+  br i1 %2217, label %2779, label %2813
+2218:
+  br i1 %2799, label %2219, label %2252
+2219:
+  %2220 = phi i64 [ %2249, %2219 ], [ 0, %2218 ]
+  %2221 = phi i64 [ %2250, %2219 ], [ 0, %2218 ]
+  %2222 = shl nsw i64 %2221, 3
+  %2223 = add nsw i64 %2222, %2823
+  %2224 = add nsw i64 %2222, %2838
+  %2225 = inttoptr i64 %2223 to ptr
+  %2226 = load <4 x i64>, ptr %2225, align 8
+  %2227 = add i64 %2223, 32
+  %2228 = inttoptr i64 %2227 to ptr
+  %2229 = load <4 x i64>, ptr %2228, align 8
+  %2230 = add i64 %2223, 64
+  %2231 = inttoptr i64 %2230 to ptr
+  %2232 = load <4 x i64>, ptr %2231, align 8
+  %2233 = inttoptr i64 %2224 to ptr
+  %2234 = load <4 x i64>, ptr %2233, align 8
+  %2235 = add i64 %2224, 32
+  %2236 = inttoptr i64 %2235 to ptr
+  %2237 = load <4 x i64>, ptr %2236, align 8
+  %2238 = add i64 %2224, 64
+  %2239 = inttoptr i64 %2238 to ptr
+  %2240 = load <4 x i64>, ptr %2239, align 8
+  %2241 = icmp ne <4 x i64> %2226, %2234
+  %2242 = icmp ne <4 x i64> %2229, %2237
+  %2243 = or <4 x i1> %2241, %2242
+  %2244 = icmp ne <4 x i64> %2232, %2240
+  %2245 = or <4 x i1> %2243, %2244
+  %2246 = bitcast <4 x i1> %2245 to i4
+  %2247 = icmp ne i4 %2246, 0
+  %2248 = zext i1 %2247 to i64
+  %2249 = or i64 %2220, %2248
+  %2250 = add nuw nsw i64 %2221, 12
+  %2251 = icmp slt i64 %2250, %2798
+  br i1 %2251, label %2219, label %2252
+2252:
+  %2253 = phi i64 [ 0, %2218 ], [ %2249, %2219 ]
+  %2254 = add nsw i64 %2823, %2800
+  %2255 = add nsw i64 %2838, %2800
+  %2256 = inttoptr i64 %2254 to ptr
+  %2257 = load <4 x i64>, ptr %2256, align 8
+  %2258 = add i64 %2254, %2804
+  %2259 = inttoptr i64 %2258 to ptr
+  %2260 = load <4 x i64>, ptr %2259, align 8
+  %2261 = add i64 %2254, %2805
+  %2262 = inttoptr i64 %2261 to ptr
+  %2263 = load <4 x i64>, ptr %2262, align 8
+  %2264 = inttoptr i64 %2255 to ptr
+  %2265 = load <4 x i64>, ptr %2264, align 8
+  %2266 = add i64 %2255, %2804
+  %2267 = inttoptr i64 %2266 to ptr
+  %2268 = load <4 x i64>, ptr %2267, align 8
+  %2269 = add i64 %2255, %2805
+  %2270 = inttoptr i64 %2269 to ptr
+  %2271 = load <4 x i64>, ptr %2270, align 8
+  %2272 = icmp ne <4 x i64> %2257, %2265
+  %2273 = icmp ne <4 x i64> %2260, %2268
+  %2274 = or <4 x i1> %2272, %2273
+  %2275 = icmp ne <4 x i64> %2263, %2271
+  %2276 = or <4 x i1> %2274, %2275
+  %2277 = bitcast <4 x i1> %2276 to i4
+  %2278 = icmp ne i4 %2277, 0
+  %2279 = zext i1 %2278 to i64
+  %2280 = or i64 %2253, %2279
+  br label %2303
+2281:
+  br i1 %2795, label %2290, label %2282
+2282:
+  %2283 = inttoptr i64 %2823 to ptr
+  %2284 = load <2 x i64>, ptr %2283, align 8
+  %2285 = inttoptr i64 %2838 to ptr
+  %2286 = load <2 x i64>, ptr %2285, align 8
+  %2287 = icmp ne <2 x i64> %2284, %2286
+  %2288 = bitcast <2 x i1> %2287 to i2
+  %2289 = zext i2 %2288 to i64
+  br label %2290
+2290:
+  %2291 = phi i64 [ %2289, %2282 ], [ 0, %2281 ]
+  %2292 = phi i64 [ 16, %2282 ], [ 0, %2281 ]
+  br i1 %2797, label %2303, label %2293
+2293:
+  %2294 = add i64 %2292, %2823
+  %2295 = inttoptr i64 %2294 to ptr
+  %2296 = load i64, ptr %2295, align 8
+  %2297 = add i64 %2292, %2838
+  %2298 = inttoptr i64 %2297 to ptr
+  %2299 = load i64, ptr %2298, align 8
+  %2300 = icmp ne i64 %2296, %2299
+  %2301 = zext i1 %2300 to i64
+  %2302 = or i64 %2291, %2301
+  br label %2303
+2303:
+  %2304 = phi i64 [ %2280, %2252 ], [ %2302, %2293 ], [ %2291, %2290 ]
+  %2305 = icmp ne i64 %2304, 0
+  %2306 = or i1 %2836, %2305
+  %2307 = zext i1 %2306 to i64
+  %2308 = or i64 %2835, %2307
+  %2309 = sub nsw i64 %2816, %2211
+  %2310 = shl nuw i64 %2308, %2309
+  %2311 = or i64 %2310, %2814
+  %2312 = icmp samesign ugt i64 %2815, 1
+  br i1 %2312, label %2813, label %2313
+2313:
+  %2314 = icmp eq i64 %2311, 0
+  br i1 %2314, label %2779, label %2315
+2315:
+  %2316 = phi i64 [ %2777, %2776 ], [ %2209, %2313 ]
+  %2317 = phi i64 [ %2321, %2776 ], [ %2311, %2313 ]
+  %2318 = tail call i64 @llvm.cttz.i64(i64 %2317, i1 true)
+  %2319 = add nsw i64 %2318, %2211
+  %2320 = add nsw i64 %2317, -1
+  %2321 = and i64 %2320, %2317
+  %2322 = icmp slt i64 %2316, 0
+  br i1 %2322, label %2327, label %2323
 2323:
-  %2324 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %2325 = shl i64 %2324, %2197
-  %2326 = load i64, ptr %60, align 8
-  %2327 = load i64, ptr %58, align 8
-  %2328 = ashr i64 %2325, %2327
-  %2329 = shl nsw i64 %2328, 6
-  %2330 = add nsw i64 %2329, %2326
-  %2331 = shl i64 %2315, 2
-  %2332 = add i64 %2331, %2194
-  %2333 = inttoptr i64 %2332 to ptr
-  %2334 = load i32, ptr %2333, align 4
-  %2335 = zext i32 %2334 to i64
-  %2336 = inttoptr i64 %2330 to ptr
-  store i64 %2335, ptr %2336, align 8
-  br label %2337
-2337:
-  %2338 = phi ptr [ %2322, %2319 ], [ %2333, %2323 ]
-  %2339 = phi i64 [ %2312, %2319 ], [ %2325, %2323 ]
-  %2340 = load i64, ptr %43, align 8
-  %2341 = shl i64 %2315, 3
-  %2342 = add i64 %2340, %2341
-  %2343 = inttoptr i64 %2342 to ptr
-  %2344 = load i64, ptr %2343, align 8
-  %2345 = and i64 %2344, -4294967296
-  %2346 = mul nsw i64 %2339, %2802
-  %2347 = add nsw i64 %2346, %2196
-  %2348 = load i64, ptr %50, align 8
-  %2349 = add i64 %2348, %2341
-  %2350 = inttoptr i64 %2349 to ptr
-  %2351 = load i64, ptr %2350, align 8
-  %2352 = add nsw i64 %2347, %2803
-  %2353 = inttoptr i64 %2352 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2353, i32 0, i32 3, i32 1)
-  %2354 = load i64, ptr %46, align 8
-  %2355 = sub nsw i64 %2351, %2354
-  %2356 = shl i64 %2355, 29
-  %2357 = and i64 %2356, -4294967296
-  %2358 = load i32, ptr %2338, align 4
-  %2359 = zext i32 %2358 to i64
-  %2360 = or disjoint i64 %2357, %2359
-  %2361 = inttoptr i64 %2347 to ptr
-  store i64 %2360, ptr %2361, align 8
-  %2362 = mul nsw i64 %2315, %2200
-  %2363 = add nsw i64 %2362, %2193
-  %2364 = add nsw i64 %2347, 8
-  br i1 %2188, label %2365, label %2376
-2365:
-  %2366 = phi i64 [ %2373, %2365 ], [ 0, %2337 ]
-  %2367 = shl nsw i64 %2366, 3
-  %2368 = add nsw i64 %2367, %2363
-  %2369 = add nsw i64 %2367, %2364
-  %2370 = inttoptr i64 %2368 to ptr
-  %2371 = load <4 x i64>, ptr %2370, align 8
-  %2372 = inttoptr i64 %2369 to ptr
-  store <4 x i64> %2371, ptr %2372, align 8
-  %2373 = add nuw nsw i64 %2366, 4
-  %2374 = add nuw nsw i64 %2366, 8
-  %2375 = icmp sgt i64 %2374, %2187
-  br i1 %2375, label %2376, label %2365
-2376:
-  %2377 = phi i64 [ 0, %2337 ], [ %2373, %2365 ]
-  br i1 %2805, label %2386, label %2378
-2378:
-  %2379 = shl nsw i64 %2377, 3
-  %2380 = add nsw i64 %2379, %2363
-  %2381 = add nsw i64 %2379, %2364
-  %2382 = inttoptr i64 %2380 to ptr
-  %2383 = load <2 x i64>, ptr %2382, align 8
-  %2384 = inttoptr i64 %2381 to ptr
-  store <2 x i64> %2383, ptr %2384, align 8
-  %2385 = add nsw i64 %2377, 2
-  br label %2386
-2386:
-  %2387 = phi i64 [ %2385, %2378 ], [ %2377, %2376 ]
-  br i1 %2807, label %2395, label %2388
-2388:
-  %2389 = shl i64 %2387, 3
-  %2390 = add i64 %2389, %2363
-  %2391 = inttoptr i64 %2390 to ptr
-  %2392 = load i64, ptr %2391, align 8
-  %2393 = add i64 %2389, %2364
-  %2394 = inttoptr i64 %2393 to ptr
-  store i64 %2392, ptr %2394, align 8
-  br label %2395
-2395:
-  %2396 = add nsw i64 %2339, 4026531841
-  %2397 = or i64 %2345, %2396
-  %2398 = inttoptr i64 %2351 to ptr
-  %2399 = load atomic i64, ptr %2398 acquire, align 8
-  %2400 = icmp eq i64 %2399, 0
-  br i1 %2400, label %2401, label %2404
-2401:
-  %2402 = cmpxchg ptr %2398, i64 0, i64 %2397 acq_rel acquire, align 8
-  %2403 = extractvalue { i64, i1 } %2402, 1
-  br i1 %2403, label %2760, label %2404
-2404:
-  %2405 = add i64 %2347, 4
-  %2406 = inttoptr i64 %2405 to ptr
-  %2407 = inttoptr i64 %2364 to ptr
-  br label %2408
+  %2324 = shl i64 %2319, 2
+  %2325 = add i64 %2324, %2198
+  %2326 = inttoptr i64 %2325 to ptr
+  br label %2341
+2327:
+  %2328 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %2329 = shl i64 %2328, %2201
+  %2330 = load i64, ptr %61, align 8
+  %2331 = load i64, ptr %59, align 8
+  %2332 = ashr i64 %2329, %2331
+  %2333 = shl nsw i64 %2332, 6
+  %2334 = add nsw i64 %2333, %2330
+  %2335 = shl i64 %2319, 2
+  %2336 = add i64 %2335, %2198
+  %2337 = inttoptr i64 %2336 to ptr
+  %2338 = load i32, ptr %2337, align 4
+  %2339 = zext i32 %2338 to i64
+  %2340 = inttoptr i64 %2334 to ptr
+  store i64 %2339, ptr %2340, align 8
+  br label %2341
+2341:
+  %2342 = phi ptr [ %2326, %2323 ], [ %2337, %2327 ]
+  %2343 = phi i64 [ %2316, %2323 ], [ %2329, %2327 ]
+  %2344 = load i64, ptr %44, align 8
+  %2345 = shl i64 %2319, 3
+  %2346 = add i64 %2344, %2345
+  %2347 = inttoptr i64 %2346 to ptr
+  %2348 = load i64, ptr %2347, align 8
+  %2349 = and i64 %2348, -4294967296
+  %2350 = mul nsw i64 %2343, %2806
+  %2351 = add nsw i64 %2350, %2200
+  %2352 = load i64, ptr %51, align 8
+  %2353 = add i64 %2352, %2345
+  %2354 = inttoptr i64 %2353 to ptr
+  %2355 = load i64, ptr %2354, align 8
+  %2356 = add nsw i64 %2351, %2807
+  %2357 = inttoptr i64 %2356 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2357, i32 0, i32 3, i32 1)
+  %2358 = load i64, ptr %47, align 8
+  %2359 = sub nsw i64 %2355, %2358
+  %2360 = shl i64 %2359, 29
+  %2361 = and i64 %2360, -4294967296
+  %2362 = load i32, ptr %2342, align 4
+  %2363 = zext i32 %2362 to i64
+  %2364 = or disjoint i64 %2361, %2363
+  %2365 = inttoptr i64 %2351 to ptr
+  store i64 %2364, ptr %2365, align 8
+  %2366 = mul nsw i64 %2319, %2204
+  %2367 = add nsw i64 %2366, %2197
+  %2368 = add nsw i64 %2351, 8
+  br i1 %2192, label %2369, label %2380
+2369:
+  %2370 = phi i64 [ %2377, %2369 ], [ 0, %2341 ]
+  %2371 = shl nsw i64 %2370, 3
+  %2372 = add nsw i64 %2371, %2367
+  %2373 = add nsw i64 %2371, %2368
+  %2374 = inttoptr i64 %2372 to ptr
+  %2375 = load <4 x i64>, ptr %2374, align 8
+  %2376 = inttoptr i64 %2373 to ptr
+  store <4 x i64> %2375, ptr %2376, align 8
+  %2377 = add nuw nsw i64 %2370, 4
+  %2378 = add nuw nsw i64 %2370, 8
+  %2379 = icmp sgt i64 %2378, %2191
+  br i1 %2379, label %2380, label %2369
+2380:
+  %2381 = phi i64 [ 0, %2341 ], [ %2377, %2369 ]
+  br i1 %2809, label %2390, label %2382
+2382:
+  %2383 = shl nsw i64 %2381, 3
+  %2384 = add nsw i64 %2383, %2367
+  %2385 = add nsw i64 %2383, %2368
+  %2386 = inttoptr i64 %2384 to ptr
+  %2387 = load <2 x i64>, ptr %2386, align 8
+  %2388 = inttoptr i64 %2385 to ptr
+  store <2 x i64> %2387, ptr %2388, align 8
+  %2389 = add nsw i64 %2381, 2
+  br label %2390
+2390:
+  %2391 = phi i64 [ %2389, %2382 ], [ %2381, %2380 ]
+  br i1 %2811, label %2399, label %2392
+2392:
+  %2393 = shl i64 %2391, 3
+  %2394 = add i64 %2393, %2367
+  %2395 = inttoptr i64 %2394 to ptr
+  %2396 = load i64, ptr %2395, align 8
+  %2397 = add i64 %2393, %2368
+  %2398 = inttoptr i64 %2397 to ptr
+  store i64 %2396, ptr %2398, align 8
+  br label %2399
+2399:
+  %2400 = add nsw i64 %2343, 4026531841
+  %2401 = or i64 %2349, %2400
+  %2402 = inttoptr i64 %2355 to ptr
+  %2403 = load atomic i64, ptr %2402 acquire, align 8
+  %2404 = icmp eq i64 %2403, 0
+  br i1 %2404, label %2405, label %2408
+2405:
+  %2406 = cmpxchg ptr %2402, i64 0, i64 %2401 acq_rel acquire, align 8
+  %2407 = extractvalue { i64, i1 } %2406, 1
+  br i1 %2407, label %2764, label %2408
 2408:
-  %2409 = phi i64 [ %2351, %2404 ], [ %2734, %2733 ]
+  %2409 = add i64 %2351, 4
   %2410 = inttoptr i64 %2409 to ptr
-  %2411 = load atomic i64, ptr %2410 acquire, align 8
-  %2412 = load i64, ptr %46, align 8
-  %2413 = sub nsw i64 %2409, %2412
-  %2414 = lshr i64 %2413, 3
-  %2415 = trunc i64 %2414 to i32
-  store i32 %2415, ptr %2406, align 4
-  %2416 = icmp eq i64 %2411, 0
-  br i1 %2416, label %2417, label %2436
-2417:
-  %2418 = phi i64 [ %2409, %2408 ], [ %2752, %2744 ]
-  %2419 = phi ptr [ %2410, %2408 ], [ %2753, %2744 ]
-  %2420 = cmpxchg ptr %2419, i64 0, i64 %2397 acq_rel acquire, align 8
-  %2421 = extractvalue { i64, i1 } %2420, 1
-  br i1 %2421, label %2422, label %2733
-2422:
-  %2423 = load i64, ptr %46, align 8
-  %2424 = load i64, ptr %47, align 8
-  %2425 = sub nsw i64 64, %2424
-  %2426 = lshr i64 %2397, %2425
-  %2427 = shl i64 %2426, 6
-  %2428 = add i64 %2423, %2427
-  %2429 = sub i64 %2418, %2428
-  %2430 = shl i64 64, %2424
-  %2431 = add nsw i64 %2430, -1
-  %2432 = and i64 %2429, %2431
-  %2433 = ashr i64 %2432, 6
-  %2434 = load i64, ptr %61, align 8
-  %2435 = tail call i64 @llvm.smax.i64(i64 %2433, i64 %2434)
-  store i64 %2435, ptr %61, align 8
-  br label %2760
-2436:
-  %2437 = phi i64 [ %2754, %2744 ], [ %2411, %2408 ]
-  %2438 = phi ptr [ %2753, %2744 ], [ %2410, %2408 ]
-  %2439 = phi i64 [ %2752, %2744 ], [ %2409, %2408 ]
-  %2440 = and i64 %2437, 4294967295
-  %2441 = xor i64 %2437, %2397
-  %2442 = icmp ult i64 %2441, 4294967296
-  br i1 %2442, label %2443, label %2744
-2443:
-  %2444 = load i64, ptr %54, align 8
-  %2445 = load i64, ptr %1, align 8
-  %2446 = shl i64 %2445, 3
-  %2447 = add i64 %2446, 8
-  %2448 = add nsw i64 %2440, -4026531841
-  %2449 = mul nsw i64 %2447, %2448
-  %2450 = add nsw i64 %2449, %2444
-  %2451 = icmp samesign ult i64 %2440, 4026531841
-  br i1 %2451, label %2452, label %2622
-2452:
-  %2453 = add nsw i64 %2440, -1
-  %2454 = load i64, ptr %51, align 8
-  %2455 = icmp sgt i64 %2440, %2454
-  br i1 %2455, label %2456, label %2561
+  %2411 = inttoptr i64 %2368 to ptr
+  br label %2412
+2412:
+  %2413 = phi i64 [ %2355, %2408 ], [ %2738, %2737 ]
+  %2414 = inttoptr i64 %2413 to ptr
+  %2415 = load atomic i64, ptr %2414 acquire, align 8
+  %2416 = load i64, ptr %47, align 8
+  %2417 = sub nsw i64 %2413, %2416
+  %2418 = lshr i64 %2417, 3
+  %2419 = trunc i64 %2418 to i32
+  store i32 %2419, ptr %2410, align 4
+  %2420 = icmp eq i64 %2415, 0
+  br i1 %2420, label %2421, label %2440
+2421:
+  %2422 = phi i64 [ %2413, %2412 ], [ %2756, %2748 ]
+  %2423 = phi ptr [ %2414, %2412 ], [ %2757, %2748 ]
+  %2424 = cmpxchg ptr %2423, i64 0, i64 %2401 acq_rel acquire, align 8
+  %2425 = extractvalue { i64, i1 } %2424, 1
+  br i1 %2425, label %2426, label %2737
+2426:
+  %2427 = load i64, ptr %47, align 8
+  %2428 = load i64, ptr %48, align 8
+  %2429 = sub nsw i64 64, %2428
+  %2430 = lshr i64 %2401, %2429
+  %2431 = shl i64 %2430, 6
+  %2432 = add i64 %2427, %2431
+  %2433 = sub i64 %2422, %2432
+  %2434 = shl i64 64, %2428
+  %2435 = add nsw i64 %2434, -1
+  %2436 = and i64 %2433, %2435
+  %2437 = ashr i64 %2436, 6
+  %2438 = load i64, ptr %62, align 8
+  %2439 = tail call i64 @llvm.smax.i64(i64 %2437, i64 %2438)
+  store i64 %2439, ptr %62, align 8
+  br label %2764
+2440:
+  %2441 = phi i64 [ %2758, %2748 ], [ %2415, %2412 ]
+  %2442 = phi ptr [ %2757, %2748 ], [ %2414, %2412 ]
+  %2443 = phi i64 [ %2756, %2748 ], [ %2413, %2412 ]
+  %2444 = and i64 %2441, 4294967295
+  %2445 = xor i64 %2441, %2401
+  %2446 = icmp ult i64 %2445, 4294967296
+  br i1 %2446, label %2447, label %2748
+2447:
+  %2448 = load i64, ptr %55, align 8
+  %2449 = load i64, ptr %1, align 8
+  %2450 = shl i64 %2449, 3
+  %2451 = add i64 %2450, 8
+  %2452 = add nsw i64 %2444, -4026531841
+  %2453 = mul nsw i64 %2451, %2452
+  %2454 = add nsw i64 %2453, %2448
+  %2455 = icmp samesign ult i64 %2444, 4026531841
+  br i1 %2455, label %2456, label %2626
 2456:
-  %2457 = load i64, ptr %29, align 8
-  %2458 = mul nsw i64 %2446, %2453
-  %2459 = add nsw i64 %2457, %2458
-  %2460 = load i64, ptr %41, align 8
-  %2461 = icmp sgt i64 %2460, 3
-  br i1 %2461, label %2462, label %2533
-2462:
-  %2463 = tail call i64 @llvm.usub.sat.i64(i64 %2460, i64 12)
-  %2464 = icmp samesign ult i64 %2460, 13
-  br i1 %2464, label %2498, label %2465
-2465:
-  %2466 = phi i64 [ %2495, %2465 ], [ 0, %2462 ]
-  %2467 = phi i64 [ %2496, %2465 ], [ 0, %2462 ]
-  %2468 = shl nsw i64 %2467, 3
-  %2469 = add nsw i64 %2468, %2459
-  %2470 = add nsw i64 %2468, %2364
-  %2471 = inttoptr i64 %2469 to ptr
-  %2472 = load <4 x i64>, ptr %2471, align 8
-  %2473 = add i64 %2469, 32
-  %2474 = inttoptr i64 %2473 to ptr
-  %2475 = load <4 x i64>, ptr %2474, align 8
-  %2476 = add i64 %2469, 64
-  %2477 = inttoptr i64 %2476 to ptr
-  %2478 = load <4 x i64>, ptr %2477, align 8
-  %2479 = inttoptr i64 %2470 to ptr
-  %2480 = load <4 x i64>, ptr %2479, align 8
-  %2481 = add i64 %2470, 32
-  %2482 = inttoptr i64 %2481 to ptr
-  %2483 = load <4 x i64>, ptr %2482, align 8
-  %2484 = add i64 %2470, 64
-  %2485 = inttoptr i64 %2484 to ptr
-  %2486 = load <4 x i64>, ptr %2485, align 8
-  %2487 = icmp ne <4 x i64> %2472, %2480
-  %2488 = icmp ne <4 x i64> %2475, %2483
-  %2489 = or <4 x i1> %2487, %2488
-  %2490 = icmp ne <4 x i64> %2478, %2486
-  %2491 = or <4 x i1> %2489, %2490
-  %2492 = bitcast <4 x i1> %2491 to i4
-  %2493 = icmp ne i4 %2492, 0
-  %2494 = zext i1 %2493 to i64
-  %2495 = or i64 %2466, %2494
-  %2496 = add nuw nsw i64 %2467, 12
-  %2497 = icmp slt i64 %2496, %2463
-  br i1 %2497, label %2465, label %2498
-2498:
-  %2499 = phi i64 [ 0, %2462 ], [ %2495, %2465 ]
-  %2500 = shl nsw i64 %2463, 3
-  %2501 = add nsw i64 %2500, %2459
-  %2502 = add nsw i64 %2500, %2364
-  %2503 = sub nsw i64 %2460, %2463
-  %2504 = add nsw i64 %2503, -4
-  %2505 = inttoptr i64 %2501 to ptr
-  %2506 = load <4 x i64>, ptr %2505, align 8
-  %2507 = shl i64 %2504, 2
-  %2508 = and i64 %2507, -8
-  %2509 = add i64 %2508, %2501
-  %2510 = inttoptr i64 %2509 to ptr
-  %2511 = load <4 x i64>, ptr %2510, align 8
-  %2512 = shl i64 %2504, 3
-  %2513 = add i64 %2512, %2501
+  %2457 = add nsw i64 %2444, -1
+  %2458 = load i64, ptr %52, align 8
+  %2459 = icmp sgt i64 %2444, %2458
+  br i1 %2459, label %2460, label %2565
+2460:
+  %2461 = load i64, ptr %29, align 8
+  %2462 = mul nsw i64 %2450, %2457
+  %2463 = add nsw i64 %2461, %2462
+  %2464 = load i64, ptr %41, align 8
+  %2465 = icmp sgt i64 %2464, 3
+  br i1 %2465, label %2466, label %2537
+2466:
+  %2467 = tail call i64 @llvm.usub.sat.i64(i64 %2464, i64 12)
+  %2468 = icmp samesign ult i64 %2464, 13
+  br i1 %2468, label %2502, label %2469
+2469:
+  %2470 = phi i64 [ %2499, %2469 ], [ 0, %2466 ]
+  %2471 = phi i64 [ %2500, %2469 ], [ 0, %2466 ]
+  %2472 = shl nsw i64 %2471, 3
+  %2473 = add nsw i64 %2472, %2463
+  %2474 = add nsw i64 %2472, %2368
+  %2475 = inttoptr i64 %2473 to ptr
+  %2476 = load <4 x i64>, ptr %2475, align 8
+  %2477 = add i64 %2473, 32
+  %2478 = inttoptr i64 %2477 to ptr
+  %2479 = load <4 x i64>, ptr %2478, align 8
+  %2480 = add i64 %2473, 64
+  %2481 = inttoptr i64 %2480 to ptr
+  %2482 = load <4 x i64>, ptr %2481, align 8
+  %2483 = inttoptr i64 %2474 to ptr
+  %2484 = load <4 x i64>, ptr %2483, align 8
+  %2485 = add i64 %2474, 32
+  %2486 = inttoptr i64 %2485 to ptr
+  %2487 = load <4 x i64>, ptr %2486, align 8
+  %2488 = add i64 %2474, 64
+  %2489 = inttoptr i64 %2488 to ptr
+  %2490 = load <4 x i64>, ptr %2489, align 8
+  %2491 = icmp ne <4 x i64> %2476, %2484
+  %2492 = icmp ne <4 x i64> %2479, %2487
+  %2493 = or <4 x i1> %2491, %2492
+  %2494 = icmp ne <4 x i64> %2482, %2490
+  %2495 = or <4 x i1> %2493, %2494
+  %2496 = bitcast <4 x i1> %2495 to i4
+  %2497 = icmp ne i4 %2496, 0
+  %2498 = zext i1 %2497 to i64
+  %2499 = or i64 %2470, %2498
+  %2500 = add nuw nsw i64 %2471, 12
+  %2501 = icmp slt i64 %2500, %2467
+  br i1 %2501, label %2469, label %2502
+2502:
+  %2503 = phi i64 [ 0, %2466 ], [ %2499, %2469 ]
+  %2504 = shl nsw i64 %2467, 3
+  %2505 = add nsw i64 %2504, %2463
+  %2506 = add nsw i64 %2504, %2368
+  %2507 = sub nsw i64 %2464, %2467
+  %2508 = add nsw i64 %2507, -4
+  %2509 = inttoptr i64 %2505 to ptr
+  %2510 = load <4 x i64>, ptr %2509, align 8
+  %2511 = shl i64 %2508, 2
+  %2512 = and i64 %2511, -8
+  %2513 = add i64 %2512, %2505
   %2514 = inttoptr i64 %2513 to ptr
   %2515 = load <4 x i64>, ptr %2514, align 8
-  %2516 = inttoptr i64 %2502 to ptr
-  %2517 = load <4 x i64>, ptr %2516, align 8
-  %2518 = add i64 %2508, %2502
-  %2519 = inttoptr i64 %2518 to ptr
-  %2520 = load <4 x i64>, ptr %2519, align 8
-  %2521 = add i64 %2512, %2502
-  %2522 = inttoptr i64 %2521 to ptr
-  %2523 = load <4 x i64>, ptr %2522, align 8
-  %2524 = icmp ne <4 x i64> %2506, %2517
-  %2525 = icmp ne <4 x i64> %2511, %2520
-  %2526 = or <4 x i1> %2524, %2525
-  %2527 = icmp ne <4 x i64> %2515, %2523
-  %2528 = or <4 x i1> %2526, %2527
-  %2529 = bitcast <4 x i1> %2528 to i4
-  %2530 = icmp ne i4 %2529, 0
-  %2531 = zext i1 %2530 to i64
-  %2532 = or i64 %2499, %2531
-  br label %2558
-2533:
-  %2534 = and i64 %2460, 2
-  %2535 = icmp eq i64 %2534, 0
-  br i1 %2535, label %2543, label %2536
-2536:
-  %2537 = inttoptr i64 %2459 to ptr
-  %2538 = load <2 x i64>, ptr %2537, align 8
-  %2539 = load <2 x i64>, ptr %2407, align 8
-  %2540 = icmp ne <2 x i64> %2538, %2539
-  %2541 = bitcast <2 x i1> %2540 to i2
-  %2542 = zext i2 %2541 to i64
-  br label %2543
-2543:
-  %2544 = phi i64 [ %2542, %2536 ], [ 0, %2533 ]
-  %2545 = phi i64 [ 16, %2536 ], [ 0, %2533 ]
-  %2546 = and i64 %2460, 1
-  %2547 = icmp eq i64 %2546, 0
-  br i1 %2547, label %2558, label %2548
-2548:
-  %2549 = add i64 %2545, %2459
-  %2550 = inttoptr i64 %2549 to ptr
-  %2551 = load i64, ptr %2550, align 8
-  %2552 = add i64 %2545, %2364
-  %2553 = inttoptr i64 %2552 to ptr
-  %2554 = load i64, ptr %2553, align 8
-  %2555 = icmp ne i64 %2551, %2554
-  %2556 = zext i1 %2555 to i64
-  %2557 = or i64 %2544, %2556
-  br label %2558
-2558:
-  %2559 = phi i64 [ %2532, %2498 ], [ %2557, %2548 ], [ %2544, %2543 ]
-  %2560 = icmp eq i64 %2559, 0
-  br i1 %2560, label %2772, label %2744
-2561:
-  %2562 = load i64, ptr %56, align 8
-  %2563 = add nsw i64 %2562, 1
-  store i64 %2563, ptr %56, align 8
-  %2564 = load i64, ptr %55, align 8
-  %2565 = load i64, ptr %41, align 8
-  %2566 = inttoptr i64 %2564 to ptr
-  %2567 = load i64, ptr %2566, align 8
-  %2568 = ashr i64 %2453, %2567
-  %2569 = shl nsw i64 %2568, 3
-  %2570 = add i64 %2564, 16
-  %2571 = add i64 %2570, %2569
-  %2572 = inttoptr i64 %2571 to ptr
-  %2573 = load i64, ptr %2572, align 8
-  %2574 = add i64 %2573, 8
-  %2575 = inttoptr i64 %2574 to ptr
-  %2576 = load i64, ptr %2575, align 8
-  %2577 = add nsw i64 %2576, %2573
-  %2578 = shl nsw i64 -1, %2567
-  %2579 = xor i64 %2578, -1
-  %2580 = and i64 %2453, %2579
-  %2581 = inttoptr i64 %2573 to ptr
-  %2582 = load i64, ptr %2581, align 8
-  %2583 = mul nsw i64 %2582, %2580
-  %2584 = add nsw i64 %2577, %2583
-  %2585 = icmp slt i64 %2565, 1
-  br i1 %2585, label %2772, label %2586
-2586:
-  %2587 = add i64 %2573, 16
-  br label %2588
-2588:
-  %2589 = phi i64 [ 0, %2586 ], [ %2618, %2588 ]
-  %2590 = phi i64 [ 0, %2586 ], [ %2591, %2588 ]
-  %2591 = add nuw nsw i64 %2590, 1
-  %2592 = shl i64 %2590, 3
-  %2593 = add i64 %2587, %2592
-  %2594 = inttoptr i64 %2593 to ptr
-  %2595 = load i64, ptr %2594, align 8
-  %2596 = and i64 %2595, 15
-  %2597 = lshr i64 %2595, 4
-  %2598 = lshr i64 %2595, 7
-  %2599 = and i64 %2598, 33554431
-  %2600 = add nsw i64 %2584, %2599
-  %2601 = inttoptr i64 %2600 to ptr
-  %2602 = load i64, ptr %2601, align 1
-  %2603 = and i64 %2597, 7
-  %2604 = ashr i64 %2602, %2603
-  %2605 = shl nsw i64 -1, %2596
-  %2606 = xor i64 %2605, -1
-  %2607 = and i64 %2604, %2606
-  %2608 = ashr i64 %2595, 32
-  %2609 = add nsw i64 %2607, %2608
-  %2610 = shl nsw i64 %2609, 3
-  %2611 = add i64 %2610, %2573
-  %2612 = inttoptr i64 %2611 to ptr
-  %2613 = load i64, ptr %2612, align 8
-  %2614 = add i64 %2592, %2364
-  %2615 = inttoptr i64 %2614 to ptr
-  %2616 = load i64, ptr %2615, align 8
-  %2617 = xor i64 %2616, %2613
-  %2618 = or i64 %2617, %2589
-  %2619 = icmp eq i64 %2591, %2565
-  br i1 %2619, label %2620, label %2588
-2620:
-  %2621 = icmp eq i64 %2618, 0
-  br i1 %2621, label %2772, label %2744
-2622:
-  %2623 = add nsw i64 %2450, 8
-  %2624 = load i64, ptr %41, align 8
-  %2625 = icmp sgt i64 %2624, 3
-  br i1 %2625, label %2626, label %2697
+  %2516 = shl i64 %2508, 3
+  %2517 = add i64 %2516, %2505
+  %2518 = inttoptr i64 %2517 to ptr
+  %2519 = load <4 x i64>, ptr %2518, align 8
+  %2520 = inttoptr i64 %2506 to ptr
+  %2521 = load <4 x i64>, ptr %2520, align 8
+  %2522 = add i64 %2512, %2506
+  %2523 = inttoptr i64 %2522 to ptr
+  %2524 = load <4 x i64>, ptr %2523, align 8
+  %2525 = add i64 %2516, %2506
+  %2526 = inttoptr i64 %2525 to ptr
+  %2527 = load <4 x i64>, ptr %2526, align 8
+  %2528 = icmp ne <4 x i64> %2510, %2521
+  %2529 = icmp ne <4 x i64> %2515, %2524
+  %2530 = or <4 x i1> %2528, %2529
+  %2531 = icmp ne <4 x i64> %2519, %2527
+  %2532 = or <4 x i1> %2530, %2531
+  %2533 = bitcast <4 x i1> %2532 to i4
+  %2534 = icmp ne i4 %2533, 0
+  %2535 = zext i1 %2534 to i64
+  %2536 = or i64 %2503, %2535
+  br label %2562
+2537:
+  %2538 = and i64 %2464, 2
+  %2539 = icmp eq i64 %2538, 0
+  br i1 %2539, label %2547, label %2540
+2540:
+  %2541 = inttoptr i64 %2463 to ptr
+  %2542 = load <2 x i64>, ptr %2541, align 8
+  %2543 = load <2 x i64>, ptr %2411, align 8
+  %2544 = icmp ne <2 x i64> %2542, %2543
+  %2545 = bitcast <2 x i1> %2544 to i2
+  %2546 = zext i2 %2545 to i64
+  br label %2547
+2547:
+  %2548 = phi i64 [ %2546, %2540 ], [ 0, %2537 ]
+  %2549 = phi i64 [ 16, %2540 ], [ 0, %2537 ]
+  %2550 = and i64 %2464, 1
+  %2551 = icmp eq i64 %2550, 0
+  br i1 %2551, label %2562, label %2552
+2552:
+  %2553 = add i64 %2549, %2463
+  %2554 = inttoptr i64 %2553 to ptr
+  %2555 = load i64, ptr %2554, align 8
+  %2556 = add i64 %2549, %2368
+  %2557 = inttoptr i64 %2556 to ptr
+  %2558 = load i64, ptr %2557, align 8
+  %2559 = icmp ne i64 %2555, %2558
+  %2560 = zext i1 %2559 to i64
+  %2561 = or i64 %2548, %2560
+  br label %2562
+2562:
+  %2563 = phi i64 [ %2536, %2502 ], [ %2561, %2552 ], [ %2548, %2547 ]
+  %2564 = icmp eq i64 %2563, 0
+  br i1 %2564, label %2776, label %2748
+2565:
+  %2566 = load i64, ptr %57, align 8
+  %2567 = add nsw i64 %2566, 1
+  store i64 %2567, ptr %57, align 8
+  %2568 = load i64, ptr %56, align 8
+  %2569 = load i64, ptr %41, align 8
+  %2570 = inttoptr i64 %2568 to ptr
+  %2571 = load i64, ptr %2570, align 8
+  %2572 = ashr i64 %2457, %2571
+  %2573 = shl nsw i64 %2572, 3
+  %2574 = add i64 %2568, 16
+  %2575 = add i64 %2574, %2573
+  %2576 = inttoptr i64 %2575 to ptr
+  %2577 = load i64, ptr %2576, align 8
+  %2578 = add i64 %2577, 8
+  %2579 = inttoptr i64 %2578 to ptr
+  %2580 = load i64, ptr %2579, align 8
+  %2581 = add nsw i64 %2580, %2577
+  %2582 = shl nsw i64 -1, %2571
+  %2583 = xor i64 %2582, -1
+  %2584 = and i64 %2457, %2583
+  %2585 = inttoptr i64 %2577 to ptr
+  %2586 = load i64, ptr %2585, align 8
+  %2587 = mul nsw i64 %2586, %2584
+  %2588 = add nsw i64 %2581, %2587
+  %2589 = icmp slt i64 %2569, 1
+  br i1 %2589, label %2776, label %2590
+2590:
+  %2591 = add i64 %2577, 16
+  br label %2592
+2592:
+  %2593 = phi i64 [ 0, %2590 ], [ %2622, %2592 ]
+  %2594 = phi i64 [ 0, %2590 ], [ %2595, %2592 ]
+  %2595 = add nuw nsw i64 %2594, 1
+  %2596 = shl i64 %2594, 3
+  %2597 = add i64 %2591, %2596
+  %2598 = inttoptr i64 %2597 to ptr
+  %2599 = load i64, ptr %2598, align 8
+  %2600 = and i64 %2599, 15
+  %2601 = lshr i64 %2599, 4
+  %2602 = lshr i64 %2599, 7
+  %2603 = and i64 %2602, 33554431
+  %2604 = add nsw i64 %2588, %2603
+  %2605 = inttoptr i64 %2604 to ptr
+  %2606 = load i64, ptr %2605, align 1
+  %2607 = and i64 %2601, 7
+  %2608 = ashr i64 %2606, %2607
+  %2609 = shl nsw i64 -1, %2600
+  %2610 = xor i64 %2609, -1
+  %2611 = and i64 %2608, %2610
+  %2612 = ashr i64 %2599, 32
+  %2613 = add nsw i64 %2611, %2612
+  %2614 = shl nsw i64 %2613, 3
+  %2615 = add i64 %2614, %2577
+  %2616 = inttoptr i64 %2615 to ptr
+  %2617 = load i64, ptr %2616, align 8
+  %2618 = add i64 %2596, %2368
+  %2619 = inttoptr i64 %2618 to ptr
+  %2620 = load i64, ptr %2619, align 8
+  %2621 = xor i64 %2620, %2617
+  %2622 = or i64 %2621, %2593
+  %2623 = icmp eq i64 %2595, %2569
+  br i1 %2623, label %2624, label %2592
+2624:
+  %2625 = icmp eq i64 %2622, 0
+  br i1 %2625, label %2776, label %2748
 2626:
-  %2627 = tail call i64 @llvm.usub.sat.i64(i64 %2624, i64 12)
-  %2628 = icmp samesign ult i64 %2624, 13
-  br i1 %2628, label %2662, label %2629
-2629:
-  %2630 = phi i64 [ %2659, %2629 ], [ 0, %2626 ]
-  %2631 = phi i64 [ %2660, %2629 ], [ 0, %2626 ]
-  %2632 = shl nsw i64 %2631, 3
-  %2633 = add nsw i64 %2632, %2623
-  %2634 = add nsw i64 %2632, %2364
-  %2635 = inttoptr i64 %2633 to ptr
-  %2636 = load <4 x i64>, ptr %2635, align 8
-  %2637 = add i64 %2633, 32
-  %2638 = inttoptr i64 %2637 to ptr
-  %2639 = load <4 x i64>, ptr %2638, align 8
-  %2640 = add i64 %2633, 64
-  %2641 = inttoptr i64 %2640 to ptr
-  %2642 = load <4 x i64>, ptr %2641, align 8
-  %2643 = inttoptr i64 %2634 to ptr
-  %2644 = load <4 x i64>, ptr %2643, align 8
-  %2645 = add i64 %2634, 32
-  %2646 = inttoptr i64 %2645 to ptr
-  %2647 = load <4 x i64>, ptr %2646, align 8
-  %2648 = add i64 %2634, 64
-  %2649 = inttoptr i64 %2648 to ptr
-  %2650 = load <4 x i64>, ptr %2649, align 8
-  %2651 = icmp ne <4 x i64> %2636, %2644
-  %2652 = icmp ne <4 x i64> %2639, %2647
-  %2653 = or <4 x i1> %2651, %2652
-  %2654 = icmp ne <4 x i64> %2642, %2650
-  %2655 = or <4 x i1> %2653, %2654
-  %2656 = bitcast <4 x i1> %2655 to i4
-  %2657 = icmp ne i4 %2656, 0
-  %2658 = zext i1 %2657 to i64
-  %2659 = or i64 %2630, %2658
-  %2660 = add nuw nsw i64 %2631, 12
-  %2661 = icmp slt i64 %2660, %2627
-  br i1 %2661, label %2629, label %2662
-2662:
-  %2663 = phi i64 [ 0, %2626 ], [ %2659, %2629 ]
-  %2664 = shl nsw i64 %2627, 3
-  %2665 = add nsw i64 %2664, %2623
-  %2666 = add nsw i64 %2664, %2364
-  %2667 = sub nsw i64 %2624, %2627
-  %2668 = add nsw i64 %2667, -4
-  %2669 = inttoptr i64 %2665 to ptr
-  %2670 = load <4 x i64>, ptr %2669, align 8
-  %2671 = shl i64 %2668, 2
-  %2672 = and i64 %2671, -8
-  %2673 = add i64 %2672, %2665
-  %2674 = inttoptr i64 %2673 to ptr
-  %2675 = load <4 x i64>, ptr %2674, align 8
-  %2676 = shl i64 %2668, 3
-  %2677 = add i64 %2676, %2665
+  %2627 = add nsw i64 %2454, 8
+  %2628 = load i64, ptr %41, align 8
+  %2629 = icmp sgt i64 %2628, 3
+  br i1 %2629, label %2630, label %2701
+2630:
+  %2631 = tail call i64 @llvm.usub.sat.i64(i64 %2628, i64 12)
+  %2632 = icmp samesign ult i64 %2628, 13
+  br i1 %2632, label %2666, label %2633
+2633:
+  %2634 = phi i64 [ %2663, %2633 ], [ 0, %2630 ]
+  %2635 = phi i64 [ %2664, %2633 ], [ 0, %2630 ]
+  %2636 = shl nsw i64 %2635, 3
+  %2637 = add nsw i64 %2636, %2627
+  %2638 = add nsw i64 %2636, %2368
+  %2639 = inttoptr i64 %2637 to ptr
+  %2640 = load <4 x i64>, ptr %2639, align 8
+  %2641 = add i64 %2637, 32
+  %2642 = inttoptr i64 %2641 to ptr
+  %2643 = load <4 x i64>, ptr %2642, align 8
+  %2644 = add i64 %2637, 64
+  %2645 = inttoptr i64 %2644 to ptr
+  %2646 = load <4 x i64>, ptr %2645, align 8
+  %2647 = inttoptr i64 %2638 to ptr
+  %2648 = load <4 x i64>, ptr %2647, align 8
+  %2649 = add i64 %2638, 32
+  %2650 = inttoptr i64 %2649 to ptr
+  %2651 = load <4 x i64>, ptr %2650, align 8
+  %2652 = add i64 %2638, 64
+  %2653 = inttoptr i64 %2652 to ptr
+  %2654 = load <4 x i64>, ptr %2653, align 8
+  %2655 = icmp ne <4 x i64> %2640, %2648
+  %2656 = icmp ne <4 x i64> %2643, %2651
+  %2657 = or <4 x i1> %2655, %2656
+  %2658 = icmp ne <4 x i64> %2646, %2654
+  %2659 = or <4 x i1> %2657, %2658
+  %2660 = bitcast <4 x i1> %2659 to i4
+  %2661 = icmp ne i4 %2660, 0
+  %2662 = zext i1 %2661 to i64
+  %2663 = or i64 %2634, %2662
+  %2664 = add nuw nsw i64 %2635, 12
+  %2665 = icmp slt i64 %2664, %2631
+  br i1 %2665, label %2633, label %2666
+2666:
+  %2667 = phi i64 [ 0, %2630 ], [ %2663, %2633 ]
+  %2668 = shl nsw i64 %2631, 3
+  %2669 = add nsw i64 %2668, %2627
+  %2670 = add nsw i64 %2668, %2368
+  %2671 = sub nsw i64 %2628, %2631
+  %2672 = add nsw i64 %2671, -4
+  %2673 = inttoptr i64 %2669 to ptr
+  %2674 = load <4 x i64>, ptr %2673, align 8
+  %2675 = shl i64 %2672, 2
+  %2676 = and i64 %2675, -8
+  %2677 = add i64 %2676, %2669
   %2678 = inttoptr i64 %2677 to ptr
   %2679 = load <4 x i64>, ptr %2678, align 8
-  %2680 = inttoptr i64 %2666 to ptr
-  %2681 = load <4 x i64>, ptr %2680, align 8
-  %2682 = add i64 %2672, %2666
-  %2683 = inttoptr i64 %2682 to ptr
-  %2684 = load <4 x i64>, ptr %2683, align 8
-  %2685 = add i64 %2676, %2666
-  %2686 = inttoptr i64 %2685 to ptr
-  %2687 = load <4 x i64>, ptr %2686, align 8
-  %2688 = icmp ne <4 x i64> %2670, %2681
-  %2689 = icmp ne <4 x i64> %2675, %2684
-  %2690 = or <4 x i1> %2688, %2689
-  %2691 = icmp ne <4 x i64> %2679, %2687
-  %2692 = or <4 x i1> %2690, %2691
-  %2693 = bitcast <4 x i1> %2692 to i4
-  %2694 = icmp ne i4 %2693, 0
-  %2695 = zext i1 %2694 to i64
-  %2696 = or i64 %2663, %2695
-  br label %2722
-2697:
-  %2698 = and i64 %2624, 2
-  %2699 = icmp eq i64 %2698, 0
-  br i1 %2699, label %2707, label %2700
-2700:
-  %2701 = inttoptr i64 %2623 to ptr
-  %2702 = load <2 x i64>, ptr %2701, align 8
-  %2703 = load <2 x i64>, ptr %2407, align 8
-  %2704 = icmp ne <2 x i64> %2702, %2703
-  %2705 = bitcast <2 x i1> %2704 to i2
-  %2706 = zext i2 %2705 to i64
-  br label %2707
-2707:
-  %2708 = phi i64 [ %2706, %2700 ], [ 0, %2697 ]
-  %2709 = phi i64 [ 16, %2700 ], [ 0, %2697 ]
-  %2710 = and i64 %2624, 1
-  %2711 = icmp eq i64 %2710, 0
-  br i1 %2711, label %2722, label %2712
-2712:
-  %2713 = add i64 %2709, %2623
-  %2714 = inttoptr i64 %2713 to ptr
-  %2715 = load i64, ptr %2714, align 8
-  %2716 = add i64 %2709, %2364
-  %2717 = inttoptr i64 %2716 to ptr
-  %2718 = load i64, ptr %2717, align 8
-  %2719 = icmp ne i64 %2715, %2718
-  %2720 = zext i1 %2719 to i64
-  %2721 = or i64 %2708, %2720
-  br label %2722
-2722:
-  %2723 = phi i64 [ %2696, %2662 ], [ %2721, %2712 ], [ %2708, %2707 ]
-  %2724 = icmp eq i64 %2723, 0
-  br i1 %2724, label %2725, label %2744
-2725:
-  %2726 = inttoptr i64 %2450 to ptr
-  %2727 = load i32, ptr %2726, align 4
-  %2728 = load i32, ptr %2361, align 4
-  %2729 = icmp ugt i32 %2727, %2728
-  br i1 %2729, label %2730, label %2772
-2730:
-  %2731 = cmpxchg ptr %2438, i64 %2437, i64 %2397 acq_rel acquire, align 8
-  %2732 = extractvalue { i64, i1 } %2731, 1
-  br i1 %2732, label %2735, label %2733
-2733:
-  %2734 = phi i64 [ %2439, %2730 ], [ %2418, %2417 ]
-  br label %2408
-2735:
-  store i32 -1, ptr %2726, align 4
-  %2736 = load i64, ptr %60, align 8
-  %2737 = load i64, ptr %58, align 8
-  %2738 = lshr i64 %2448, %2737
-  %2739 = shl nuw nsw i64 %2738, 6
-  %2740 = add i64 %2736, 16
-  %2741 = add i64 %2740, %2739
-  %2742 = inttoptr i64 %2741 to ptr
-  %2743 = atomicrmw add ptr %2742, i64 1 acq_rel, align 8
-  br label %2760
-2744:
-  %2745 = load i64, ptr %46, align 8
-  %2746 = add nsw i64 %2439, 8
-  %2747 = sub i64 %2746, %2745
-  %2748 = load i64, ptr %47, align 8
-  %2749 = shl i64 64, %2748
-  %2750 = add nsw i64 %2749, -1
-  %2751 = and i64 %2750, %2747
-  %2752 = add nsw i64 %2751, %2745
-  %2753 = inttoptr i64 %2752 to ptr
-  %2754 = load atomic i64, ptr %2753 acquire, align 8
-  %2755 = load i64, ptr %46, align 8
-  %2756 = sub nsw i64 %2752, %2755
-  %2757 = lshr i64 %2756, 3
-  %2758 = trunc i64 %2757 to i32
-  store i32 %2758, ptr %2406, align 4
-  %2759 = icmp eq i64 %2754, 0
-  br i1 %2759, label %2417, label %2436
-2760:
-  %2761 = add nsw i64 %2339, 1
-  %2762 = and i64 %2761, %2808
-  %2763 = icmp eq i64 %2762, 0
-  br i1 %2763, label %2764, label %2772
+  %2680 = shl i64 %2672, 3
+  %2681 = add i64 %2680, %2669
+  %2682 = inttoptr i64 %2681 to ptr
+  %2683 = load <4 x i64>, ptr %2682, align 8
+  %2684 = inttoptr i64 %2670 to ptr
+  %2685 = load <4 x i64>, ptr %2684, align 8
+  %2686 = add i64 %2676, %2670
+  %2687 = inttoptr i64 %2686 to ptr
+  %2688 = load <4 x i64>, ptr %2687, align 8
+  %2689 = add i64 %2680, %2670
+  %2690 = inttoptr i64 %2689 to ptr
+  %2691 = load <4 x i64>, ptr %2690, align 8
+  %2692 = icmp ne <4 x i64> %2674, %2685
+  %2693 = icmp ne <4 x i64> %2679, %2688
+  %2694 = or <4 x i1> %2692, %2693
+  %2695 = icmp ne <4 x i64> %2683, %2691
+  %2696 = or <4 x i1> %2694, %2695
+  %2697 = bitcast <4 x i1> %2696 to i4
+  %2698 = icmp ne i4 %2697, 0
+  %2699 = zext i1 %2698 to i64
+  %2700 = or i64 %2667, %2699
+  br label %2726
+2701:
+  %2702 = and i64 %2628, 2
+  %2703 = icmp eq i64 %2702, 0
+  br i1 %2703, label %2711, label %2704
+2704:
+  %2705 = inttoptr i64 %2627 to ptr
+  %2706 = load <2 x i64>, ptr %2705, align 8
+  %2707 = load <2 x i64>, ptr %2411, align 8
+  %2708 = icmp ne <2 x i64> %2706, %2707
+  %2709 = bitcast <2 x i1> %2708 to i2
+  %2710 = zext i2 %2709 to i64
+  br label %2711
+2711:
+  %2712 = phi i64 [ %2710, %2704 ], [ 0, %2701 ]
+  %2713 = phi i64 [ 16, %2704 ], [ 0, %2701 ]
+  %2714 = and i64 %2628, 1
+  %2715 = icmp eq i64 %2714, 0
+  br i1 %2715, label %2726, label %2716
+2716:
+  %2717 = add i64 %2713, %2627
+  %2718 = inttoptr i64 %2717 to ptr
+  %2719 = load i64, ptr %2718, align 8
+  %2720 = add i64 %2713, %2368
+  %2721 = inttoptr i64 %2720 to ptr
+  %2722 = load i64, ptr %2721, align 8
+  %2723 = icmp ne i64 %2719, %2722
+  %2724 = zext i1 %2723 to i64
+  %2725 = or i64 %2712, %2724
+  br label %2726
+2726:
+  %2727 = phi i64 [ %2700, %2666 ], [ %2725, %2716 ], [ %2712, %2711 ]
+  %2728 = icmp eq i64 %2727, 0
+  br i1 %2728, label %2729, label %2748
+2729:
+  %2730 = inttoptr i64 %2454 to ptr
+  %2731 = load i32, ptr %2730, align 4
+  %2732 = load i32, ptr %2365, align 4
+  %2733 = icmp ugt i32 %2731, %2732
+  br i1 %2733, label %2734, label %2776
+2734:
+  %2735 = cmpxchg ptr %2442, i64 %2441, i64 %2401 acq_rel acquire, align 8
+  %2736 = extractvalue { i64, i1 } %2735, 1
+  br i1 %2736, label %2739, label %2737
+2737:
+  %2738 = phi i64 [ %2443, %2734 ], [ %2422, %2421 ]
+  br label %2412
+2739:
+  store i32 -1, ptr %2730, align 4
+  %2740 = load i64, ptr %61, align 8
+  %2741 = load i64, ptr %59, align 8
+  %2742 = lshr i64 %2452, %2741
+  %2743 = shl nuw nsw i64 %2742, 6
+  %2744 = add i64 %2740, 16
+  %2745 = add i64 %2744, %2743
+  %2746 = inttoptr i64 %2745 to ptr
+  %2747 = atomicrmw add ptr %2746, i64 1 acq_rel, align 8
+  br label %2764
+2748:
+  %2749 = load i64, ptr %47, align 8
+  %2750 = add nsw i64 %2443, 8
+  %2751 = sub i64 %2750, %2749
+  %2752 = load i64, ptr %48, align 8
+  %2753 = shl i64 64, %2752
+  %2754 = add nsw i64 %2753, -1
+  %2755 = and i64 %2754, %2751
+  %2756 = add nsw i64 %2755, %2749
+  %2757 = inttoptr i64 %2756 to ptr
+  %2758 = load atomic i64, ptr %2757 acquire, align 8
+  %2759 = load i64, ptr %47, align 8
+  %2760 = sub nsw i64 %2756, %2759
+  %2761 = lshr i64 %2760, 3
+  %2762 = trunc i64 %2761 to i32
+  store i32 %2762, ptr %2410, align 4
+  %2763 = icmp eq i64 %2758, 0
+  br i1 %2763, label %2421, label %2440
 2764:
-  %2765 = load i64, ptr %60, align 8
-  %2766 = load i64, ptr %58, align 8
-  %2767 = ashr i64 %2339, %2766
-  %2768 = shl nsw i64 %2767, 6
-  %2769 = add i64 %2765, 8
-  %2770 = add i64 %2769, %2768
-  %2771 = inttoptr i64 %2770 to ptr
-  store i64 %2198, ptr %2771, align 8
-  br label %2772
-2772:
-  %2773 = phi i64 [ -1, %2764 ], [ %2761, %2760 ], [ %2339, %2620 ], [ %2339, %2558 ], [ %2339, %2561 ], [ %2339, %2725 ]
-  %2774 = icmp eq i64 %2317, 0
-  br i1 %2774, label %2775, label %2311
-2775:
-  %2776 = phi i64 [ %2205, %2309 ], [ %2205, %2204 ], [ %2773, %2772 ]
-  %2777 = icmp sgt i64 %2206, 1
-  br i1 %2777, label %2204, label %2778
-2778:
-  %2779 = phi i64 [ %2201, %2781 ], [ %2201, %2199 ], [ %2776, %2775 ]
-  %2780 = icmp sgt i64 %2779, -1
-  br i1 %2780, label %4358, label %4369
-2781:
-  %2782 = urem i64 %2202, 60
-  %2783 = icmp ne i64 %2782, 0
-  %2784 = udiv i64 %2202, 60
-  %2785 = zext i1 %2783 to i64
-  %2786 = add nuw nsw i64 %2784, %2785
-  %2787 = icmp eq i64 %2786, 0
-  br i1 %2787, label %2778, label %2788
-2788:
-  %2789 = icmp sgt i64 %2189, 3
-  %2790 = and i64 %2189, 2
+  %2765 = add nsw i64 %2343, 1
+  %2766 = and i64 %2765, %2812
+  %2767 = icmp eq i64 %2766, 0
+  br i1 %2767, label %2768, label %2776
+2768:
+  %2769 = load i64, ptr %61, align 8
+  %2770 = load i64, ptr %59, align 8
+  %2771 = ashr i64 %2343, %2770
+  %2772 = shl nsw i64 %2771, 6
+  %2773 = add i64 %2769, 8
+  %2774 = add i64 %2773, %2772
+  %2775 = inttoptr i64 %2774 to ptr
+  store i64 %2202, ptr %2775, align 8
+  br label %2776
+2776:
+  %2777 = phi i64 [ -1, %2768 ], [ %2765, %2764 ], [ %2343, %2624 ], [ %2343, %2562 ], [ %2343, %2565 ], [ %2343, %2729 ]
+  %2778 = icmp eq i64 %2321, 0
+  br i1 %2778, label %2779, label %2315
+2779:
+  %2780 = phi i64 [ %2209, %2313 ], [ %2209, %2208 ], [ %2777, %2776 ]
+  %2781 = icmp sgt i64 %2210, 1
+  br i1 %2781, label %2208, label %2782
+2782:
+  %2783 = phi i64 [ %2205, %2785 ], [ %2205, %2203 ], [ %2780, %2779 ]
+  %2784 = icmp sgt i64 %2783, -1
+  br i1 %2784, label %4362, label %4373
+2785:
+  %2786 = urem i64 %2206, 60
+  %2787 = icmp ne i64 %2786, 0
+  %2788 = udiv i64 %2206, 60
+  %2789 = zext i1 %2787 to i64
+  %2790 = add nuw nsw i64 %2788, %2789
   %2791 = icmp eq i64 %2790, 0
-  %2792 = and i64 %2189, 1
-  %2793 = icmp eq i64 %2792, 0
-  %2794 = tail call i64 @llvm.usub.sat.i64(i64 %2189, i64 12)
-  %2795 = icmp sgt i64 %2794, 0
-  %2796 = shl nsw i64 %2794, 3
-  %2797 = sub nsw i64 %2189, %2794
-  %2798 = add nsw i64 %2797, -4
-  %2799 = shl i64 %2798, 2
-  %2800 = and i64 %2799, -8
-  %2801 = shl i64 %2798, 3
-  %2802 = add nsw i64 %2200, 8
-  %2803 = shl nsw i64 %2802, 4
-  %2804 = and i64 %2187, 2
-  %2805 = icmp eq i64 %2804, 0
-  %2806 = and i64 %2187, 1
-  %2807 = icmp eq i64 %2806, 0
-  %2808 = add nsw i64 %2198, -1
-  br label %2204
-2809:
-  %2810 = phi i64 [ %2307, %2299 ], [ 0, %2204 ]
-  %2811 = phi i64 [ %2813, %2299 ], [ %2212, %2204 ]
-  %2812 = phi i64 [ %2814, %2299 ], [ %2207, %2204 ]
-  %2813 = add nsw i64 %2811, -1
-  %2814 = add i64 %2812, 1
-  %2815 = shl i64 %2812, 3
-  %2816 = add i64 %2815, %2195
-  %2817 = inttoptr i64 %2816 to ptr
-  %2818 = load i64, ptr %2817, align 8
-  %2819 = and i64 %2818, -2
-  %2820 = shl i64 %2812, 2
-  %2821 = add i64 %2820, %2194
-  %2822 = inttoptr i64 %2821 to ptr
-  %2823 = load i32, ptr %2822, align 4
-  %2824 = shl i64 %2818, 3
-  %2825 = and i64 %2824, 8
-  %2826 = sub nsw i64 %2819, %2825
-  %2827 = inttoptr i64 %2826 to ptr
-  %2828 = load i32, ptr %2827, align 4
-  %2829 = icmp ult i32 %2823, %2828
-  %2830 = and i64 %2818, 1
-  %2831 = select i1 %2829, i64 %2830, i64 0
-  %2832 = icmp eq i64 %2819, %2192
-  %2833 = mul nsw i64 %2812, %2200
-  %2834 = add nsw i64 %2833, %2193
-  br i1 %2789, label %2214, label %2277
-2835:
-  %2836 = load i64, ptr %18, align 8
-  %2837 = load i64, ptr %40, align 8
-  %2838 = icmp slt i64 %2837, 1
-  switch i64 %2187, label %3841 [
-    i64 1, label %2839
-    i64 2, label %3338
-  ]
+  br i1 %2791, label %2782, label %2792
+2792:
+  %2793 = icmp sgt i64 %2193, 3
+  %2794 = and i64 %2193, 2
+  %2795 = icmp eq i64 %2794, 0
+  %2796 = and i64 %2193, 1
+  %2797 = icmp eq i64 %2796, 0
+  %2798 = tail call i64 @llvm.usub.sat.i64(i64 %2193, i64 12)
+  %2799 = icmp sgt i64 %2798, 0
+  %2800 = shl nsw i64 %2798, 3
+  %2801 = sub nsw i64 %2193, %2798
+  %2802 = add nsw i64 %2801, -4
+  %2803 = shl i64 %2802, 2
+  %2804 = and i64 %2803, -8
+  %2805 = shl i64 %2802, 3
+  %2806 = add nsw i64 %2204, 8
+  %2807 = shl nsw i64 %2806, 4
+  %2808 = and i64 %2191, 2
+  %2809 = icmp eq i64 %2808, 0
+  %2810 = and i64 %2191, 1
+  %2811 = icmp eq i64 %2810, 0
+  %2812 = add nsw i64 %2202, -1
+  br label %2208
+2813:
+  %2814 = phi i64 [ %2311, %2303 ], [ 0, %2208 ]
+  %2815 = phi i64 [ %2817, %2303 ], [ %2216, %2208 ]
+  %2816 = phi i64 [ %2818, %2303 ], [ %2211, %2208 ]
+  %2817 = add nsw i64 %2815, -1
+  %2818 = add i64 %2816, 1
+  %2819 = shl i64 %2816, 3
+  %2820 = add i64 %2819, %2199
+  %2821 = inttoptr i64 %2820 to ptr
+  %2822 = load i64, ptr %2821, align 8
+  %2823 = and i64 %2822, -2
+  %2824 = shl i64 %2816, 2
+  %2825 = add i64 %2824, %2198
+  %2826 = inttoptr i64 %2825 to ptr
+  %2827 = load i32, ptr %2826, align 4
+  %2828 = shl i64 %2822, 3
+  %2829 = and i64 %2828, 8
+  %2830 = sub nsw i64 %2823, %2829
+  %2831 = inttoptr i64 %2830 to ptr
+  %2832 = load i32, ptr %2831, align 4
+  %2833 = icmp ult i32 %2827, %2832
+  %2834 = and i64 %2822, 1
+  %2835 = select i1 %2833, i64 %2834, i64 0
+  %2836 = icmp eq i64 %2823, %2196
+  %2837 = mul nsw i64 %2816, %2204
+  %2838 = add nsw i64 %2837, %2197
+  br i1 %2793, label %2218, label %2281
 2839:
-  br i1 %2838, label %3289, label %3292
-2840:
-  %2841 = phi i64 [ %2836, %3299 ], [ %3287, %3286 ]
-  %2842 = phi i64 [ %3297, %3299 ], [ %2844, %3286 ]
-  %2843 = phi i64 [ 0, %3299 ], [ %2845, %3286 ]
-  %2844 = add nsw i64 %2842, -1
-  %2845 = add i64 %2843, 60
-  %2846 = load i64, ptr %40, align 8
-  %2847 = tail call i64 @llvm.smin.i64(i64 %2846, i64 %2845)
-  %2848 = sub i64 %2847, %2843
-  %2849 = icmp slt i64 %2848, 1
-  br i1 %2849, label %3286, label %3301
-2850:
-  %2851 = icmp eq i64 %3336, 0
-  br i1 %2851, label %3286, label %2852
-2852:
-  %2853 = phi i64 [ %3284, %3283 ], [ %2841, %2850 ]
-  %2854 = phi i64 [ %2858, %3283 ], [ %3336, %2850 ]
-  %2855 = tail call i64 @llvm.cttz.i64(i64 %2854, i1 true)
-  %2856 = add nsw i64 %2855, %2843
-  %2857 = add nsw i64 %2854, -1
-  %2858 = and i64 %2857, %2854
-  %2859 = icmp slt i64 %2853, 0
-  br i1 %2859, label %2864, label %2860
-2860:
-  %2861 = shl i64 %2856, 2
-  %2862 = add i64 %2861, %2194
-  %2863 = inttoptr i64 %2862 to ptr
-  br label %2878
+  %2840 = load i64, ptr %18, align 8
+  %2841 = load i64, ptr %40, align 8
+  %2842 = icmp slt i64 %2841, 1
+  switch i64 %2191, label %3845 [
+    i64 1, label %2843
+    i64 2, label %3342
+  ]
+2843:
+  br i1 %2842, label %3293, label %3296
+2844:
+  %2845 = phi i64 [ %2840, %3303 ], [ %3291, %3290 ]
+  %2846 = phi i64 [ %3301, %3303 ], [ %2848, %3290 ]
+  %2847 = phi i64 [ 0, %3303 ], [ %2849, %3290 ]
+  %2848 = add nsw i64 %2846, -1
+  %2849 = add i64 %2847, 60
+  %2850 = load i64, ptr %40, align 8
+  %2851 = tail call i64 @llvm.smin.i64(i64 %2850, i64 %2849)
+  %2852 = sub i64 %2851, %2847
+  %2853 = icmp slt i64 %2852, 1
+  br i1 %2853, label %3290, label %3305
+2854:
+  %2855 = icmp eq i64 %3340, 0
+  br i1 %2855, label %3290, label %2856
+2856:
+  %2857 = phi i64 [ %3288, %3287 ], [ %2845, %2854 ]
+  %2858 = phi i64 [ %2862, %3287 ], [ %3340, %2854 ]
+  %2859 = tail call i64 @llvm.cttz.i64(i64 %2858, i1 true)
+  %2860 = add nsw i64 %2859, %2847
+  %2861 = add nsw i64 %2858, -1
+  %2862 = and i64 %2861, %2858
+  %2863 = icmp slt i64 %2857, 0
+  br i1 %2863, label %2868, label %2864
 2864:
-  %2865 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %2866 = shl i64 %2865, %2197
-  %2867 = load i64, ptr %60, align 8
-  %2868 = load i64, ptr %58, align 8
-  %2869 = ashr i64 %2866, %2868
-  %2870 = shl nsw i64 %2869, 6
-  %2871 = add nsw i64 %2870, %2867
-  %2872 = shl i64 %2856, 2
-  %2873 = add i64 %2872, %2194
-  %2874 = inttoptr i64 %2873 to ptr
-  %2875 = load i32, ptr %2874, align 4
-  %2876 = zext i32 %2875 to i64
-  %2877 = inttoptr i64 %2871 to ptr
-  store i64 %2876, ptr %2877, align 8
-  br label %2878
-2878:
-  %2879 = phi ptr [ %2863, %2860 ], [ %2874, %2864 ]
-  %2880 = phi i64 [ %2853, %2860 ], [ %2866, %2864 ]
-  %2881 = load i64, ptr %43, align 8
-  %2882 = shl i64 %2856, 3
-  %2883 = add i64 %2881, %2882
-  %2884 = inttoptr i64 %2883 to ptr
-  %2885 = load i64, ptr %2884, align 8
-  %2886 = and i64 %2885, -4294967296
-  %2887 = shl nsw i64 %2880, 4
-  %2888 = add nsw i64 %2887, %2196
-  %2889 = load i64, ptr %50, align 8
-  %2890 = add i64 %2889, %2882
-  %2891 = inttoptr i64 %2890 to ptr
-  %2892 = load i64, ptr %2891, align 8
-  %2893 = add nsw i64 %2888, 256
-  %2894 = inttoptr i64 %2893 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2894, i32 0, i32 3, i32 1)
-  %2895 = load i64, ptr %46, align 8
-  %2896 = sub nsw i64 %2892, %2895
-  %2897 = shl i64 %2896, 29
-  %2898 = and i64 %2897, -4294967296
-  %2899 = load i32, ptr %2879, align 4
-  %2900 = zext i32 %2899 to i64
-  %2901 = or disjoint i64 %2898, %2900
-  %2902 = inttoptr i64 %2888 to ptr
-  store i64 %2901, ptr %2902, align 8
-  %2903 = add nsw i64 %2882, %2193
-  %2904 = add nsw i64 %2888, 8
-  %2905 = inttoptr i64 %2903 to ptr
-  %2906 = load i64, ptr %2905, align 8
-  %2907 = inttoptr i64 %2904 to ptr
-  store i64 %2906, ptr %2907, align 8
-  %2908 = add nsw i64 %2880, 4026531841
-  %2909 = or i64 %2886, %2908
-  %2910 = inttoptr i64 %2892 to ptr
-  %2911 = load atomic i64, ptr %2910 acquire, align 8
-  %2912 = icmp eq i64 %2911, 0
-  br i1 %2912, label %2913, label %2916
-2913:
-  %2914 = cmpxchg ptr %2910, i64 0, i64 %2909 acq_rel acquire, align 8
-  %2915 = extractvalue { i64, i1 } %2914, 1
-  br i1 %2915, label %3271, label %2916
-2916:
-  %2917 = add i64 %2888, 4
-  %2918 = inttoptr i64 %2917 to ptr
-  br label %2919
-2919:
-  %2920 = phi i64 [ %2892, %2916 ], [ %3245, %3244 ]
-  %2921 = inttoptr i64 %2920 to ptr
-  %2922 = load atomic i64, ptr %2921 acquire, align 8
-  %2923 = load i64, ptr %46, align 8
-  %2924 = sub nsw i64 %2920, %2923
-  %2925 = lshr i64 %2924, 3
-  %2926 = trunc i64 %2925 to i32
-  store i32 %2926, ptr %2918, align 4
-  %2927 = icmp eq i64 %2922, 0
-  br i1 %2927, label %2928, label %2947
-2928:
-  %2929 = phi i64 [ %2920, %2919 ], [ %3263, %3255 ]
-  %2930 = phi ptr [ %2921, %2919 ], [ %3264, %3255 ]
-  %2931 = cmpxchg ptr %2930, i64 0, i64 %2909 acq_rel acquire, align 8
-  %2932 = extractvalue { i64, i1 } %2931, 1
-  br i1 %2932, label %2933, label %3244
-2933:
-  %2934 = load i64, ptr %46, align 8
-  %2935 = load i64, ptr %47, align 8
-  %2936 = sub nsw i64 64, %2935
-  %2937 = lshr i64 %2909, %2936
-  %2938 = shl i64 %2937, 6
-  %2939 = add i64 %2934, %2938
-  %2940 = sub i64 %2929, %2939
-  %2941 = shl i64 64, %2935
-  %2942 = add nsw i64 %2941, -1
-  %2943 = and i64 %2940, %2942
-  %2944 = ashr i64 %2943, 6
-  %2945 = load i64, ptr %61, align 8
-  %2946 = tail call i64 @llvm.smax.i64(i64 %2944, i64 %2945)
-  store i64 %2946, ptr %61, align 8
-  br label %3271
-2947:
-  %2948 = phi i64 [ %3265, %3255 ], [ %2922, %2919 ]
-  %2949 = phi ptr [ %3264, %3255 ], [ %2921, %2919 ]
-  %2950 = phi i64 [ %3263, %3255 ], [ %2920, %2919 ]
-  %2951 = and i64 %2948, 4294967295
-  %2952 = xor i64 %2948, %2909
-  %2953 = icmp ult i64 %2952, 4294967296
-  br i1 %2953, label %2954, label %3255
-2954:
-  %2955 = load i64, ptr %54, align 8
-  %2956 = load i64, ptr %1, align 8
-  %2957 = shl i64 %2956, 3
-  %2958 = add i64 %2957, 8
-  %2959 = add nsw i64 %2951, -4026531841
-  %2960 = mul nsw i64 %2958, %2959
-  %2961 = add nsw i64 %2960, %2955
-  %2962 = icmp samesign ult i64 %2951, 4026531841
-  br i1 %2962, label %2963, label %3133
-2963:
-  %2964 = add nsw i64 %2951, -1
-  %2965 = load i64, ptr %51, align 8
-  %2966 = icmp sgt i64 %2951, %2965
-  br i1 %2966, label %2967, label %3072
+  %2865 = shl i64 %2860, 2
+  %2866 = add i64 %2865, %2198
+  %2867 = inttoptr i64 %2866 to ptr
+  br label %2882
+2868:
+  %2869 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %2870 = shl i64 %2869, %2201
+  %2871 = load i64, ptr %61, align 8
+  %2872 = load i64, ptr %59, align 8
+  %2873 = ashr i64 %2870, %2872
+  %2874 = shl nsw i64 %2873, 6
+  %2875 = add nsw i64 %2874, %2871
+  %2876 = shl i64 %2860, 2
+  %2877 = add i64 %2876, %2198
+  %2878 = inttoptr i64 %2877 to ptr
+  %2879 = load i32, ptr %2878, align 4
+  %2880 = zext i32 %2879 to i64
+  %2881 = inttoptr i64 %2875 to ptr
+  store i64 %2880, ptr %2881, align 8
+  br label %2882
+2882:
+  %2883 = phi ptr [ %2867, %2864 ], [ %2878, %2868 ]
+  %2884 = phi i64 [ %2857, %2864 ], [ %2870, %2868 ]
+  %2885 = load i64, ptr %44, align 8
+  %2886 = shl i64 %2860, 3
+  %2887 = add i64 %2885, %2886
+  %2888 = inttoptr i64 %2887 to ptr
+  %2889 = load i64, ptr %2888, align 8
+  %2890 = and i64 %2889, -4294967296
+  %2891 = shl nsw i64 %2884, 4
+  %2892 = add nsw i64 %2891, %2200
+  %2893 = load i64, ptr %51, align 8
+  %2894 = add i64 %2893, %2886
+  %2895 = inttoptr i64 %2894 to ptr
+  %2896 = load i64, ptr %2895, align 8
+  %2897 = add nsw i64 %2892, 256
+  %2898 = inttoptr i64 %2897 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2898, i32 0, i32 3, i32 1)
+  %2899 = load i64, ptr %47, align 8
+  %2900 = sub nsw i64 %2896, %2899
+  %2901 = shl i64 %2900, 29
+  %2902 = and i64 %2901, -4294967296
+  %2903 = load i32, ptr %2883, align 4
+  %2904 = zext i32 %2903 to i64
+  %2905 = or disjoint i64 %2902, %2904
+  %2906 = inttoptr i64 %2892 to ptr
+  store i64 %2905, ptr %2906, align 8
+  %2907 = add nsw i64 %2886, %2197
+  %2908 = add nsw i64 %2892, 8
+  %2909 = inttoptr i64 %2907 to ptr
+  %2910 = load i64, ptr %2909, align 8
+  %2911 = inttoptr i64 %2908 to ptr
+  store i64 %2910, ptr %2911, align 8
+  %2912 = add nsw i64 %2884, 4026531841
+  %2913 = or i64 %2890, %2912
+  %2914 = inttoptr i64 %2896 to ptr
+  %2915 = load atomic i64, ptr %2914 acquire, align 8
+  %2916 = icmp eq i64 %2915, 0
+  br i1 %2916, label %2917, label %2920
+2917:
+  %2918 = cmpxchg ptr %2914, i64 0, i64 %2913 acq_rel acquire, align 8
+  %2919 = extractvalue { i64, i1 } %2918, 1
+  br i1 %2919, label %3275, label %2920
+2920:
+  %2921 = add i64 %2892, 4
+  %2922 = inttoptr i64 %2921 to ptr
+  br label %2923
+2923:
+  %2924 = phi i64 [ %2896, %2920 ], [ %3249, %3248 ]
+  %2925 = inttoptr i64 %2924 to ptr
+  %2926 = load atomic i64, ptr %2925 acquire, align 8
+  %2927 = load i64, ptr %47, align 8
+  %2928 = sub nsw i64 %2924, %2927
+  %2929 = lshr i64 %2928, 3
+  %2930 = trunc i64 %2929 to i32
+  store i32 %2930, ptr %2922, align 4
+  %2931 = icmp eq i64 %2926, 0
+  br i1 %2931, label %2932, label %2951
+2932:
+  %2933 = phi i64 [ %2924, %2923 ], [ %3267, %3259 ]
+  %2934 = phi ptr [ %2925, %2923 ], [ %3268, %3259 ]
+  %2935 = cmpxchg ptr %2934, i64 0, i64 %2913 acq_rel acquire, align 8
+  %2936 = extractvalue { i64, i1 } %2935, 1
+  br i1 %2936, label %2937, label %3248
+2937:
+  %2938 = load i64, ptr %47, align 8
+  %2939 = load i64, ptr %48, align 8
+  %2940 = sub nsw i64 64, %2939
+  %2941 = lshr i64 %2913, %2940
+  %2942 = shl i64 %2941, 6
+  %2943 = add i64 %2938, %2942
+  %2944 = sub i64 %2933, %2943
+  %2945 = shl i64 64, %2939
+  %2946 = add nsw i64 %2945, -1
+  %2947 = and i64 %2944, %2946
+  %2948 = ashr i64 %2947, 6
+  %2949 = load i64, ptr %62, align 8
+  %2950 = tail call i64 @llvm.smax.i64(i64 %2948, i64 %2949)
+  store i64 %2950, ptr %62, align 8
+  br label %3275
+2951:
+  %2952 = phi i64 [ %3269, %3259 ], [ %2926, %2923 ]
+  %2953 = phi ptr [ %3268, %3259 ], [ %2925, %2923 ]
+  %2954 = phi i64 [ %3267, %3259 ], [ %2924, %2923 ]
+  %2955 = and i64 %2952, 4294967295
+  %2956 = xor i64 %2952, %2913
+  %2957 = icmp ult i64 %2956, 4294967296
+  br i1 %2957, label %2958, label %3259
+2958:
+  %2959 = load i64, ptr %55, align 8
+  %2960 = load i64, ptr %1, align 8
+  %2961 = shl i64 %2960, 3
+  %2962 = add i64 %2961, 8
+  %2963 = add nsw i64 %2955, -4026531841
+  %2964 = mul nsw i64 %2962, %2963
+  %2965 = add nsw i64 %2964, %2959
+  %2966 = icmp samesign ult i64 %2955, 4026531841
+  br i1 %2966, label %2967, label %3137
 2967:
-  %2968 = load i64, ptr %29, align 8
-  %2969 = mul nsw i64 %2957, %2964
-  %2970 = add nsw i64 %2968, %2969
-  %2971 = load i64, ptr %41, align 8
-  %2972 = icmp sgt i64 %2971, 3
-  br i1 %2972, label %2973, label %3044
-2973:
-  %2974 = tail call i64 @llvm.usub.sat.i64(i64 %2971, i64 12)
-  %2975 = icmp samesign ult i64 %2971, 13
-  br i1 %2975, label %3009, label %2976
-2976:
-  %2977 = phi i64 [ %3006, %2976 ], [ 0, %2973 ]
-  %2978 = phi i64 [ %3007, %2976 ], [ 0, %2973 ]
-  %2979 = shl nsw i64 %2978, 3
-  %2980 = add nsw i64 %2979, %2970
-  %2981 = add nsw i64 %2979, %2904
-  %2982 = inttoptr i64 %2980 to ptr
-  %2983 = load <4 x i64>, ptr %2982, align 8
-  %2984 = add i64 %2980, 32
-  %2985 = inttoptr i64 %2984 to ptr
-  %2986 = load <4 x i64>, ptr %2985, align 8
-  %2987 = add i64 %2980, 64
-  %2988 = inttoptr i64 %2987 to ptr
-  %2989 = load <4 x i64>, ptr %2988, align 8
-  %2990 = inttoptr i64 %2981 to ptr
-  %2991 = load <4 x i64>, ptr %2990, align 8
-  %2992 = add i64 %2981, 32
-  %2993 = inttoptr i64 %2992 to ptr
-  %2994 = load <4 x i64>, ptr %2993, align 8
-  %2995 = add i64 %2981, 64
-  %2996 = inttoptr i64 %2995 to ptr
-  %2997 = load <4 x i64>, ptr %2996, align 8
-  %2998 = icmp ne <4 x i64> %2983, %2991
-  %2999 = icmp ne <4 x i64> %2986, %2994
-  %3000 = or <4 x i1> %2998, %2999
-  %3001 = icmp ne <4 x i64> %2989, %2997
-  %3002 = or <4 x i1> %3000, %3001
-  %3003 = bitcast <4 x i1> %3002 to i4
-  %3004 = icmp ne i4 %3003, 0
-  %3005 = zext i1 %3004 to i64
-  %3006 = or i64 %2977, %3005
-  %3007 = add nuw nsw i64 %2978, 12
-  %3008 = icmp slt i64 %3007, %2974
-  br i1 %3008, label %2976, label %3009
-3009:
-  %3010 = phi i64 [ 0, %2973 ], [ %3006, %2976 ]
-  %3011 = shl nsw i64 %2974, 3
-  %3012 = add nsw i64 %3011, %2970
-  %3013 = add nsw i64 %3011, %2904
-  %3014 = sub nsw i64 %2971, %2974
-  %3015 = add nsw i64 %3014, -4
-  %3016 = inttoptr i64 %3012 to ptr
-  %3017 = load <4 x i64>, ptr %3016, align 8
-  %3018 = shl i64 %3015, 2
-  %3019 = and i64 %3018, -8
-  %3020 = add i64 %3019, %3012
-  %3021 = inttoptr i64 %3020 to ptr
-  %3022 = load <4 x i64>, ptr %3021, align 8
-  %3023 = shl i64 %3015, 3
-  %3024 = add i64 %3023, %3012
+  %2968 = add nsw i64 %2955, -1
+  %2969 = load i64, ptr %52, align 8
+  %2970 = icmp sgt i64 %2955, %2969
+  br i1 %2970, label %2971, label %3076
+2971:
+  %2972 = load i64, ptr %29, align 8
+  %2973 = mul nsw i64 %2961, %2968
+  %2974 = add nsw i64 %2972, %2973
+  %2975 = load i64, ptr %41, align 8
+  %2976 = icmp sgt i64 %2975, 3
+  br i1 %2976, label %2977, label %3048
+2977:
+  %2978 = tail call i64 @llvm.usub.sat.i64(i64 %2975, i64 12)
+  %2979 = icmp samesign ult i64 %2975, 13
+  br i1 %2979, label %3013, label %2980
+2980:
+  %2981 = phi i64 [ %3010, %2980 ], [ 0, %2977 ]
+  %2982 = phi i64 [ %3011, %2980 ], [ 0, %2977 ]
+  %2983 = shl nsw i64 %2982, 3
+  %2984 = add nsw i64 %2983, %2974
+  %2985 = add nsw i64 %2983, %2908
+  %2986 = inttoptr i64 %2984 to ptr
+  %2987 = load <4 x i64>, ptr %2986, align 8
+  %2988 = add i64 %2984, 32
+  %2989 = inttoptr i64 %2988 to ptr
+  %2990 = load <4 x i64>, ptr %2989, align 8
+  %2991 = add i64 %2984, 64
+  %2992 = inttoptr i64 %2991 to ptr
+  %2993 = load <4 x i64>, ptr %2992, align 8
+  %2994 = inttoptr i64 %2985 to ptr
+  %2995 = load <4 x i64>, ptr %2994, align 8
+  %2996 = add i64 %2985, 32
+  %2997 = inttoptr i64 %2996 to ptr
+  %2998 = load <4 x i64>, ptr %2997, align 8
+  %2999 = add i64 %2985, 64
+  %3000 = inttoptr i64 %2999 to ptr
+  %3001 = load <4 x i64>, ptr %3000, align 8
+  %3002 = icmp ne <4 x i64> %2987, %2995
+  %3003 = icmp ne <4 x i64> %2990, %2998
+  %3004 = or <4 x i1> %3002, %3003
+  %3005 = icmp ne <4 x i64> %2993, %3001
+  %3006 = or <4 x i1> %3004, %3005
+  %3007 = bitcast <4 x i1> %3006 to i4
+  %3008 = icmp ne i4 %3007, 0
+  %3009 = zext i1 %3008 to i64
+  %3010 = or i64 %2981, %3009
+  %3011 = add nuw nsw i64 %2982, 12
+  %3012 = icmp slt i64 %3011, %2978
+  br i1 %3012, label %2980, label %3013
+3013:
+  %3014 = phi i64 [ 0, %2977 ], [ %3010, %2980 ]
+  %3015 = shl nsw i64 %2978, 3
+  %3016 = add nsw i64 %3015, %2974
+  %3017 = add nsw i64 %3015, %2908
+  %3018 = sub nsw i64 %2975, %2978
+  %3019 = add nsw i64 %3018, -4
+  %3020 = inttoptr i64 %3016 to ptr
+  %3021 = load <4 x i64>, ptr %3020, align 8
+  %3022 = shl i64 %3019, 2
+  %3023 = and i64 %3022, -8
+  %3024 = add i64 %3023, %3016
   %3025 = inttoptr i64 %3024 to ptr
   %3026 = load <4 x i64>, ptr %3025, align 8
-  %3027 = inttoptr i64 %3013 to ptr
-  %3028 = load <4 x i64>, ptr %3027, align 8
-  %3029 = add i64 %3019, %3013
-  %3030 = inttoptr i64 %3029 to ptr
-  %3031 = load <4 x i64>, ptr %3030, align 8
-  %3032 = add i64 %3023, %3013
-  %3033 = inttoptr i64 %3032 to ptr
-  %3034 = load <4 x i64>, ptr %3033, align 8
-  %3035 = icmp ne <4 x i64> %3017, %3028
-  %3036 = icmp ne <4 x i64> %3022, %3031
-  %3037 = or <4 x i1> %3035, %3036
-  %3038 = icmp ne <4 x i64> %3026, %3034
-  %3039 = or <4 x i1> %3037, %3038
-  %3040 = bitcast <4 x i1> %3039 to i4
-  %3041 = icmp ne i4 %3040, 0
-  %3042 = zext i1 %3041 to i64
-  %3043 = or i64 %3010, %3042
-  br label %3069
-3044:
-  %3045 = and i64 %2971, 2
-  %3046 = icmp eq i64 %3045, 0
-  br i1 %3046, label %3054, label %3047
-3047:
-  %3048 = inttoptr i64 %2970 to ptr
-  %3049 = load <2 x i64>, ptr %3048, align 8
-  %3050 = load <2 x i64>, ptr %2907, align 8
-  %3051 = icmp ne <2 x i64> %3049, %3050
-  %3052 = bitcast <2 x i1> %3051 to i2
-  %3053 = zext i2 %3052 to i64
-  br label %3054
-3054:
-  %3055 = phi i64 [ %3053, %3047 ], [ 0, %3044 ]
-  %3056 = phi i64 [ 16, %3047 ], [ 0, %3044 ]
-  %3057 = and i64 %2971, 1
-  %3058 = icmp eq i64 %3057, 0
-  br i1 %3058, label %3069, label %3059
-3059:
-  %3060 = add i64 %3056, %2970
-  %3061 = inttoptr i64 %3060 to ptr
-  %3062 = load i64, ptr %3061, align 8
-  %3063 = add i64 %3056, %2904
-  %3064 = inttoptr i64 %3063 to ptr
-  %3065 = load i64, ptr %3064, align 8
-  %3066 = icmp ne i64 %3062, %3065
-  %3067 = zext i1 %3066 to i64
-  %3068 = or i64 %3055, %3067
-  br label %3069
-3069:
-  %3070 = phi i64 [ %3043, %3009 ], [ %3068, %3059 ], [ %3055, %3054 ]
-  %3071 = icmp eq i64 %3070, 0
-  br i1 %3071, label %3283, label %3255
-3072:
-  %3073 = load i64, ptr %56, align 8
-  %3074 = add nsw i64 %3073, 1
-  store i64 %3074, ptr %56, align 8
-  %3075 = load i64, ptr %55, align 8
-  %3076 = load i64, ptr %41, align 8
-  %3077 = inttoptr i64 %3075 to ptr
-  %3078 = load i64, ptr %3077, align 8
-  %3079 = ashr i64 %2964, %3078
-  %3080 = shl nsw i64 %3079, 3
-  %3081 = add i64 %3075, 16
-  %3082 = add i64 %3081, %3080
-  %3083 = inttoptr i64 %3082 to ptr
-  %3084 = load i64, ptr %3083, align 8
-  %3085 = add i64 %3084, 8
-  %3086 = inttoptr i64 %3085 to ptr
-  %3087 = load i64, ptr %3086, align 8
-  %3088 = add nsw i64 %3087, %3084
-  %3089 = shl nsw i64 -1, %3078
-  %3090 = xor i64 %3089, -1
-  %3091 = and i64 %2964, %3090
-  %3092 = inttoptr i64 %3084 to ptr
-  %3093 = load i64, ptr %3092, align 8
-  %3094 = mul nsw i64 %3093, %3091
-  %3095 = add nsw i64 %3088, %3094
-  %3096 = icmp slt i64 %3076, 1
-  br i1 %3096, label %3283, label %3097
-3097:
-  %3098 = add i64 %3084, 16
-  br label %3099
-3099:
-  %3100 = phi i64 [ 0, %3097 ], [ %3129, %3099 ]
-  %3101 = phi i64 [ 0, %3097 ], [ %3102, %3099 ]
-  %3102 = add nuw nsw i64 %3101, 1
-  %3103 = shl i64 %3101, 3
-  %3104 = add i64 %3098, %3103
-  %3105 = inttoptr i64 %3104 to ptr
-  %3106 = load i64, ptr %3105, align 8
-  %3107 = and i64 %3106, 15
-  %3108 = lshr i64 %3106, 4
-  %3109 = lshr i64 %3106, 7
-  %3110 = and i64 %3109, 33554431
-  %3111 = add nsw i64 %3095, %3110
-  %3112 = inttoptr i64 %3111 to ptr
-  %3113 = load i64, ptr %3112, align 1
-  %3114 = and i64 %3108, 7
-  %3115 = ashr i64 %3113, %3114
-  %3116 = shl nsw i64 -1, %3107
-  %3117 = xor i64 %3116, -1
-  %3118 = and i64 %3115, %3117
-  %3119 = ashr i64 %3106, 32
-  %3120 = add nsw i64 %3118, %3119
-  %3121 = shl nsw i64 %3120, 3
-  %3122 = add i64 %3121, %3084
-  %3123 = inttoptr i64 %3122 to ptr
-  %3124 = load i64, ptr %3123, align 8
-  %3125 = add i64 %3103, %2904
-  %3126 = inttoptr i64 %3125 to ptr
-  %3127 = load i64, ptr %3126, align 8
-  %3128 = xor i64 %3127, %3124
-  %3129 = or i64 %3128, %3100
-  %3130 = icmp eq i64 %3102, %3076
-  br i1 %3130, label %3131, label %3099
-3131:
-  %3132 = icmp eq i64 %3129, 0
-  br i1 %3132, label %3283, label %3255
-3133:
-  %3134 = add nsw i64 %2961, 8
-  %3135 = load i64, ptr %41, align 8
-  %3136 = icmp sgt i64 %3135, 3
-  br i1 %3136, label %3137, label %3208
+  %3027 = shl i64 %3019, 3
+  %3028 = add i64 %3027, %3016
+  %3029 = inttoptr i64 %3028 to ptr
+  %3030 = load <4 x i64>, ptr %3029, align 8
+  %3031 = inttoptr i64 %3017 to ptr
+  %3032 = load <4 x i64>, ptr %3031, align 8
+  %3033 = add i64 %3023, %3017
+  %3034 = inttoptr i64 %3033 to ptr
+  %3035 = load <4 x i64>, ptr %3034, align 8
+  %3036 = add i64 %3027, %3017
+  %3037 = inttoptr i64 %3036 to ptr
+  %3038 = load <4 x i64>, ptr %3037, align 8
+  %3039 = icmp ne <4 x i64> %3021, %3032
+  %3040 = icmp ne <4 x i64> %3026, %3035
+  %3041 = or <4 x i1> %3039, %3040
+  %3042 = icmp ne <4 x i64> %3030, %3038
+  %3043 = or <4 x i1> %3041, %3042
+  %3044 = bitcast <4 x i1> %3043 to i4
+  %3045 = icmp ne i4 %3044, 0
+  %3046 = zext i1 %3045 to i64
+  %3047 = or i64 %3014, %3046
+  br label %3073
+3048:
+  %3049 = and i64 %2975, 2
+  %3050 = icmp eq i64 %3049, 0
+  br i1 %3050, label %3058, label %3051
+3051:
+  %3052 = inttoptr i64 %2974 to ptr
+  %3053 = load <2 x i64>, ptr %3052, align 8
+  %3054 = load <2 x i64>, ptr %2911, align 8
+  %3055 = icmp ne <2 x i64> %3053, %3054
+  %3056 = bitcast <2 x i1> %3055 to i2
+  %3057 = zext i2 %3056 to i64
+  br label %3058
+3058:
+  %3059 = phi i64 [ %3057, %3051 ], [ 0, %3048 ]
+  %3060 = phi i64 [ 16, %3051 ], [ 0, %3048 ]
+  %3061 = and i64 %2975, 1
+  %3062 = icmp eq i64 %3061, 0
+  br i1 %3062, label %3073, label %3063
+3063:
+  %3064 = add i64 %3060, %2974
+  %3065 = inttoptr i64 %3064 to ptr
+  %3066 = load i64, ptr %3065, align 8
+  %3067 = add i64 %3060, %2908
+  %3068 = inttoptr i64 %3067 to ptr
+  %3069 = load i64, ptr %3068, align 8
+  %3070 = icmp ne i64 %3066, %3069
+  %3071 = zext i1 %3070 to i64
+  %3072 = or i64 %3059, %3071
+  br label %3073
+3073:
+  %3074 = phi i64 [ %3047, %3013 ], [ %3072, %3063 ], [ %3059, %3058 ]
+  %3075 = icmp eq i64 %3074, 0
+  br i1 %3075, label %3287, label %3259
+3076:
+  %3077 = load i64, ptr %57, align 8
+  %3078 = add nsw i64 %3077, 1
+  store i64 %3078, ptr %57, align 8
+  %3079 = load i64, ptr %56, align 8
+  %3080 = load i64, ptr %41, align 8
+  %3081 = inttoptr i64 %3079 to ptr
+  %3082 = load i64, ptr %3081, align 8
+  %3083 = ashr i64 %2968, %3082
+  %3084 = shl nsw i64 %3083, 3
+  %3085 = add i64 %3079, 16
+  %3086 = add i64 %3085, %3084
+  %3087 = inttoptr i64 %3086 to ptr
+  %3088 = load i64, ptr %3087, align 8
+  %3089 = add i64 %3088, 8
+  %3090 = inttoptr i64 %3089 to ptr
+  %3091 = load i64, ptr %3090, align 8
+  %3092 = add nsw i64 %3091, %3088
+  %3093 = shl nsw i64 -1, %3082
+  %3094 = xor i64 %3093, -1
+  %3095 = and i64 %2968, %3094
+  %3096 = inttoptr i64 %3088 to ptr
+  %3097 = load i64, ptr %3096, align 8
+  %3098 = mul nsw i64 %3097, %3095
+  %3099 = add nsw i64 %3092, %3098
+  %3100 = icmp slt i64 %3080, 1
+  br i1 %3100, label %3287, label %3101
+3101:
+  %3102 = add i64 %3088, 16
+  br label %3103
+3103:
+  %3104 = phi i64 [ 0, %3101 ], [ %3133, %3103 ]
+  %3105 = phi i64 [ 0, %3101 ], [ %3106, %3103 ]
+  %3106 = add nuw nsw i64 %3105, 1
+  %3107 = shl i64 %3105, 3
+  %3108 = add i64 %3102, %3107
+  %3109 = inttoptr i64 %3108 to ptr
+  %3110 = load i64, ptr %3109, align 8
+  %3111 = and i64 %3110, 15
+  %3112 = lshr i64 %3110, 4
+  %3113 = lshr i64 %3110, 7
+  %3114 = and i64 %3113, 33554431
+  %3115 = add nsw i64 %3099, %3114
+  %3116 = inttoptr i64 %3115 to ptr
+  %3117 = load i64, ptr %3116, align 1
+  %3118 = and i64 %3112, 7
+  %3119 = ashr i64 %3117, %3118
+  %3120 = shl nsw i64 -1, %3111
+  %3121 = xor i64 %3120, -1
+  %3122 = and i64 %3119, %3121
+  %3123 = ashr i64 %3110, 32
+  %3124 = add nsw i64 %3122, %3123
+  %3125 = shl nsw i64 %3124, 3
+  %3126 = add i64 %3125, %3088
+  %3127 = inttoptr i64 %3126 to ptr
+  %3128 = load i64, ptr %3127, align 8
+  %3129 = add i64 %3107, %2908
+  %3130 = inttoptr i64 %3129 to ptr
+  %3131 = load i64, ptr %3130, align 8
+  %3132 = xor i64 %3131, %3128
+  %3133 = or i64 %3132, %3104
+  %3134 = icmp eq i64 %3106, %3080
+  br i1 %3134, label %3135, label %3103
+3135:
+  %3136 = icmp eq i64 %3133, 0
+  br i1 %3136, label %3287, label %3259
 3137:
-  %3138 = tail call i64 @llvm.usub.sat.i64(i64 %3135, i64 12)
-  %3139 = icmp samesign ult i64 %3135, 13
-  br i1 %3139, label %3173, label %3140
-3140:
-  %3141 = phi i64 [ %3170, %3140 ], [ 0, %3137 ]
-  %3142 = phi i64 [ %3171, %3140 ], [ 0, %3137 ]
-  %3143 = shl nsw i64 %3142, 3
-  %3144 = add nsw i64 %3143, %3134
-  %3145 = add nsw i64 %3143, %2904
-  %3146 = inttoptr i64 %3144 to ptr
-  %3147 = load <4 x i64>, ptr %3146, align 8
-  %3148 = add i64 %3144, 32
-  %3149 = inttoptr i64 %3148 to ptr
-  %3150 = load <4 x i64>, ptr %3149, align 8
-  %3151 = add i64 %3144, 64
-  %3152 = inttoptr i64 %3151 to ptr
-  %3153 = load <4 x i64>, ptr %3152, align 8
-  %3154 = inttoptr i64 %3145 to ptr
-  %3155 = load <4 x i64>, ptr %3154, align 8
-  %3156 = add i64 %3145, 32
-  %3157 = inttoptr i64 %3156 to ptr
-  %3158 = load <4 x i64>, ptr %3157, align 8
-  %3159 = add i64 %3145, 64
-  %3160 = inttoptr i64 %3159 to ptr
-  %3161 = load <4 x i64>, ptr %3160, align 8
-  %3162 = icmp ne <4 x i64> %3147, %3155
-  %3163 = icmp ne <4 x i64> %3150, %3158
-  %3164 = or <4 x i1> %3162, %3163
-  %3165 = icmp ne <4 x i64> %3153, %3161
-  %3166 = or <4 x i1> %3164, %3165
-  %3167 = bitcast <4 x i1> %3166 to i4
-  %3168 = icmp ne i4 %3167, 0
-  %3169 = zext i1 %3168 to i64
-  %3170 = or i64 %3141, %3169
-  %3171 = add nuw nsw i64 %3142, 12
-  %3172 = icmp slt i64 %3171, %3138
-  br i1 %3172, label %3140, label %3173
-3173:
-  %3174 = phi i64 [ 0, %3137 ], [ %3170, %3140 ]
-  %3175 = shl nsw i64 %3138, 3
-  %3176 = add nsw i64 %3175, %3134
-  %3177 = add nsw i64 %3175, %2904
-  %3178 = sub nsw i64 %3135, %3138
-  %3179 = add nsw i64 %3178, -4
-  %3180 = inttoptr i64 %3176 to ptr
-  %3181 = load <4 x i64>, ptr %3180, align 8
-  %3182 = shl i64 %3179, 2
-  %3183 = and i64 %3182, -8
-  %3184 = add i64 %3183, %3176
-  %3185 = inttoptr i64 %3184 to ptr
-  %3186 = load <4 x i64>, ptr %3185, align 8
-  %3187 = shl i64 %3179, 3
-  %3188 = add i64 %3187, %3176
+  %3138 = add nsw i64 %2965, 8
+  %3139 = load i64, ptr %41, align 8
+  %3140 = icmp sgt i64 %3139, 3
+  br i1 %3140, label %3141, label %3212
+3141:
+  %3142 = tail call i64 @llvm.usub.sat.i64(i64 %3139, i64 12)
+  %3143 = icmp samesign ult i64 %3139, 13
+  br i1 %3143, label %3177, label %3144
+3144:
+  %3145 = phi i64 [ %3174, %3144 ], [ 0, %3141 ]
+  %3146 = phi i64 [ %3175, %3144 ], [ 0, %3141 ]
+  %3147 = shl nsw i64 %3146, 3
+  %3148 = add nsw i64 %3147, %3138
+  %3149 = add nsw i64 %3147, %2908
+  %3150 = inttoptr i64 %3148 to ptr
+  %3151 = load <4 x i64>, ptr %3150, align 8
+  %3152 = add i64 %3148, 32
+  %3153 = inttoptr i64 %3152 to ptr
+  %3154 = load <4 x i64>, ptr %3153, align 8
+  %3155 = add i64 %3148, 64
+  %3156 = inttoptr i64 %3155 to ptr
+  %3157 = load <4 x i64>, ptr %3156, align 8
+  %3158 = inttoptr i64 %3149 to ptr
+  %3159 = load <4 x i64>, ptr %3158, align 8
+  %3160 = add i64 %3149, 32
+  %3161 = inttoptr i64 %3160 to ptr
+  %3162 = load <4 x i64>, ptr %3161, align 8
+  %3163 = add i64 %3149, 64
+  %3164 = inttoptr i64 %3163 to ptr
+  %3165 = load <4 x i64>, ptr %3164, align 8
+  %3166 = icmp ne <4 x i64> %3151, %3159
+  %3167 = icmp ne <4 x i64> %3154, %3162
+  %3168 = or <4 x i1> %3166, %3167
+  %3169 = icmp ne <4 x i64> %3157, %3165
+  %3170 = or <4 x i1> %3168, %3169
+  %3171 = bitcast <4 x i1> %3170 to i4
+  %3172 = icmp ne i4 %3171, 0
+  %3173 = zext i1 %3172 to i64
+  %3174 = or i64 %3145, %3173
+  %3175 = add nuw nsw i64 %3146, 12
+  %3176 = icmp slt i64 %3175, %3142
+  br i1 %3176, label %3144, label %3177
+3177:
+  %3178 = phi i64 [ 0, %3141 ], [ %3174, %3144 ]
+  %3179 = shl nsw i64 %3142, 3
+  %3180 = add nsw i64 %3179, %3138
+  %3181 = add nsw i64 %3179, %2908
+  %3182 = sub nsw i64 %3139, %3142
+  %3183 = add nsw i64 %3182, -4
+  %3184 = inttoptr i64 %3180 to ptr
+  %3185 = load <4 x i64>, ptr %3184, align 8
+  %3186 = shl i64 %3183, 2
+  %3187 = and i64 %3186, -8
+  %3188 = add i64 %3187, %3180
   %3189 = inttoptr i64 %3188 to ptr
   %3190 = load <4 x i64>, ptr %3189, align 8
-  %3191 = inttoptr i64 %3177 to ptr
-  %3192 = load <4 x i64>, ptr %3191, align 8
-  %3193 = add i64 %3183, %3177
-  %3194 = inttoptr i64 %3193 to ptr
-  %3195 = load <4 x i64>, ptr %3194, align 8
-  %3196 = add i64 %3187, %3177
-  %3197 = inttoptr i64 %3196 to ptr
-  %3198 = load <4 x i64>, ptr %3197, align 8
-  %3199 = icmp ne <4 x i64> %3181, %3192
-  %3200 = icmp ne <4 x i64> %3186, %3195
-  %3201 = or <4 x i1> %3199, %3200
-  %3202 = icmp ne <4 x i64> %3190, %3198
-  %3203 = or <4 x i1> %3201, %3202
-  %3204 = bitcast <4 x i1> %3203 to i4
-  %3205 = icmp ne i4 %3204, 0
-  %3206 = zext i1 %3205 to i64
-  %3207 = or i64 %3174, %3206
-  br label %3233
-3208:
-  %3209 = and i64 %3135, 2
-  %3210 = icmp eq i64 %3209, 0
-  br i1 %3210, label %3218, label %3211
-3211:
-  %3212 = inttoptr i64 %3134 to ptr
-  %3213 = load <2 x i64>, ptr %3212, align 8
-  %3214 = load <2 x i64>, ptr %2907, align 8
-  %3215 = icmp ne <2 x i64> %3213, %3214
-  %3216 = bitcast <2 x i1> %3215 to i2
-  %3217 = zext i2 %3216 to i64
-  br label %3218
-3218:
-  %3219 = phi i64 [ %3217, %3211 ], [ 0, %3208 ]
-  %3220 = phi i64 [ 16, %3211 ], [ 0, %3208 ]
-  %3221 = and i64 %3135, 1
-  %3222 = icmp eq i64 %3221, 0
-  br i1 %3222, label %3233, label %3223
-3223:
-  %3224 = add i64 %3220, %3134
-  %3225 = inttoptr i64 %3224 to ptr
-  %3226 = load i64, ptr %3225, align 8
-  %3227 = add i64 %3220, %2904
-  %3228 = inttoptr i64 %3227 to ptr
-  %3229 = load i64, ptr %3228, align 8
-  %3230 = icmp ne i64 %3226, %3229
-  %3231 = zext i1 %3230 to i64
-  %3232 = or i64 %3219, %3231
-  br label %3233
-3233:
-  %3234 = phi i64 [ %3207, %3173 ], [ %3232, %3223 ], [ %3219, %3218 ]
-  %3235 = icmp eq i64 %3234, 0
-  br i1 %3235, label %3236, label %3255
-3236:
-  %3237 = inttoptr i64 %2961 to ptr
-  %3238 = load i32, ptr %3237, align 4
-  %3239 = load i32, ptr %2902, align 4
-  %3240 = icmp ugt i32 %3238, %3239
-  br i1 %3240, label %3241, label %3283
-3241:
-  %3242 = cmpxchg ptr %2949, i64 %2948, i64 %2909 acq_rel acquire, align 8
-  %3243 = extractvalue { i64, i1 } %3242, 1
-  br i1 %3243, label %3246, label %3244
-3244:
-  %3245 = phi i64 [ %2950, %3241 ], [ %2929, %2928 ]
-  br label %2919
-3246:
-  store i32 -1, ptr %3237, align 4
-  %3247 = load i64, ptr %60, align 8
-  %3248 = load i64, ptr %58, align 8
-  %3249 = lshr i64 %2959, %3248
-  %3250 = shl nuw nsw i64 %3249, 6
-  %3251 = add i64 %3247, 16
-  %3252 = add i64 %3251, %3250
-  %3253 = inttoptr i64 %3252 to ptr
-  %3254 = atomicrmw add ptr %3253, i64 1 acq_rel, align 8
-  br label %3271
-3255:
-  %3256 = load i64, ptr %46, align 8
-  %3257 = add nsw i64 %2950, 8
-  %3258 = sub i64 %3257, %3256
-  %3259 = load i64, ptr %47, align 8
-  %3260 = shl i64 64, %3259
-  %3261 = add nsw i64 %3260, -1
-  %3262 = and i64 %3261, %3258
-  %3263 = add nsw i64 %3262, %3256
-  %3264 = inttoptr i64 %3263 to ptr
-  %3265 = load atomic i64, ptr %3264 acquire, align 8
-  %3266 = load i64, ptr %46, align 8
-  %3267 = sub nsw i64 %3263, %3266
-  %3268 = lshr i64 %3267, 3
-  %3269 = trunc i64 %3268 to i32
-  store i32 %3269, ptr %2918, align 4
-  %3270 = icmp eq i64 %3265, 0
-  br i1 %3270, label %2928, label %2947
-3271:
-  %3272 = add nsw i64 %2880, 1
-  %3273 = and i64 %3272, %3300
-  %3274 = icmp eq i64 %3273, 0
-  br i1 %3274, label %3275, label %3283
+  %3191 = shl i64 %3183, 3
+  %3192 = add i64 %3191, %3180
+  %3193 = inttoptr i64 %3192 to ptr
+  %3194 = load <4 x i64>, ptr %3193, align 8
+  %3195 = inttoptr i64 %3181 to ptr
+  %3196 = load <4 x i64>, ptr %3195, align 8
+  %3197 = add i64 %3187, %3181
+  %3198 = inttoptr i64 %3197 to ptr
+  %3199 = load <4 x i64>, ptr %3198, align 8
+  %3200 = add i64 %3191, %3181
+  %3201 = inttoptr i64 %3200 to ptr
+  %3202 = load <4 x i64>, ptr %3201, align 8
+  %3203 = icmp ne <4 x i64> %3185, %3196
+  %3204 = icmp ne <4 x i64> %3190, %3199
+  %3205 = or <4 x i1> %3203, %3204
+  %3206 = icmp ne <4 x i64> %3194, %3202
+  %3207 = or <4 x i1> %3205, %3206
+  %3208 = bitcast <4 x i1> %3207 to i4
+  %3209 = icmp ne i4 %3208, 0
+  %3210 = zext i1 %3209 to i64
+  %3211 = or i64 %3178, %3210
+  br label %3237
+3212:
+  %3213 = and i64 %3139, 2
+  %3214 = icmp eq i64 %3213, 0
+  br i1 %3214, label %3222, label %3215
+3215:
+  %3216 = inttoptr i64 %3138 to ptr
+  %3217 = load <2 x i64>, ptr %3216, align 8
+  %3218 = load <2 x i64>, ptr %2911, align 8
+  %3219 = icmp ne <2 x i64> %3217, %3218
+  %3220 = bitcast <2 x i1> %3219 to i2
+  %3221 = zext i2 %3220 to i64
+  br label %3222
+3222:
+  %3223 = phi i64 [ %3221, %3215 ], [ 0, %3212 ]
+  %3224 = phi i64 [ 16, %3215 ], [ 0, %3212 ]
+  %3225 = and i64 %3139, 1
+  %3226 = icmp eq i64 %3225, 0
+  br i1 %3226, label %3237, label %3227
+3227:
+  %3228 = add i64 %3224, %3138
+  %3229 = inttoptr i64 %3228 to ptr
+  %3230 = load i64, ptr %3229, align 8
+  %3231 = add i64 %3224, %2908
+  %3232 = inttoptr i64 %3231 to ptr
+  %3233 = load i64, ptr %3232, align 8
+  %3234 = icmp ne i64 %3230, %3233
+  %3235 = zext i1 %3234 to i64
+  %3236 = or i64 %3223, %3235
+  br label %3237
+3237:
+  %3238 = phi i64 [ %3211, %3177 ], [ %3236, %3227 ], [ %3223, %3222 ]
+  %3239 = icmp eq i64 %3238, 0
+  br i1 %3239, label %3240, label %3259
+3240:
+  %3241 = inttoptr i64 %2965 to ptr
+  %3242 = load i32, ptr %3241, align 4
+  %3243 = load i32, ptr %2906, align 4
+  %3244 = icmp ugt i32 %3242, %3243
+  br i1 %3244, label %3245, label %3287
+3245:
+  %3246 = cmpxchg ptr %2953, i64 %2952, i64 %2913 acq_rel acquire, align 8
+  %3247 = extractvalue { i64, i1 } %3246, 1
+  br i1 %3247, label %3250, label %3248
+3248:
+  %3249 = phi i64 [ %2954, %3245 ], [ %2933, %2932 ]
+  br label %2923
+3250:
+  store i32 -1, ptr %3241, align 4
+  %3251 = load i64, ptr %61, align 8
+  %3252 = load i64, ptr %59, align 8
+  %3253 = lshr i64 %2963, %3252
+  %3254 = shl nuw nsw i64 %3253, 6
+  %3255 = add i64 %3251, 16
+  %3256 = add i64 %3255, %3254
+  %3257 = inttoptr i64 %3256 to ptr
+  %3258 = atomicrmw add ptr %3257, i64 1 acq_rel, align 8
+  br label %3275
+3259:
+  %3260 = load i64, ptr %47, align 8
+  %3261 = add nsw i64 %2954, 8
+  %3262 = sub i64 %3261, %3260
+  %3263 = load i64, ptr %48, align 8
+  %3264 = shl i64 64, %3263
+  %3265 = add nsw i64 %3264, -1
+  %3266 = and i64 %3265, %3262
+  %3267 = add nsw i64 %3266, %3260
+  %3268 = inttoptr i64 %3267 to ptr
+  %3269 = load atomic i64, ptr %3268 acquire, align 8
+  %3270 = load i64, ptr %47, align 8
+  %3271 = sub nsw i64 %3267, %3270
+  %3272 = lshr i64 %3271, 3
+  %3273 = trunc i64 %3272 to i32
+  store i32 %3273, ptr %2922, align 4
+  %3274 = icmp eq i64 %3269, 0
+  br i1 %3274, label %2932, label %2951
 3275:
-  %3276 = load i64, ptr %60, align 8
-  %3277 = load i64, ptr %58, align 8
-  %3278 = ashr i64 %2880, %3277
-  %3279 = shl nsw i64 %3278, 6
-  %3280 = add i64 %3276, 8
-  %3281 = add i64 %3280, %3279
-  %3282 = inttoptr i64 %3281 to ptr
-  store i64 %2198, ptr %3282, align 8
-  br label %3283
-3283:
-  %3284 = phi i64 [ -1, %3275 ], [ %3272, %3271 ], [ %2880, %3131 ], [ %2880, %3069 ], [ %2880, %3072 ], [ %2880, %3236 ]
-  %3285 = icmp eq i64 %2858, 0
-  br i1 %3285, label %3286, label %2852
-3286:
-  %3287 = phi i64 [ %2841, %2850 ], [ %2841, %2840 ], [ %3284, %3283 ]
-  %3288 = icmp sgt i64 %2842, 1
-  br i1 %3288, label %2840, label %3289
-3289:
-  %3290 = phi i64 [ %2836, %3292 ], [ %2836, %2839 ], [ %3287, %3286 ]
-  %3291 = icmp sgt i64 %3290, -1
-  br i1 %3291, label %4358, label %4369
-3292:
-  %3293 = urem i64 %2837, 60
-  %3294 = icmp ne i64 %3293, 0
-  %3295 = udiv i64 %2837, 60
-  %3296 = zext i1 %3294 to i64
-  %3297 = add nuw nsw i64 %3295, %3296
-  %3298 = icmp eq i64 %3297, 0
-  br i1 %3298, label %3289, label %3299
-3299:
-  %3300 = add nsw i64 %2198, -1
-  br label %2840
-3301:
-  %3302 = phi i64 [ %3336, %3301 ], [ 0, %2840 ]
-  %3303 = phi i64 [ %3305, %3301 ], [ %2848, %2840 ]
-  %3304 = phi i64 [ %3306, %3301 ], [ %2843, %2840 ]
-  %3305 = add nsw i64 %3303, -1
-  %3306 = add i64 %3304, 1
-  %3307 = shl i64 %3304, 3
-  %3308 = add i64 %3307, %2195
-  %3309 = inttoptr i64 %3308 to ptr
-  %3310 = load i64, ptr %3309, align 8
-  %3311 = and i64 %3310, -2
-  %3312 = shl i64 %3304, 2
-  %3313 = add i64 %3312, %2194
-  %3314 = inttoptr i64 %3313 to ptr
-  %3315 = load i32, ptr %3314, align 4
-  %3316 = shl i64 %3310, 3
-  %3317 = and i64 %3316, 8
-  %3318 = sub nsw i64 %3311, %3317
-  %3319 = inttoptr i64 %3318 to ptr
-  %3320 = load i32, ptr %3319, align 4
-  %3321 = icmp ult i32 %3315, %3320
-  %3322 = and i64 %3310, 1
-  %3323 = select i1 %3321, i64 %3322, i64 0
-  %3324 = icmp eq i64 %3311, %2192
-  %3325 = add nsw i64 %3307, %2193
-  %3326 = inttoptr i64 %3311 to ptr
-  %3327 = load i64, ptr %3326, align 8
-  %3328 = inttoptr i64 %3325 to ptr
-  %3329 = load i64, ptr %3328, align 8
-  %3330 = icmp ne i64 %3327, %3329
-  %3331 = or i1 %3324, %3330
-  %3332 = zext i1 %3331 to i64
-  %3333 = or i64 %3323, %3332
-  %3334 = sub nsw i64 %3304, %2843
-  %3335 = shl nuw i64 %3333, %3334
-  %3336 = or i64 %3335, %3302
-  %3337 = icmp samesign ugt i64 %3303, 1
-  br i1 %3337, label %3301, label %2850
-3338:
-  br i1 %2838, label %3789, label %3792
-3339:
-  %3340 = phi i64 [ %2836, %3799 ], [ %3787, %3786 ]
-  %3341 = phi i64 [ %3797, %3799 ], [ %3343, %3786 ]
-  %3342 = phi i64 [ 0, %3799 ], [ %3344, %3786 ]
-  %3343 = add nsw i64 %3341, -1
-  %3344 = add i64 %3342, 60
-  %3345 = load i64, ptr %40, align 8
-  %3346 = tail call i64 @llvm.smin.i64(i64 %3345, i64 %3344)
-  %3347 = sub i64 %3346, %3342
-  %3348 = icmp slt i64 %3347, 1
-  br i1 %3348, label %3786, label %3801
-3349:
-  %3350 = icmp eq i64 %3839, 0
-  br i1 %3350, label %3786, label %3351
-3351:
-  %3352 = phi i64 [ %3784, %3783 ], [ %3340, %3349 ]
-  %3353 = phi i64 [ %3357, %3783 ], [ %3839, %3349 ]
-  %3354 = tail call i64 @llvm.cttz.i64(i64 %3353, i1 true)
-  %3355 = add nsw i64 %3354, %3342
-  %3356 = add nsw i64 %3353, -1
-  %3357 = and i64 %3356, %3353
-  %3358 = icmp slt i64 %3352, 0
-  br i1 %3358, label %3363, label %3359
-3359:
-  %3360 = shl i64 %3355, 2
-  %3361 = add i64 %3360, %2194
-  %3362 = inttoptr i64 %3361 to ptr
-  br label %3377
+  %3276 = add nsw i64 %2884, 1
+  %3277 = and i64 %3276, %3304
+  %3278 = icmp eq i64 %3277, 0
+  br i1 %3278, label %3279, label %3287
+3279:
+  %3280 = load i64, ptr %61, align 8
+  %3281 = load i64, ptr %59, align 8
+  %3282 = ashr i64 %2884, %3281
+  %3283 = shl nsw i64 %3282, 6
+  %3284 = add i64 %3280, 8
+  %3285 = add i64 %3284, %3283
+  %3286 = inttoptr i64 %3285 to ptr
+  store i64 %2202, ptr %3286, align 8
+  br label %3287
+3287:
+  %3288 = phi i64 [ -1, %3279 ], [ %3276, %3275 ], [ %2884, %3135 ], [ %2884, %3073 ], [ %2884, %3076 ], [ %2884, %3240 ]
+  %3289 = icmp eq i64 %2862, 0
+  br i1 %3289, label %3290, label %2856
+3290:
+  %3291 = phi i64 [ %2845, %2854 ], [ %2845, %2844 ], [ %3288, %3287 ]
+  %3292 = icmp sgt i64 %2846, 1
+  br i1 %3292, label %2844, label %3293
+3293:
+  %3294 = phi i64 [ %2840, %3296 ], [ %2840, %2843 ], [ %3291, %3290 ]
+  %3295 = icmp sgt i64 %3294, -1
+  br i1 %3295, label %4362, label %4373
+3296:
+  %3297 = urem i64 %2841, 60
+  %3298 = icmp ne i64 %3297, 0
+  %3299 = udiv i64 %2841, 60
+  %3300 = zext i1 %3298 to i64
+  %3301 = add nuw nsw i64 %3299, %3300
+  %3302 = icmp eq i64 %3301, 0
+  br i1 %3302, label %3293, label %3303
+3303:
+  %3304 = add nsw i64 %2202, -1
+  br label %2844
+3305:
+  %3306 = phi i64 [ %3340, %3305 ], [ 0, %2844 ]
+  %3307 = phi i64 [ %3309, %3305 ], [ %2852, %2844 ]
+  %3308 = phi i64 [ %3310, %3305 ], [ %2847, %2844 ]
+  %3309 = add nsw i64 %3307, -1
+  %3310 = add i64 %3308, 1
+  %3311 = shl i64 %3308, 3
+  %3312 = add i64 %3311, %2199
+  %3313 = inttoptr i64 %3312 to ptr
+  %3314 = load i64, ptr %3313, align 8
+  %3315 = and i64 %3314, -2
+  %3316 = shl i64 %3308, 2
+  %3317 = add i64 %3316, %2198
+  %3318 = inttoptr i64 %3317 to ptr
+  %3319 = load i32, ptr %3318, align 4
+  %3320 = shl i64 %3314, 3
+  %3321 = and i64 %3320, 8
+  %3322 = sub nsw i64 %3315, %3321
+  %3323 = inttoptr i64 %3322 to ptr
+  %3324 = load i32, ptr %3323, align 4
+  %3325 = icmp ult i32 %3319, %3324
+  %3326 = and i64 %3314, 1
+  %3327 = select i1 %3325, i64 %3326, i64 0
+  %3328 = icmp eq i64 %3315, %2196
+  %3329 = add nsw i64 %3311, %2197
+  %3330 = inttoptr i64 %3315 to ptr
+  %3331 = load i64, ptr %3330, align 8
+  %3332 = inttoptr i64 %3329 to ptr
+  %3333 = load i64, ptr %3332, align 8
+  %3334 = icmp ne i64 %3331, %3333
+  %3335 = or i1 %3328, %3334
+  %3336 = zext i1 %3335 to i64
+  %3337 = or i64 %3327, %3336
+  %3338 = sub nsw i64 %3308, %2847
+  %3339 = shl nuw i64 %3337, %3338
+  %3340 = or i64 %3339, %3306
+  %3341 = icmp samesign ugt i64 %3307, 1
+  br i1 %3341, label %3305, label %2854
+3342:
+  br i1 %2842, label %3793, label %3796
+3343:
+  %3344 = phi i64 [ %2840, %3803 ], [ %3791, %3790 ]
+  %3345 = phi i64 [ %3801, %3803 ], [ %3347, %3790 ]
+  %3346 = phi i64 [ 0, %3803 ], [ %3348, %3790 ]
+  %3347 = add nsw i64 %3345, -1
+  %3348 = add i64 %3346, 60
+  %3349 = load i64, ptr %40, align 8
+  %3350 = tail call i64 @llvm.smin.i64(i64 %3349, i64 %3348)
+  %3351 = sub i64 %3350, %3346
+  %3352 = icmp slt i64 %3351, 1
+  br i1 %3352, label %3790, label %3805
+3353:
+  %3354 = icmp eq i64 %3843, 0
+  br i1 %3354, label %3790, label %3355
+3355:
+  %3356 = phi i64 [ %3788, %3787 ], [ %3344, %3353 ]
+  %3357 = phi i64 [ %3361, %3787 ], [ %3843, %3353 ]
+  %3358 = tail call i64 @llvm.cttz.i64(i64 %3357, i1 true)
+  %3359 = add nsw i64 %3358, %3346
+  %3360 = add nsw i64 %3357, -1
+  %3361 = and i64 %3360, %3357
+  %3362 = icmp slt i64 %3356, 0
+  br i1 %3362, label %3367, label %3363
 3363:
-  %3364 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3365 = shl i64 %3364, %2197
-  %3366 = load i64, ptr %60, align 8
-  %3367 = load i64, ptr %58, align 8
-  %3368 = ashr i64 %3365, %3367
-  %3369 = shl nsw i64 %3368, 6
-  %3370 = add nsw i64 %3369, %3366
-  %3371 = shl i64 %3355, 2
-  %3372 = add i64 %3371, %2194
-  %3373 = inttoptr i64 %3372 to ptr
-  %3374 = load i32, ptr %3373, align 4
-  %3375 = zext i32 %3374 to i64
-  %3376 = inttoptr i64 %3370 to ptr
-  store i64 %3375, ptr %3376, align 8
-  br label %3377
-3377:
-  %3378 = phi ptr [ %3362, %3359 ], [ %3373, %3363 ]
-  %3379 = phi i64 [ %3352, %3359 ], [ %3365, %3363 ]
-  %3380 = load i64, ptr %43, align 8
-  %3381 = shl i64 %3355, 3
-  %3382 = add i64 %3380, %3381
-  %3383 = inttoptr i64 %3382 to ptr
-  %3384 = load i64, ptr %3383, align 8
-  %3385 = and i64 %3384, -4294967296
-  %3386 = mul nsw i64 %3379, 24
-  %3387 = add nsw i64 %3386, %2196
-  %3388 = load i64, ptr %50, align 8
-  %3389 = add i64 %3388, %3381
-  %3390 = inttoptr i64 %3389 to ptr
-  %3391 = load i64, ptr %3390, align 8
-  %3392 = add nsw i64 %3387, 384
-  %3393 = inttoptr i64 %3392 to ptr
-  tail call void @llvm.prefetch.p0(ptr %3393, i32 0, i32 3, i32 1)
-  %3394 = load i64, ptr %46, align 8
-  %3395 = sub nsw i64 %3391, %3394
-  %3396 = shl i64 %3395, 29
-  %3397 = and i64 %3396, -4294967296
-  %3398 = load i32, ptr %3378, align 4
-  %3399 = zext i32 %3398 to i64
-  %3400 = or disjoint i64 %3397, %3399
-  %3401 = inttoptr i64 %3387 to ptr
-  store i64 %3400, ptr %3401, align 8
-  %3402 = shl nsw i64 %3355, 4
-  %3403 = add nsw i64 %3402, %2193
-  %3404 = add nsw i64 %3387, 8
-  %3405 = inttoptr i64 %3403 to ptr
-  %3406 = load <2 x i64>, ptr %3405, align 8
-  %3407 = inttoptr i64 %3404 to ptr
-  store <2 x i64> %3406, ptr %3407, align 8
-  %3408 = add nsw i64 %3379, 4026531841
-  %3409 = or i64 %3385, %3408
-  %3410 = inttoptr i64 %3391 to ptr
-  %3411 = load atomic i64, ptr %3410 acquire, align 8
-  %3412 = icmp eq i64 %3411, 0
-  br i1 %3412, label %3413, label %3416
-3413:
-  %3414 = cmpxchg ptr %3410, i64 0, i64 %3409 acq_rel acquire, align 8
-  %3415 = extractvalue { i64, i1 } %3414, 1
-  br i1 %3415, label %3771, label %3416
-3416:
-  %3417 = add i64 %3387, 4
-  %3418 = inttoptr i64 %3417 to ptr
-  br label %3419
-3419:
-  %3420 = phi i64 [ %3391, %3416 ], [ %3745, %3744 ]
-  %3421 = inttoptr i64 %3420 to ptr
-  %3422 = load atomic i64, ptr %3421 acquire, align 8
-  %3423 = load i64, ptr %46, align 8
-  %3424 = sub nsw i64 %3420, %3423
-  %3425 = lshr i64 %3424, 3
-  %3426 = trunc i64 %3425 to i32
-  store i32 %3426, ptr %3418, align 4
-  %3427 = icmp eq i64 %3422, 0
-  br i1 %3427, label %3428, label %3447
-3428:
-  %3429 = phi i64 [ %3420, %3419 ], [ %3763, %3755 ]
-  %3430 = phi ptr [ %3421, %3419 ], [ %3764, %3755 ]
-  %3431 = cmpxchg ptr %3430, i64 0, i64 %3409 acq_rel acquire, align 8
-  %3432 = extractvalue { i64, i1 } %3431, 1
-  br i1 %3432, label %3433, label %3744
-3433:
-  %3434 = load i64, ptr %46, align 8
-  %3435 = load i64, ptr %47, align 8
-  %3436 = sub nsw i64 64, %3435
-  %3437 = lshr i64 %3409, %3436
-  %3438 = shl i64 %3437, 6
-  %3439 = add i64 %3434, %3438
-  %3440 = sub i64 %3429, %3439
-  %3441 = shl i64 64, %3435
-  %3442 = add nsw i64 %3441, -1
-  %3443 = and i64 %3440, %3442
-  %3444 = ashr i64 %3443, 6
-  %3445 = load i64, ptr %61, align 8
-  %3446 = tail call i64 @llvm.smax.i64(i64 %3444, i64 %3445)
-  store i64 %3446, ptr %61, align 8
-  br label %3771
-3447:
-  %3448 = phi i64 [ %3765, %3755 ], [ %3422, %3419 ]
-  %3449 = phi ptr [ %3764, %3755 ], [ %3421, %3419 ]
-  %3450 = phi i64 [ %3763, %3755 ], [ %3420, %3419 ]
-  %3451 = and i64 %3448, 4294967295
-  %3452 = xor i64 %3448, %3409
-  %3453 = icmp ult i64 %3452, 4294967296
-  br i1 %3453, label %3454, label %3755
-3454:
-  %3455 = load i64, ptr %54, align 8
-  %3456 = load i64, ptr %1, align 8
-  %3457 = shl i64 %3456, 3
-  %3458 = add i64 %3457, 8
-  %3459 = add nsw i64 %3451, -4026531841
-  %3460 = mul nsw i64 %3458, %3459
-  %3461 = add nsw i64 %3460, %3455
-  %3462 = icmp samesign ult i64 %3451, 4026531841
-  br i1 %3462, label %3463, label %3633
-3463:
-  %3464 = add nsw i64 %3451, -1
-  %3465 = load i64, ptr %51, align 8
-  %3466 = icmp sgt i64 %3451, %3465
-  br i1 %3466, label %3467, label %3572
+  %3364 = shl i64 %3359, 2
+  %3365 = add i64 %3364, %2198
+  %3366 = inttoptr i64 %3365 to ptr
+  br label %3381
+3367:
+  %3368 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3369 = shl i64 %3368, %2201
+  %3370 = load i64, ptr %61, align 8
+  %3371 = load i64, ptr %59, align 8
+  %3372 = ashr i64 %3369, %3371
+  %3373 = shl nsw i64 %3372, 6
+  %3374 = add nsw i64 %3373, %3370
+  %3375 = shl i64 %3359, 2
+  %3376 = add i64 %3375, %2198
+  %3377 = inttoptr i64 %3376 to ptr
+  %3378 = load i32, ptr %3377, align 4
+  %3379 = zext i32 %3378 to i64
+  %3380 = inttoptr i64 %3374 to ptr
+  store i64 %3379, ptr %3380, align 8
+  br label %3381
+3381:
+  %3382 = phi ptr [ %3366, %3363 ], [ %3377, %3367 ]
+  %3383 = phi i64 [ %3356, %3363 ], [ %3369, %3367 ]
+  %3384 = load i64, ptr %44, align 8
+  %3385 = shl i64 %3359, 3
+  %3386 = add i64 %3384, %3385
+  %3387 = inttoptr i64 %3386 to ptr
+  %3388 = load i64, ptr %3387, align 8
+  %3389 = and i64 %3388, -4294967296
+  %3390 = mul nsw i64 %3383, 24
+  %3391 = add nsw i64 %3390, %2200
+  %3392 = load i64, ptr %51, align 8
+  %3393 = add i64 %3392, %3385
+  %3394 = inttoptr i64 %3393 to ptr
+  %3395 = load i64, ptr %3394, align 8
+  %3396 = add nsw i64 %3391, 384
+  %3397 = inttoptr i64 %3396 to ptr
+  tail call void @llvm.prefetch.p0(ptr %3397, i32 0, i32 3, i32 1)
+  %3398 = load i64, ptr %47, align 8
+  %3399 = sub nsw i64 %3395, %3398
+  %3400 = shl i64 %3399, 29
+  %3401 = and i64 %3400, -4294967296
+  %3402 = load i32, ptr %3382, align 4
+  %3403 = zext i32 %3402 to i64
+  %3404 = or disjoint i64 %3401, %3403
+  %3405 = inttoptr i64 %3391 to ptr
+  store i64 %3404, ptr %3405, align 8
+  %3406 = shl nsw i64 %3359, 4
+  %3407 = add nsw i64 %3406, %2197
+  %3408 = add nsw i64 %3391, 8
+  %3409 = inttoptr i64 %3407 to ptr
+  %3410 = load <2 x i64>, ptr %3409, align 8
+  %3411 = inttoptr i64 %3408 to ptr
+  store <2 x i64> %3410, ptr %3411, align 8
+  %3412 = add nsw i64 %3383, 4026531841
+  %3413 = or i64 %3389, %3412
+  %3414 = inttoptr i64 %3395 to ptr
+  %3415 = load atomic i64, ptr %3414 acquire, align 8
+  %3416 = icmp eq i64 %3415, 0
+  br i1 %3416, label %3417, label %3420
+3417:
+  %3418 = cmpxchg ptr %3414, i64 0, i64 %3413 acq_rel acquire, align 8
+  %3419 = extractvalue { i64, i1 } %3418, 1
+  br i1 %3419, label %3775, label %3420
+3420:
+  %3421 = add i64 %3391, 4
+  %3422 = inttoptr i64 %3421 to ptr
+  br label %3423
+3423:
+  %3424 = phi i64 [ %3395, %3420 ], [ %3749, %3748 ]
+  %3425 = inttoptr i64 %3424 to ptr
+  %3426 = load atomic i64, ptr %3425 acquire, align 8
+  %3427 = load i64, ptr %47, align 8
+  %3428 = sub nsw i64 %3424, %3427
+  %3429 = lshr i64 %3428, 3
+  %3430 = trunc i64 %3429 to i32
+  store i32 %3430, ptr %3422, align 4
+  %3431 = icmp eq i64 %3426, 0
+  br i1 %3431, label %3432, label %3451
+3432:
+  %3433 = phi i64 [ %3424, %3423 ], [ %3767, %3759 ]
+  %3434 = phi ptr [ %3425, %3423 ], [ %3768, %3759 ]
+  %3435 = cmpxchg ptr %3434, i64 0, i64 %3413 acq_rel acquire, align 8
+  %3436 = extractvalue { i64, i1 } %3435, 1
+  br i1 %3436, label %3437, label %3748
+3437:
+  %3438 = load i64, ptr %47, align 8
+  %3439 = load i64, ptr %48, align 8
+  %3440 = sub nsw i64 64, %3439
+  %3441 = lshr i64 %3413, %3440
+  %3442 = shl i64 %3441, 6
+  %3443 = add i64 %3438, %3442
+  %3444 = sub i64 %3433, %3443
+  %3445 = shl i64 64, %3439
+  %3446 = add nsw i64 %3445, -1
+  %3447 = and i64 %3444, %3446
+  %3448 = ashr i64 %3447, 6
+  %3449 = load i64, ptr %62, align 8
+  %3450 = tail call i64 @llvm.smax.i64(i64 %3448, i64 %3449)
+  store i64 %3450, ptr %62, align 8
+  br label %3775
+3451:
+  %3452 = phi i64 [ %3769, %3759 ], [ %3426, %3423 ]
+  %3453 = phi ptr [ %3768, %3759 ], [ %3425, %3423 ]
+  %3454 = phi i64 [ %3767, %3759 ], [ %3424, %3423 ]
+  %3455 = and i64 %3452, 4294967295
+  %3456 = xor i64 %3452, %3413
+  %3457 = icmp ult i64 %3456, 4294967296
+  br i1 %3457, label %3458, label %3759
+3458:
+  %3459 = load i64, ptr %55, align 8
+  %3460 = load i64, ptr %1, align 8
+  %3461 = shl i64 %3460, 3
+  %3462 = add i64 %3461, 8
+  %3463 = add nsw i64 %3455, -4026531841
+  %3464 = mul nsw i64 %3462, %3463
+  %3465 = add nsw i64 %3464, %3459
+  %3466 = icmp samesign ult i64 %3455, 4026531841
+  br i1 %3466, label %3467, label %3637
 3467:
-  %3468 = load i64, ptr %29, align 8
-  %3469 = mul nsw i64 %3457, %3464
-  %3470 = add nsw i64 %3468, %3469
-  %3471 = load i64, ptr %41, align 8
-  %3472 = icmp sgt i64 %3471, 3
-  br i1 %3472, label %3473, label %3544
-3473:
-  %3474 = tail call i64 @llvm.usub.sat.i64(i64 %3471, i64 12)
-  %3475 = icmp samesign ult i64 %3471, 13
-  br i1 %3475, label %3509, label %3476
-3476:
-  %3477 = phi i64 [ %3506, %3476 ], [ 0, %3473 ]
-  %3478 = phi i64 [ %3507, %3476 ], [ 0, %3473 ]
-  %3479 = shl nsw i64 %3478, 3
-  %3480 = add nsw i64 %3479, %3470
-  %3481 = add nsw i64 %3479, %3404
-  %3482 = inttoptr i64 %3480 to ptr
-  %3483 = load <4 x i64>, ptr %3482, align 8
-  %3484 = add i64 %3480, 32
-  %3485 = inttoptr i64 %3484 to ptr
-  %3486 = load <4 x i64>, ptr %3485, align 8
-  %3487 = add i64 %3480, 64
-  %3488 = inttoptr i64 %3487 to ptr
-  %3489 = load <4 x i64>, ptr %3488, align 8
-  %3490 = inttoptr i64 %3481 to ptr
-  %3491 = load <4 x i64>, ptr %3490, align 8
-  %3492 = add i64 %3481, 32
-  %3493 = inttoptr i64 %3492 to ptr
-  %3494 = load <4 x i64>, ptr %3493, align 8
-  %3495 = add i64 %3481, 64
-  %3496 = inttoptr i64 %3495 to ptr
-  %3497 = load <4 x i64>, ptr %3496, align 8
-  %3498 = icmp ne <4 x i64> %3483, %3491
-  %3499 = icmp ne <4 x i64> %3486, %3494
-  %3500 = or <4 x i1> %3498, %3499
-  %3501 = icmp ne <4 x i64> %3489, %3497
-  %3502 = or <4 x i1> %3500, %3501
-  %3503 = bitcast <4 x i1> %3502 to i4
-  %3504 = icmp ne i4 %3503, 0
-  %3505 = zext i1 %3504 to i64
-  %3506 = or i64 %3477, %3505
-  %3507 = add nuw nsw i64 %3478, 12
-  %3508 = icmp slt i64 %3507, %3474
-  br i1 %3508, label %3476, label %3509
-3509:
-  %3510 = phi i64 [ 0, %3473 ], [ %3506, %3476 ]
-  %3511 = shl nsw i64 %3474, 3
-  %3512 = add nsw i64 %3511, %3470
-  %3513 = add nsw i64 %3511, %3404
-  %3514 = sub nsw i64 %3471, %3474
-  %3515 = add nsw i64 %3514, -4
-  %3516 = inttoptr i64 %3512 to ptr
-  %3517 = load <4 x i64>, ptr %3516, align 8
-  %3518 = shl i64 %3515, 2
-  %3519 = and i64 %3518, -8
-  %3520 = add i64 %3519, %3512
-  %3521 = inttoptr i64 %3520 to ptr
-  %3522 = load <4 x i64>, ptr %3521, align 8
-  %3523 = shl i64 %3515, 3
-  %3524 = add i64 %3523, %3512
+  %3468 = add nsw i64 %3455, -1
+  %3469 = load i64, ptr %52, align 8
+  %3470 = icmp sgt i64 %3455, %3469
+  br i1 %3470, label %3471, label %3576
+3471:
+  %3472 = load i64, ptr %29, align 8
+  %3473 = mul nsw i64 %3461, %3468
+  %3474 = add nsw i64 %3472, %3473
+  %3475 = load i64, ptr %41, align 8
+  %3476 = icmp sgt i64 %3475, 3
+  br i1 %3476, label %3477, label %3548
+3477:
+  %3478 = tail call i64 @llvm.usub.sat.i64(i64 %3475, i64 12)
+  %3479 = icmp samesign ult i64 %3475, 13
+  br i1 %3479, label %3513, label %3480
+3480:
+  %3481 = phi i64 [ %3510, %3480 ], [ 0, %3477 ]
+  %3482 = phi i64 [ %3511, %3480 ], [ 0, %3477 ]
+  %3483 = shl nsw i64 %3482, 3
+  %3484 = add nsw i64 %3483, %3474
+  %3485 = add nsw i64 %3483, %3408
+  %3486 = inttoptr i64 %3484 to ptr
+  %3487 = load <4 x i64>, ptr %3486, align 8
+  %3488 = add i64 %3484, 32
+  %3489 = inttoptr i64 %3488 to ptr
+  %3490 = load <4 x i64>, ptr %3489, align 8
+  %3491 = add i64 %3484, 64
+  %3492 = inttoptr i64 %3491 to ptr
+  %3493 = load <4 x i64>, ptr %3492, align 8
+  %3494 = inttoptr i64 %3485 to ptr
+  %3495 = load <4 x i64>, ptr %3494, align 8
+  %3496 = add i64 %3485, 32
+  %3497 = inttoptr i64 %3496 to ptr
+  %3498 = load <4 x i64>, ptr %3497, align 8
+  %3499 = add i64 %3485, 64
+  %3500 = inttoptr i64 %3499 to ptr
+  %3501 = load <4 x i64>, ptr %3500, align 8
+  %3502 = icmp ne <4 x i64> %3487, %3495
+  %3503 = icmp ne <4 x i64> %3490, %3498
+  %3504 = or <4 x i1> %3502, %3503
+  %3505 = icmp ne <4 x i64> %3493, %3501
+  %3506 = or <4 x i1> %3504, %3505
+  %3507 = bitcast <4 x i1> %3506 to i4
+  %3508 = icmp ne i4 %3507, 0
+  %3509 = zext i1 %3508 to i64
+  %3510 = or i64 %3481, %3509
+  %3511 = add nuw nsw i64 %3482, 12
+  %3512 = icmp slt i64 %3511, %3478
+  br i1 %3512, label %3480, label %3513
+3513:
+  %3514 = phi i64 [ 0, %3477 ], [ %3510, %3480 ]
+  %3515 = shl nsw i64 %3478, 3
+  %3516 = add nsw i64 %3515, %3474
+  %3517 = add nsw i64 %3515, %3408
+  %3518 = sub nsw i64 %3475, %3478
+  %3519 = add nsw i64 %3518, -4
+  %3520 = inttoptr i64 %3516 to ptr
+  %3521 = load <4 x i64>, ptr %3520, align 8
+  %3522 = shl i64 %3519, 2
+  %3523 = and i64 %3522, -8
+  %3524 = add i64 %3523, %3516
   %3525 = inttoptr i64 %3524 to ptr
   %3526 = load <4 x i64>, ptr %3525, align 8
-  %3527 = inttoptr i64 %3513 to ptr
-  %3528 = load <4 x i64>, ptr %3527, align 8
-  %3529 = add i64 %3519, %3513
-  %3530 = inttoptr i64 %3529 to ptr
-  %3531 = load <4 x i64>, ptr %3530, align 8
-  %3532 = add i64 %3523, %3513
-  %3533 = inttoptr i64 %3532 to ptr
-  %3534 = load <4 x i64>, ptr %3533, align 8
-  %3535 = icmp ne <4 x i64> %3517, %3528
-  %3536 = icmp ne <4 x i64> %3522, %3531
-  %3537 = or <4 x i1> %3535, %3536
-  %3538 = icmp ne <4 x i64> %3526, %3534
-  %3539 = or <4 x i1> %3537, %3538
-  %3540 = bitcast <4 x i1> %3539 to i4
-  %3541 = icmp ne i4 %3540, 0
-  %3542 = zext i1 %3541 to i64
-  %3543 = or i64 %3510, %3542
-  br label %3569
-3544:
-  %3545 = and i64 %3471, 2
-  %3546 = icmp eq i64 %3545, 0
-  br i1 %3546, label %3554, label %3547
-3547:
-  %3548 = inttoptr i64 %3470 to ptr
-  %3549 = load <2 x i64>, ptr %3548, align 8
-  %3550 = load <2 x i64>, ptr %3407, align 8
-  %3551 = icmp ne <2 x i64> %3549, %3550
-  %3552 = bitcast <2 x i1> %3551 to i2
-  %3553 = zext i2 %3552 to i64
-  br label %3554
-3554:
-  %3555 = phi i64 [ %3553, %3547 ], [ 0, %3544 ]
-  %3556 = phi i64 [ 16, %3547 ], [ 0, %3544 ]
-  %3557 = and i64 %3471, 1
-  %3558 = icmp eq i64 %3557, 0
-  br i1 %3558, label %3569, label %3559
-3559:
-  %3560 = add i64 %3556, %3470
-  %3561 = inttoptr i64 %3560 to ptr
-  %3562 = load i64, ptr %3561, align 8
-  %3563 = add i64 %3556, %3404
-  %3564 = inttoptr i64 %3563 to ptr
-  %3565 = load i64, ptr %3564, align 8
-  %3566 = icmp ne i64 %3562, %3565
-  %3567 = zext i1 %3566 to i64
-  %3568 = or i64 %3555, %3567
-  br label %3569
-3569:
-  %3570 = phi i64 [ %3543, %3509 ], [ %3568, %3559 ], [ %3555, %3554 ]
-  %3571 = icmp eq i64 %3570, 0
-  br i1 %3571, label %3783, label %3755
-3572:
-  %3573 = load i64, ptr %56, align 8
-  %3574 = add nsw i64 %3573, 1
-  store i64 %3574, ptr %56, align 8
-  %3575 = load i64, ptr %55, align 8
-  %3576 = load i64, ptr %41, align 8
-  %3577 = inttoptr i64 %3575 to ptr
-  %3578 = load i64, ptr %3577, align 8
-  %3579 = ashr i64 %3464, %3578
-  %3580 = shl nsw i64 %3579, 3
-  %3581 = add i64 %3575, 16
-  %3582 = add i64 %3581, %3580
-  %3583 = inttoptr i64 %3582 to ptr
-  %3584 = load i64, ptr %3583, align 8
-  %3585 = add i64 %3584, 8
-  %3586 = inttoptr i64 %3585 to ptr
-  %3587 = load i64, ptr %3586, align 8
-  %3588 = add nsw i64 %3587, %3584
-  %3589 = shl nsw i64 -1, %3578
-  %3590 = xor i64 %3589, -1
-  %3591 = and i64 %3464, %3590
-  %3592 = inttoptr i64 %3584 to ptr
-  %3593 = load i64, ptr %3592, align 8
-  %3594 = mul nsw i64 %3593, %3591
-  %3595 = add nsw i64 %3588, %3594
-  %3596 = icmp slt i64 %3576, 1
-  br i1 %3596, label %3783, label %3597
-3597:
-  %3598 = add i64 %3584, 16
-  br label %3599
-3599:
-  %3600 = phi i64 [ 0, %3597 ], [ %3629, %3599 ]
-  %3601 = phi i64 [ 0, %3597 ], [ %3602, %3599 ]
-  %3602 = add nuw nsw i64 %3601, 1
-  %3603 = shl i64 %3601, 3
-  %3604 = add i64 %3598, %3603
-  %3605 = inttoptr i64 %3604 to ptr
-  %3606 = load i64, ptr %3605, align 8
-  %3607 = and i64 %3606, 15
-  %3608 = lshr i64 %3606, 4
-  %3609 = lshr i64 %3606, 7
-  %3610 = and i64 %3609, 33554431
-  %3611 = add nsw i64 %3595, %3610
-  %3612 = inttoptr i64 %3611 to ptr
-  %3613 = load i64, ptr %3612, align 1
-  %3614 = and i64 %3608, 7
-  %3615 = ashr i64 %3613, %3614
-  %3616 = shl nsw i64 -1, %3607
-  %3617 = xor i64 %3616, -1
-  %3618 = and i64 %3615, %3617
-  %3619 = ashr i64 %3606, 32
-  %3620 = add nsw i64 %3618, %3619
-  %3621 = shl nsw i64 %3620, 3
-  %3622 = add i64 %3621, %3584
-  %3623 = inttoptr i64 %3622 to ptr
-  %3624 = load i64, ptr %3623, align 8
-  %3625 = add i64 %3603, %3404
-  %3626 = inttoptr i64 %3625 to ptr
-  %3627 = load i64, ptr %3626, align 8
-  %3628 = xor i64 %3627, %3624
-  %3629 = or i64 %3628, %3600
-  %3630 = icmp eq i64 %3602, %3576
-  br i1 %3630, label %3631, label %3599
-3631:
-  %3632 = icmp eq i64 %3629, 0
-  br i1 %3632, label %3783, label %3755
-3633:
-  %3634 = add nsw i64 %3461, 8
-  %3635 = load i64, ptr %41, align 8
-  %3636 = icmp sgt i64 %3635, 3
-  br i1 %3636, label %3637, label %3708
+  %3527 = shl i64 %3519, 3
+  %3528 = add i64 %3527, %3516
+  %3529 = inttoptr i64 %3528 to ptr
+  %3530 = load <4 x i64>, ptr %3529, align 8
+  %3531 = inttoptr i64 %3517 to ptr
+  %3532 = load <4 x i64>, ptr %3531, align 8
+  %3533 = add i64 %3523, %3517
+  %3534 = inttoptr i64 %3533 to ptr
+  %3535 = load <4 x i64>, ptr %3534, align 8
+  %3536 = add i64 %3527, %3517
+  %3537 = inttoptr i64 %3536 to ptr
+  %3538 = load <4 x i64>, ptr %3537, align 8
+  %3539 = icmp ne <4 x i64> %3521, %3532
+  %3540 = icmp ne <4 x i64> %3526, %3535
+  %3541 = or <4 x i1> %3539, %3540
+  %3542 = icmp ne <4 x i64> %3530, %3538
+  %3543 = or <4 x i1> %3541, %3542
+  %3544 = bitcast <4 x i1> %3543 to i4
+  %3545 = icmp ne i4 %3544, 0
+  %3546 = zext i1 %3545 to i64
+  %3547 = or i64 %3514, %3546
+  br label %3573
+3548:
+  %3549 = and i64 %3475, 2
+  %3550 = icmp eq i64 %3549, 0
+  br i1 %3550, label %3558, label %3551
+3551:
+  %3552 = inttoptr i64 %3474 to ptr
+  %3553 = load <2 x i64>, ptr %3552, align 8
+  %3554 = load <2 x i64>, ptr %3411, align 8
+  %3555 = icmp ne <2 x i64> %3553, %3554
+  %3556 = bitcast <2 x i1> %3555 to i2
+  %3557 = zext i2 %3556 to i64
+  br label %3558
+3558:
+  %3559 = phi i64 [ %3557, %3551 ], [ 0, %3548 ]
+  %3560 = phi i64 [ 16, %3551 ], [ 0, %3548 ]
+  %3561 = and i64 %3475, 1
+  %3562 = icmp eq i64 %3561, 0
+  br i1 %3562, label %3573, label %3563
+3563:
+  %3564 = add i64 %3560, %3474
+  %3565 = inttoptr i64 %3564 to ptr
+  %3566 = load i64, ptr %3565, align 8
+  %3567 = add i64 %3560, %3408
+  %3568 = inttoptr i64 %3567 to ptr
+  %3569 = load i64, ptr %3568, align 8
+  %3570 = icmp ne i64 %3566, %3569
+  %3571 = zext i1 %3570 to i64
+  %3572 = or i64 %3559, %3571
+  br label %3573
+3573:
+  %3574 = phi i64 [ %3547, %3513 ], [ %3572, %3563 ], [ %3559, %3558 ]
+  %3575 = icmp eq i64 %3574, 0
+  br i1 %3575, label %3787, label %3759
+3576:
+  %3577 = load i64, ptr %57, align 8
+  %3578 = add nsw i64 %3577, 1
+  store i64 %3578, ptr %57, align 8
+  %3579 = load i64, ptr %56, align 8
+  %3580 = load i64, ptr %41, align 8
+  %3581 = inttoptr i64 %3579 to ptr
+  %3582 = load i64, ptr %3581, align 8
+  %3583 = ashr i64 %3468, %3582
+  %3584 = shl nsw i64 %3583, 3
+  %3585 = add i64 %3579, 16
+  %3586 = add i64 %3585, %3584
+  %3587 = inttoptr i64 %3586 to ptr
+  %3588 = load i64, ptr %3587, align 8
+  %3589 = add i64 %3588, 8
+  %3590 = inttoptr i64 %3589 to ptr
+  %3591 = load i64, ptr %3590, align 8
+  %3592 = add nsw i64 %3591, %3588
+  %3593 = shl nsw i64 -1, %3582
+  %3594 = xor i64 %3593, -1
+  %3595 = and i64 %3468, %3594
+  %3596 = inttoptr i64 %3588 to ptr
+  %3597 = load i64, ptr %3596, align 8
+  %3598 = mul nsw i64 %3597, %3595
+  %3599 = add nsw i64 %3592, %3598
+  %3600 = icmp slt i64 %3580, 1
+  br i1 %3600, label %3787, label %3601
+3601:
+  %3602 = add i64 %3588, 16
+  br label %3603
+3603:
+  %3604 = phi i64 [ 0, %3601 ], [ %3633, %3603 ]
+  %3605 = phi i64 [ 0, %3601 ], [ %3606, %3603 ]
+  %3606 = add nuw nsw i64 %3605, 1
+  %3607 = shl i64 %3605, 3
+  %3608 = add i64 %3602, %3607
+  %3609 = inttoptr i64 %3608 to ptr
+  %3610 = load i64, ptr %3609, align 8
+  %3611 = and i64 %3610, 15
+  %3612 = lshr i64 %3610, 4
+  %3613 = lshr i64 %3610, 7
+  %3614 = and i64 %3613, 33554431
+  %3615 = add nsw i64 %3599, %3614
+  %3616 = inttoptr i64 %3615 to ptr
+  %3617 = load i64, ptr %3616, align 1
+  %3618 = and i64 %3612, 7
+  %3619 = ashr i64 %3617, %3618
+  %3620 = shl nsw i64 -1, %3611
+  %3621 = xor i64 %3620, -1
+  %3622 = and i64 %3619, %3621
+  %3623 = ashr i64 %3610, 32
+  %3624 = add nsw i64 %3622, %3623
+  %3625 = shl nsw i64 %3624, 3
+  %3626 = add i64 %3625, %3588
+  %3627 = inttoptr i64 %3626 to ptr
+  %3628 = load i64, ptr %3627, align 8
+  %3629 = add i64 %3607, %3408
+  %3630 = inttoptr i64 %3629 to ptr
+  %3631 = load i64, ptr %3630, align 8
+  %3632 = xor i64 %3631, %3628
+  %3633 = or i64 %3632, %3604
+  %3634 = icmp eq i64 %3606, %3580
+  br i1 %3634, label %3635, label %3603
+3635:
+  %3636 = icmp eq i64 %3633, 0
+  br i1 %3636, label %3787, label %3759
 3637:
-  %3638 = tail call i64 @llvm.usub.sat.i64(i64 %3635, i64 12)
-  %3639 = icmp samesign ult i64 %3635, 13
-  br i1 %3639, label %3673, label %3640
-3640:
-  %3641 = phi i64 [ %3671, %3640 ], [ 0, %3637 ]
-  %3642 = phi i64 [ %3670, %3640 ], [ 0, %3637 ]
-  %3643 = shl nsw i64 %3641, 3
-  %3644 = add nsw i64 %3643, %3634
-  %3645 = add nsw i64 %3643, %3404
-  %3646 = inttoptr i64 %3644 to ptr
-  %3647 = load <4 x i64>, ptr %3646, align 8
-  %3648 = add i64 %3644, 32
-  %3649 = inttoptr i64 %3648 to ptr
-  %3650 = load <4 x i64>, ptr %3649, align 8
-  %3651 = add i64 %3644, 64
-  %3652 = inttoptr i64 %3651 to ptr
-  %3653 = load <4 x i64>, ptr %3652, align 8
-  %3654 = inttoptr i64 %3645 to ptr
-  %3655 = load <4 x i64>, ptr %3654, align 8
-  %3656 = add i64 %3645, 32
-  %3657 = inttoptr i64 %3656 to ptr
-  %3658 = load <4 x i64>, ptr %3657, align 8
-  %3659 = add i64 %3645, 64
-  %3660 = inttoptr i64 %3659 to ptr
-  %3661 = load <4 x i64>, ptr %3660, align 8
-  %3662 = icmp ne <4 x i64> %3647, %3655
-  %3663 = icmp ne <4 x i64> %3650, %3658
-  %3664 = or <4 x i1> %3662, %3663
-  %3665 = icmp ne <4 x i64> %3653, %3661
-  %3666 = or <4 x i1> %3664, %3665
-  %3667 = bitcast <4 x i1> %3666 to i4
-  %3668 = icmp ne i4 %3667, 0
-  %3669 = zext i1 %3668 to i64
-  %3670 = or i64 %3642, %3669
-  %3671 = add nuw nsw i64 %3641, 12
-  %3672 = icmp slt i64 %3671, %3638
-  br i1 %3672, label %3640, label %3673
-3673:
-  %3674 = phi i64 [ 0, %3637 ], [ %3670, %3640 ]
-  %3675 = shl nsw i64 %3638, 3
-  %3676 = add nsw i64 %3675, %3634
-  %3677 = add nsw i64 %3675, %3404
-  %3678 = sub nsw i64 %3635, %3638
-  %3679 = add nsw i64 %3678, -4
-  %3680 = inttoptr i64 %3676 to ptr
-  %3681 = load <4 x i64>, ptr %3680, align 8
-  %3682 = shl i64 %3679, 2
-  %3683 = and i64 %3682, -8
-  %3684 = add i64 %3683, %3676
-  %3685 = inttoptr i64 %3684 to ptr
-  %3686 = load <4 x i64>, ptr %3685, align 8
-  %3687 = shl i64 %3679, 3
-  %3688 = add i64 %3687, %3676
+  %3638 = add nsw i64 %3465, 8
+  %3639 = load i64, ptr %41, align 8
+  %3640 = icmp sgt i64 %3639, 3
+  br i1 %3640, label %3641, label %3712
+3641:
+  %3642 = tail call i64 @llvm.usub.sat.i64(i64 %3639, i64 12)
+  %3643 = icmp samesign ult i64 %3639, 13
+  br i1 %3643, label %3677, label %3644
+3644:
+  %3645 = phi i64 [ %3675, %3644 ], [ 0, %3641 ]
+  %3646 = phi i64 [ %3674, %3644 ], [ 0, %3641 ]
+  %3647 = shl nsw i64 %3645, 3
+  %3648 = add nsw i64 %3647, %3638
+  %3649 = add nsw i64 %3647, %3408
+  %3650 = inttoptr i64 %3648 to ptr
+  %3651 = load <4 x i64>, ptr %3650, align 8
+  %3652 = add i64 %3648, 32
+  %3653 = inttoptr i64 %3652 to ptr
+  %3654 = load <4 x i64>, ptr %3653, align 8
+  %3655 = add i64 %3648, 64
+  %3656 = inttoptr i64 %3655 to ptr
+  %3657 = load <4 x i64>, ptr %3656, align 8
+  %3658 = inttoptr i64 %3649 to ptr
+  %3659 = load <4 x i64>, ptr %3658, align 8
+  %3660 = add i64 %3649, 32
+  %3661 = inttoptr i64 %3660 to ptr
+  %3662 = load <4 x i64>, ptr %3661, align 8
+  %3663 = add i64 %3649, 64
+  %3664 = inttoptr i64 %3663 to ptr
+  %3665 = load <4 x i64>, ptr %3664, align 8
+  %3666 = icmp ne <4 x i64> %3651, %3659
+  %3667 = icmp ne <4 x i64> %3654, %3662
+  %3668 = or <4 x i1> %3666, %3667
+  %3669 = icmp ne <4 x i64> %3657, %3665
+  %3670 = or <4 x i1> %3668, %3669
+  %3671 = bitcast <4 x i1> %3670 to i4
+  %3672 = icmp ne i4 %3671, 0
+  %3673 = zext i1 %3672 to i64
+  %3674 = or i64 %3646, %3673
+  %3675 = add nuw nsw i64 %3645, 12
+  %3676 = icmp slt i64 %3675, %3642
+  br i1 %3676, label %3644, label %3677
+3677:
+  %3678 = phi i64 [ 0, %3641 ], [ %3674, %3644 ]
+  %3679 = shl nsw i64 %3642, 3
+  %3680 = add nsw i64 %3679, %3638
+  %3681 = add nsw i64 %3679, %3408
+  %3682 = sub nsw i64 %3639, %3642
+  %3683 = add nsw i64 %3682, -4
+  %3684 = inttoptr i64 %3680 to ptr
+  %3685 = load <4 x i64>, ptr %3684, align 8
+  %3686 = shl i64 %3683, 2
+  %3687 = and i64 %3686, -8
+  %3688 = add i64 %3687, %3680
   %3689 = inttoptr i64 %3688 to ptr
   %3690 = load <4 x i64>, ptr %3689, align 8
-  %3691 = inttoptr i64 %3677 to ptr
-  %3692 = load <4 x i64>, ptr %3691, align 8
-  %3693 = add i64 %3683, %3677
-  %3694 = inttoptr i64 %3693 to ptr
-  %3695 = load <4 x i64>, ptr %3694, align 8
-  %3696 = add i64 %3687, %3677
-  %3697 = inttoptr i64 %3696 to ptr
-  %3698 = load <4 x i64>, ptr %3697, align 8
-  %3699 = icmp ne <4 x i64> %3681, %3692
-  %3700 = icmp ne <4 x i64> %3686, %3695
-  %3701 = or <4 x i1> %3699, %3700
-  %3702 = icmp ne <4 x i64> %3690, %3698
-  %3703 = or <4 x i1> %3701, %3702
-  %3704 = bitcast <4 x i1> %3703 to i4
-  %3705 = icmp ne i4 %3704, 0
-  %3706 = zext i1 %3705 to i64
-  %3707 = or i64 %3674, %3706
-  br label %3733
-3708:
-  %3709 = and i64 %3635, 2
-  %3710 = icmp eq i64 %3709, 0
-  br i1 %3710, label %3718, label %3711
-3711:
-  %3712 = inttoptr i64 %3634 to ptr
-  %3713 = load <2 x i64>, ptr %3712, align 8
-  %3714 = load <2 x i64>, ptr %3407, align 8
-  %3715 = icmp ne <2 x i64> %3713, %3714
-  %3716 = bitcast <2 x i1> %3715 to i2
-  %3717 = zext i2 %3716 to i64
-  br label %3718
-3718:
-  %3719 = phi i64 [ 16, %3711 ], [ 0, %3708 ]
-  %3720 = phi i64 [ %3717, %3711 ], [ 0, %3708 ]
-  %3721 = and i64 %3635, 1
-  %3722 = icmp eq i64 %3721, 0
-  br i1 %3722, label %3733, label %3723
-3723:
-  %3724 = add i64 %3719, %3634
-  %3725 = inttoptr i64 %3724 to ptr
-  %3726 = load i64, ptr %3725, align 8
-  %3727 = add i64 %3719, %3404
-  %3728 = inttoptr i64 %3727 to ptr
-  %3729 = load i64, ptr %3728, align 8
-  %3730 = icmp ne i64 %3726, %3729
-  %3731 = zext i1 %3730 to i64
-  %3732 = or i64 %3720, %3731
-  br label %3733
-3733:
-  %3734 = phi i64 [ %3707, %3673 ], [ %3732, %3723 ], [ %3720, %3718 ]
-  %3735 = icmp eq i64 %3734, 0
-  br i1 %3735, label %3736, label %3755
-3736:
-  %3737 = inttoptr i64 %3461 to ptr
-  %3738 = load i32, ptr %3737, align 4
-  %3739 = load i32, ptr %3401, align 4
-  %3740 = icmp ugt i32 %3738, %3739
-  br i1 %3740, label %3741, label %3783
-3741:
-  %3742 = cmpxchg ptr %3449, i64 %3448, i64 %3409 acq_rel acquire, align 8
-  %3743 = extractvalue { i64, i1 } %3742, 1
-  br i1 %3743, label %3746, label %3744
-3744:
-  %3745 = phi i64 [ %3450, %3741 ], [ %3429, %3428 ]
-  br label %3419
-3746:
-  store i32 -1, ptr %3737, align 4
-  %3747 = load i64, ptr %60, align 8
-  %3748 = load i64, ptr %58, align 8
-  %3749 = lshr i64 %3459, %3748
-  %3750 = shl nuw nsw i64 %3749, 6
-  %3751 = add i64 %3747, 16
-  %3752 = add i64 %3751, %3750
-  %3753 = inttoptr i64 %3752 to ptr
-  %3754 = atomicrmw add ptr %3753, i64 1 acq_rel, align 8
-  br label %3771
-3755:
-  %3756 = load i64, ptr %46, align 8
-  %3757 = add nsw i64 %3450, 8
-  %3758 = sub i64 %3757, %3756
-  %3759 = load i64, ptr %47, align 8
-  %3760 = shl i64 64, %3759
-  %3761 = add nsw i64 %3760, -1
-  %3762 = and i64 %3761, %3758
-  %3763 = add nsw i64 %3762, %3756
-  %3764 = inttoptr i64 %3763 to ptr
-  %3765 = load atomic i64, ptr %3764 acquire, align 8
-  %3766 = load i64, ptr %46, align 8
-  %3767 = sub nsw i64 %3763, %3766
-  %3768 = lshr i64 %3767, 3
-  %3769 = trunc i64 %3768 to i32
-  store i32 %3769, ptr %3418, align 4
-  %3770 = icmp eq i64 %3765, 0
-  br i1 %3770, label %3428, label %3447
-3771:
-  %3772 = add nsw i64 %3379, 1
-  %3773 = and i64 %3772, %3800
-  %3774 = icmp eq i64 %3773, 0
-  br i1 %3774, label %3775, label %3783
+  %3691 = shl i64 %3683, 3
+  %3692 = add i64 %3691, %3680
+  %3693 = inttoptr i64 %3692 to ptr
+  %3694 = load <4 x i64>, ptr %3693, align 8
+  %3695 = inttoptr i64 %3681 to ptr
+  %3696 = load <4 x i64>, ptr %3695, align 8
+  %3697 = add i64 %3687, %3681
+  %3698 = inttoptr i64 %3697 to ptr
+  %3699 = load <4 x i64>, ptr %3698, align 8
+  %3700 = add i64 %3691, %3681
+  %3701 = inttoptr i64 %3700 to ptr
+  %3702 = load <4 x i64>, ptr %3701, align 8
+  %3703 = icmp ne <4 x i64> %3685, %3696
+  %3704 = icmp ne <4 x i64> %3690, %3699
+  %3705 = or <4 x i1> %3703, %3704
+  %3706 = icmp ne <4 x i64> %3694, %3702
+  %3707 = or <4 x i1> %3705, %3706
+  %3708 = bitcast <4 x i1> %3707 to i4
+  %3709 = icmp ne i4 %3708, 0
+  %3710 = zext i1 %3709 to i64
+  %3711 = or i64 %3678, %3710
+  br label %3737
+3712:
+  %3713 = and i64 %3639, 2
+  %3714 = icmp eq i64 %3713, 0
+  br i1 %3714, label %3722, label %3715
+3715:
+  %3716 = inttoptr i64 %3638 to ptr
+  %3717 = load <2 x i64>, ptr %3716, align 8
+  %3718 = load <2 x i64>, ptr %3411, align 8
+  %3719 = icmp ne <2 x i64> %3717, %3718
+  %3720 = bitcast <2 x i1> %3719 to i2
+  %3721 = zext i2 %3720 to i64
+  br label %3722
+3722:
+  %3723 = phi i64 [ 16, %3715 ], [ 0, %3712 ]
+  %3724 = phi i64 [ %3721, %3715 ], [ 0, %3712 ]
+  %3725 = and i64 %3639, 1
+  %3726 = icmp eq i64 %3725, 0
+  br i1 %3726, label %3737, label %3727
+3727:
+  %3728 = add i64 %3723, %3638
+  %3729 = inttoptr i64 %3728 to ptr
+  %3730 = load i64, ptr %3729, align 8
+  %3731 = add i64 %3723, %3408
+  %3732 = inttoptr i64 %3731 to ptr
+  %3733 = load i64, ptr %3732, align 8
+  %3734 = icmp ne i64 %3730, %3733
+  %3735 = zext i1 %3734 to i64
+  %3736 = or i64 %3724, %3735
+  br label %3737
+3737:
+  %3738 = phi i64 [ %3711, %3677 ], [ %3736, %3727 ], [ %3724, %3722 ]
+  %3739 = icmp eq i64 %3738, 0
+  br i1 %3739, label %3740, label %3759
+3740:
+  %3741 = inttoptr i64 %3465 to ptr
+  %3742 = load i32, ptr %3741, align 4
+  %3743 = load i32, ptr %3405, align 4
+  %3744 = icmp ugt i32 %3742, %3743
+  br i1 %3744, label %3745, label %3787
+3745:
+  %3746 = cmpxchg ptr %3453, i64 %3452, i64 %3413 acq_rel acquire, align 8
+  %3747 = extractvalue { i64, i1 } %3746, 1
+  br i1 %3747, label %3750, label %3748
+3748:
+  %3749 = phi i64 [ %3454, %3745 ], [ %3433, %3432 ]
+  br label %3423
+3750:
+  store i32 -1, ptr %3741, align 4
+  %3751 = load i64, ptr %61, align 8
+  %3752 = load i64, ptr %59, align 8
+  %3753 = lshr i64 %3463, %3752
+  %3754 = shl nuw nsw i64 %3753, 6
+  %3755 = add i64 %3751, 16
+  %3756 = add i64 %3755, %3754
+  %3757 = inttoptr i64 %3756 to ptr
+  %3758 = atomicrmw add ptr %3757, i64 1 acq_rel, align 8
+  br label %3775
+3759:
+  %3760 = load i64, ptr %47, align 8
+  %3761 = add nsw i64 %3454, 8
+  %3762 = sub i64 %3761, %3760
+  %3763 = load i64, ptr %48, align 8
+  %3764 = shl i64 64, %3763
+  %3765 = add nsw i64 %3764, -1
+  %3766 = and i64 %3765, %3762
+  %3767 = add nsw i64 %3766, %3760
+  %3768 = inttoptr i64 %3767 to ptr
+  %3769 = load atomic i64, ptr %3768 acquire, align 8
+  %3770 = load i64, ptr %47, align 8
+  %3771 = sub nsw i64 %3767, %3770
+  %3772 = lshr i64 %3771, 3
+  %3773 = trunc i64 %3772 to i32
+  store i32 %3773, ptr %3422, align 4
+  %3774 = icmp eq i64 %3769, 0
+  br i1 %3774, label %3432, label %3451
 3775:
-  %3776 = load i64, ptr %60, align 8
-  %3777 = load i64, ptr %58, align 8
-  %3778 = ashr i64 %3379, %3777
-  %3779 = shl nsw i64 %3778, 6
-  %3780 = add i64 %3776, 8
-  %3781 = add i64 %3780, %3779
-  %3782 = inttoptr i64 %3781 to ptr
-  store i64 %2198, ptr %3782, align 8
-  br label %3783
-3783:
-  %3784 = phi i64 [ -1, %3775 ], [ %3772, %3771 ], [ %3379, %3631 ], [ %3379, %3569 ], [ %3379, %3572 ], [ %3379, %3736 ]
-  %3785 = icmp eq i64 %3357, 0
-  br i1 %3785, label %3786, label %3351
-3786:
-  %3787 = phi i64 [ %3340, %3349 ], [ %3340, %3339 ], [ %3784, %3783 ]
-  %3788 = icmp sgt i64 %3341, 1
-  br i1 %3788, label %3339, label %3789
-3789:
-  %3790 = phi i64 [ %2836, %3792 ], [ %2836, %3338 ], [ %3787, %3786 ]
-  %3791 = icmp sgt i64 %3790, -1
-  br i1 %3791, label %4358, label %4369
-3792:
-  %3793 = urem i64 %2837, 60
-  %3794 = icmp ne i64 %3793, 0
-  %3795 = udiv i64 %2837, 60
-  %3796 = zext i1 %3794 to i64
-  %3797 = add nuw nsw i64 %3795, %3796
-  %3798 = icmp eq i64 %3797, 0
-  br i1 %3798, label %3789, label %3799
-3799:
-  %3800 = add nsw i64 %2198, -1
-  br label %3339
-3801:
-  %3802 = phi i64 [ %3839, %3801 ], [ 0, %3339 ]
-  %3803 = phi i64 [ %3805, %3801 ], [ %3347, %3339 ]
-  %3804 = phi i64 [ %3806, %3801 ], [ %3342, %3339 ]
-  %3805 = add nsw i64 %3803, -1
-  %3806 = add i64 %3804, 1
-  %3807 = shl i64 %3804, 3
-  %3808 = add i64 %3807, %2195
-  %3809 = inttoptr i64 %3808 to ptr
-  %3810 = load i64, ptr %3809, align 8
-  %3811 = and i64 %3810, -2
-  %3812 = shl i64 %3804, 2
-  %3813 = add i64 %3812, %2194
-  %3814 = inttoptr i64 %3813 to ptr
-  %3815 = load i32, ptr %3814, align 4
-  %3816 = shl i64 %3810, 3
-  %3817 = and i64 %3816, 8
-  %3818 = sub nsw i64 %3811, %3817
-  %3819 = inttoptr i64 %3818 to ptr
-  %3820 = load i32, ptr %3819, align 4
-  %3821 = icmp ult i32 %3815, %3820
-  %3822 = and i64 %3810, 1
-  %3823 = select i1 %3821, i64 %3822, i64 0
-  %3824 = icmp eq i64 %3811, %2192
-  %3825 = shl nsw i64 %3804, 4
-  %3826 = add nsw i64 %3825, %2193
-  %3827 = inttoptr i64 %3811 to ptr
-  %3828 = load <2 x i64>, ptr %3827, align 8
-  %3829 = inttoptr i64 %3826 to ptr
-  %3830 = load <2 x i64>, ptr %3829, align 8
-  %3831 = icmp ne <2 x i64> %3828, %3830
-  %3832 = bitcast <2 x i1> %3831 to i2
-  %3833 = icmp ne i2 %3832, 0
-  %3834 = or i1 %3824, %3833
-  %3835 = zext i1 %3834 to i64
-  %3836 = or i64 %3823, %3835
-  %3837 = sub nsw i64 %3804, %3342
-  %3838 = shl nuw i64 %3836, %3837
-  %3839 = or i64 %3838, %3802
-  %3840 = icmp samesign ugt i64 %3803, 1
-  br i1 %3840, label %3801, label %3349
-3841:
-  br i1 %2838, label %4297, label %4300
-3842:
-  %3843 = phi i64 [ %2836, %4307 ], [ %4295, %4294 ]
-  %3844 = phi i64 [ %4305, %4307 ], [ %3846, %4294 ]
-  %3845 = phi i64 [ 0, %4307 ], [ %3847, %4294 ]
-  %3846 = add nsw i64 %3844, -1
-  %3847 = add i64 %3845, 60
-  %3848 = load i64, ptr %40, align 8
-  %3849 = tail call i64 @llvm.smin.i64(i64 %3848, i64 %3847)
-  %3850 = sub i64 %3849, %3845
-  %3851 = icmp slt i64 %3850, 1
-  br i1 %3851, label %4294, label %4309
-3852:
-  %3853 = icmp eq i64 %4356, 0
-  br i1 %3853, label %4294, label %3854
-3854:
-  %3855 = phi i64 [ %3860, %4291 ], [ %4356, %3852 ]
-  %3856 = phi i64 [ %4292, %4291 ], [ %3843, %3852 ]
-  %3857 = tail call i64 @llvm.cttz.i64(i64 %3855, i1 true)
-  %3858 = add nsw i64 %3857, %3845
-  %3859 = add nsw i64 %3855, -1
-  %3860 = and i64 %3859, %3855
-  %3861 = icmp slt i64 %3856, 0
-  br i1 %3861, label %3866, label %3862
-3862:
-  %3863 = shl i64 %3858, 2
-  %3864 = add i64 %3863, %2194
-  %3865 = inttoptr i64 %3864 to ptr
-  br label %3880
+  %3776 = add nsw i64 %3383, 1
+  %3777 = and i64 %3776, %3804
+  %3778 = icmp eq i64 %3777, 0
+  br i1 %3778, label %3779, label %3787
+3779:
+  %3780 = load i64, ptr %61, align 8
+  %3781 = load i64, ptr %59, align 8
+  %3782 = ashr i64 %3383, %3781
+  %3783 = shl nsw i64 %3782, 6
+  %3784 = add i64 %3780, 8
+  %3785 = add i64 %3784, %3783
+  %3786 = inttoptr i64 %3785 to ptr
+  store i64 %2202, ptr %3786, align 8
+  br label %3787
+3787:
+  %3788 = phi i64 [ -1, %3779 ], [ %3776, %3775 ], [ %3383, %3635 ], [ %3383, %3573 ], [ %3383, %3576 ], [ %3383, %3740 ]
+  %3789 = icmp eq i64 %3361, 0
+  br i1 %3789, label %3790, label %3355
+3790:
+  %3791 = phi i64 [ %3344, %3353 ], [ %3344, %3343 ], [ %3788, %3787 ]
+  %3792 = icmp sgt i64 %3345, 1
+  br i1 %3792, label %3343, label %3793
+3793:
+  %3794 = phi i64 [ %2840, %3796 ], [ %2840, %3342 ], [ %3791, %3790 ]
+  %3795 = icmp sgt i64 %3794, -1
+  br i1 %3795, label %4362, label %4373
+3796:
+  %3797 = urem i64 %2841, 60
+  %3798 = icmp ne i64 %3797, 0
+  %3799 = udiv i64 %2841, 60
+  %3800 = zext i1 %3798 to i64
+  %3801 = add nuw nsw i64 %3799, %3800
+  %3802 = icmp eq i64 %3801, 0
+  br i1 %3802, label %3793, label %3803
+3803:
+  %3804 = add nsw i64 %2202, -1
+  br label %3343
+3805:
+  %3806 = phi i64 [ %3843, %3805 ], [ 0, %3343 ]
+  %3807 = phi i64 [ %3809, %3805 ], [ %3351, %3343 ]
+  %3808 = phi i64 [ %3810, %3805 ], [ %3346, %3343 ]
+  %3809 = add nsw i64 %3807, -1
+  %3810 = add i64 %3808, 1
+  %3811 = shl i64 %3808, 3
+  %3812 = add i64 %3811, %2199
+  %3813 = inttoptr i64 %3812 to ptr
+  %3814 = load i64, ptr %3813, align 8
+  %3815 = and i64 %3814, -2
+  %3816 = shl i64 %3808, 2
+  %3817 = add i64 %3816, %2198
+  %3818 = inttoptr i64 %3817 to ptr
+  %3819 = load i32, ptr %3818, align 4
+  %3820 = shl i64 %3814, 3
+  %3821 = and i64 %3820, 8
+  %3822 = sub nsw i64 %3815, %3821
+  %3823 = inttoptr i64 %3822 to ptr
+  %3824 = load i32, ptr %3823, align 4
+  %3825 = icmp ult i32 %3819, %3824
+  %3826 = and i64 %3814, 1
+  %3827 = select i1 %3825, i64 %3826, i64 0
+  %3828 = icmp eq i64 %3815, %2196
+  %3829 = shl nsw i64 %3808, 4
+  %3830 = add nsw i64 %3829, %2197
+  %3831 = inttoptr i64 %3815 to ptr
+  %3832 = load <2 x i64>, ptr %3831, align 8
+  %3833 = inttoptr i64 %3830 to ptr
+  %3834 = load <2 x i64>, ptr %3833, align 8
+  %3835 = icmp ne <2 x i64> %3832, %3834
+  %3836 = bitcast <2 x i1> %3835 to i2
+  %3837 = icmp ne i2 %3836, 0
+  %3838 = or i1 %3828, %3837
+  %3839 = zext i1 %3838 to i64
+  %3840 = or i64 %3827, %3839
+  %3841 = sub nsw i64 %3808, %3346
+  %3842 = shl nuw i64 %3840, %3841
+  %3843 = or i64 %3842, %3806
+  %3844 = icmp samesign ugt i64 %3807, 1
+  br i1 %3844, label %3805, label %3353
+3845:
+  br i1 %2842, label %4301, label %4304
+3846:
+  %3847 = phi i64 [ %2840, %4311 ], [ %4299, %4298 ]
+  %3848 = phi i64 [ %4309, %4311 ], [ %3850, %4298 ]
+  %3849 = phi i64 [ 0, %4311 ], [ %3851, %4298 ]
+  %3850 = add nsw i64 %3848, -1
+  %3851 = add i64 %3849, 60
+  %3852 = load i64, ptr %40, align 8
+  %3853 = tail call i64 @llvm.smin.i64(i64 %3852, i64 %3851)
+  %3854 = sub i64 %3853, %3849
+  %3855 = icmp slt i64 %3854, 1
+  br i1 %3855, label %4298, label %4313
+3856:
+  %3857 = icmp eq i64 %4360, 0
+  br i1 %3857, label %4298, label %3858
+3858:
+  %3859 = phi i64 [ %3864, %4295 ], [ %4360, %3856 ]
+  %3860 = phi i64 [ %4296, %4295 ], [ %3847, %3856 ]
+  %3861 = tail call i64 @llvm.cttz.i64(i64 %3859, i1 true)
+  %3862 = add nsw i64 %3861, %3849
+  %3863 = add nsw i64 %3859, -1
+  %3864 = and i64 %3863, %3859
+  %3865 = icmp slt i64 %3860, 0
+  br i1 %3865, label %3870, label %3866
 3866:
-  %3867 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3868 = shl i64 %3867, %2197
-  %3869 = load i64, ptr %60, align 8
-  %3870 = load i64, ptr %58, align 8
-  %3871 = ashr i64 %3868, %3870
-  %3872 = shl nsw i64 %3871, 6
-  %3873 = add nsw i64 %3872, %3869
-  %3874 = shl i64 %3858, 2
-  %3875 = add i64 %3874, %2194
-  %3876 = inttoptr i64 %3875 to ptr
-  %3877 = load i32, ptr %3876, align 4
-  %3878 = zext i32 %3877 to i64
-  %3879 = inttoptr i64 %3873 to ptr
-  store i64 %3878, ptr %3879, align 8
-  br label %3880
-3880:
-  %3881 = phi ptr [ %3865, %3862 ], [ %3876, %3866 ]
-  %3882 = phi i64 [ %3856, %3862 ], [ %3868, %3866 ]
-  %3883 = load i64, ptr %43, align 8
-  %3884 = shl i64 %3858, 3
-  %3885 = add i64 %3883, %3884
-  %3886 = inttoptr i64 %3885 to ptr
-  %3887 = load i64, ptr %3886, align 8
-  %3888 = and i64 %3887, -4294967296
-  %3889 = shl nsw i64 %3882, 5
-  %3890 = add nsw i64 %3889, %2196
-  %3891 = load i64, ptr %50, align 8
-  %3892 = add i64 %3891, %3884
-  %3893 = inttoptr i64 %3892 to ptr
-  %3894 = load i64, ptr %3893, align 8
-  %3895 = add nsw i64 %3890, 512
-  %3896 = inttoptr i64 %3895 to ptr
-  tail call void @llvm.prefetch.p0(ptr %3896, i32 0, i32 3, i32 1)
-  %3897 = load i64, ptr %46, align 8
-  %3898 = sub nsw i64 %3894, %3897
-  %3899 = shl i64 %3898, 29
-  %3900 = and i64 %3899, -4294967296
-  %3901 = load i32, ptr %3881, align 4
-  %3902 = zext i32 %3901 to i64
-  %3903 = or disjoint i64 %3900, %3902
-  %3904 = inttoptr i64 %3890 to ptr
-  store i64 %3903, ptr %3904, align 8
-  %3905 = mul nsw i64 %3858, 24
-  %3906 = add nsw i64 %3905, %2193
-  %3907 = add nsw i64 %3890, 8
-  %3908 = inttoptr i64 %3906 to ptr
-  %3909 = load <2 x i64>, ptr %3908, align 8
-  %3910 = inttoptr i64 %3907 to ptr
-  store <2 x i64> %3909, ptr %3910, align 8
-  %3911 = add i64 %3906, 16
-  %3912 = inttoptr i64 %3911 to ptr
-  %3913 = load i64, ptr %3912, align 8
-  %3914 = add i64 %3890, 24
-  %3915 = inttoptr i64 %3914 to ptr
-  store i64 %3913, ptr %3915, align 8
-  %3916 = add nsw i64 %3882, 4026531841
-  %3917 = or i64 %3888, %3916
-  %3918 = inttoptr i64 %3894 to ptr
-  %3919 = load atomic i64, ptr %3918 acquire, align 8
-  %3920 = icmp eq i64 %3919, 0
-  br i1 %3920, label %3921, label %3924
-3921:
-  %3922 = cmpxchg ptr %3918, i64 0, i64 %3917 acq_rel acquire, align 8
-  %3923 = extractvalue { i64, i1 } %3922, 1
-  br i1 %3923, label %4279, label %3924
-3924:
-  %3925 = add i64 %3890, 4
-  %3926 = inttoptr i64 %3925 to ptr
-  br label %3927
-3927:
-  %3928 = phi i64 [ %3894, %3924 ], [ %4253, %4252 ]
-  %3929 = inttoptr i64 %3928 to ptr
-  %3930 = load atomic i64, ptr %3929 acquire, align 8
-  %3931 = load i64, ptr %46, align 8
-  %3932 = sub nsw i64 %3928, %3931
-  %3933 = lshr i64 %3932, 3
-  %3934 = trunc i64 %3933 to i32
-  store i32 %3934, ptr %3926, align 4
-  %3935 = icmp eq i64 %3930, 0
-  br i1 %3935, label %3936, label %3955
-3936:
-  %3937 = phi i64 [ %3928, %3927 ], [ %4271, %4263 ]
-  %3938 = phi ptr [ %3929, %3927 ], [ %4272, %4263 ]
-  %3939 = cmpxchg ptr %3938, i64 0, i64 %3917 acq_rel acquire, align 8
-  %3940 = extractvalue { i64, i1 } %3939, 1
-  br i1 %3940, label %3941, label %4252
-3941:
-  %3942 = load i64, ptr %46, align 8
-  %3943 = load i64, ptr %47, align 8
-  %3944 = sub nsw i64 64, %3943
-  %3945 = lshr i64 %3917, %3944
-  %3946 = shl i64 %3945, 6
-  %3947 = add i64 %3942, %3946
-  %3948 = sub i64 %3937, %3947
-  %3949 = shl i64 64, %3943
-  %3950 = add nsw i64 %3949, -1
-  %3951 = and i64 %3948, %3950
-  %3952 = ashr i64 %3951, 6
-  %3953 = load i64, ptr %61, align 8
-  %3954 = tail call i64 @llvm.smax.i64(i64 %3952, i64 %3953)
-  store i64 %3954, ptr %61, align 8
-  br label %4279
-3955:
-  %3956 = phi i64 [ %4273, %4263 ], [ %3930, %3927 ]
-  %3957 = phi ptr [ %4272, %4263 ], [ %3929, %3927 ]
-  %3958 = phi i64 [ %4271, %4263 ], [ %3928, %3927 ]
-  %3959 = and i64 %3956, 4294967295
-  %3960 = xor i64 %3956, %3917
-  %3961 = icmp ult i64 %3960, 4294967296
-  br i1 %3961, label %3962, label %4263
-3962:
-  %3963 = load i64, ptr %54, align 8
-  %3964 = load i64, ptr %1, align 8
-  %3965 = shl i64 %3964, 3
-  %3966 = add i64 %3965, 8
-  %3967 = add nsw i64 %3959, -4026531841
-  %3968 = mul nsw i64 %3966, %3967
-  %3969 = add nsw i64 %3968, %3963
-  %3970 = icmp samesign ult i64 %3959, 4026531841
-  br i1 %3970, label %3971, label %4141
-3971:
-  %3972 = add nsw i64 %3959, -1
-  %3973 = load i64, ptr %51, align 8
-  %3974 = icmp sgt i64 %3959, %3973
-  br i1 %3974, label %3975, label %4080
+  %3867 = shl i64 %3862, 2
+  %3868 = add i64 %3867, %2198
+  %3869 = inttoptr i64 %3868 to ptr
+  br label %3884
+3870:
+  %3871 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3872 = shl i64 %3871, %2201
+  %3873 = load i64, ptr %61, align 8
+  %3874 = load i64, ptr %59, align 8
+  %3875 = ashr i64 %3872, %3874
+  %3876 = shl nsw i64 %3875, 6
+  %3877 = add nsw i64 %3876, %3873
+  %3878 = shl i64 %3862, 2
+  %3879 = add i64 %3878, %2198
+  %3880 = inttoptr i64 %3879 to ptr
+  %3881 = load i32, ptr %3880, align 4
+  %3882 = zext i32 %3881 to i64
+  %3883 = inttoptr i64 %3877 to ptr
+  store i64 %3882, ptr %3883, align 8
+  br label %3884
+3884:
+  %3885 = phi ptr [ %3869, %3866 ], [ %3880, %3870 ]
+  %3886 = phi i64 [ %3860, %3866 ], [ %3872, %3870 ]
+  %3887 = load i64, ptr %44, align 8
+  %3888 = shl i64 %3862, 3
+  %3889 = add i64 %3887, %3888
+  %3890 = inttoptr i64 %3889 to ptr
+  %3891 = load i64, ptr %3890, align 8
+  %3892 = and i64 %3891, -4294967296
+  %3893 = shl nsw i64 %3886, 5
+  %3894 = add nsw i64 %3893, %2200
+  %3895 = load i64, ptr %51, align 8
+  %3896 = add i64 %3895, %3888
+  %3897 = inttoptr i64 %3896 to ptr
+  %3898 = load i64, ptr %3897, align 8
+  %3899 = add nsw i64 %3894, 512
+  %3900 = inttoptr i64 %3899 to ptr
+  tail call void @llvm.prefetch.p0(ptr %3900, i32 0, i32 3, i32 1)
+  %3901 = load i64, ptr %47, align 8
+  %3902 = sub nsw i64 %3898, %3901
+  %3903 = shl i64 %3902, 29
+  %3904 = and i64 %3903, -4294967296
+  %3905 = load i32, ptr %3885, align 4
+  %3906 = zext i32 %3905 to i64
+  %3907 = or disjoint i64 %3904, %3906
+  %3908 = inttoptr i64 %3894 to ptr
+  store i64 %3907, ptr %3908, align 8
+  %3909 = mul nsw i64 %3862, 24
+  %3910 = add nsw i64 %3909, %2197
+  %3911 = add nsw i64 %3894, 8
+  %3912 = inttoptr i64 %3910 to ptr
+  %3913 = load <2 x i64>, ptr %3912, align 8
+  %3914 = inttoptr i64 %3911 to ptr
+  store <2 x i64> %3913, ptr %3914, align 8
+  %3915 = add i64 %3910, 16
+  %3916 = inttoptr i64 %3915 to ptr
+  %3917 = load i64, ptr %3916, align 8
+  %3918 = add i64 %3894, 24
+  %3919 = inttoptr i64 %3918 to ptr
+  store i64 %3917, ptr %3919, align 8
+  %3920 = add nsw i64 %3886, 4026531841
+  %3921 = or i64 %3892, %3920
+  %3922 = inttoptr i64 %3898 to ptr
+  %3923 = load atomic i64, ptr %3922 acquire, align 8
+  %3924 = icmp eq i64 %3923, 0
+  br i1 %3924, label %3925, label %3928
+3925:
+  %3926 = cmpxchg ptr %3922, i64 0, i64 %3921 acq_rel acquire, align 8
+  %3927 = extractvalue { i64, i1 } %3926, 1
+  br i1 %3927, label %4283, label %3928
+3928:
+  %3929 = add i64 %3894, 4
+  %3930 = inttoptr i64 %3929 to ptr
+  br label %3931
+3931:
+  %3932 = phi i64 [ %3898, %3928 ], [ %4257, %4256 ]
+  %3933 = inttoptr i64 %3932 to ptr
+  %3934 = load atomic i64, ptr %3933 acquire, align 8
+  %3935 = load i64, ptr %47, align 8
+  %3936 = sub nsw i64 %3932, %3935
+  %3937 = lshr i64 %3936, 3
+  %3938 = trunc i64 %3937 to i32
+  store i32 %3938, ptr %3930, align 4
+  %3939 = icmp eq i64 %3934, 0
+  br i1 %3939, label %3940, label %3959
+3940:
+  %3941 = phi i64 [ %3932, %3931 ], [ %4275, %4267 ]
+  %3942 = phi ptr [ %3933, %3931 ], [ %4276, %4267 ]
+  %3943 = cmpxchg ptr %3942, i64 0, i64 %3921 acq_rel acquire, align 8
+  %3944 = extractvalue { i64, i1 } %3943, 1
+  br i1 %3944, label %3945, label %4256
+3945:
+  %3946 = load i64, ptr %47, align 8
+  %3947 = load i64, ptr %48, align 8
+  %3948 = sub nsw i64 64, %3947
+  %3949 = lshr i64 %3921, %3948
+  %3950 = shl i64 %3949, 6
+  %3951 = add i64 %3946, %3950
+  %3952 = sub i64 %3941, %3951
+  %3953 = shl i64 64, %3947
+  %3954 = add nsw i64 %3953, -1
+  %3955 = and i64 %3952, %3954
+  %3956 = ashr i64 %3955, 6
+  %3957 = load i64, ptr %62, align 8
+  %3958 = tail call i64 @llvm.smax.i64(i64 %3956, i64 %3957)
+  store i64 %3958, ptr %62, align 8
+  br label %4283
+3959:
+  %3960 = phi i64 [ %4277, %4267 ], [ %3934, %3931 ]
+  %3961 = phi ptr [ %4276, %4267 ], [ %3933, %3931 ]
+  %3962 = phi i64 [ %4275, %4267 ], [ %3932, %3931 ]
+  %3963 = and i64 %3960, 4294967295
+  %3964 = xor i64 %3960, %3921
+  %3965 = icmp ult i64 %3964, 4294967296
+  br i1 %3965, label %3966, label %4267
+3966:
+  %3967 = load i64, ptr %55, align 8
+  %3968 = load i64, ptr %1, align 8
+  %3969 = shl i64 %3968, 3
+  %3970 = add i64 %3969, 8
+  %3971 = add nsw i64 %3963, -4026531841
+  %3972 = mul nsw i64 %3970, %3971
+  %3973 = add nsw i64 %3972, %3967
+  %3974 = icmp samesign ult i64 %3963, 4026531841
+  br i1 %3974, label %3975, label %4145
 3975:
-  %3976 = load i64, ptr %29, align 8
-  %3977 = mul nsw i64 %3965, %3972
-  %3978 = add nsw i64 %3976, %3977
-  %3979 = load i64, ptr %41, align 8
-  %3980 = icmp sgt i64 %3979, 3
-  br i1 %3980, label %3981, label %4052
-3981:
-  %3982 = tail call i64 @llvm.usub.sat.i64(i64 %3979, i64 12)
-  %3983 = icmp samesign ult i64 %3979, 13
-  br i1 %3983, label %4017, label %3984
-3984:
-  %3985 = phi i64 [ %4015, %3984 ], [ 0, %3981 ]
-  %3986 = phi i64 [ %4014, %3984 ], [ 0, %3981 ]
-  %3987 = shl nsw i64 %3985, 3
-  %3988 = add nsw i64 %3987, %3978
-  %3989 = add nsw i64 %3987, %3907
-  %3990 = inttoptr i64 %3988 to ptr
-  %3991 = load <4 x i64>, ptr %3990, align 8
-  %3992 = add i64 %3988, 32
-  %3993 = inttoptr i64 %3992 to ptr
-  %3994 = load <4 x i64>, ptr %3993, align 8
-  %3995 = add i64 %3988, 64
-  %3996 = inttoptr i64 %3995 to ptr
-  %3997 = load <4 x i64>, ptr %3996, align 8
-  %3998 = inttoptr i64 %3989 to ptr
-  %3999 = load <4 x i64>, ptr %3998, align 8
-  %4000 = add i64 %3989, 32
-  %4001 = inttoptr i64 %4000 to ptr
-  %4002 = load <4 x i64>, ptr %4001, align 8
-  %4003 = add i64 %3989, 64
-  %4004 = inttoptr i64 %4003 to ptr
-  %4005 = load <4 x i64>, ptr %4004, align 8
-  %4006 = icmp ne <4 x i64> %3991, %3999
-  %4007 = icmp ne <4 x i64> %3994, %4002
-  %4008 = or <4 x i1> %4006, %4007
-  %4009 = icmp ne <4 x i64> %3997, %4005
-  %4010 = or <4 x i1> %4008, %4009
-  %4011 = bitcast <4 x i1> %4010 to i4
-  %4012 = icmp ne i4 %4011, 0
-  %4013 = zext i1 %4012 to i64
-  %4014 = or i64 %3986, %4013
-  %4015 = add nuw nsw i64 %3985, 12
-  %4016 = icmp slt i64 %4015, %3982
-  br i1 %4016, label %3984, label %4017
-4017:
-  %4018 = phi i64 [ 0, %3981 ], [ %4014, %3984 ]
-  %4019 = shl nsw i64 %3982, 3
-  %4020 = add nsw i64 %4019, %3978
-  %4021 = add nsw i64 %4019, %3907
-  %4022 = sub nsw i64 %3979, %3982
-  %4023 = add nsw i64 %4022, -4
-  %4024 = inttoptr i64 %4020 to ptr
-  %4025 = load <4 x i64>, ptr %4024, align 8
-  %4026 = shl i64 %4023, 2
-  %4027 = and i64 %4026, -8
-  %4028 = add i64 %4027, %4020
-  %4029 = inttoptr i64 %4028 to ptr
-  %4030 = load <4 x i64>, ptr %4029, align 8
-  %4031 = shl i64 %4023, 3
-  %4032 = add i64 %4031, %4020
+  %3976 = add nsw i64 %3963, -1
+  %3977 = load i64, ptr %52, align 8
+  %3978 = icmp sgt i64 %3963, %3977
+  br i1 %3978, label %3979, label %4084
+3979:
+  %3980 = load i64, ptr %29, align 8
+  %3981 = mul nsw i64 %3969, %3976
+  %3982 = add nsw i64 %3980, %3981
+  %3983 = load i64, ptr %41, align 8
+  %3984 = icmp sgt i64 %3983, 3
+  br i1 %3984, label %3985, label %4056
+3985:
+  %3986 = tail call i64 @llvm.usub.sat.i64(i64 %3983, i64 12)
+  %3987 = icmp samesign ult i64 %3983, 13
+  br i1 %3987, label %4021, label %3988
+3988:
+  %3989 = phi i64 [ %4019, %3988 ], [ 0, %3985 ]
+  %3990 = phi i64 [ %4018, %3988 ], [ 0, %3985 ]
+  %3991 = shl nsw i64 %3989, 3
+  %3992 = add nsw i64 %3991, %3982
+  %3993 = add nsw i64 %3991, %3911
+  %3994 = inttoptr i64 %3992 to ptr
+  %3995 = load <4 x i64>, ptr %3994, align 8
+  %3996 = add i64 %3992, 32
+  %3997 = inttoptr i64 %3996 to ptr
+  %3998 = load <4 x i64>, ptr %3997, align 8
+  %3999 = add i64 %3992, 64
+  %4000 = inttoptr i64 %3999 to ptr
+  %4001 = load <4 x i64>, ptr %4000, align 8
+  %4002 = inttoptr i64 %3993 to ptr
+  %4003 = load <4 x i64>, ptr %4002, align 8
+  %4004 = add i64 %3993, 32
+  %4005 = inttoptr i64 %4004 to ptr
+  %4006 = load <4 x i64>, ptr %4005, align 8
+  %4007 = add i64 %3993, 64
+  %4008 = inttoptr i64 %4007 to ptr
+  %4009 = load <4 x i64>, ptr %4008, align 8
+  %4010 = icmp ne <4 x i64> %3995, %4003
+  %4011 = icmp ne <4 x i64> %3998, %4006
+  %4012 = or <4 x i1> %4010, %4011
+  %4013 = icmp ne <4 x i64> %4001, %4009
+  %4014 = or <4 x i1> %4012, %4013
+  %4015 = bitcast <4 x i1> %4014 to i4
+  %4016 = icmp ne i4 %4015, 0
+  %4017 = zext i1 %4016 to i64
+  %4018 = or i64 %3990, %4017
+  %4019 = add nuw nsw i64 %3989, 12
+  %4020 = icmp slt i64 %4019, %3986
+  br i1 %4020, label %3988, label %4021
+4021:
+  %4022 = phi i64 [ 0, %3985 ], [ %4018, %3988 ]
+  %4023 = shl nsw i64 %3986, 3
+  %4024 = add nsw i64 %4023, %3982
+  %4025 = add nsw i64 %4023, %3911
+  %4026 = sub nsw i64 %3983, %3986
+  %4027 = add nsw i64 %4026, -4
+  %4028 = inttoptr i64 %4024 to ptr
+  %4029 = load <4 x i64>, ptr %4028, align 8
+  %4030 = shl i64 %4027, 2
+  %4031 = and i64 %4030, -8
+  %4032 = add i64 %4031, %4024
   %4033 = inttoptr i64 %4032 to ptr
   %4034 = load <4 x i64>, ptr %4033, align 8
-  %4035 = inttoptr i64 %4021 to ptr
-  %4036 = load <4 x i64>, ptr %4035, align 8
-  %4037 = add i64 %4027, %4021
-  %4038 = inttoptr i64 %4037 to ptr
-  %4039 = load <4 x i64>, ptr %4038, align 8
-  %4040 = add i64 %4031, %4021
-  %4041 = inttoptr i64 %4040 to ptr
-  %4042 = load <4 x i64>, ptr %4041, align 8
-  %4043 = icmp ne <4 x i64> %4025, %4036
-  %4044 = icmp ne <4 x i64> %4030, %4039
-  %4045 = or <4 x i1> %4043, %4044
-  %4046 = icmp ne <4 x i64> %4034, %4042
-  %4047 = or <4 x i1> %4045, %4046
-  %4048 = bitcast <4 x i1> %4047 to i4
-  %4049 = icmp ne i4 %4048, 0
-  %4050 = zext i1 %4049 to i64
-  %4051 = or i64 %4018, %4050
-  br label %4077
-4052:
-  %4053 = and i64 %3979, 2
-  %4054 = icmp eq i64 %4053, 0
-  br i1 %4054, label %4062, label %4055
-4055:
-  %4056 = inttoptr i64 %3978 to ptr
-  %4057 = load <2 x i64>, ptr %4056, align 8
-  %4058 = load <2 x i64>, ptr %3910, align 8
-  %4059 = icmp ne <2 x i64> %4057, %4058
-  %4060 = bitcast <2 x i1> %4059 to i2
-  %4061 = zext i2 %4060 to i64
-  br label %4062
-4062:
-  %4063 = phi i64 [ 16, %4055 ], [ 0, %4052 ]
-  %4064 = phi i64 [ %4061, %4055 ], [ 0, %4052 ]
-  %4065 = and i64 %3979, 1
-  %4066 = icmp eq i64 %4065, 0
-  br i1 %4066, label %4077, label %4067
-4067:
-  %4068 = add i64 %4063, %3978
-  %4069 = inttoptr i64 %4068 to ptr
-  %4070 = load i64, ptr %4069, align 8
-  %4071 = add i64 %4063, %3907
-  %4072 = inttoptr i64 %4071 to ptr
-  %4073 = load i64, ptr %4072, align 8
-  %4074 = icmp ne i64 %4070, %4073
-  %4075 = zext i1 %4074 to i64
-  %4076 = or i64 %4064, %4075
-  br label %4077
-4077:
-  %4078 = phi i64 [ %4051, %4017 ], [ %4076, %4067 ], [ %4064, %4062 ]
-  %4079 = icmp eq i64 %4078, 0
-  br i1 %4079, label %4291, label %4263
-4080:
-  %4081 = load i64, ptr %56, align 8
-  %4082 = add nsw i64 %4081, 1
-  store i64 %4082, ptr %56, align 8
-  %4083 = load i64, ptr %55, align 8
-  %4084 = load i64, ptr %41, align 8
-  %4085 = inttoptr i64 %4083 to ptr
-  %4086 = load i64, ptr %4085, align 8
-  %4087 = ashr i64 %3972, %4086
-  %4088 = shl nsw i64 %4087, 3
-  %4089 = add i64 %4083, 16
-  %4090 = add i64 %4089, %4088
-  %4091 = inttoptr i64 %4090 to ptr
-  %4092 = load i64, ptr %4091, align 8
-  %4093 = add i64 %4092, 8
-  %4094 = inttoptr i64 %4093 to ptr
-  %4095 = load i64, ptr %4094, align 8
-  %4096 = add nsw i64 %4095, %4092
-  %4097 = shl nsw i64 -1, %4086
-  %4098 = xor i64 %4097, -1
-  %4099 = and i64 %3972, %4098
-  %4100 = inttoptr i64 %4092 to ptr
-  %4101 = load i64, ptr %4100, align 8
-  %4102 = mul nsw i64 %4101, %4099
-  %4103 = add nsw i64 %4096, %4102
-  %4104 = icmp slt i64 %4084, 1
-  br i1 %4104, label %4291, label %4105
-4105:
-  %4106 = add i64 %4092, 16
-  br label %4107
-4107:
-  %4108 = phi i64 [ 0, %4105 ], [ %4137, %4107 ]
-  %4109 = phi i64 [ 0, %4105 ], [ %4110, %4107 ]
-  %4110 = add nuw nsw i64 %4109, 1
-  %4111 = shl i64 %4109, 3
-  %4112 = add i64 %4106, %4111
-  %4113 = inttoptr i64 %4112 to ptr
-  %4114 = load i64, ptr %4113, align 8
-  %4115 = and i64 %4114, 15
-  %4116 = lshr i64 %4114, 4
-  %4117 = lshr i64 %4114, 7
-  %4118 = and i64 %4117, 33554431
-  %4119 = add nsw i64 %4103, %4118
-  %4120 = inttoptr i64 %4119 to ptr
-  %4121 = load i64, ptr %4120, align 1
-  %4122 = and i64 %4116, 7
-  %4123 = ashr i64 %4121, %4122
-  %4124 = shl nsw i64 -1, %4115
-  %4125 = xor i64 %4124, -1
-  %4126 = and i64 %4123, %4125
-  %4127 = ashr i64 %4114, 32
-  %4128 = add nsw i64 %4126, %4127
-  %4129 = shl nsw i64 %4128, 3
-  %4130 = add i64 %4129, %4092
-  %4131 = inttoptr i64 %4130 to ptr
-  %4132 = load i64, ptr %4131, align 8
-  %4133 = add i64 %4111, %3907
-  %4134 = inttoptr i64 %4133 to ptr
-  %4135 = load i64, ptr %4134, align 8
-  %4136 = xor i64 %4135, %4132
-  %4137 = or i64 %4136, %4108
-  %4138 = icmp eq i64 %4110, %4084
-  br i1 %4138, label %4139, label %4107
-4139:
-  %4140 = icmp eq i64 %4137, 0
-  br i1 %4140, label %4291, label %4263
-4141:
-  %4142 = add nsw i64 %3969, 8
-  %4143 = load i64, ptr %41, align 8
-  %4144 = icmp sgt i64 %4143, 3
-  br i1 %4144, label %4145, label %4216
+  %4035 = shl i64 %4027, 3
+  %4036 = add i64 %4035, %4024
+  %4037 = inttoptr i64 %4036 to ptr
+  %4038 = load <4 x i64>, ptr %4037, align 8
+  %4039 = inttoptr i64 %4025 to ptr
+  %4040 = load <4 x i64>, ptr %4039, align 8
+  %4041 = add i64 %4031, %4025
+  %4042 = inttoptr i64 %4041 to ptr
+  %4043 = load <4 x i64>, ptr %4042, align 8
+  %4044 = add i64 %4035, %4025
+  %4045 = inttoptr i64 %4044 to ptr
+  %4046 = load <4 x i64>, ptr %4045, align 8
+  %4047 = icmp ne <4 x i64> %4029, %4040
+  %4048 = icmp ne <4 x i64> %4034, %4043
+  %4049 = or <4 x i1> %4047, %4048
+  %4050 = icmp ne <4 x i64> %4038, %4046
+  %4051 = or <4 x i1> %4049, %4050
+  %4052 = bitcast <4 x i1> %4051 to i4
+  %4053 = icmp ne i4 %4052, 0
+  %4054 = zext i1 %4053 to i64
+  %4055 = or i64 %4022, %4054
+  br label %4081
+4056:
+  %4057 = and i64 %3983, 2
+  %4058 = icmp eq i64 %4057, 0
+  br i1 %4058, label %4066, label %4059
+4059:
+  %4060 = inttoptr i64 %3982 to ptr
+  %4061 = load <2 x i64>, ptr %4060, align 8
+  %4062 = load <2 x i64>, ptr %3914, align 8
+  %4063 = icmp ne <2 x i64> %4061, %4062
+  %4064 = bitcast <2 x i1> %4063 to i2
+  %4065 = zext i2 %4064 to i64
+  br label %4066
+4066:
+  %4067 = phi i64 [ 16, %4059 ], [ 0, %4056 ]
+  %4068 = phi i64 [ %4065, %4059 ], [ 0, %4056 ]
+  %4069 = and i64 %3983, 1
+  %4070 = icmp eq i64 %4069, 0
+  br i1 %4070, label %4081, label %4071
+4071:
+  %4072 = add i64 %4067, %3982
+  %4073 = inttoptr i64 %4072 to ptr
+  %4074 = load i64, ptr %4073, align 8
+  %4075 = add i64 %4067, %3911
+  %4076 = inttoptr i64 %4075 to ptr
+  %4077 = load i64, ptr %4076, align 8
+  %4078 = icmp ne i64 %4074, %4077
+  %4079 = zext i1 %4078 to i64
+  %4080 = or i64 %4068, %4079
+  br label %4081
+4081:
+  %4082 = phi i64 [ %4055, %4021 ], [ %4080, %4071 ], [ %4068, %4066 ]
+  %4083 = icmp eq i64 %4082, 0
+  br i1 %4083, label %4295, label %4267
+4084:
+  %4085 = load i64, ptr %57, align 8
+  %4086 = add nsw i64 %4085, 1
+  store i64 %4086, ptr %57, align 8
+  %4087 = load i64, ptr %56, align 8
+  %4088 = load i64, ptr %41, align 8
+  %4089 = inttoptr i64 %4087 to ptr
+  %4090 = load i64, ptr %4089, align 8
+  %4091 = ashr i64 %3976, %4090
+  %4092 = shl nsw i64 %4091, 3
+  %4093 = add i64 %4087, 16
+  %4094 = add i64 %4093, %4092
+  %4095 = inttoptr i64 %4094 to ptr
+  %4096 = load i64, ptr %4095, align 8
+  %4097 = add i64 %4096, 8
+  %4098 = inttoptr i64 %4097 to ptr
+  %4099 = load i64, ptr %4098, align 8
+  %4100 = add nsw i64 %4099, %4096
+  %4101 = shl nsw i64 -1, %4090
+  %4102 = xor i64 %4101, -1
+  %4103 = and i64 %3976, %4102
+  %4104 = inttoptr i64 %4096 to ptr
+  %4105 = load i64, ptr %4104, align 8
+  %4106 = mul nsw i64 %4105, %4103
+  %4107 = add nsw i64 %4100, %4106
+  %4108 = icmp slt i64 %4088, 1
+  br i1 %4108, label %4295, label %4109
+4109:
+  %4110 = add i64 %4096, 16
+  br label %4111
+4111:
+  %4112 = phi i64 [ 0, %4109 ], [ %4141, %4111 ]
+  %4113 = phi i64 [ 0, %4109 ], [ %4114, %4111 ]
+  %4114 = add nuw nsw i64 %4113, 1
+  %4115 = shl i64 %4113, 3
+  %4116 = add i64 %4110, %4115
+  %4117 = inttoptr i64 %4116 to ptr
+  %4118 = load i64, ptr %4117, align 8
+  %4119 = and i64 %4118, 15
+  %4120 = lshr i64 %4118, 4
+  %4121 = lshr i64 %4118, 7
+  %4122 = and i64 %4121, 33554431
+  %4123 = add nsw i64 %4107, %4122
+  %4124 = inttoptr i64 %4123 to ptr
+  %4125 = load i64, ptr %4124, align 1
+  %4126 = and i64 %4120, 7
+  %4127 = ashr i64 %4125, %4126
+  %4128 = shl nsw i64 -1, %4119
+  %4129 = xor i64 %4128, -1
+  %4130 = and i64 %4127, %4129
+  %4131 = ashr i64 %4118, 32
+  %4132 = add nsw i64 %4130, %4131
+  %4133 = shl nsw i64 %4132, 3
+  %4134 = add i64 %4133, %4096
+  %4135 = inttoptr i64 %4134 to ptr
+  %4136 = load i64, ptr %4135, align 8
+  %4137 = add i64 %4115, %3911
+  %4138 = inttoptr i64 %4137 to ptr
+  %4139 = load i64, ptr %4138, align 8
+  %4140 = xor i64 %4139, %4136
+  %4141 = or i64 %4140, %4112
+  %4142 = icmp eq i64 %4114, %4088
+  br i1 %4142, label %4143, label %4111
+4143:
+  %4144 = icmp eq i64 %4141, 0
+  br i1 %4144, label %4295, label %4267
 4145:
-  %4146 = tail call i64 @llvm.usub.sat.i64(i64 %4143, i64 12)
-  %4147 = icmp samesign ult i64 %4143, 13
-  br i1 %4147, label %4181, label %4148
-4148:
-  %4149 = phi i64 [ %4179, %4148 ], [ 0, %4145 ]
-  %4150 = phi i64 [ %4178, %4148 ], [ 0, %4145 ]
-  %4151 = shl nsw i64 %4149, 3
-  %4152 = add nsw i64 %4151, %4142
-  %4153 = add nsw i64 %4151, %3907
-  %4154 = inttoptr i64 %4152 to ptr
-  %4155 = load <4 x i64>, ptr %4154, align 8
-  %4156 = add i64 %4152, 32
-  %4157 = inttoptr i64 %4156 to ptr
-  %4158 = load <4 x i64>, ptr %4157, align 8
-  %4159 = add i64 %4152, 64
-  %4160 = inttoptr i64 %4159 to ptr
-  %4161 = load <4 x i64>, ptr %4160, align 8
-  %4162 = inttoptr i64 %4153 to ptr
-  %4163 = load <4 x i64>, ptr %4162, align 8
-  %4164 = add i64 %4153, 32
-  %4165 = inttoptr i64 %4164 to ptr
-  %4166 = load <4 x i64>, ptr %4165, align 8
-  %4167 = add i64 %4153, 64
-  %4168 = inttoptr i64 %4167 to ptr
-  %4169 = load <4 x i64>, ptr %4168, align 8
-  %4170 = icmp ne <4 x i64> %4155, %4163
-  %4171 = icmp ne <4 x i64> %4158, %4166
-  %4172 = or <4 x i1> %4170, %4171
-  %4173 = icmp ne <4 x i64> %4161, %4169
-  %4174 = or <4 x i1> %4172, %4173
-  %4175 = bitcast <4 x i1> %4174 to i4
-  %4176 = icmp ne i4 %4175, 0
-  %4177 = zext i1 %4176 to i64
-  %4178 = or i64 %4150, %4177
-  %4179 = add nuw nsw i64 %4149, 12
-  %4180 = icmp slt i64 %4179, %4146
-  br i1 %4180, label %4148, label %4181
-4181:
-  %4182 = phi i64 [ 0, %4145 ], [ %4178, %4148 ]
-  %4183 = shl nsw i64 %4146, 3
-  %4184 = add nsw i64 %4183, %4142
-  %4185 = add nsw i64 %4183, %3907
-  %4186 = sub nsw i64 %4143, %4146
-  %4187 = add nsw i64 %4186, -4
-  %4188 = inttoptr i64 %4184 to ptr
-  %4189 = load <4 x i64>, ptr %4188, align 8
-  %4190 = shl i64 %4187, 2
-  %4191 = and i64 %4190, -8
-  %4192 = add i64 %4191, %4184
-  %4193 = inttoptr i64 %4192 to ptr
-  %4194 = load <4 x i64>, ptr %4193, align 8
-  %4195 = shl i64 %4187, 3
-  %4196 = add i64 %4195, %4184
+  %4146 = add nsw i64 %3973, 8
+  %4147 = load i64, ptr %41, align 8
+  %4148 = icmp sgt i64 %4147, 3
+  br i1 %4148, label %4149, label %4220
+4149:
+  %4150 = tail call i64 @llvm.usub.sat.i64(i64 %4147, i64 12)
+  %4151 = icmp samesign ult i64 %4147, 13
+  br i1 %4151, label %4185, label %4152
+4152:
+  %4153 = phi i64 [ %4183, %4152 ], [ 0, %4149 ]
+  %4154 = phi i64 [ %4182, %4152 ], [ 0, %4149 ]
+  %4155 = shl nsw i64 %4153, 3
+  %4156 = add nsw i64 %4155, %4146
+  %4157 = add nsw i64 %4155, %3911
+  %4158 = inttoptr i64 %4156 to ptr
+  %4159 = load <4 x i64>, ptr %4158, align 8
+  %4160 = add i64 %4156, 32
+  %4161 = inttoptr i64 %4160 to ptr
+  %4162 = load <4 x i64>, ptr %4161, align 8
+  %4163 = add i64 %4156, 64
+  %4164 = inttoptr i64 %4163 to ptr
+  %4165 = load <4 x i64>, ptr %4164, align 8
+  %4166 = inttoptr i64 %4157 to ptr
+  %4167 = load <4 x i64>, ptr %4166, align 8
+  %4168 = add i64 %4157, 32
+  %4169 = inttoptr i64 %4168 to ptr
+  %4170 = load <4 x i64>, ptr %4169, align 8
+  %4171 = add i64 %4157, 64
+  %4172 = inttoptr i64 %4171 to ptr
+  %4173 = load <4 x i64>, ptr %4172, align 8
+  %4174 = icmp ne <4 x i64> %4159, %4167
+  %4175 = icmp ne <4 x i64> %4162, %4170
+  %4176 = or <4 x i1> %4174, %4175
+  %4177 = icmp ne <4 x i64> %4165, %4173
+  %4178 = or <4 x i1> %4176, %4177
+  %4179 = bitcast <4 x i1> %4178 to i4
+  %4180 = icmp ne i4 %4179, 0
+  %4181 = zext i1 %4180 to i64
+  %4182 = or i64 %4154, %4181
+  %4183 = add nuw nsw i64 %4153, 12
+  %4184 = icmp slt i64 %4183, %4150
+  br i1 %4184, label %4152, label %4185
+4185:
+  %4186 = phi i64 [ 0, %4149 ], [ %4182, %4152 ]
+  %4187 = shl nsw i64 %4150, 3
+  %4188 = add nsw i64 %4187, %4146
+  %4189 = add nsw i64 %4187, %3911
+  %4190 = sub nsw i64 %4147, %4150
+  %4191 = add nsw i64 %4190, -4
+  %4192 = inttoptr i64 %4188 to ptr
+  %4193 = load <4 x i64>, ptr %4192, align 8
+  %4194 = shl i64 %4191, 2
+  %4195 = and i64 %4194, -8
+  %4196 = add i64 %4195, %4188
   %4197 = inttoptr i64 %4196 to ptr
   %4198 = load <4 x i64>, ptr %4197, align 8
-  %4199 = inttoptr i64 %4185 to ptr
-  %4200 = load <4 x i64>, ptr %4199, align 8
-  %4201 = add i64 %4191, %4185
-  %4202 = inttoptr i64 %4201 to ptr
-  %4203 = load <4 x i64>, ptr %4202, align 8
-  %4204 = add i64 %4195, %4185
-  %4205 = inttoptr i64 %4204 to ptr
-  %4206 = load <4 x i64>, ptr %4205, align 8
-  %4207 = icmp ne <4 x i64> %4189, %4200
-  %4208 = icmp ne <4 x i64> %4194, %4203
-  %4209 = or <4 x i1> %4207, %4208
-  %4210 = icmp ne <4 x i64> %4198, %4206
-  %4211 = or <4 x i1> %4209, %4210
-  %4212 = bitcast <4 x i1> %4211 to i4
-  %4213 = icmp ne i4 %4212, 0
-  %4214 = zext i1 %4213 to i64
-  %4215 = or i64 %4182, %4214
-  br label %4241
-4216:
-  %4217 = and i64 %4143, 2
-  %4218 = icmp eq i64 %4217, 0
-  br i1 %4218, label %4226, label %4219
-4219:
-  %4220 = inttoptr i64 %4142 to ptr
-  %4221 = load <2 x i64>, ptr %4220, align 8
-  %4222 = load <2 x i64>, ptr %3910, align 8
-  %4223 = icmp ne <2 x i64> %4221, %4222
-  %4224 = bitcast <2 x i1> %4223 to i2
-  %4225 = zext i2 %4224 to i64
-  br label %4226
-4226:
-  %4227 = phi i64 [ 16, %4219 ], [ 0, %4216 ]
-  %4228 = phi i64 [ %4225, %4219 ], [ 0, %4216 ]
-  %4229 = and i64 %4143, 1
-  %4230 = icmp eq i64 %4229, 0
-  br i1 %4230, label %4241, label %4231
-4231:
-  %4232 = add i64 %4227, %4142
-  %4233 = inttoptr i64 %4232 to ptr
-  %4234 = load i64, ptr %4233, align 8
-  %4235 = add i64 %4227, %3907
-  %4236 = inttoptr i64 %4235 to ptr
-  %4237 = load i64, ptr %4236, align 8
-  %4238 = icmp ne i64 %4234, %4237
-  %4239 = zext i1 %4238 to i64
-  %4240 = or i64 %4228, %4239
-  br label %4241
-4241:
-  %4242 = phi i64 [ %4215, %4181 ], [ %4240, %4231 ], [ %4228, %4226 ]
-  %4243 = icmp eq i64 %4242, 0
-  br i1 %4243, label %4244, label %4263
-4244:
-  %4245 = inttoptr i64 %3969 to ptr
-  %4246 = load i32, ptr %4245, align 4
-  %4247 = load i32, ptr %3904, align 4
-  %4248 = icmp ugt i32 %4246, %4247
-  br i1 %4248, label %4249, label %4291
-4249:
-  %4250 = cmpxchg ptr %3957, i64 %3956, i64 %3917 acq_rel acquire, align 8
-  %4251 = extractvalue { i64, i1 } %4250, 1
-  br i1 %4251, label %4254, label %4252
-4252:
-  %4253 = phi i64 [ %3958, %4249 ], [ %3937, %3936 ]
-  br label %3927
-4254:
-  store i32 -1, ptr %4245, align 4
-  %4255 = load i64, ptr %60, align 8
-  %4256 = load i64, ptr %58, align 8
-  %4257 = lshr i64 %3967, %4256
-  %4258 = shl nuw nsw i64 %4257, 6
-  %4259 = add i64 %4255, 16
-  %4260 = add i64 %4259, %4258
-  %4261 = inttoptr i64 %4260 to ptr
-  %4262 = atomicrmw add ptr %4261, i64 1 acq_rel, align 8
-  br label %4279
-4263:
-  %4264 = load i64, ptr %46, align 8
-  %4265 = add nsw i64 %3958, 8
-  %4266 = sub i64 %4265, %4264
-  %4267 = load i64, ptr %47, align 8
-  %4268 = shl i64 64, %4267
-  %4269 = add nsw i64 %4268, -1
-  %4270 = and i64 %4269, %4266
-  %4271 = add nsw i64 %4270, %4264
-  %4272 = inttoptr i64 %4271 to ptr
-  %4273 = load atomic i64, ptr %4272 acquire, align 8
-  %4274 = load i64, ptr %46, align 8
-  %4275 = sub nsw i64 %4271, %4274
-  %4276 = lshr i64 %4275, 3
-  %4277 = trunc i64 %4276 to i32
-  store i32 %4277, ptr %3926, align 4
-  %4278 = icmp eq i64 %4273, 0
-  br i1 %4278, label %3936, label %3955
-4279:
-  %4280 = add nsw i64 %3882, 1
-  %4281 = and i64 %4280, %4308
-  %4282 = icmp eq i64 %4281, 0
-  br i1 %4282, label %4283, label %4291
+  %4199 = shl i64 %4191, 3
+  %4200 = add i64 %4199, %4188
+  %4201 = inttoptr i64 %4200 to ptr
+  %4202 = load <4 x i64>, ptr %4201, align 8
+  %4203 = inttoptr i64 %4189 to ptr
+  %4204 = load <4 x i64>, ptr %4203, align 8
+  %4205 = add i64 %4195, %4189
+  %4206 = inttoptr i64 %4205 to ptr
+  %4207 = load <4 x i64>, ptr %4206, align 8
+  %4208 = add i64 %4199, %4189
+  %4209 = inttoptr i64 %4208 to ptr
+  %4210 = load <4 x i64>, ptr %4209, align 8
+  %4211 = icmp ne <4 x i64> %4193, %4204
+  %4212 = icmp ne <4 x i64> %4198, %4207
+  %4213 = or <4 x i1> %4211, %4212
+  %4214 = icmp ne <4 x i64> %4202, %4210
+  %4215 = or <4 x i1> %4213, %4214
+  %4216 = bitcast <4 x i1> %4215 to i4
+  %4217 = icmp ne i4 %4216, 0
+  %4218 = zext i1 %4217 to i64
+  %4219 = or i64 %4186, %4218
+  br label %4245
+4220:
+  %4221 = and i64 %4147, 2
+  %4222 = icmp eq i64 %4221, 0
+  br i1 %4222, label %4230, label %4223
+4223:
+  %4224 = inttoptr i64 %4146 to ptr
+  %4225 = load <2 x i64>, ptr %4224, align 8
+  %4226 = load <2 x i64>, ptr %3914, align 8
+  %4227 = icmp ne <2 x i64> %4225, %4226
+  %4228 = bitcast <2 x i1> %4227 to i2
+  %4229 = zext i2 %4228 to i64
+  br label %4230
+4230:
+  %4231 = phi i64 [ 16, %4223 ], [ 0, %4220 ]
+  %4232 = phi i64 [ %4229, %4223 ], [ 0, %4220 ]
+  %4233 = and i64 %4147, 1
+  %4234 = icmp eq i64 %4233, 0
+  br i1 %4234, label %4245, label %4235
+4235:
+  %4236 = add i64 %4231, %4146
+  %4237 = inttoptr i64 %4236 to ptr
+  %4238 = load i64, ptr %4237, align 8
+  %4239 = add i64 %4231, %3911
+  %4240 = inttoptr i64 %4239 to ptr
+  %4241 = load i64, ptr %4240, align 8
+  %4242 = icmp ne i64 %4238, %4241
+  %4243 = zext i1 %4242 to i64
+  %4244 = or i64 %4232, %4243
+  br label %4245
+4245:
+  %4246 = phi i64 [ %4219, %4185 ], [ %4244, %4235 ], [ %4232, %4230 ]
+  %4247 = icmp eq i64 %4246, 0
+  br i1 %4247, label %4248, label %4267
+4248:
+  %4249 = inttoptr i64 %3973 to ptr
+  %4250 = load i32, ptr %4249, align 4
+  %4251 = load i32, ptr %3908, align 4
+  %4252 = icmp ugt i32 %4250, %4251
+  br i1 %4252, label %4253, label %4295
+4253:
+  %4254 = cmpxchg ptr %3961, i64 %3960, i64 %3921 acq_rel acquire, align 8
+  %4255 = extractvalue { i64, i1 } %4254, 1
+  br i1 %4255, label %4258, label %4256
+4256:
+  %4257 = phi i64 [ %3962, %4253 ], [ %3941, %3940 ]
+  br label %3931
+4258:
+  store i32 -1, ptr %4249, align 4
+  %4259 = load i64, ptr %61, align 8
+  %4260 = load i64, ptr %59, align 8
+  %4261 = lshr i64 %3971, %4260
+  %4262 = shl nuw nsw i64 %4261, 6
+  %4263 = add i64 %4259, 16
+  %4264 = add i64 %4263, %4262
+  %4265 = inttoptr i64 %4264 to ptr
+  %4266 = atomicrmw add ptr %4265, i64 1 acq_rel, align 8
+  br label %4283
+4267:
+  %4268 = load i64, ptr %47, align 8
+  %4269 = add nsw i64 %3962, 8
+  %4270 = sub i64 %4269, %4268
+  %4271 = load i64, ptr %48, align 8
+  %4272 = shl i64 64, %4271
+  %4273 = add nsw i64 %4272, -1
+  %4274 = and i64 %4273, %4270
+  %4275 = add nsw i64 %4274, %4268
+  %4276 = inttoptr i64 %4275 to ptr
+  %4277 = load atomic i64, ptr %4276 acquire, align 8
+  %4278 = load i64, ptr %47, align 8
+  %4279 = sub nsw i64 %4275, %4278
+  %4280 = lshr i64 %4279, 3
+  %4281 = trunc i64 %4280 to i32
+  store i32 %4281, ptr %3930, align 4
+  %4282 = icmp eq i64 %4277, 0
+  br i1 %4282, label %3940, label %3959
 4283:
-  %4284 = load i64, ptr %60, align 8
-  %4285 = load i64, ptr %58, align 8
-  %4286 = ashr i64 %3882, %4285
-  %4287 = shl nsw i64 %4286, 6
-  %4288 = add i64 %4284, 8
-  %4289 = add i64 %4288, %4287
-  %4290 = inttoptr i64 %4289 to ptr
-  store i64 %2198, ptr %4290, align 8
-  br label %4291
-4291:
-  %4292 = phi i64 [ -1, %4283 ], [ %4280, %4279 ], [ %3882, %4139 ], [ %3882, %4077 ], [ %3882, %4080 ], [ %3882, %4244 ]
-  %4293 = icmp eq i64 %3860, 0
-  br i1 %4293, label %4294, label %3854
-4294:
-  %4295 = phi i64 [ %3843, %3852 ], [ %3843, %3842 ], [ %4292, %4291 ]
-  %4296 = icmp sgt i64 %3844, 1
-  br i1 %4296, label %3842, label %4297
-4297:
-  %4298 = phi i64 [ %2836, %4300 ], [ %2836, %3841 ], [ %4295, %4294 ]
-  %4299 = icmp sgt i64 %4298, -1
-  br i1 %4299, label %4358, label %4369
-4300:
-  %4301 = urem i64 %2837, 60
-  %4302 = icmp ne i64 %4301, 0
-  %4303 = udiv i64 %2837, 60
-  %4304 = zext i1 %4302 to i64
-  %4305 = add nuw nsw i64 %4303, %4304
-  %4306 = icmp eq i64 %4305, 0
-  br i1 %4306, label %4297, label %4307
-4307:
-  %4308 = add nsw i64 %2198, -1
-  br label %3842
-4309:
-  %4310 = phi i64 [ %4356, %4309 ], [ 0, %3842 ]
-  %4311 = phi i64 [ %4313, %4309 ], [ %3850, %3842 ]
-  %4312 = phi i64 [ %4314, %4309 ], [ %3845, %3842 ]
-  %4313 = add nsw i64 %4311, -1
-  %4314 = add i64 %4312, 1
-  %4315 = shl i64 %4312, 3
-  %4316 = add i64 %4315, %2195
-  %4317 = inttoptr i64 %4316 to ptr
-  %4318 = load i64, ptr %4317, align 8
-  %4319 = and i64 %4318, -2
-  %4320 = shl i64 %4312, 2
-  %4321 = add i64 %4320, %2194
-  %4322 = inttoptr i64 %4321 to ptr
-  %4323 = load i32, ptr %4322, align 4
-  %4324 = shl i64 %4318, 3
-  %4325 = and i64 %4324, 8
-  %4326 = sub nsw i64 %4319, %4325
-  %4327 = inttoptr i64 %4326 to ptr
-  %4328 = load i32, ptr %4327, align 4
-  %4329 = icmp ult i32 %4323, %4328
-  %4330 = and i64 %4318, 1
-  %4331 = select i1 %4329, i64 %4330, i64 0
-  %4332 = icmp eq i64 %4319, %2192
-  %4333 = mul nsw i64 %4312, 24
-  %4334 = add nsw i64 %4333, %2193
-  %4335 = inttoptr i64 %4319 to ptr
-  %4336 = load <2 x i64>, ptr %4335, align 8
-  %4337 = inttoptr i64 %4334 to ptr
-  %4338 = load <2 x i64>, ptr %4337, align 8
-  %4339 = icmp ne <2 x i64> %4336, %4338
-  %4340 = bitcast <2 x i1> %4339 to i2
-  %4341 = add i64 %4319, 16
-  %4342 = inttoptr i64 %4341 to ptr
-  %4343 = load i64, ptr %4342, align 8
-  %4344 = add i64 %4334, 16
-  %4345 = inttoptr i64 %4344 to ptr
-  %4346 = load i64, ptr %4345, align 8
-  %4347 = icmp ne i64 %4343, %4346
-  %4348 = zext i1 %4347 to i2
-  %4349 = or i2 %4348, %4340
-  %4350 = icmp ne i2 %4349, 0
-  %4351 = or i1 %4332, %4350
-  %4352 = zext i1 %4351 to i64
-  %4353 = or i64 %4331, %4352
-  %4354 = sub nsw i64 %4312, %3845
-  %4355 = shl nuw i64 %4353, %4354
-  %4356 = or i64 %4355, %4310
-  %4357 = icmp samesign ugt i64 %4311, 1
-  br i1 %4357, label %4309, label %3852
-4358:
-  %4359 = phi i64 [ %3790, %3789 ], [ %3290, %3289 ], [ %2779, %2778 ], [ %4298, %4297 ]
-  %4360 = load i64, ptr %60, align 8
-  %4361 = load i64, ptr %58, align 8
-  %4362 = lshr i64 %4359, %4361
-  %4363 = shl nsw i64 %4362, 6
-  %4364 = add nsw i64 %2198, -1
-  %4365 = and i64 %4359, %4364
-  %4366 = add i64 %4360, 8
-  %4367 = add i64 %4366, %4363
-  %4368 = inttoptr i64 %4367 to ptr
-  store i64 %4365, ptr %4368, align 8
-  br label %4369
-4369:
-  %4370 = phi i64 [ %3790, %3789 ], [ %2779, %2778 ], [ %3290, %3289 ], [ %4298, %4297 ], [ %4359, %4358 ]
-  store i64 %4370, ptr %18, align 8
-  %4371 = icmp eq i64 %1933, 0
-  br i1 %4371, label %72, label %80
+  %4284 = add nsw i64 %3886, 1
+  %4285 = and i64 %4284, %4312
+  %4286 = icmp eq i64 %4285, 0
+  br i1 %4286, label %4287, label %4295
+4287:
+  %4288 = load i64, ptr %61, align 8
+  %4289 = load i64, ptr %59, align 8
+  %4290 = ashr i64 %3886, %4289
+  %4291 = shl nsw i64 %4290, 6
+  %4292 = add i64 %4288, 8
+  %4293 = add i64 %4292, %4291
+  %4294 = inttoptr i64 %4293 to ptr
+  store i64 %2202, ptr %4294, align 8
+  br label %4295
+4295:
+  %4296 = phi i64 [ -1, %4287 ], [ %4284, %4283 ], [ %3886, %4143 ], [ %3886, %4081 ], [ %3886, %4084 ], [ %3886, %4248 ]
+  %4297 = icmp eq i64 %3864, 0
+  br i1 %4297, label %4298, label %3858
+4298:
+  %4299 = phi i64 [ %3847, %3856 ], [ %3847, %3846 ], [ %4296, %4295 ]
+  %4300 = icmp sgt i64 %3848, 1
+  br i1 %4300, label %3846, label %4301
+4301:
+  %4302 = phi i64 [ %2840, %4304 ], [ %2840, %3845 ], [ %4299, %4298 ]
+  %4303 = icmp sgt i64 %4302, -1
+  br i1 %4303, label %4362, label %4373
+4304:
+  %4305 = urem i64 %2841, 60
+  %4306 = icmp ne i64 %4305, 0
+  %4307 = udiv i64 %2841, 60
+  %4308 = zext i1 %4306 to i64
+  %4309 = add nuw nsw i64 %4307, %4308
+  %4310 = icmp eq i64 %4309, 0
+  br i1 %4310, label %4301, label %4311
+4311:
+  %4312 = add nsw i64 %2202, -1
+  br label %3846
+4313:
+  %4314 = phi i64 [ %4360, %4313 ], [ 0, %3846 ]
+  %4315 = phi i64 [ %4317, %4313 ], [ %3854, %3846 ]
+  %4316 = phi i64 [ %4318, %4313 ], [ %3849, %3846 ]
+  %4317 = add nsw i64 %4315, -1
+  %4318 = add i64 %4316, 1
+  %4319 = shl i64 %4316, 3
+  %4320 = add i64 %4319, %2199
+  %4321 = inttoptr i64 %4320 to ptr
+  %4322 = load i64, ptr %4321, align 8
+  %4323 = and i64 %4322, -2
+  %4324 = shl i64 %4316, 2
+  %4325 = add i64 %4324, %2198
+  %4326 = inttoptr i64 %4325 to ptr
+  %4327 = load i32, ptr %4326, align 4
+  %4328 = shl i64 %4322, 3
+  %4329 = and i64 %4328, 8
+  %4330 = sub nsw i64 %4323, %4329
+  %4331 = inttoptr i64 %4330 to ptr
+  %4332 = load i32, ptr %4331, align 4
+  %4333 = icmp ult i32 %4327, %4332
+  %4334 = and i64 %4322, 1
+  %4335 = select i1 %4333, i64 %4334, i64 0
+  %4336 = icmp eq i64 %4323, %2196
+  %4337 = mul nsw i64 %4316, 24
+  %4338 = add nsw i64 %4337, %2197
+  %4339 = inttoptr i64 %4323 to ptr
+  %4340 = load <2 x i64>, ptr %4339, align 8
+  %4341 = inttoptr i64 %4338 to ptr
+  %4342 = load <2 x i64>, ptr %4341, align 8
+  %4343 = icmp ne <2 x i64> %4340, %4342
+  %4344 = bitcast <2 x i1> %4343 to i2
+  %4345 = add i64 %4323, 16
+  %4346 = inttoptr i64 %4345 to ptr
+  %4347 = load i64, ptr %4346, align 8
+  %4348 = add i64 %4338, 16
+  %4349 = inttoptr i64 %4348 to ptr
+  %4350 = load i64, ptr %4349, align 8
+  %4351 = icmp ne i64 %4347, %4350
+  %4352 = zext i1 %4351 to i2
+  %4353 = or i2 %4352, %4344
+  %4354 = icmp ne i2 %4353, 0
+  %4355 = or i1 %4336, %4354
+  %4356 = zext i1 %4355 to i64
+  %4357 = or i64 %4335, %4356
+  %4358 = sub nsw i64 %4316, %3849
+  %4359 = shl nuw i64 %4357, %4358
+  %4360 = or i64 %4359, %4314
+  %4361 = icmp samesign ugt i64 %4315, 1
+  br i1 %4361, label %4313, label %3856
+4362:
+  %4363 = phi i64 [ %3794, %3793 ], [ %3294, %3293 ], [ %2783, %2782 ], [ %4302, %4301 ]
+  %4364 = load i64, ptr %61, align 8
+  %4365 = load i64, ptr %59, align 8
+  %4366 = lshr i64 %4363, %4365
+  %4367 = shl nsw i64 %4366, 6
+  %4368 = add nsw i64 %2202, -1
+  %4369 = and i64 %4363, %4368
+  %4370 = add i64 %4364, 8
+  %4371 = add i64 %4370, %4367
+  %4372 = inttoptr i64 %4371 to ptr
+  store i64 %4369, ptr %4372, align 8
+  br label %4373
+4373:
+  %4374 = phi i64 [ %3794, %3793 ], [ %2783, %2782 ], [ %3294, %3293 ], [ %4302, %4301 ], [ %4363, %4362 ]
+  store i64 %4374, ptr %18, align 8
+  %4375 = load i64, ptr %42, align 8
+  %4376 = icmp eq i64 %4375, 0
+  br i1 %4376, label %4619, label %4377
+4377:
+  %4378 = load i64, ptr %55, align 8
+  %4379 = load i64, ptr %6, align 8
+  %4380 = load i64, ptr %40, align 8
+  %4381 = inttoptr i64 %4375 to ptr
+  %4382 = load i64, ptr %4381, align 8
+  %4383 = add i64 %4375, 128
+  %4384 = inttoptr i64 %4383 to ptr
+  %4385 = atomicrmw add ptr %4384, i64 %4380 acq_rel, align 8
+  %4386 = add nsw i64 %4385, %4380
+  %4387 = sub nsw i64 %4379, %4382
+  %4388 = tail call i64 @llvm.smax.i64(i64 %4387, i64 %4386)
+  %4389 = add i64 %4375, 8
+  %4390 = inttoptr i64 %4389 to ptr
+  %4391 = load i64, ptr %4390, align 8
+  %4392 = icmp sgt i64 %4388, %4391
+  br i1 %4392, label %4619, label %4393
+4393:
+  %4394 = sub i64 %4379, %103
+  %4395 = icmp slt i64 %4394, 1
+  br i1 %4395, label %4595, label %4396
+4396:
+  %4397 = add i64 %4375, 16
+  %4398 = inttoptr i64 %4397 to ptr
+  %4399 = add i64 %4378, 8
+  %4400 = add i64 %4375, 24
+  %4401 = inttoptr i64 %4400 to ptr
+  %4402 = add i64 %4375, 32
+  %4403 = inttoptr i64 %4402 to ptr
+  %4404 = add i64 %4380, -1
+  br label %4599
+4405:
+  %4406 = load i64, ptr %28, align 8
+  %4407 = shl i64 %4600, 2
+  %4408 = add i64 %4406, %4407
+  %4409 = inttoptr i64 %4408 to ptr
+  %4410 = load i32, ptr %4409, align 4
+  %4411 = zext i32 %4410 to i64
+  %4412 = icmp eq i64 %4603, %4411
+  br i1 %4412, label %4413, label %4580
+4413:
+  %4414 = phi i64 [ %4617, %4571 ], [ %4601, %4405 ]
+  %4415 = phi i64 [ %4572, %4571 ], [ %4600, %4405 ]
+  %4416 = load i64, ptr %27, align 8
+  %4417 = load i64, ptr %1, align 8
+  %4418 = shl i64 %4415, 3
+  %4419 = mul i64 %4417, %4418
+  %4420 = add nsw i64 %4419, %4416
+  %4421 = load i64, ptr %44, align 8
+  %4422 = add i64 %4421, %4418
+  %4423 = inttoptr i64 %4422 to ptr
+  %4424 = load i64, ptr %4423, align 8
+  %4425 = load i64, ptr %51, align 8
+  %4426 = add i64 %4425, %4418
+  %4427 = inttoptr i64 %4426 to ptr
+  %4428 = load i64, ptr %4427, align 8
+  %4429 = inttoptr i64 %4428 to ptr
+  %4430 = load atomic i64, ptr %4429 acquire, align 8
+  %4431 = and i64 %4430, 4294967295
+  %4432 = icmp eq i64 %4431, 0
+  br i1 %4432, label %4607, label %4433
+4433:
+  %4434 = inttoptr i64 %4420 to ptr
+  br label %4435
+4435:
+  %4436 = phi i64 [ %4431, %4433 ], [ %4470, %4459 ]
+  %4437 = phi i64 [ %4430, %4433 ], [ %4469, %4459 ]
+  %4438 = phi i64 [ %4428, %4433 ], [ %4467, %4459 ]
+  %4439 = xor i64 %4437, %4424
+  %4440 = icmp ult i64 %4439, 4294967296
+  br i1 %4440, label %4441, label %4459
+4441:
+  %4442 = load i64, ptr %1, align 8
+  %4443 = shl nsw i64 %4442, 3
+  %4444 = icmp samesign ult i64 %4436, 4026531841
+  br i1 %4444, label %4445, label %4450
+4445:
+  %4446 = load i64, ptr %29, align 8
+  %4447 = add nsw i64 %4436, -1
+  %4448 = mul nsw i64 %4443, %4447
+  %4449 = add nsw i64 %4446, %4448
+  br label %4455
+4450:
+  %4451 = add nsw i64 %4436, -4026531841
+  %4452 = add nsw i64 %4443, 8
+  %4453 = mul nsw i64 %4452, %4451
+  %4454 = add i64 %4399, %4453
+  br label %4455
+4455:
+  %4456 = phi i64 [ %4449, %4445 ], [ %4454, %4450 ]
+  %4457 = load i64, ptr %41, align 8
+  %4458 = icmp sgt i64 %4457, 3
+  br i1 %4458, label %4472, label %4543
+4459:
+  %4460 = load i64, ptr %47, align 8
+  %4461 = add nsw i64 %4438, 8
+  %4462 = sub i64 %4461, %4460
+  %4463 = load i64, ptr %48, align 8
+  %4464 = shl i64 64, %4463
+  %4465 = add nsw i64 %4464, -1
+  %4466 = and i64 %4465, %4462
+  %4467 = add nsw i64 %4466, %4460
+  %4468 = inttoptr i64 %4467 to ptr
+  %4469 = load atomic i64, ptr %4468 acquire, align 8
+  %4470 = and i64 %4469, 4294967295
+  %4471 = icmp eq i64 %4470, 0
+  br i1 %4471, label %4607, label %4435
+4472:
+  %4473 = tail call i64 @llvm.usub.sat.i64(i64 %4457, i64 12)
+  %4474 = icmp samesign ult i64 %4457, 13
+  br i1 %4474, label %4508, label %4475
+4475:
+  %4476 = phi i64 [ %4506, %4475 ], [ 0, %4472 ]
+  %4477 = phi i64 [ %4505, %4475 ], [ 0, %4472 ]
+  %4478 = shl nsw i64 %4476, 3
+  %4479 = add nsw i64 %4478, %4456
+  %4480 = add nsw i64 %4478, %4420
+  %4481 = inttoptr i64 %4479 to ptr
+  %4482 = load <4 x i64>, ptr %4481, align 8
+  %4483 = add i64 %4479, 32
+  %4484 = inttoptr i64 %4483 to ptr
+  %4485 = load <4 x i64>, ptr %4484, align 8
+  %4486 = add i64 %4479, 64
+  %4487 = inttoptr i64 %4486 to ptr
+  %4488 = load <4 x i64>, ptr %4487, align 8
+  %4489 = inttoptr i64 %4480 to ptr
+  %4490 = load <4 x i64>, ptr %4489, align 8
+  %4491 = add i64 %4480, 32
+  %4492 = inttoptr i64 %4491 to ptr
+  %4493 = load <4 x i64>, ptr %4492, align 8
+  %4494 = add i64 %4480, 64
+  %4495 = inttoptr i64 %4494 to ptr
+  %4496 = load <4 x i64>, ptr %4495, align 8
+  %4497 = icmp ne <4 x i64> %4482, %4490
+  %4498 = icmp ne <4 x i64> %4485, %4493
+  %4499 = or <4 x i1> %4497, %4498
+  %4500 = icmp ne <4 x i64> %4488, %4496
+  %4501 = or <4 x i1> %4499, %4500
+  %4502 = bitcast <4 x i1> %4501 to i4
+  %4503 = icmp ne i4 %4502, 0
+  %4504 = zext i1 %4503 to i64
+  %4505 = or i64 %4477, %4504
+  %4506 = add nuw nsw i64 %4476, 12
+  %4507 = icmp slt i64 %4506, %4473
+  br i1 %4507, label %4475, label %4508
+4508:
+  %4509 = phi i64 [ 0, %4472 ], [ %4505, %4475 ]
+  %4510 = shl nsw i64 %4473, 3
+  %4511 = add nsw i64 %4510, %4456
+  %4512 = add nsw i64 %4510, %4420
+  %4513 = sub nsw i64 %4457, %4473
+  %4514 = add nsw i64 %4513, -4
+  %4515 = inttoptr i64 %4511 to ptr
+  %4516 = load <4 x i64>, ptr %4515, align 8
+  %4517 = shl i64 %4514, 2
+  %4518 = and i64 %4517, -8
+  %4519 = add i64 %4518, %4511
+  %4520 = inttoptr i64 %4519 to ptr
+  %4521 = load <4 x i64>, ptr %4520, align 8
+  %4522 = shl i64 %4514, 3
+  %4523 = add i64 %4522, %4511
+  %4524 = inttoptr i64 %4523 to ptr
+  %4525 = load <4 x i64>, ptr %4524, align 8
+  %4526 = inttoptr i64 %4512 to ptr
+  %4527 = load <4 x i64>, ptr %4526, align 8
+  %4528 = add i64 %4518, %4512
+  %4529 = inttoptr i64 %4528 to ptr
+  %4530 = load <4 x i64>, ptr %4529, align 8
+  %4531 = add i64 %4522, %4512
+  %4532 = inttoptr i64 %4531 to ptr
+  %4533 = load <4 x i64>, ptr %4532, align 8
+  %4534 = icmp ne <4 x i64> %4516, %4527
+  %4535 = icmp ne <4 x i64> %4521, %4530
+  %4536 = or <4 x i1> %4534, %4535
+  %4537 = icmp ne <4 x i64> %4525, %4533
+  %4538 = or <4 x i1> %4536, %4537
+  %4539 = bitcast <4 x i1> %4538 to i4
+  %4540 = icmp ne i4 %4539, 0
+  %4541 = zext i1 %4540 to i64
+  %4542 = or i64 %4509, %4541
+  br label %4568
+4543:
+  %4544 = and i64 %4457, 2
+  %4545 = icmp eq i64 %4544, 0
+  br i1 %4545, label %4553, label %4546
+4546:
+  %4547 = inttoptr i64 %4456 to ptr
+  %4548 = load <2 x i64>, ptr %4547, align 8
+  %4549 = load <2 x i64>, ptr %4434, align 8
+  %4550 = icmp ne <2 x i64> %4548, %4549
+  %4551 = bitcast <2 x i1> %4550 to i2
+  %4552 = zext i2 %4551 to i64
+  br label %4553
+4553:
+  %4554 = phi i64 [ 16, %4546 ], [ 0, %4543 ]
+  %4555 = phi i64 [ %4552, %4546 ], [ 0, %4543 ]
+  %4556 = and i64 %4457, 1
+  %4557 = icmp eq i64 %4556, 0
+  br i1 %4557, label %4568, label %4558
+4558:
+  %4559 = add i64 %4554, %4456
+  %4560 = inttoptr i64 %4559 to ptr
+  %4561 = load i64, ptr %4560, align 8
+  %4562 = add i64 %4554, %4420
+  %4563 = inttoptr i64 %4562 to ptr
+  %4564 = load i64, ptr %4563, align 8
+  %4565 = icmp ne i64 %4561, %4564
+  %4566 = zext i1 %4565 to i64
+  %4567 = or i64 %4555, %4566
+  br label %4568
+4568:
+  %4569 = phi i64 [ %4542, %4508 ], [ %4567, %4558 ], [ %4555, %4553 ]
+  %4570 = icmp eq i64 %4569, 0
+  br i1 %4570, label %4607, label %4459
+4571:
+  %4572 = add i64 %4415, 1
+  %4573 = load i64, ptr %28, align 8
+  %4574 = shl i64 %4572, 2
+  %4575 = add i64 %4573, %4574
+  %4576 = inttoptr i64 %4575 to ptr
+  %4577 = load i32, ptr %4576, align 4
+  %4578 = zext i32 %4577 to i64
+  %4579 = icmp eq i64 %4603, %4578
+  br i1 %4579, label %4413, label %4580
+4580:
+  %4581 = phi i64 [ %4601, %4405 ], [ %4601, %4599 ], [ %4617, %4571 ], [ %4617, %4607 ]
+  %4582 = phi i64 [ %4600, %4405 ], [ %4600, %4599 ], [ %4380, %4607 ], [ %4572, %4571 ]
+  %4583 = load i64, ptr %4401, align 8
+  %4584 = sub nsw i64 %4603, %4382
+  %4585 = trunc i64 %4601 to i32
+  %4586 = shl i64 %4584, 2
+  %4587 = add i64 %4583, %4586
+  %4588 = inttoptr i64 %4587 to ptr
+  store i32 %4585, ptr %4588, align 4
+  %4589 = load i64, ptr %4403, align 8
+  %4590 = sub nsw i64 %4581, %4601
+  %4591 = trunc i64 %4590 to i32
+  %4592 = add i64 %4589, %4586
+  %4593 = inttoptr i64 %4592 to ptr
+  store i32 %4591, ptr %4593, align 4
+  %4594 = icmp sgt i64 %4602, 1
+  br i1 %4594, label %4599, label %4595
+4595:
+  %4596 = add i64 %4375, 136
+  %4597 = inttoptr i64 %4596 to ptr
+  %4598 = atomicrmw add ptr %4597, i64 %4394 acq_rel, align 8
+  br label %4619
+4599:
+  %4600 = phi i64 [ 0, %4396 ], [ %4582, %4580 ]
+  %4601 = phi i64 [ %4385, %4396 ], [ %4581, %4580 ]
+  %4602 = phi i64 [ %4394, %4396 ], [ %4604, %4580 ]
+  %4603 = phi i64 [ %103, %4396 ], [ %4605, %4580 ]
+  %4604 = add nsw i64 %4602, -1
+  %4605 = add i64 %4603, 1
+  %4606 = icmp slt i64 %4600, %4380
+  br i1 %4606, label %4405, label %4580
+4607:
+  %4608 = phi i64 [ %4430, %4413 ], [ %4469, %4459 ], [ %4437, %4568 ]
+  %4609 = phi i64 [ 0, %4413 ], [ 0, %4459 ], [ %4436, %4568 ]
+  %4610 = load i64, ptr %4398, align 8
+  %4611 = trunc i64 %4608 to i32
+  %4612 = shl i64 %4414, 2
+  %4613 = add i64 %4610, %4612
+  %4614 = inttoptr i64 %4613 to ptr
+  store i32 %4611, ptr %4614, align 4
+  %4615 = icmp ne i64 %4609, %4605
+  %4616 = zext i1 %4615 to i64
+  %4617 = add nsw i64 %4414, %4616
+  %4618 = icmp eq i64 %4415, %4404
+  br i1 %4618, label %4580, label %4571
+4619:
+  %4620 = icmp eq i64 %1937, 0
+  br i1 %4620, label %73, label %81
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
@@ -4988,23 +5267,23 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %22 = getelementptr i8, ptr %0, i64 96
   %23 = getelementptr i8, ptr %0, i64 64
   %24 = getelementptr i8, ptr %0, i64 88
-  %25 = getelementptr i8, ptr %0, i64 128
+  %25 = getelementptr i8, ptr %0, i64 136
   %26 = add i64 %2, 24
   %27 = inttoptr i64 %26 to ptr
-  %28 = getelementptr i8, ptr %0, i64 432
+  %28 = getelementptr i8, ptr %0, i64 440
   %29 = add i64 %2, 40
   %30 = inttoptr i64 %29 to ptr
-  %31 = getelementptr i8, ptr %0, i64 424
+  %31 = getelementptr i8, ptr %0, i64 432
   %32 = getelementptr i8, ptr %0, i64 104
   %33 = getelementptr i8, ptr %0, i64 56
-  %34 = getelementptr i8, ptr %0, i64 384
-  %35 = getelementptr i8, ptr %0, i64 408
-  %36 = getelementptr i8, ptr %0, i64 416
+  %34 = getelementptr i8, ptr %0, i64 392
+  %35 = getelementptr i8, ptr %0, i64 416
+  %36 = getelementptr i8, ptr %0, i64 424
   %37 = getelementptr i8, ptr %0, i64 24
-  %38 = getelementptr i8, ptr %0, i64 400
+  %38 = getelementptr i8, ptr %0, i64 408
   %39 = getelementptr i8, ptr %0, i64 16
-  %40 = getelementptr i8, ptr %0, i64 336
-  %41 = getelementptr i8, ptr %0, i64 344
+  %40 = getelementptr i8, ptr %0, i64 344
+  %41 = getelementptr i8, ptr %0, i64 352
   br label %56
 42:
   %43 = phi i64 [ 7, %3 ], [ %44, %42 ]
@@ -5016,7 +5295,7 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %49 = load i64, ptr %48, align 8
   %50 = getelementptr i64, ptr %0, i64 %43
   store i64 %49, ptr %50, align 8
-  %51 = icmp eq i64 %44, 17
+  %51 = icmp eq i64 %44, 18
   br i1 %51, label %5, label %42
 52:
   %53 = atomicrmw add ptr %10, i64 1 acq_rel, align 8
@@ -5603,7 +5882,7 @@ define noundef i64 @append(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %
   br label %19
 9:
   %10 = load i64, ptr %0, align 8
-  %11 = getelementptr i8, ptr %0, i64 240
+  %11 = getelementptr i8, ptr %0, i64 248
   %12 = load i64, ptr %11, align 8
   %13 = sub i64 %6, %5
   %14 = icmp sgt i64 %13, 0
@@ -5622,7 +5901,7 @@ define noundef i64 @append(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %
   %26 = load i64, ptr %25, align 8
   %27 = getelementptr i64, ptr %0, i64 %20
   store i64 %26, ptr %27, align 8
-  %28 = icmp eq i64 %21, 17
+  %28 = icmp eq i64 %21, 18
   br i1 %28, label %9, label %19
 29:
   %30 = icmp sgt i64 %32, 1
@@ -5703,15 +5982,15 @@ define noundef i64 @append(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %
   %96 = icmp sgt i64 %95, 0
   br i1 %96, label %97, label %412
 97:
-  %98 = getelementptr i8, ptr %0, i64 112
+  %98 = getelementptr i8, ptr %0, i64 120
   %99 = shl nsw i64 %10, 3
-  %100 = getelementptr i8, ptr %0, i64 424
-  %101 = getelementptr i8, ptr %0, i64 248
+  %100 = getelementptr i8, ptr %0, i64 432
+  %101 = getelementptr i8, ptr %0, i64 256
   %102 = getelementptr i8, ptr %0, i64 96
   %103 = getelementptr i8, ptr %0, i64 104
   %104 = getelementptr i8, ptr %0, i64 64
   %105 = getelementptr i8, ptr %0, i64 88
-  %106 = getelementptr i8, ptr %0, i64 144
+  %106 = getelementptr i8, ptr %0, i64 152
   br label %31
 107:
   br i1 %50, label %337, label %108
@@ -6055,30 +6334,30 @@ define noundef i64 @append(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %
   ret i64 0
 }
 define noundef i64 @collect_counters(ptr %0, i64 %1, ptr %2, i64 %3) nounwind {
-  %5 = getelementptr i8, ptr %0, i64 352
+  %5 = getelementptr i8, ptr %0, i64 360
   %6 = load i64, ptr %5, align 8
-  %7 = getelementptr i8, ptr %2, i64 352
+  %7 = getelementptr i8, ptr %2, i64 360
   %8 = load i64, ptr %7, align 8
   %9 = add nsw i64 %8, %6
   store i64 %9, ptr %5, align 8
   store i64 0, ptr %7, align 8
-  %10 = getelementptr i8, ptr %0, i64 152
+  %10 = getelementptr i8, ptr %0, i64 160
   %11 = load i64, ptr %10, align 8
-  %12 = getelementptr i8, ptr %2, i64 152
+  %12 = getelementptr i8, ptr %2, i64 160
   %13 = load i64, ptr %12, align 8
   %14 = add nsw i64 %13, %11
   store i64 %14, ptr %10, align 8
   store i64 0, ptr %12, align 8
-  %15 = getelementptr i8, ptr %0, i64 144
+  %15 = getelementptr i8, ptr %0, i64 152
   %16 = load i64, ptr %15, align 8
-  %17 = getelementptr i8, ptr %2, i64 144
+  %17 = getelementptr i8, ptr %2, i64 152
   %18 = load i64, ptr %17, align 8
   %19 = tail call i64 @llvm.smax.i64(i64 %18, i64 %16)
   store i64 %19, ptr %15, align 8
   store i64 0, ptr %17, align 8
-  %20 = getelementptr i8, ptr %2, i64 328
+  %20 = getelementptr i8, ptr %2, i64 336
   %21 = load i64, ptr %20, align 8
-  %22 = getelementptr i8, ptr %0, i64 328
+  %22 = getelementptr i8, ptr %0, i64 336
   %23 = load i64, ptr %22, align 8
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
@@ -6087,13 +6366,13 @@ define noundef i64 @collect_counters(ptr %0, i64 %1, ptr %2, i64 %3) nounwind {
   %28 = add nsw i64 %27, %25
   store i64 %28, ptr %24, align 8
   store i64 0, ptr %26, align 8
-  %29 = getelementptr i8, ptr %2, i64 376
+  %29 = getelementptr i8, ptr %2, i64 384
   %30 = load i64, ptr %29, align 8
   %31 = icmp slt i64 %30, 1
   br i1 %31, label %49, label %32
 32:
-  %33 = getelementptr i8, ptr %2, i64 320
-  %34 = getelementptr i8, ptr %0, i64 320
+  %33 = getelementptr i8, ptr %2, i64 328
+  %34 = getelementptr i8, ptr %0, i64 328
   br label %35
 35:
   %36 = phi i64 [ 0, %32 ], [ %37, %35 ]

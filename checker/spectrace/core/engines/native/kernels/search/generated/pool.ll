@@ -1,4 +1,4 @@
-; made from ed30c0c687d38f3c6dfc08f8ba463bc777b440b3e83268af8368ba1b8abf5ba5
+; made from dae4ce9ce320ecdeb894cf7c432f6133fe46d66fca2e16cc638f9c98724f50e6
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr

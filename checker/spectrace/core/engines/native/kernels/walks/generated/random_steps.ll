@@ -1,4 +1,4 @@
-; made from f1f7ab835028d8beeb20187f0758b6e6f0c177d46c6cfac84ffd0c8be10043ca
+; made from abdbd253a27dd5de409542095df84ae3fc178c88117038c64a9898a728104186
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 6fefe46889eee9d209db8d9ed86fcb5882e7975739c4751706846f61718ec515
+; made from 58259381408fa210e6d58ae7fbfaff0ab0d4f29124b82f85ff46548a3a0ea631
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 7a24191bff402554191d4b431c18d5c15d9c5381dd22298ec746943fc9fc122f
+; made from 26815a8d2c59561ea922f17edf5d51d0cdd22e40a58fe02d9ca027bbfe260374
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

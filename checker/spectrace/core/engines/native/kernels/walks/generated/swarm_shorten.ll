@@ -1,4 +1,4 @@
-; made from d09cb0c00af5b5edaa03f814b2f2d2a60b0e4626dfd76e6a1a1abaa9aaf1eb58
+; made from e75bb29ae140d0a903f44e8c6f04f7cfab8c7fee23d8dbb522bac74b9dea5062
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [8 x i64] [i64 1, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 1024, i64 4611686018427387904], align 8
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {

@@ -1,4 +1,4 @@
-; made from ad09a1397073e92278daa1ce5745343ab99a366678c25fbc2714d59c18134aa3
+; made from c8f0b093bf43198925055376b6bb697ab2430ffcab0867d464d764a41cb98a4e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @begin_run(ptr initializes((344, 352), (424, 432), (440, 448), (496, 504)) %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 344

@@ -1,4 +1,4 @@
-; made from 37b31884042c4efdddccfc536192beb174123cb1c1c929c5f1888f059489608d
+; made from 1f475f305a7198d3b4019333ec03d229164cd46b392c2d956735fd583f907293
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
