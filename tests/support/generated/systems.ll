@@ -1,4 +1,4 @@
-; made from 209cde265769c8c4d12bf848502d9d605468d084f53777cf77a0b0f43d757734
+; made from f7a461a5a0959fed1046fa80042441be03c5469a91dbe2e53607570619d8fbc4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {

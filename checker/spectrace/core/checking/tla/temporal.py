@@ -509,7 +509,7 @@ class TemporalCheck:
         has_chance = self.rule.name_remaining(model.init, model.next) & DRAWS
         tries = range(MAX_REPLAYS if has_chance else 1)
         state = stored[0]
-        if not any(state in self.evaluator.initial_states() for _ in tries):
+        if not any(inspector.is_initial(state) for _ in tries):
             raise ReplayError("its first state is not initial")
         steps: list[Step] = []
         for level, wanted in enumerate(stored[1:], 1):

@@ -130,12 +130,72 @@ def _find_witness(code: Emitter, term: Term) -> tuple[Operand, Operand, Operand]
     return elements, index, code.compare("slt", index, size)
 
 
+def _list_factors(code: Emitter, term: Term, key: Term, choices: Term) -> Operand:
+    """For a binder over `[S -> T]`, emits the function from each key to the values that pass."""
+    functions = term.operands[0]
+    keys, size = list_set(code, functions.operands[0])
+    with code.when(code.compare("eq", size, 0)):  # T is not needed, but may fail
+        code.probe(functions)
+    return code.map_items(key, keys, size, choices, "make_function", keys)
+
+
+def _find_function(code: Emitter, term: Term, factors: Operand) -> Operand:
+    """Emits the first witness among the functions whose values are in `factors`, or 0.
+
+    They are built one at a time, in TLC's order: the digits of their index choose the values.
+    """
+    count = code.call("count_values", factors)
+    witness = code.cell(0)
+
+    def visit(index: Operand) -> Operand:
+        rest, first = code.cell(index), code.mark()
+        code.call("push_values", factors)
+
+        def choose_value(step: Operand) -> None:
+            position = code.compute(f"sub i64 {code.compute(f'sub i64 {count}, 1')}, {step}")
+            choices = code.call("item", factors, position)
+            size, digits = code.call("count_elements", choices), code.load(rest)
+            value = code.call("item", choices, code.compute(f"urem i64 {digits}, {size}"))
+            code.call("set_pushed", first, position, value)
+            code.store(rest, code.compute(f"udiv i64 {digits}, {size}"))
+
+        code.loop(count, choose_value)
+        function = code.call("make_function", first, code.call("domain", factors))
+        # With digits left over, the index is beyond the last function.
+        is_past = partial(code.compare, "ne", code.load(rest), 0)
+
+        def is_witness() -> Operand:
+            with code.bind({term.data: function}):
+                condition = code.test(term.operands[1])
+            code.store(witness, code.select(condition, function, 0))
+            return condition
+
+        return code.any_of([is_past, partial(code.check, "has_stopped"), is_witness])
+
+    def is_empty(position: Operand) -> Operand:
+        return code.compare(
+            "eq", code.call("count_elements", code.call("item", factors, position)), 0
+        )
+
+    with code.when(code.compare("eq", code.loop(count, is_empty), count)):
+        tried = code.loop(h.MAX_ITEMS, visit)
+        with code.when(code.compare("eq", tried, h.MAX_ITEMS)):
+            code.call("doubt")  # or the heap would fill up
+    return code.load(witness)
+
+
 def _test_exists(code: Emitter, term: Term) -> Operand:
+    if pointwise := code.units.selector.find_pointwise(term):
+        factors = _list_factors(code, term, *pointwise)
+        return code.compare("ne", _find_function(code, term, factors), 0)
     tests = code.divide(term, code.test)
     return code.any_of(tests) if tests else _find_witness(code, term)[2]
 
 
 def _evaluate_choose(code: Emitter, term: Term) -> Operand:
+    if pointwise := code.units.selector.find_pointwise(term):
+        found = _find_function(code, term, _list_factors(code, term, *pointwise))
+        return code.choose(code.compare("ne", found, 0), lambda: found, partial(code.call, "doubt"))
     elements, index, is_found = _find_witness(code, term)
     witness = partial(code.call, "item", elements, index)
     return code.choose(is_found, witness, partial(code.call, "doubt"))
@@ -158,7 +218,16 @@ def push_matches(
 def _evaluate_filter(code: Emitter, term: Term) -> Operand:
     if parts := code.divide(term, code.value):
         return code.build("join_pushed", [part() for part in parts], len(parts))
-    elements, size = code.list_candidates(term)
+    if pointwise := code.units.selector.find_pointwise(term):
+        factors = _list_factors(code, term, *pointwise)
+        first = code.mark()
+        code.call("push_values", factors)
+        elements = code.call("product", first, code.call("domain", factors))
+        size = code.call("count_elements", elements)
+    elif faster := code.units.selector.rewrite(term):
+        return code.value(faster)
+    else:
+        elements, size = code.list_candidates(term)
     first = push_matches(code, term.data, elements, size, term.operands[1])
     return code.make_subset(first, elements)
 

@@ -61,6 +61,7 @@ from spectrace.core.tla.semantics.terms import (
     sort_terms,
     substitute,
     walk,
+    with_operands,
 )
 
 NO_WAY = encode_number(0)
@@ -259,6 +260,10 @@ def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
     name, collection = term.operands
     if term.kind is Kind.SUBSETEQ:
         collection = make(Kind.POWERSET, collection)
+    if not (goal.is_test or goal.draws_values):
+        collection = code.units.selector.preselect(
+            name, collection, make(Kind.AND, *rest), goal.missing
+        )
 
     def visit(element: Operand) -> Operand:
         code.assign(name, element)
@@ -274,12 +279,18 @@ def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
         code.loop(size, lambda index: visit(code.call("item", elements, index)))
 
 
+def _preselect(code: Emitter, exists: Term, missing: frozenset[Term]) -> Term:
+    r"""Returns an `\E` whose loop visits every element, perhaps over a smaller set."""
+    elements = code.units.selector.preselect(exists.data, *exists.operands, missing)
+    return with_operands(exists, (elements, exists.operands[1]))
+
+
 def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
     # `\E Q \in SUBSET S : G(Q) /\ A` becomes `\E Q \in {Q \in SUBSET S : G(Q)} : A`, whose set can
     # be cached. That filter evaluates G for every Q. ENABLED and random walks stop at the first
     # step, so the filter might meet an evaluation error that they do not.
     if not (goal.is_test or goal.draws_values):
-        term = code.analysis.filter_by_guards(term, goal.missing)
+        term = code.analysis.filter_by_guards(_preselect(code, term, goal.missing), goal.missing)
     name = term.data
     body = term.operands[1]
     # If `rest` mentions the same name, it means that of an outer quantifier. Its code is nested in
@@ -542,6 +553,8 @@ def _count_quantified(code: Emitter, guard: Term) -> Operand:
     # Otherwise it returns none, and one loop goes over the whole set.
     if is_sum and (summands := code.divide(guard, partial(count_ways, code))):
         return reduce(partial(code.call, "add"), [summand() for summand in summands])
+    if is_sum:
+        guard = _preselect(code, guard, frozenset())
     elements, size = code.list_candidates(guard, passes=_has_way)
     total = code.cell(NO_WAY if is_sum else ONE_WAY)
 

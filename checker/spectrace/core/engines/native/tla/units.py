@@ -27,6 +27,7 @@ from spectrace.core.engines.native.tla.composition import expand_composition
 from spectrace.core.engines.native.tla.heap import NotCompilable
 from spectrace.core.engines.native.tla.layout import Layout
 from spectrace.core.engines.native.tla.partition import Partitions
+from spectrace.core.engines.native.tla.selecting import Selector
 from spectrace.core.tla.semantics.lost_updates import LostUpdates
 from spectrace.core.tla.semantics.terms import Kind, Term, Variable, new_bound, sort_terms
 
@@ -108,6 +109,7 @@ class Units:
         """The constraint on the next state, if steps need no other check; flat.py inlines it."""
         self.expand_composition = cache(partial(expand_composition, variables=variables))
         self.analysis = analysis
+        self.selector = Selector()
         self.encode_constant = encode_constant
         self.expand_builtin = expand_builtin
         self._memos = memos

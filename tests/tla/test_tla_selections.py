@@ -1,0 +1,206 @@
+"""Selections from large sets give the states, counts and errors of the reference, and of TLC.
+
+The sets here are small, and the thresholds of the rules are lowered instead.
+"""
+
+from __future__ import annotations
+
+import random
+import re
+from pathlib import Path
+
+import pytest
+from exports import tlc
+from test_tla_machine_code import LIBRARY, compare, explore
+from tiers import split_seeds
+from tla_text import module_text
+
+import spectrace
+from spectrace.core.engines.native.tla import selecting
+from spectrace.core.engines.native.tla.machine import Tuning
+
+pytestmark = pytest.mark.verdict
+
+# `<name>` is replaced by one of the forms of that name. `f` is the selected element.
+FORMS = {
+    "number": [*["0", "1", "2", "turn"] * 4, r"(2 \div (2 - turn))"],
+    "last": [*["2"] * 4, "0", "1", "(turn + 1)"],
+    "keys": ["1..3", "1..3", "DOMAIN f", "DOMAIN f", "2..3"],
+    "test of entry": [
+        *["f[i] <= i", "f[i] # <number>", "f[i] + i > <number>", "f[i] >= turn - 1"] * 3,
+        r"(i > 1 => f[i] >= f[i - 1])",
+        r"(f[i] = 0 \/ 2 \div f[i] = 1)",
+        r"(f[i] < 2 \/ 2 \div (f[i] - 1) = 2)",  # only an action meets the error
+        r"((f[i] = 1 \/ 2 \div (f[i] - 1) = 2) /\ f[i] > 1)",
+        r"(\A j \in 1..i : f[i] # j + <number>)",
+        r"(\E j \in 0..1 : f[i] >= j)",
+        r"(i = 3 => 1 \div (2 - f[i]) < 2)",
+        "(IF i = 1 THEN f[i] > 5 ELSE f[i][1] = 0)",  # TLC never gets to the error
+    ],
+    "function": [
+        *[r"(\A i \in <keys> : <test of entry>)"] * 5,
+        r"(\A i, j \in DOMAIN f : i # j => f[i] # f[j])",
+        r"(\A i \in 1..Len(f) : <test of entry>)",
+        r"(\A i \in 1..(Len(f) - 1) : f[i] <= f[i + 1])",
+        r"(\E i \in DOMAIN f : f[i] = <number>)",
+        r"(Len(f) > 1 /\ f[2] # <number>)",
+        "f # <<0, 1, 2>>",
+        "turn # <number>",
+    ],
+    "nested": [
+        r"(\A i, j \in 1..2 : f[i][j] <= i + j - 2 - (<number> % 2))",
+        r"(\A i, j \in 1..2 : 2 \div (i + j + f[i][j] - 3 - <number>) # 2)",
+        r"(\A i \in DOMAIN f : f[i][1] # f[i][2])",
+        "f[1][2] # f[2][1]",
+        "f[1] # f[2]",
+    ],
+    "subset": [
+        "Cardinality(f) <= <number>",
+        r"2 \div (4 - Cardinality(f) + <last>) < 1",
+        "Cardinality(f) % 2 = <number> % 2",
+        r"(\A e \in f : e # <number>)",
+        r"(\A e \in f : 3 \div (e + <last> - 1) > 0)",
+        r"(\A e \in f : e + 1 \notin f)",
+        r"(\E e \in f : e > Cardinality(f))",
+        r"(\A e \in f : e > 1 \/ e < 3)",
+        r"<number> \in f",
+        r"f \subseteq {1, 2, 3}",
+        "turn # <number>",
+    ],
+    "record": [
+        "f.a < f.b",
+        "f.c # <number>",
+        r"2 \div (f.a + <last>) > 0",
+        "f.a > 1 => f.d",
+        "f = f",
+    ],
+    "tuple": ["f[1] < f[2]", "f[3] # <number>", r"2 \div (f[1] + <last>) > 0", "Len(f) = 3"],
+}
+SETS = [
+    *[("[1..3 -> 0..<last>]", "function")] * 4,
+    ("[1..<last> -> 0..2]", "function"),
+    (r"[1..0 -> {2 \div <last>}]", "function"),
+    ("[1..3 -> 3..<last>]", "function"),
+    (r"UNION {[1..n -> 0..<last>] : n \in 0..3}", "function"),
+    ("[1..2 -> [1..2 -> 0..1]]", "nested"),
+    *[("SUBSET (1..4)", "subset"), (r"SUBSET ((0..3) \ {<number>})", "subset")] * 2,
+    (r"[c : 0..1, a : 0..2, b : 1..(2 \div <last>)]", "record"),
+    (r"(0..2) \X (1..<last>) \X (0..1)", "tuple"),
+]
+# These have the set S and the formula P.
+STEPS = [
+    r"x' \in {f \in S : P}",
+    r"x' = {f \in S : P}",
+    r"x' = CHOOSE f \in S : P",
+    r"x' = IF \E f \in S : P THEN 1 ELSE 0",
+    r"\E f \in S : P /\ x' = f",
+    r"(\E f \in S : P) /\ x' = x",
+    r"x' \in S /\ LET f == x' IN P",
+    r"x' = ENABLED (\E f \in S : P /\ x' = f)",
+]
+HOLE = re.compile("<(" + "|".join(FORMS) + ")>")
+CONFIG = "INIT Init NEXT Next CHECK_DEADLOCK FALSE"
+
+
+def fill(text: str, rng: random.Random) -> str:
+    return HOLE.sub(lambda hole: fill(rng.choice(FORMS[hole[1]]), rng), text)
+
+
+def draw_model(rng: random.Random) -> str:
+    elements, kind = rng.choice(SETS)
+    tests = [f"(<{kind}>)"] * rng.randint(1, 3)
+    if rng.random() < 0.1:
+        tests.insert(rng.randint(0, 1), "PrintT(f)")
+    step = rng.choice(STEPS).replace("P", " /\\ ".join(tests)).replace("S ", f"{elements} ")
+    if rng.random() < 0.3 and "x' = x" not in step and "ENABLED" not in step:
+        initial = step.replace("x'", "x")
+        body = f"Init == turn \\in 0..1 /\\ {initial}\nNext == UNCHANGED <<turn, x>>"
+    else:
+        body = f"Init == turn = 0 /\\ x = 0\nNext == turn < 3 /\\ turn' = turn + 1 /\\ {step}"
+    return module_text(f"VARIABLES turn, x\n{fill(body, rng)}")
+
+
+@pytest.fixture
+def low_thresholds(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(selecting, "FEW", -1)
+    monkeypatch.setattr(selecting, "MANY", 0)
+
+
+def compare_seeds(seeds: range) -> None:
+    for seed in seeds:
+        rng = random.Random(seed)
+        compare(draw_model(rng), CONFIG, Tuning(busy_runs=0) if seed % 4 == 0 else None)
+
+
+@pytest.mark.usefixtures("low_thresholds")
+def test_some_random_selections() -> None:
+    compare_seeds(range(1, 4))
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("low_thresholds")
+@pytest.mark.parametrize("seeds", split_seeds(4, 2000, in_ci=150), ids=str)
+def test_random_selections(seeds: range) -> None:
+    compare_seeds(seeds)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("low_thresholds")
+@pytest.mark.parametrize("seeds", split_seeds(4, 300, in_ci=15), ids=str)
+def test_random_selections_beside_tlc(
+    seeds: range, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("spectrace.core.checking.tla.search.TRIAL_SECONDS", 0)
+    module = tmp_path / "Test.tla"
+    module.with_suffix(".cfg").write_text("INIT Init NEXT Next")
+    for seed in seeds:
+        module.write_text(text := draw_model(random.Random(seed)))
+        expected = tlc.printed(module, "-deadlock")
+        run = spectrace.tlc(["-nowarning", "-deadlock", module])
+        assert bool(run.exit) == ("Error:" in expected), text
+        if not run.exit:  # the counts, and the lines that the model has printed
+            lines = re.compile(r"^(?:\d+ states generated|[<{[(]).*", re.M)
+            assert lines.findall(str(run)) == lines.findall(expected), text
+
+
+LARGE = {
+    r"x \in {f \in [1..9 -> 1..9] : \A i \in 1..9 : f[i] \in {i, 9}}": 2**8,
+    r"x \in [1..9 -> 1..9] /\ \A i \in DOMAIN x : x[i] \in {i, 9}": 2**8,
+    r"\E f \in [1..9 -> 1..9] : (\A i \in 1..Len(f) : f[i] \in {i, 9}) /\ x = f": 2**8,
+    r"x = CHOOSE f \in [1..20 -> 1..9] : (\A i \in 1..20 : f[i] > 2) /\ f[19] = 5": 1,
+    r"x \in {f \in [1..6 -> [1..2 -> 1..9]] : \A i \in 1..6, j \in 1..2 : f[i][j] = j}": 1,
+    r"x \in SUBSET (1..28) /\ Cardinality(x) = 2": 28 * 27 // 2,
+    r"x \in {s \in SUBSET (1..28) : \A e \in s : e > 23}": 2**5,
+    r"x \in {s \in BoundedSeq(1..9, 8) : \A i \in DOMAIN s : s[i] = i}": 9,
+    r"x \in {s \in SUBSET (1..17) : \A e \in s : e + 1 \notin s}": 4181,
+    r"x \in {f \in [1..6 -> 1..7] : \A i, j \in 1..6 : i # j => f[i] # f[j]}": 5040,
+    r"x \in {r \in [a : 1..50, b : 1..50, c : 1..50] : r.a + r.b + r.c = 5}": 6,
+}
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("initial", LARGE, ids=lambda text: re.sub(r"\W+", "-", text))
+def test_rejected_elements_are_not_built(initial: str) -> None:
+    module = module_text(f"VARIABLE x\nInit == {initial}\nNext == UNCHANGED x", LIBRARY)
+    with explore(module, CONFIG) as (exploration, outcome):
+        assert (outcome.kind, outcome.search.distinct) == (None, LARGE[initial])
+        assert exploration.machine.heap.count_objects() < 20_000
+        assert not exploration.machine.fallback.doubts
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("check", ["INVARIANT Low", "PROPERTY Ends"])
+def test_a_counterexample_is_replayed_without_listing_the_set(check: str, tmp_path: Path) -> None:
+    body = r"""
+VARIABLE x
+Init == x \in {f \in [1..12 -> 1..9] : \A i \in 1..12 : f[i] > 7}
+Next == UNCHANGED x
+Low == x[1] < 9
+Ends == <>Low
+"""
+    module = tmp_path / "Test.tla"
+    module.write_text(module_text(body))
+    module.with_suffix(".cfg").write_text(f"{CONFIG} {check}")
+    result = spectrace.check(module, threads=1, time_limit=60)
+    assert result.verdict == "violated"
+    assert result.trace.states[0]["x"][0] == 9
