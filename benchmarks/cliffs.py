@@ -2,6 +2,7 @@ r"""Looks for speed cliffs: puts each TLA+ operator into a hot action, and runs 
 
     python benchmarks/cliffs.py operators [--only REGEX] [--states N] [--tlc CLASSPATH]
     python benchmarks/cliffs.py modes [--only REGEX] [--states N] [--tlc CLASSPATH]
+    python benchmarks/cliffs.py selections [--only REGEX] [--tlc CLASSPATH]
 
 Without TLC, `operators` is a quick survey: it searches in this process, and shows the calls of
 Python and their share of the time. The calls are in tla/operators.toml.
@@ -9,7 +10,8 @@ Python and their share of the time. The calls are in tla/operators.toml.
 With TLC, each case runs in a process of each tool, and their CPU times are compared. `operators`
 then takes a model for each module, with all its calls that do not print, and a model for each of
 the dearest calls of the survey. TLC searches each for `--seconds`, and spectrace then searches the
-same states. The modes have fixed sizes. The exit code is 1 if a mode fails, or if counts differ.
+same states. The modes have fixed sizes, as have the selections from large sets in
+tla/selections.toml. The exit code is 1 if a case fails, or if counts differ.
 
 These models are hard cases for spectrace: their steps are trivial, no value repeats, and the
 searches are so short that starting takes much of the time.
@@ -42,6 +44,7 @@ HEADING = "   CPU s    TLC s  ratio"
 ENDLESS = 10**8  # states
 UNCOMPARED = ("Print", "ReplaceAllSubSeqs(t")  # for the latter, TLC builds too large a set
 TABLE = tomllib.loads((Path(__file__).parent / "tla/operators.toml").read_text())
+SELECTIONS = tomllib.loads((Path(__file__).parent / "tla/selections.toml").read_text())
 COUNTS = re.compile(r"^\d+ states generated, (\d+) distinct", re.M)
 SLOWNESS = re.compile(r"^Warning: (.*machine code.*)", re.M)
 COUNTERS = r"""
@@ -131,6 +134,12 @@ def list_modes(states: int) -> Iterator[Case]:
     yield Case("assumption", write_module(states, claim), "")
 
 
+def list_selections() -> Iterator[Case]:
+    for name, body in SELECTIONS.items():
+        steps = "" if "Next ==" in body else "Next == UNCHANGED x"
+        yield Case(name, write_module(0, f"VARIABLE x\n{body}\n{steps}"), "INIT Init NEXT Next")
+
+
 def survey(case: Case) -> float:
     """Returns the CPU seconds of the search."""
     model = load("Case.tla", text=case.module, config_text=case.config).model
@@ -163,8 +172,9 @@ def run_case(case: Case, class_path: str | None = None) -> Measurement:
 
 
 class Comparison:
-    def __init__(self, class_path: str | None) -> None:
+    def __init__(self, class_path: str | None, least_seconds: float) -> None:
         self.class_path = class_path
+        self.least_seconds = least_seconds
         self.ratios: dict[str, float] = {}
         self.has_failed = False
 
@@ -192,7 +202,7 @@ class Comparison:
         if len(counts) > 1 or any(run.exit_code for run in runs):
             self.has_failed = True
             remarks.append(f"FAILS OR DIFFERS: {[run.exit_code for run in runs]}, {counts}")
-        elif tlc and tlc.cpu >= MIN_TLC_SECONDS:
+        elif tlc and tlc.cpu >= self.least_seconds:
             self.ratios[case.name] = tlc.cpu / ours.cpu
         versus = f"{tlc.cpu:8.1f} {tlc.cpu / ours.cpu:6.1f}" if tlc else " " * 15
         print(f"{ours.cpu:8.1f} {versus}  {'; '.join([case.name, *remarks])}", flush=True)
@@ -201,7 +211,7 @@ class Comparison:
         if ratios := self.ratios:
             worst = min(ratios, key=ratios.__getitem__)
             median = statistics.median(ratios.values())
-            print(f"{len(ratios)} cases take TLC over {MIN_TLC_SECONDS} s:", end=" ")
+            print(f"{len(ratios)} cases take TLC over {self.least_seconds} s:", end=" ")
             print(f"median {median:.1f}, worst {ratios[worst]:.1f} ({worst})")
 
 
@@ -225,19 +235,20 @@ def compare_operators(comparison: Comparison, options: argparse.Namespace) -> No
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("cases", choices=["operators", "modes"])
+    parser.add_argument("cases", choices=["operators", "modes", "selections"])
     parser.add_argument("--only", default="", help="a regular expression for the names of cases")
     parser.add_argument("--states", type=int, help="the size of the survey, or of the modes")
     parser.add_argument("--tlc", help="the class path with TLC and the Community Modules")
     parser.add_argument("--seconds", type=int, default=10, help="of TLC's search for operators")
     parser.add_argument("--dearest", type=int, default=5, help="the calls to compare one by one")
     options = parser.parse_args()
-    comparison = Comparison(options.tlc)
+    comparison = Comparison(options.tlc, 0 if options.cases == "selections" else MIN_TLC_SECONDS)
     if options.cases == "operators":
         compare_operators(comparison, options)
     else:
         print(HEADING)
-        for case in list_modes(options.states or (MODE_STATES if options.tlc else SURVEYED_STATES)):
+        states = options.states or (MODE_STATES if options.tlc else SURVEYED_STATES)
+        for case in list_modes(states) if options.cases == "modes" else list_selections():
             if re.search(options.only, case.name):
                 comparison.add_mode(case)
     comparison.summarise()
