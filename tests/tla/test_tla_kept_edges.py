@@ -99,7 +99,7 @@ def compare_edges(seed: int, folder: Path) -> None:
         limits = Limits(max_memory=rng.randint(4, 20) << 20)
     if way == "resumed":
         list_edges(texts, True, Limits(max_depth=3), threads, None, folder_at(folder, False))
-    saved = folder_at(folder, resumes=True) if way == "resumed" else None
+    saved = folder_at(folder, resumes=True) if (folder / "checkpoint.json").exists() else None
     with (
         patch.object(edge_log, "ROOM", 300 if way == "small log" else edge_log.ROOM),
         patch.object(edge_log, "SHARED_STATES", 4),

@@ -155,12 +155,13 @@ def test_random_selections_beside_tlc(
     module.with_suffix(".cfg").write_text("INIT Init NEXT Next")
     for seed in seeds:
         module.write_text(text := draw_model(random.Random(seed)))
-        expected = tlc.printed(module, "-deadlock")
+        expected = tlc.printed(module, "-deadlock").replace("<< >>", "<<>>")
         run = spectrace.tlc(["-nowarning", "-deadlock", module])
         assert bool(run.exit) == ("Error:" in expected), text
-        if not run.exit:  # the counts, and the lines that the model has printed
+        if not run.exit:  # the counts, and the printed lines, which TLC repeats for each way
             lines = re.compile(r"^(?:\d+ states generated|[<{[(]).*", re.M)
-            assert lines.findall(str(run)) == lines.findall(expected), text
+            ours, theirs = ([*dict.fromkeys(lines.findall(str(x)))] for x in (run, expected))
+            assert ours == theirs, text
 
 
 LARGE = {
