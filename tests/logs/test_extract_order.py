@@ -101,3 +101,11 @@ def test_rotated_files_are_one_log_or_listed(extract, newer, older, order, liste
 def test_numbered_logs_that_the_rules_tell_apart_are_not_rotated(extract):
     logs = {"raft.log.1": "10:00:00 a\n", "raft.log.2": "10:00:01 b\n"}
     assert extract(f"{CLOCK}\nfile = 'log[.](?P<node>[0-9])'", logs)[1] == []
+
+
+@pytest.mark.parametrize(("end", "count"), [("", 1), ("\n", 0)])
+def test_a_last_line_that_may_be_cut_off_is_listed(tmp_path, end, count):
+    (tmp_path / "rules.toml").write_text(CLOCK + EVENT)
+    (tmp_path / "app.log").write_text(f"10:00:00 a\n10:00:01 b{end}")
+    found = spectrace.extract(tmp_path / "rules.toml", [tmp_path / "app.log"])
+    assert [x.subject for x in found.not_checked].count("line end") == count

@@ -10,6 +10,7 @@ import pytest
 import spectrace
 from spectrace.logs.spec.widening import check_widening
 from spectrace.logs.watching import keys
+from spectrace.logs.watching.growth import Growth
 from spectrace.logs.watching.model import CannotWiden
 
 from .keyed_specs import load
@@ -202,3 +203,18 @@ def test_a_bound_does_not_grow_if_an_earlier_step_needs_the_smaller_one(watch: A
     with pytest.raises((spectrace.Rejection, spectrace.UnsupportedError)):
         watcher.did("Grant", "x")
     assert watcher.verdict != "accept"
+
+
+def test_a_limit_of_the_larger_bound_is_no_pass(watch: Any, monkeypatch: Any) -> None:
+    watcher = watch(COUNTERS, per="Lock")
+    watcher.did("Grant", "x", token=1)
+    watcher.did("Grant", "x", token=2)
+    replay = Growth._replay
+
+    def replay_to_a_limit(growth: Any, stepper: Any) -> Any:
+        return replay(growth, stepper) and stepper.automaton.unchecked("too many states")
+
+    monkeypatch.setattr(Growth, "_replay", replay_to_a_limit)
+    watcher.did("Grant", "x", token=3)
+    (reason,) = watcher.seen.unchecked
+    assert "bound `most = 2`" in reason and "too many states" in reason
