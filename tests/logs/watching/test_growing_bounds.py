@@ -206,15 +206,11 @@ def test_a_bound_does_not_grow_if_an_earlier_step_needs_the_smaller_one(watch: A
 
 
 def test_a_limit_of_the_larger_bound_is_no_pass(watch: Any, monkeypatch: Any) -> None:
-    watcher = watch(COUNTERS, per="Lock")
-    watcher.did("Grant", "x", token=1)
-    watcher.did("Grant", "x", token=2)
-    replay = Growth._replay
-
-    def replay_to_a_limit(growth: Any, stepper: Any) -> Any:
-        return replay(growth, stepper) and stepper.automaton.unchecked("too many states")
+    def replay_to_a_limit(_: Any, stepper: Any) -> Any:
+        return stepper.unchecked("too many states")
 
     monkeypatch.setattr(Growth, "_replay", replay_to_a_limit)
-    watcher.did("Grant", "x", token=3)
-    (reason,) = watcher.seen.unchecked
-    assert "bound `most = 2`" in reason and "too many states" in reason
+    watcher = watch(COUNTERS + SKIP, per="Lock")
+    with pytest.raises(spectrace.UnsupportedError, match=r"bound `most = 2`.*too many states"):
+        watcher.did("Skip", "x", t=3)
+    assert watcher.verdict == "inconclusive"
