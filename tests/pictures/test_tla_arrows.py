@@ -358,7 +358,36 @@ Done == [op |-> "ok"] \in net /\ left' = 2 /\ UNCHANGED <<net, blocks, right, lo
 Next == Left \/ Right \/ Put \/ Get \/ Done"""
     steps = "Left", "Put", "Done", "Right", "Get"
     diagram = draw(tmp_path, body, *steps, config="CONSTANT Disk = {d}")
-    assert list_lanes(diagram) == [None, "d", None, None, None] and not diagram.arrows
+    assert list_lanes(diagram) == [None] * 5 and not diagram.arrows
+
+
+def test_a_coordinator_may_pass_on_from_one_variable_to_the_next(tmp_path: Path) -> None:
+    body = r"""VARIABLES net, st, heard, chosen, told
+Init == net = {} /\ st = <<0, 0>> /\ heard = 0 /\ chosen = 0 /\ told = 0
+Ask(p) == net' = {[k |-> "ask"]} /\ st' = [st EXCEPT ![p] = 1] /\ UNCHANGED <<heard, chosen, told>>
+Hear == \E m \in net : net' = net \ {m} /\ heard' = 1 /\ UNCHANGED <<st, chosen, told>>
+Choose == heard = 1 /\ chosen' = 1 /\ UNCHANGED <<net, st, heard, told>>
+Tell == chosen = 1 /\ told' = 1 /\ UNCHANGED <<net, st, heard, chosen>>
+Next == Hear \/ Choose \/ Tell \/ \E p \in 1..2 : Ask(p)"""
+    diagram = draw(tmp_path, body, "Ask(1)", "Hear", "Choose", "Tell")
+    assert list_lanes(diagram)[1:] == ["heard, chosen, told"] * 3 and len(diagram.arrows) == 1
+
+
+def test_a_kept_broadcast_is_received_and_not_passed_on(tmp_path: Path) -> None:
+    body = r"""CONSTANTS a, b
+VARIABLES net, kept, last
+P == {a, b}
+Init == net = {} /\ kept = [p \in P |-> {}] /\ last = [p \in P |-> [q \in P |-> 0]]
+Say(p) == /\ net' = {[from |-> p, n |-> 1], [to |-> p, n |-> 2]}
+          /\ last' = [last EXCEPT ![p][p] = 1] /\ UNCHANGED kept
+Hear(p) == \E m \in net : /\ m.n = 1 /\ kept' = [kept EXCEPT ![p] = {m}]
+                          /\ last' = [last EXCEPT ![p][m.from] = 1] /\ UNCHANGED net
+Wake(p) == \E m \in net : /\ m.n = 2 /\ m.to = p /\ net' = net \ {m}
+                          /\ last' = [last EXCEPT ![p][p] = 2] /\ UNCHANGED kept
+Next == \E p \in P : Say(p) \/ Hear(p) \/ Wake(p)"""
+    diagram = draw(tmp_path, body, "Say(a)", "Hear(b)", "Wake(a)", config="CONSTANTS a = a b = b")
+    assert list_lanes(diagram) == ["a", "b", "a"]
+    assert [(x.sender, x.receiver) for x in diagram.arrows] == [("a", "b"), ("a", "a")]
 
 
 def test_a_message_that_is_marked_as_lost(tmp_path: Path) -> None:

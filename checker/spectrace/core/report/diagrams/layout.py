@@ -260,7 +260,7 @@ def _find_told_fields(diagram: Diagram) -> set[tuple[str, str]]:
     told = set()
     for key, rows in uses.items():
         values, senders, receivers = zip(*rows, strict=True)
-        may_be_chance = len(set(values)) == 1 and values[0].isdigit()  # as for term 1 and node 1
+        may_be_chance = values[0].isdigit()  # as for term 1 and node 1
         if values in (senders, receivers) and not may_be_chance:
             told.add(key)
     return told

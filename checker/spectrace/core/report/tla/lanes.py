@@ -213,10 +213,6 @@ class Lanes:
                 return None
             if name in indexes or (type(value) is not int and name == next(iter(call.arguments))):
                 return value  # a number that is no index may as well be a ballot
-        # A step that answers through a shared network puts only its own data elsewhere.
-        answers = {x.path for x in traffic.added} & {x.path for x in traffic.taken}
-        if answers and not any(map(self._list_keys, answers)) and not self._list_local(traffic):
-            return _only(key for x in traffic.added for key in self._list_keys(x.path))
         return _only({key for item in removed for key in self._list_keys(item.path)} - senders)
 
     def _is_table(self, item: Item) -> bool:
@@ -251,13 +247,15 @@ class Lanes:
         changed = {variables[path[0]] for path in paths}
         unplaced = [n for n in range(1, len(self._lanes)) if self._lanes[n] is None]
         used: dict[int, set[str]] = {}
+        writes: list[set[str]] = []
         groups: list[set[str]] = []
         for number in (n for n in unplaced if not (self._is_fault(n) or n in self._unclear)):
             written = {variables[path[0]] for path in self._traffic[number - 1].changed}
             used[number] = (written | _find_read(self._steps[number - 1].term)) & changed & set(own)
+            writes.append(written & used[number])
             joined = used[number].union(*(x for x in groups if x & used[number]))
             groups = [*(x for x in groups if not x & joined), joined]
-        groups = [x for x in groups if x and _is_one_process([y for y in used.values() if x & y])]
+        groups = [x for x in groups if _is_one_process([y for y in writes if x & y])]
         for number, names in used.items():
             group = next((x for x in groups if x & names), set())
             origin = self._calls[number - 1].origin
@@ -302,7 +300,7 @@ class Lanes:
             is_pooled = not (_is_compound(item) or is_mine or item.path in self._queues)
             is_pooled = is_pooled and (item in traffic.removed or not self._is_tag(item.value))
             # Within a lane, it is a process's own data, unless that has sent it to itself.
-            is_looped = receivers == _read_fields([item], SENDER) == {actor}
+            is_looped = receivers == {actor} and _read_fields([item], SENDER) <= {actor}
             is_own = self._lanes[at] == lane and not is_looped
             if lane and self._lanes[at] and not (is_peeked or is_pooled or is_own):
                 yield TakenMessage(self._display.value(item.value), self._lanes[at], lane, at)
@@ -341,13 +339,18 @@ class Lanes:
 def _is_passed_on(item: Item, traffic: Traffic, involved: set[Value]) -> bool:
     """Does its sender only move or copy a record, as from an outbox to the network?"""
     is_moved = any(x.value == item.value for x in traffic.added)
-    senders, receivers = (_read_fields([item], name) & involved for name in (SENDER, RECEIVER))
-    return is_moved and bool(senders) and not receivers
+    senders, receivers = (_read_fields([item], name) for name in (SENDER, RECEIVER))
+    return is_moved and bool(senders & involved and receivers) and not receivers & involved
 
 
-def _is_one_process(steps: list[set[str]]) -> bool:
-    """Do all steps use one variable, or does one use all? Else they may only share a register."""
-    return bool(set.intersection(*steps)) or set.union(*steps) in steps
+def _is_one_process(writes: list[set[str]]) -> bool:
+    """Of the steps that write variables together, do all write one, or does one write all?
+
+    Otherwise they may be of two processes, which share a register.
+    """
+    together = {name for names in writes if len(names) > 1 for name in names}
+    steps = [names for names in writes if names & together]
+    return not steps or bool(set.intersection(*steps)) or together in steps
 
 
 def _find_read(action: Term | None) -> set[str]:
