@@ -164,6 +164,13 @@ def test_random_selections_beside_tlc(
             assert ours == theirs, text
 
 
+@pytest.mark.usefixtures("low_thresholds")
+def test_a_set_fails_even_if_no_element_is_tested() -> None:
+    body = r"VARIABLE x Init == x = 0 Next == x' \in {s \in SUBSET {1 \div x} : x > 0}"
+    with explore(module_text(body), CONFIG) as (_, outcome):
+        assert outcome.kind == "error"
+
+
 LARGE = {
     r"x \in {f \in [1..9 -> 1..9] : \A i \in 1..9 : f[i] \in {i, 9}}": 2**8,
     r"x \in [1..9 -> 1..9] /\ \A i \in DOMAIN x : x[i] \in {i, 9}": 2**8,
