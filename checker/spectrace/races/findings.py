@@ -37,20 +37,27 @@ SERVER_TIMEOUT = re.compile(r"(lock|lock_wait|statement|transaction|session)_tim
 # SQL that mentions the time, and the commands of Redis for expiries, ages, scripts and modules.
 SERVER_CLOCK = re.compile(
     r"\b(now\s*\(|'(now|today|tomorrow|yesterday)'|(age|unixepoch|timeofday|sysdate)\s*\("
-    r"|(current_(timestamp|time|date)|localtime(stamp)?)\b"
-    r"|(clock|statement|transaction|utc|unix)_(timestamp|time|date)\s*\()"
+    r"|((current|utc)_(timestamp|time|date)|localtime(stamp)?)\b"
+    r"|(clock|statement|transaction|unix)_(timestamp|time|date)\s*\()"
     r"|(^|; )(\w*(expire|ttl|setex|getex|eval|fcall|claim)\w*|time|restore|object|xpending|xinfo"
     r"|\w+\.\w+)( |;|$)| [ep]x(at)? ",
     re.IGNORECASE,
 )
 NOW = r"(now\(\)|current_(timestamp|date)|localtimestamp|\w+_timestamp\(\)|\w+\('now'\))"
 # To store the time is not to depend on it. These are `SET at = now()`, inserted rows in which it
-# is a whole value, and a trigger's `NEW.at := now()`.
+# is a whole value, a default, and a trigger's `NEW.at := now()`.
 STORED_TIME = re.compile(
     rf"""(\bset|,)\s*[\w."]+\s*=\s*{NOW}(?=\s*(,|;|$|where\b|returning\b))"""
     r"|\binsert\s+into\s[^;()]*(\([^()]*\))?\s*values"
     rf"(\s*\(((?<=[(,])\s*{NOW}(?=\s*[,)])|(?!{NOW})('[^']*'|\w+\(\)|[^()]))*+\),?)+"
+    r"|\bdefault \w+\("
     r"|(?:(?<=;)|\b(begin|then|else))\s*new\.\w+\s*:?=(?![^;]*\b(age|between)\b)[^;<>=-]*(?=;)",
+    re.IGNORECASE,
+)
+# But an upsert, a RETURNING, a trigger or a constraint may compare what has just been stored.
+COMPARISON = re.compile(
+    r"\b(conflict|returning|if|when)\b[^;]*?(?<![-<>=])(<(?!>)|>|\bbetween\b|\binterval\b)"
+    r"|\b(timestamp(tz)?|date)_(lt|le|gt|ge)\w*\(",
     re.IGNORECASE,
 )
 REAL_SECONDS = 10.0  # how long a test may really sleep, for the sake of a server's clock
@@ -210,8 +217,8 @@ def uses_server_clock(statement: str) -> bool:
 @lru_cache(maxsize=1_000)  # the patterns are slow, and most statements come again
 def _find_uses_of_time(statement: str) -> tuple[bool, bool]:
     """Returns whether a statement names a server's timeout, and whether it uses its clock."""
-    uses_clock = SERVER_CLOCK.search(STORED_TIME.sub(" ", statement))
-    return bool(SERVER_TIMEOUT.search(statement)), bool(uses_clock)
+    used = statement if COMPARISON.search(statement) else STORED_TIME.sub(" ", statement)
+    return bool(SERVER_TIMEOUT.search(statement)), bool(SERVER_CLOCK.search(used))
 
 
 class SwitchSite(NamedTuple):

@@ -281,12 +281,28 @@ def test_a_cursor_a_capital_and_a_locked_view(connect):
             assert other.execute(ASK_CATALOGUE).rowcount
 
 
+@pytest.mark.slow
+def test_a_default_counts_where_it_is_compared(connect):
+    upsert = "INSERT INTO held VALUES (1) ON CONFLICT (id) DO UPDATE SET at = now()"
+    guarded = upsert.replace("now()", "excluded.at WHERE held.at < excluded.at")
+    clocks = {upsert: False, guarded: True}
+    clocks |= {"INSERT INTO bids DEFAULT VALUES": True, "TABLE daily": False}
+    with connect() as db:
+        db.execute("""
+            CREATE TABLE held (id int PRIMARY KEY CHECK (id > 0), at timestamptz DEFAULT now());
+            CREATE TABLE bids (at timestamptz DEFAULT now() CHECK (at < '2999-01-01'));
+            CREATE MATERIALIZED VIEW daily AS SELECT now() AS refreshed""")
+        found = {text: notes_clock(partial(db.execute, text)) for text in clocks}
+    assert found == clocks
+
+
 def test_storing_the_time_is_not_depending_on_it():
     for text in [
         "SELECT transaction_date, local_time, current_date_of_birth FROM t",
         "UPDATE t SET n = 1, seen = now() WHERE id = 3",
         "INSERT INTO t (a, b, c) VALUES (2031-05-06, CURRENT_TIMESTAMP, -2)",
         "INSERT INTO t VALUES (gen_random_uuid(), 'a-b', now()), (NULL, '', now()) RETURNING id",
+        "INSERT INTO t VALUES (now()) ON CONFLICT (a) DO UPDATE SET n = t.j->>'n' WHERE t.n <> 1",
         "BEGIN new.seen = timezone('utc', now()); RETURN new; END",
     ]:
         assert not uses_server_clock(text), text
@@ -297,6 +313,10 @@ def test_storing_the_time_is_not_depending_on_it():
         "INSERT INTO t VALUES (now(), 1 + current_date)",
         "INSERT INTO t VALUES (now() > '2030-01-01')",
         "INSERT INTO t VALUES (now()) ON CONFLICT (a) DO UPDATE SET n = 1 WHERE t.a < now()",
+        "INSERT INTO t VALUES (1, now()) ON CONFLICT (a) DO UPDATE SET n = 1 WHERE t.b < excluded.b",
+        "UPDATE t SET seen = now() RETURNING seen >= ends",
+        "BEGIN new.seen := now(); IF new.seen > old.ends THEN RETURN NULL; END IF; END",
+        "SELECT 1 FROM t WHERE ends < UTC_TIMESTAMP",
         "BEGIN new.is_late := new.due < now(); RETURN new; END",
         "BEGIN IF new.due < transaction_timestamp() THEN RETURN NULL; END IF; END",
     ]:

@@ -220,11 +220,12 @@ class Server(ABC):
             with uncontrolled(), ExitStack() as opened:  # briefly, as `setup` may drop the database
                 self._catalogues[database] = Catalogue(self._open_monitor(opened)(ASK_CATALOGUE))
         effects = self._catalogues[database].find_effects(text)
-        if effects.routines or uses_server_clock(effects.definitions):
+        expanded = effects.definitions and f"{text};\n{effects.definitions}"
+        if effects.routines or uses_server_clock(expanded):
             findings.server_clock = findings.server_clock or describe(text)
         for name in effects.routines:
             remedy = "send its statements one by one, or declare it if it holds a lock throughout"
-            remedy += "; make a function without a query IMMUTABLE"
+            remedy += "; if it depends only on its arguments, make it IMMUTABLE"
             findings.omit_parts(f"routine:{name}", name, remedy)
         must_delay = effects.may_write and (commits or effects.commits)
         is_delayed = must_delay and can_delay and effects.fits_transaction

@@ -22,7 +22,7 @@ from typing import NamedTuple
 # - What is attached is read from the stored expression, since printing it would wait for a lock on
 #   the table. The first nine SQLVALUEFUNCTIONs are clocks.
 # - It may cause further writes, whose verbs are added to its definition. `*` is for any column.
-# - A default only stores its value, so the server's own functions in it do not matter.
+# - A default is marked as one, since it only stores its value.
 # - Texts come as bytes, since a database in SQL_ASCII does not know their encoding.
 ASK_CATALOGUE = r"""
     WITH own AS (
@@ -39,10 +39,11 @@ ASK_CATALOGUE = r"""
                 FROM pg_attribute WHERE attrelid = tgrelid AND attnum = ANY (tgattr)
                 HAVING bool_and(attgenerated = ''))) END), ''
             FROM pg_trigger WHERE NOT tgisinternal AND tgenabled <> 'D'
-        UNION ALL SELECT ev_class, ev_action::text, '', '*' FROM pg_rewrite WHERE ev_type = '1'
+        UNION ALL SELECT ev_class, ev_action::text, '', '*' FROM pg_rewrite
+            WHERE ev_type = '1' AND ev_class IN (SELECT oid FROM pg_class WHERE relkind = 'v')
         UNION ALL SELECT ev_class, ev_action::text, '.', 'insert delete update *' FROM pg_rewrite
             WHERE ev_type <> '1'
-        UNION ALL SELECT adrelid, adbin::text, '.', NULL FROM pg_attrdef
+        UNION ALL SELECT adrelid, adbin::text, '.', 'default' FROM pg_attrdef
         UNION ALL SELECT conrelid, conbin::text, '.', '' FROM pg_constraint
         UNION ALL SELECT inhparent, 'relid ' || inhrelid, '.', '' FROM pg_inherits
         UNION ALL SELECT partrelid, 'relid ' || partrelid, 'update', 'insert delete'
@@ -60,10 +61,9 @@ ASK_CATALOGUE = r"""
         UNION ALL SELECT oprname::text, false, proname || '(', ''
         FROM pg_operator JOIN pg_proc p ON p.oid = oprcode WHERE oprnamespace IN (TABLE own)
         UNION SELECT relname::text, false, concat(causes, ' ', CASE used[1]
-            WHEN 'funcid' THEN (SELECT proname || '(' FROM pg_proc WHERE oid = used[2]::oid
-                AND (causes IS NOT NULL OR pronamespace IN (TABLE own)))
+            WHEN 'funcid' THEN (SELECT proname || '(' FROM pg_proc WHERE oid = used[2]::oid)
             WHEN 'relid' THEN (SELECT relname::text FROM pg_class WHERE oid = used[2]::oid)
-            ELSE CASE WHEN used[2]::int < 9 AND causes IS NOT NULL THEN 'now(' END END), writes
+            ELSE CASE WHEN used[2]::int < 9 THEN 'now(' END END), writes
         FROM attached JOIN pg_class c ON c.oid = relation AND relnamespace IN (TABLE own),
             regexp_matches(expression, '(funcid|relid|SQLVALUEFUNCTION :op) ([0-9]+)', 'g') AS used)
     SELECT convert_to(name, code), is_volatile, convert_to(coalesce(definition, ''), code),
