@@ -6,6 +6,7 @@ import pytest
 from raft_code import Peer, Peers
 
 import spectrace
+from spectrace.drivers.leading import recovery
 from spectrace.testing import Driver, DriverError, action, on, request
 
 BELL = """protocol bell
@@ -125,6 +126,24 @@ def test_may_block_excuses_no_stall_that_needs_no_fault(lead):
     result = lead(OPERATION + 'may_block = "it rings once"', members, shrink=True)
     assert result.exit == 20 and "without any fault" in str(result), result
     assert result.lost == 0 and not any("again receives" in text for text in result.inputs)
+
+
+@pytest.mark.slow
+def test_polling_in_vain_costs_no_later_recovery(lead, monkeypatch):
+    @action("Come")
+    async def come(self, guest):
+        self._come(guest)
+        while self.replies[guest]:
+            asyncio.get_running_loop().time()
+            await asyncio.sleep(0.1)
+
+    def count_recoveries(polls):
+        monkeypatch.setattr(recovery, "MAX_POLLS", polls)
+        members = {"_repeats": False, "come": come}
+        return lead(OPERATION + 'may_block = "it rings once"', members, steps=300).recoveries
+
+    monkeypatch.setattr(recovery, "PATIENCE", 10)
+    assert count_recoveries(5000) >= count_recoveries(0) > 0
 
 
 def test_the_code_is_not_blamed_for_the_limits_of_the_test(lead):

@@ -1,6 +1,6 @@
 """A random program that is correct on asyncio's own loop passes when the code leads.
 
-This is the converse of test_real_loop.py. Each assertion holds however slow the machine is.
+This is the converse of test_real_loop.py. No assertion needs a fast machine.
 """
 
 import asyncio
@@ -20,6 +20,7 @@ import pytest
 from tiers import chunks
 
 import spectrace
+from spectrace.drivers.aio import runtime
 from spectrace.testing import Driver, action
 
 pytestmark = pytest.mark.verdict
@@ -33,7 +34,8 @@ invariant Sane: ended <= begun
 liveness Ends: eventually always ended == begun
 """
 IMPORTED = time.time()
-seen_last = [time.monotonic()]  # it outlives the behaviours
+STARTED = time.monotonic()
+RESOLUTION = time.get_clock_info("monotonic").resolution + 1e-9
 
 
 @dataclass
@@ -77,16 +79,29 @@ async def compare_dates(rng, folder):
 
 
 async def measure_uptime(rng, folder):
-    now = read_in_thread(time.monotonic) if rng.random() < 0.5 else time.monotonic()
-    assert now >= seen_last[0]
-    seen_last[0] = now
+    clocks = [time.monotonic, partial(read_in_thread, time.monotonic)]
+    readings = [STARTED, *(clock() for clock in rng.choices(clocks, k=4))]
+    assert readings == sorted(readings)
 
 
 async def mix_with_loop(rng, folder):
-    loop, began = asyncio.get_running_loop(), time.monotonic()
-    loop.call_at(began + 0.002, (woken := asyncio.Event()).set)
+    loop = asyncio.get_running_loop()
+    first, second = rng.choices([loop.time, time.monotonic], k=2)
+    due = first() + 0.002
+    timer = loop.call_at(due, (woken := asyncio.Event()).set)
+    assert timer.when() == due
     await woken.wait()
-    assert time.monotonic() - began > 0.001 and loop.time() - began > 0.001
+    assert second() >= due - RESOLUTION
+    assert first() <= second() <= first()
+
+
+async def measure_sleep(rng, folder):
+    def measure():
+        began = time.monotonic()
+        time.sleep(0.002)
+        return time.monotonic() - began
+
+    assert (read_in_thread(measure) if rng.random() < 0.5 else measure()) > 0.0019 - RESOLUTION
 
 
 async def poll_thread(rng, folder):
@@ -106,11 +121,14 @@ async def run_program(seed, folder, operations):
         await operation(rng, folder)
 
 
-def drive(program, folder, **options):
+def drive(program, folder, prepare=id, **options):
     (spec := folder / "calls.spec").write_text(SPEC)
 
     class Calls(Driver, spec=spec):
         begun = ended = 0
+
+        def setup(self):
+            prepare(self)
 
         @action
         async def Call(self):
@@ -126,10 +144,10 @@ def drive(program, folder, **options):
 
 
 def compare(seeds, folder):
-    operations = [compare_dates] * 6 + [measure_uptime] * 2 + [mix_with_loop, poll_thread]
+    operations = [compare_dates] * 5 + [measure_uptime, mix_with_loop] * 2
+    operations += [measure_sleep, poll_thread]
     for seed in seeds:
         program = partial(run_program, seed, folder, operations)
-        seen_last[0] = time.monotonic()
         asyncio.run(program())
         result = drive(program, folder)
         assert result.exit == 0, (seed, str(result))
@@ -180,3 +198,115 @@ def test_a_failure_that_needs_a_pause_is_saved(tmp_path, monkeypatch):
     first, second = (drive(program, tmp_path, steps=900, saved=True, shrink=True) for _ in "12")
     assert first.verdict == second.verdict == "reject" and "time passes" in first.inputs
     assert second.inputs == first.inputs and second.found_by != first.found_by
+
+
+@pytest.fixture
+def start_idle_thread():
+    done = threading.Event()
+    yield lambda _: threading.Thread(target=done.wait, daemon=True).start()
+    done.set()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_blocking", [False, True])
+def test_a_sleep_shows_once_beside_an_idle_thread(is_blocking, start_idle_thread, tmp_path):
+    shown = []
+
+    async def program():
+        loop = asyncio.get_running_loop()
+        for _ in range(2):
+            began, skipped = time.monotonic(), loop.now
+            time.sleep(0.04) if is_blocking else await asyncio.sleep(0.04)
+            assert loop.time() - began >= 0.04
+            shown.append(time.monotonic() - began - (loop.now - skipped))
+
+    assert (result := drive(program, tmp_path, start_idle_thread, steps=6)).exit == 0, result
+    assert max(shown[:4]) < 0.03
+
+
+@pytest.mark.slow
+def test_many_sleeps_beside_an_idle_thread_are_no_hang(start_idle_thread, tmp_path, monkeypatch):
+    monkeypatch.setattr(runtime, "THREAD_SECONDS", 0)
+
+    async def program():
+        for _ in range(250):
+            time.sleep(0.05)
+
+    assert (result := drive(program, tmp_path, start_idle_thread, steps=2)).exit == 0, result
+
+
+@pytest.mark.slow
+def test_a_seed_repeats_the_fractions_of_a_second(tmp_path):
+    def read_fractions():
+        async def program():
+            await asyncio.sleep(0.3)
+            fractions.append(time.time_ns() // 1000 % 10**6)
+
+        fractions = []
+        drive(program, tmp_path, steps=10)
+        return fractions
+
+    assert read_fractions()[0] == read_fractions()[0]
+
+
+@pytest.mark.slow
+def test_no_clock_lies_behind_the_real_one(tmp_path):
+    waits = [2.2]
+
+    async def program():
+        threading.Event().wait(waits.pop() if waits else 0)
+        assert read_file_time(tmp_path) <= time.time()
+
+    assert (result := drive(program, tmp_path, steps=2)).exit == 0, result
+
+
+def test_no_walk_inherits_skipped_time(tmp_path):
+    expires = time.monotonic() + 3600
+
+    def check_token(_):
+        assert time.monotonic() < expires
+
+    result = drive(partial(asyncio.sleep, 7200), tmp_path, check_token, steps=20, depth=4)
+    assert result.exit == 0, result
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_loop", [False, True])
+def test_a_thread_keeps_its_deadline(has_loop, tmp_path, monkeypatch):
+    def work():
+        deadline = time.monotonic() + 30
+        begun.set()
+        time.sleep(0.02)
+        assert time.monotonic() < deadline
+
+    def run_loop():
+        asyncio.run(asyncio.wait_for(wait_for_io(), 30))
+
+    async def wait_for_io():
+        begun.set()
+        await asyncio.to_thread(time.sleep, 0.02)
+        await asyncio.sleep(0.001)
+
+    async def program():
+        begun.clear()
+        threading.Thread(target=run_loop if has_loop else work).start()
+        begun.wait()
+        await asyncio.sleep(60)
+
+    begun = threading.Event()
+    if has_loop:  # it may never end, and then nothing waits for it
+        monkeypatch.setattr(runtime, "THREAD_SECONDS", 0)
+    assert (result := drive(program, tmp_path, steps=6)).exit == 0, result
+
+
+def test_patch_time_fixes_the_start_unless_a_clock_was_read(tmp_path):
+    async def refresh():  # it skips the first refresh on a machine that has just booted
+        assert time.monotonic() > 0.5
+
+    def read_first(driver):
+        stamp = time.time()
+        driver.patch_time()
+        assert stamp <= time.time()
+
+    assert drive(refresh, tmp_path, Driver.patch_time, steps=10).verdict == "reject"
+    assert (result := drive(refresh, tmp_path, read_first, steps=10)).exit == 0, result

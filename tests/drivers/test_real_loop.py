@@ -221,7 +221,7 @@ def find_in_memory(seed, wanted, spec):
         # It leaves out the walks that seem to repeat a state, which can only lose logs.
         pending = driver._session.mailbox.pending.values()
         ready = [getattr(x.function, "__qualname__", "") for x in loop.callbacks]
-        timers = sorted(round(x.when() - loop.now, 4) for x in loop.timers if not x.cancelled())
+        timers = sorted(round(x.due - loop.now, 4) for x in loop.timers if not x.cancelled())
         transit = [(x.name, str(x.receiver), x.end.connection.number) for x in pending]
         overlaps = bool(steps) and "overlap" in steps[-1]
         served = len(driver.program.served), len(driver.program.opened)

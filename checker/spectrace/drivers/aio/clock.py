@@ -1,15 +1,17 @@
 """Makes the clocks of `time` and `datetime` follow the virtual clock of `drive`'s event loop.
 
-If the code leads, each clock shows the real time plus a *lead*: the time that the test has skipped.
-So a stamp from before the run, or from a clock out of reach, never lies in the future. The date
-starts each behaviour without a lead, as fixtures and servers have none. The monotonic clocks keep
-theirs. A driver that calls `patch_time` gets *fixed* clocks, which show only the virtual time.
+If the code leads, all clocks show one time: a start, plus what the behaviour has skipped. The start
+is a whole second just ahead of the real time. So a stamp from before the run, or from a clock out
+of reach, never lies in the future, and yet a seed repeats the differences between readings. Real
+time counts only once it overtakes that time, or once a thread reads a clock. A driver that calls
+`patch_time` gets *fixed* clocks, which always start alike, and leave threads alone.
 
 The patch is global, so each call checks whether it comes from the code under test or its threads.
 """
 
 from __future__ import annotations
 
+import math
 import sys
 import time
 from collections.abc import Callable, Iterator
@@ -21,15 +23,14 @@ from types import MethodType
 from typing import Any, NamedTuple
 
 from spectrace.drivers.aio.background import find_scope
-from spectrace.drivers.aio.loop import VirtualLoop
+from spectrace.drivers.aio.loop import VirtualLoop, is_reader
 from spectrace.drivers.aio.patches import SharedContext, replacing_builtin
 from spectrace.drivers.aio.references import replace_references
 
 EPOCH = 1_700_000_000  # what a fixed `time.time()` returns when the virtual clock shows 0
-MAX_LEAD = 2**29  # beyond these 17 years, a float would blur the microseconds of timers
-READINGS = [name + unit for name in ("time", "monotonic", "perf_counter") for unit in ("", "_ns")]
+HEAD_START = 1  # the real seconds that a behaviour may take before its readings depend on them
+REAL = {name: getattr(time, name) for name in ("time", "monotonic", "perf_counter")}
 DATES = datetime.now, datetime.utcnow, datetime.today, date.today
-_monotonic = time.monotonic
 
 
 class Clock(NamedTuple):
@@ -38,26 +39,31 @@ class Clock(NamedTuple):
     loop: VirtualLoop
     is_in_code: Callable[[], bool]
     """Does the thread of the loop run the code under test now?"""
-    wait: Callable[[float], float] | None
-    """Lets threads run for at most some seconds, and returns how many. None makes it fixed."""
+    wait: Callable[[float], None] | None
+    """Lets threads run before so many seconds are skipped. None makes the clocks fixed."""
+    offsets: dict[str, int]
+    """The seconds by which each function of `time` is ahead of `loop.time`."""
 
 
 _clocks: dict[int, Clock] = {}  # by the id of the thread of the loop
-_earlier: dict[int, float] = {}  # likewise, the lead from earlier behaviours
 
 
 @contextmanager
-def virtual_time(clock: Clock) -> Iterator[None]:
-    """A context in which the code under test gets the time of this clock."""
-    thread = get_ident()
-    _clocks[thread] = clock
-    clock.loop.origin = _monotonic() + _earlier.get(thread, 0) if clock.wait else 0
+def virtual_time(
+    loop: VirtualLoop, is_in_code: Callable[[], bool], wait: Callable[[float], None] | None
+) -> Iterator[None]:
+    """A context in which the code under test gets the time of this loop."""
+    loop.origin, offsets = 0, {"time": EPOCH}
+    if wait:
+        real = {name: read() for name, read in REAL.items()}
+        loop.origin = math.ceil(real["monotonic"]) + HEAD_START
+        offsets = {name: math.ceil(x - real["monotonic"]) for name, x in real.items()}
+    _clocks[get_ident()] = Clock(loop, is_in_code, wait, offsets)
     try:
         with _PATCHED:
             yield
     finally:
-        _clocks.pop(thread, None)
-        _earlier[thread] = (_earlier.get(thread, 0) + _get_lead(clock)) % MAX_LEAD
+        _clocks.pop(get_ident(), None)
 
 
 def _find_own_clock() -> Clock | None:
@@ -65,38 +71,32 @@ def _find_own_clock() -> Clock | None:
     return clock if clock and clock.is_in_code() else None
 
 
-def _find_starter() -> int:
-    """The thread of the loop, if the code under test has started this one. Otherwise 0."""
+def _find_shared_clock() -> Clock | None:
+    """The clock of the code that has started this thread, unless it is fixed."""
     scope = find_scope()
     thread = scope.background.thread.ident if scope else None
-    return thread if thread and thread != get_ident() else 0
-
-
-def _get_lead(clock: Clock | None) -> float:
-    return clock.loop.now + clock.loop.drift if clock and clock.wait else 0
+    clock = _clocks.get(thread) if thread and thread != get_ident() else None
+    return clock if clock and clock.wait else None
 
 
 def _sleep(real: Callable[[float], None], seconds: float) -> None:
     if (clock := _find_own_clock()) and seconds >= 0:
-        waited = clock.wait(seconds) if clock.wait else 0
-        clock.loop.now += max(0, seconds - waited)
+        if clock.wait:
+            clock.wait(seconds)
+        clock.loop.now += seconds
     else:
         real(seconds)
 
 
-def _read(name: str, real: Callable[[], float]) -> float:
-    is_date = name.startswith("time")
+def _read(name: str, unit: str, real: Callable[[], float]) -> float:
     if clock := _find_own_clock():
-        thread, lead = get_ident(), clock.loop.read_clock(sys._getframe(1))
-    else:
-        lead = _get_lead(_clocks.get(thread := _find_starter()))
-    unit = 10**9 if name.endswith("_ns") else 1
-    if clock and not clock.wait:
-        start: float = EPOCH * unit if is_date else 0
-    else:
-        start = real()
-        lead += 0 if is_date else _earlier.get(thread, 0)
-    return start + (lead if unit == 1 else round(lead * unit))
+        now = clock.loop.read_clock(sys._getframe(1))
+    elif (clock := _find_shared_clock()) and is_reader(sys._getframe(1)):
+        now = clock.loop.read_in_thread()
+    else:  # a real event loop in a thread waits for real I/O, which no skipped time may cut short
+        return real()
+    offset = clock.offsets.get(name, 0)
+    return offset * 10**9 + round(now * 1e9) if unit else offset + now
 
 
 def _convert(original: Callable[..., Any], seconds: float | None = None) -> Any:
@@ -110,7 +110,8 @@ def _format(original: Callable[..., str], form: str, *moment: Any) -> str:
 # Wrappers that make these functions of `time` ask `time.time`. Each gets the original first.
 CALENDAR: dict[str, Any] = dict.fromkeys(("gmtime", "localtime", "ctime"), _convert)
 CALENDAR["strftime"] = _format
-WRAPPERS = CALENDAR | {"sleep": _sleep} | {name: partial(_read, name) for name in READINGS}
+READINGS = {name + unit: partial(_read, name, unit) for name in REAL for unit in ("", "_ns")}
+WRAPPERS = CALENDAR | READINGS | {"sleep": _sleep}
 
 
 @contextmanager
@@ -146,7 +147,7 @@ def _wrapping_time(name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
 
 def _patch() -> ExitStack:
     stack = ExitStack()
-    stack.enter_context(patching_dates(lambda: bool(_find_own_clock() or _find_starter())))
+    stack.enter_context(patching_dates(lambda: bool(_find_own_clock() or _find_shared_clock())))
     for name, wrapper in WRAPPERS.items():
         stack.enter_context(_wrapping_time(name, partial(wrapper)))
     return stack

@@ -14,7 +14,7 @@ from collections.abc import Callable, Coroutine, Hashable, Iterator
 from contextlib import ExitStack, contextmanager
 from typing import Any, TypeVar
 
-from spectrace.drivers.aio.clock import Clock, virtual_time
+from spectrace.drivers.aio.clock import virtual_time
 from spectrace.drivers.aio.gates import Gates, HeldCall
 from spectrace.drivers.aio.loop import INCARNATION, VirtualLoop
 from spectrace.drivers.errors import DriverError, Malfunction, NothingWaits
@@ -74,10 +74,11 @@ class Scheduler:
             self.settle(max_turns)
         loop.now = max(loop.now, end)
 
-    def patch_time(self, wait: Callable[[float], float] | None = None) -> None:
+    def patch_time(self, wait: Callable[[float], None] | None = None) -> None:
         """wait: as in `Clock`."""
-        self.restore_time()
-        self._patched_time.enter_context(virtual_time(Clock(self.loop, self._is_in_code, wait)))
+        if not self.loop.drift:  # else the code has read a clock, which must not go back
+            self.restore_time()
+            self._patched_time.enter_context(virtual_time(self.loop, self._is_in_code, wait))
 
     def restore_time(self) -> None:
         self._patched_time.close()
@@ -191,8 +192,8 @@ class AsyncControls:
     def patch_time(self) -> None:
         """Makes `time.time`, `time.monotonic`, `time.sleep` and `datetime` use the virtual clock.
 
-        Call it in `setup`. They then show the same times in each run, with a date in 2023. Unless
-        the code leads, it misses names imported with `from time`.
+        Call it first in `setup`. They then show the same times in each run, with a date in 2023.
+        Unless the code leads, it misses names imported with `from time`.
         """
         self._scheduler.patch_time()
 

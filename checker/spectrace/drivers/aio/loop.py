@@ -25,6 +25,7 @@ from collections import deque
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from contextvars import Context, ContextVar, copy_context
+from time import monotonic
 from types import FrameType
 from typing import Any, NoReturn, TypeVarTuple
 from weakref import WeakSet
@@ -59,12 +60,17 @@ class _Callback(asyncio.Handle):
     context: Context
 
 
-class _Timer(asyncio.TimerHandle):
-    __slots__ = ("args", "context", "function", "number")
+class Timer(asyncio.TimerHandle):
+    __slots__ = ("args", "context", "due", "function", "number", "shown")
     number: int
+    due: float  # to compare with the loop's `now`
+    shown: float  # the same time on the code's clock
     function: Callable[..., object]
     args: tuple[Any, ...]
     context: Context
+
+    def when(self) -> float:
+        return self.shown
 
 
 class _ExecutorFuture(asyncio.Future[Any]):
@@ -88,30 +94,38 @@ class VirtualLoop(asyncio.BaseEventLoop):
         is never exactly on time."""
         self.drift = 0.0  # the sum of those, by which the code's clock is ahead of `now`
         self.origin = 0.0
-        """What the code's clock shows at the start."""
+        """What the code's clock shows beyond `now` and `drift`. With 0, it ignores real time."""
+        self.lead = 0.0  # by which the code's threads are ahead of the real clock
         self.is_in_turn = False
         # the tasks and calls of executors whose outcome has not been looked at, oldest first
         self.tasks: list[asyncio.Future[Any]] = []
         self.has_killed = False  # was a process killed, so that callbacks may have to be parked?
-        self.callbacks: deque[_Callback | _Timer] = deque()  # those that are ready
-        self.timers: list[_Timer] = []  # a heap
-        self.polled: dict[Callable[[], object], _Callback | _Timer] = {}  # see `call_when_polled`
+        self.callbacks: deque[_Callback | Timer] = deque()  # those that are ready
+        self.timers: list[Timer] = []  # a heap
+        self.polled: dict[Callable[[], object], _Callback | Timer] = {}  # see `call_when_polled`
         self.refusal: DriverError | None = None  # the first one, since the code may catch it
         self.deliver: Callable[[], bool] = bool  # ends a wait for the network, if it returns true
         self._timer_numbers = itertools.count()
         self._generators: WeakSet[Any] | None = None
         self._incarnations: dict[Hashable, Incarnation] = {}
         # callbacks of killed processes, which run only to clean up
-        self._parked: list[_Callback | _Timer] = []
+        self._parked: list[_Callback | Timer] = []
 
     def time(self) -> float:
-        return self.origin + self.read_clock(sys._getframe(1))
+        return self.read_clock(sys._getframe(1))
 
     def read_clock(self, caller: FrameType) -> float:
-        package = caller.f_globals.get("__name__", "").partition(".")[0]
-        if package not in CLOCK_USERS:
+        if is_reader(caller):
             self.drift += self.reading_time
-        return self.now + self.drift
+        if self.origin:  # it falls behind neither the real clock nor that of a thread
+            self.origin = max(self.origin, monotonic() + self.lead - self.now - self.drift)
+        return self.origin + self.now + self.drift
+
+    def read_in_thread(self) -> float:
+        """A thread really waits, so its clock runs by itself. It only catches up with the loop."""
+        real = monotonic()
+        self.lead = max(self.lead, self.origin + self.now + self.drift - real)
+        return real + self.lead
 
     def is_running(self) -> bool:
         return self._is_current
@@ -142,14 +156,15 @@ class VirtualLoop(asyncio.BaseEventLoop):
         context = copy_context() if context is None else context
         # How a sum with the origin is rounded must not decide the order of two timers.
         due = round(when - self.origin - self.drift, 6) if self.origin else when - self.drift
-        timer = _Timer(due, callback, args, self, context)
+        timer = Timer(due, callback, args, self, context)
         self._fill(timer, callback, args, context)
+        timer.due, timer.shown = due, when
         timer.number = next(self._timer_numbers)
         if when != math.inf:
             heapq.heappush(self.timers, timer)
         return timer
 
-    def _fill(self, handle: _Callback | _Timer, function: Any, args: Any, context: Context) -> None:
+    def _fill(self, handle: _Callback | Timer, function: Any, args: Any, context: Context) -> None:
         if self.is_closed():
             raise RuntimeError("Event loop is closed")
         handle.function = function
@@ -182,8 +197,8 @@ class VirtualLoop(asyncio.BaseEventLoop):
     def next_timer(self) -> float | None:
         """The time of the earliest timer; None if there is none."""
         if self.timers and not self.timers[0].cancelled():
-            return self.timers[0].when()
-        pending = (timer.when() for timer in self.timers if not timer.cancelled())
+            return self.timers[0].due
+        pending = (timer.due for timer in self.timers if not timer.cancelled())
         return min(pending, default=None)
 
     def turn(self) -> None:
@@ -211,13 +226,13 @@ class VirtualLoop(asyncio.BaseEventLoop):
         # The clock of a long behaviour can be too large for the resolution to change it.
         end = self.now + max(CLOCK_RESOLUTION, self.now * 2**-50)
         due = []
-        while timers and timers[0].when() < end:
+        while timers and timers[0].due < end:
             due.append(heapq.heappop(timers))
         if self.reading_time:  # on a real clock, the later of two equal sleeps ends later
-            due.sort(key=lambda timer: (round(timer.when(), 8), timer.number))
+            due.sort(key=lambda timer: (round(timer.due, 8), timer.number))
         self.callbacks.extend(due)
 
-    def _run(self, handle: _Callback | _Timer) -> None:
+    def _run(self, handle: _Callback | Timer) -> None:
         if handle.cancelled():
             return
         try:
@@ -352,7 +367,12 @@ class VirtualLoop(asyncio.BaseEventLoop):
     remove_reader = remove_writer = start_tls = _refuse_io
 
 
-def _is_killed(handle: _Callback | _Timer) -> bool:
+def is_reader(caller: FrameType) -> bool:
+    """Does this function read a clock for the code under test?"""
+    return caller.f_globals.get("__name__", "").partition(".")[0] not in CLOCK_USERS
+
+
+def _is_killed(handle: _Callback | Timer) -> bool:
     incarnation = handle.context.get(INCARNATION)
     return incarnation is not None and incarnation.killed
 

@@ -34,7 +34,7 @@ from typing import Any, TypeVar
 from spectrace.drivers.aio.background import Background, Scope, find_loop_error
 from spectrace.drivers.aio.clock import IMPORTED_CLOCKS
 from spectrace.drivers.aio.controls import AsyncControls, Scheduler
-from spectrace.drivers.aio.loop import INCARNATION, VirtualLoop, without_running_loop
+from spectrace.drivers.aio.loop import INCARNATION, Timer, VirtualLoop, without_running_loop
 from spectrace.drivers.aio.watchdog import Interrupted, Watchdog
 from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
 
@@ -122,15 +122,14 @@ class Runtime:
         self._scheduler.patch_time(self.let_threads_run)
         self._loop.reading_time = READING_SECONDS
 
-    def let_threads_run(self, seconds: float, least: float = 0.05) -> float:
-        """Really waits for the code's threads, for at most `seconds`. Returns how long it has.
+    def let_threads_run(self, seconds: float, least: float = 1e-3) -> None:
+        """Really waits for the code's threads, before so many seconds are skipped.
 
         least: what they still get once they seem never to end.
         """
         seconds = min(seconds, max(least, THREAD_SECONDS - self._idled))
         waited = self.scope.let_run(seconds)
         self._idled = 0 if 0 < waited < seconds else self._idled + waited
-        return waited
 
     @property
     def _settles(self) -> bool:
@@ -153,7 +152,7 @@ class Runtime:
     def has_timers(self) -> bool:
         return bool(self._loop.timers) and self._loop.next_timer() is not None
 
-    def list_timers(self) -> list[tuple[asyncio.TimerHandle, Hashable]]:
+    def list_timers(self) -> list[tuple[Timer, Hashable]]:
         """The pending timers, each with its process or None."""
         owners = [(x, x.context.get(INCARNATION)) for x in self._loop.timers if not x.cancelled()]
         return [(timer, owner and owner.process) for timer, owner in owners]

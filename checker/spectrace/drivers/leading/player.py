@@ -306,7 +306,7 @@ class SimulatedRun(Run):
         if TIMERS in self.driver.skip:
             return True
         # Such a timer may belong to the crashed process, which must not run again.
-        has_orphan = any(not x.cancelled() and x.when() > self.runtime.now for x in self.orphans)
+        has_orphan = any(not x.cancelled() and x.due > self.runtime.now for x in self.orphans)
         self.player.has_held_time |= has_orphan
         return has_orphan
 
@@ -373,8 +373,6 @@ class SimulatedRun(Run):
                 seconds = round(self.runtime.now - began, 3)
                 if seconds and (self.tcp or event is not TIMER):
                     self.behaviour.effects[-1].replies.append(f"takes {seconds:g} s")
-            if self.runtime.loop.drift:  # the code may poll a thread until a deadline
-                self.runtime.let_threads_run(seconds, least=1e-3 if self.waiting else 0)
         else:
             self._begin_step(taken, taken.tag, find_process(event))
             try:
@@ -388,23 +386,32 @@ class SimulatedRun(Run):
     def _pass_time(self, event: Event, taken: Event) -> None:
         runtime, loop = self.runtime, self.runtime.loop
         if event is TIMER:
-            timer, owner = min(runtime.list_timers(), key=lambda pair: pair[0].when())
+            timer, owner = min(runtime.list_timers(), key=lambda pair: pair[0].due)
             self._begin_step(taken, taken.tag, self.network.find_process(owner))
+            self._let_threads_run(timer.due)
             if runtime.at_rest and self._overlap is None:
                 runtime.fire_next_timer()
             else:
-                loop.now = timer.when()
+                loop.now = timer.due
             return
         self._begin_step(taken, taken.tag, None)
         if event is PAUSE:  # nothing tells which lengths matter, so they grow from a random one
             least, most = PAUSES
             first = least * (most / least) ** random.Random(self.behaviour.plan.seed).random()
             self._pause = min(2 * self._pause or first, most)
-            loop.now = min(round(loop.now + self._pause, 6), self._find_horizon())
+            end = min(round(loop.now + self._pause, 6), self._find_horizon())
+            self._let_threads_run(end)
+            loop.now = end
             return
         if event is LATE_OVERLAP:
             loop.now = max(loop.now, self._find_horizon())
         self._overlap, runtime.is_stepwise = [], True
+
+    def _let_threads_run(self, end: float) -> None:
+        """The code may poll a thread until a deadline, and a thread may have one of its own."""
+        loop = self.runtime.loop
+        if loop.drift or loop.lead:
+            self.runtime.let_threads_run(end - loop.now, least=0)
 
     def _begin_step(self, input: AbstractInput, tag: Hashable, process: Process | None) -> None:
         self.inputs.append(input)

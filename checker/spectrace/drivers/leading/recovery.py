@@ -92,6 +92,7 @@ class RecoveringPlayer(SimulationPlayer):
         self.bounds: dict[str, str] = {}  # the same, for each size that has been an obstacle
         self.mistake: str | None = None  # in the file of settings
         self.was_cut_short = False
+        self.may_poll = True  # until that has been in vain
         self.active: set[str] = set()  # the replicas that have ever executed a command
         self.obligations: Any = None  # of the liveness properties, if any is a goal
         try:
@@ -161,6 +162,7 @@ class RecoveringPlayer(SimulationPlayer):
 class _RecoveringRun(SimulatedRun):
     player: RecoveringPlayer
     may_lose = True  # may the messages in transit be lost before the recovery?
+    _polls = 0
     is_excused = False  # has it stalled after a fault, which `may_block` allows?
 
     def _run(self, choose: Chooser) -> None:
@@ -194,6 +196,9 @@ class _RecoveringRun(SimulatedRun):
                 raise Mismatch("the code does not recover")
             else:
                 player.stalled = behaviour
+        if self._polls > MAX_POLLS and not player.stalled:  # later walks need their recoveries
+            player.recovery_steps -= self._polls
+            player.may_poll = False
 
     @property
     def _goals(self) -> Any:
@@ -213,7 +218,6 @@ class _RecoveringRun(SimulatedRun):
         self._judges_liveness = False  # has the wait for the liveness properties begun?
         self._weights: dict[Signature | None, float] = {}
         self._has_waited = False
-        self._polls = 0
         # Without timers or such actions, the test gives the code no occasion to repeat a message.
         can_repeat = self.runtime.has_timers or not self._goals.lacks_actions
         loses = self.player.loses_messages and can_repeat and self.may_lose
@@ -258,7 +262,7 @@ class _RecoveringRun(SimulatedRun):
     def _judge_liveness(self, obligations: Any) -> list[Goal]:
         self._judges_liveness = True
         self._followed = 0  # the states that the obligations have seen
-        first = len(self.inputs)
+        first = len(self.inputs) - self._polls
         obligations.begin()
         self._follow_states()
         obligations.end_faults(self.monitor.state)
@@ -270,7 +274,7 @@ class _RecoveringRun(SimulatedRun):
             return []
         finally:
             if self._watches:
-                self.player.watching_steps += len(self.inputs) - first
+                self.player.watching_steps += len(self.inputs) - self._polls - first
 
     def _follow_states(self) -> None:
         obligations = self.player.obligations
@@ -355,9 +359,11 @@ class _RecoveringRun(SimulatedRun):
 
     def _polls_again(self) -> bool:
         """May the code be waiting for a deadline that is no timer? Counts a further timer then."""
+        is_polling = self.player.may_poll and self.runtime.loop.drift > self._drift
+        if not is_polling or (self._reacted_at and not self.waiting):
+            return False
         self._polls += 1
-        is_polling = self.runtime.loop.drift > self._drift and self._polls <= MAX_POLLS
-        return is_polling and bool(self.waiting or not self._reacted_at)
+        return self._polls <= MAX_POLLS
 
     def _list_allowed(self, offer: Offer) -> list[Event]:
         self._clock += 1
@@ -404,7 +410,7 @@ class _RecoveringRun(SimulatedRun):
             self._tried_without: set[Signature | None] = set()
             self._spent = 0
             now = self.runtime.now
-            longest = max((x.when() - now for x, _ in self.runtime.list_timers()), default=0)
+            longest = max((x.due - now for x, _ in self.runtime.list_timers()), default=0)
             self._deadline = now + self._length * self._goals.compute_patience(longest)
 
     def _search_obstacle(self, goals: Any, unneeded: Collection[str]) -> str | None:
