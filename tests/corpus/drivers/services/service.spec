@@ -1,0 +1,7 @@
+protocol service
+var started: 0..3 = 0
+var wrong: bool = false
+action Use
+    require started < 3
+    started += 1
+invariant Right: not wrong
