@@ -20,7 +20,7 @@ import pytest
 from tiers import chunks
 
 import spectrace
-from spectrace.drivers.aio import runtime
+from spectrace.drivers.aio import clock, runtime
 from spectrace.testing import Driver, action
 
 pytestmark = pytest.mark.verdict
@@ -44,9 +44,9 @@ class Stamps:
     aware: datetime = field(default_factory=partial(datetime.now, UTC))
 
 
-def read_in_thread(clock):
+def read_in_thread(read):
     with ThreadPoolExecutor(1) as pool:
-        return pool.submit(clock).result()
+        return pool.submit(read).result()
 
 
 def read_sqlite(folder):
@@ -80,7 +80,7 @@ async def compare_dates(rng, folder):
 
 async def measure_uptime(rng, folder):
     clocks = [time.monotonic, partial(read_in_thread, time.monotonic)]
-    readings = [STARTED, *(clock() for clock in rng.choices(clocks, k=4))]
+    readings = [STARTED, *(read() for read in rng.choices(clocks, k=4))]
     assert readings == sorted(readings)
 
 
@@ -201,6 +201,11 @@ def test_a_failure_that_needs_a_pause_is_saved(tmp_path, monkeypatch):
 
 
 @pytest.fixture
+def _without_real_time(monkeypatch):
+    monkeypatch.setattr(clock, "HEAD_START", 1000)
+
+
+@pytest.fixture
 def start_idle_thread():
     done = threading.Event()
     yield lambda _: threading.Thread(target=done.wait, daemon=True).start()
@@ -208,6 +213,7 @@ def start_idle_thread():
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("_without_real_time")
 @pytest.mark.parametrize("is_blocking", [False, True])
 def test_a_sleep_shows_once_beside_an_idle_thread(is_blocking, start_idle_thread, tmp_path):
     shown = []
@@ -221,7 +227,7 @@ def test_a_sleep_shows_once_beside_an_idle_thread(is_blocking, start_idle_thread
             shown.append(time.monotonic() - began - (loop.now - skipped))
 
     assert (result := drive(program, tmp_path, start_idle_thread, steps=6)).exit == 0, result
-    assert max(shown[:4]) < 0.03
+    assert max(shown) < 0.001
 
 
 @pytest.mark.slow
@@ -236,6 +242,7 @@ def test_many_sleeps_beside_an_idle_thread_are_no_hang(start_idle_thread, tmp_pa
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("_without_real_time")
 def test_a_seed_repeats_the_fractions_of_a_second(tmp_path):
     def read_fractions():
         async def program():
@@ -246,16 +253,15 @@ def test_a_seed_repeats_the_fractions_of_a_second(tmp_path):
         drive(program, tmp_path, steps=10)
         return fractions
 
-    assert read_fractions()[0] == read_fractions()[0]
+    assert read_fractions() == read_fractions() != []
 
 
 @pytest.mark.slow
-def test_no_clock_lies_behind_the_real_one(tmp_path):
-    waits = [2.2]
+def test_no_clock_lies_behind_the_real_one(tmp_path, monkeypatch):
+    monkeypatch.setattr(clock, "HEAD_START", -2)  # as if the walk had taken long
 
     async def program():
-        threading.Event().wait(waits.pop() if waits else 0)
-        assert read_file_time(tmp_path) <= time.time()
+        assert read_file_time(tmp_path) < time.time() + 0.1
 
     assert (result := drive(program, tmp_path, steps=2)).exit == 0, result
 

@@ -115,16 +115,17 @@ class VirtualLoop(asyncio.BaseEventLoop):
         return self.read_clock(sys._getframe(1))
 
     def read_clock(self, caller: FrameType) -> float:
-        if is_reader(caller):
-            self.drift += self.reading_time
         if self.origin:  # it falls behind neither the real clock nor that of a thread
             self.origin = max(self.origin, monotonic() + self.lead - self.now - self.drift)
+        if is_reader(caller):
+            self.drift += self.reading_time
         return self.origin + self.now + self.drift
 
     def read_in_thread(self) -> float:
         """A thread really waits, so its clock runs by itself. It only catches up with the loop."""
         real = monotonic()
-        self.lead = max(self.lead, self.origin + self.now + self.drift - real)
+        least = self.origin + self.now + self.drift + self.reading_time  # despite any rounding
+        self.lead = max(self.lead, least - real)
         return real + self.lead
 
     def is_running(self) -> bool:
