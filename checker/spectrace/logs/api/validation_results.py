@@ -411,7 +411,7 @@ class LogReport(Validated):
 
 
 def describe_goal(goal: OpenGoal, verbose: bool) -> str:
-    ids = [f"{goal.type} {x}".lstrip() for x in goal.ids]
+    ids = goal.describe_ids()
     if not verbose and len(ids) > MAX_IDS:
         ids = [*ids[:MAX_IDS], f"and {len(ids) - MAX_IDS:,} more"]
     if goal.name != "terminal":

@@ -102,7 +102,9 @@ class OpenGoal(NamedTuple):
 
     name: str
     ids: list[str]
-    type: str = ""  # the name of the ids' type, if they are plain numbers
+
+    def describe_ids(self) -> list[str]:
+        return self.ids
 
     def data(self) -> dict[str, Any]:
         return {"name": self.name, "ids": self.ids}
