@@ -44,6 +44,10 @@ FORMS = {
         r"(\A i \in 1..(Len(f) - 1) : f[i] <= f[i + 1])",
         r"(\E i \in DOMAIN f : f[i] = <number>)",
         r"(Len(f) > 1 /\ f[2] # <number>)",
+        # In an action, TLC takes the first element, and the others from last to first.
+        *[r"(\A i \in 1..3 : f[i] > f[i + 1] \div 2 /\ i < 2)"] * 2,
+        r"(\A i \in 1..3 : \A j \in 1..3 : <<9, 0>>[j] > f[i])",
+        r"(f[1] >= 0 => \A i \in 1..3 : f[i] > f[i + 1] \div 2 /\ i < 2)",
         "f # <<0, 1, 2>>",
         "turn # <number>",
     ],
@@ -122,7 +126,6 @@ def draw_model(rng: random.Random) -> str:
 
 @pytest.fixture
 def low_thresholds(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(selecting, "FEW", -1)
     monkeypatch.setattr(selecting, "MANY", 0)
 
 
@@ -192,7 +195,7 @@ def test_rejected_elements_are_not_built(initial: str) -> None:
     module = module_text(f"VARIABLE x\nInit == {initial}\nNext == UNCHANGED x", LIBRARY)
     with explore(module, CONFIG) as (exploration, outcome):
         assert (outcome.kind, outcome.search.distinct) == (None, LARGE[initial])
-        assert exploration.machine.heap.count_objects() < 20_000
+        assert exploration.machine.heap.count_objects() < 70_000
         assert not exploration.machine.fallback.doubts
 
 

@@ -41,7 +41,6 @@ from spectrace.core.tla.semantics.terms import (
     with_operands,
 )
 
-FEW = 1 << 8  # functions, which are listed once and then cached
 MANY = 1 << 16  # elements, from which the further code of a rewritten filter pays
 TOO_MANY = 1 << 30  # only the reference evaluator may cope, by stopping at a first element
 CARDINALITY = "FiniteSets!Cardinality"
@@ -61,28 +60,47 @@ class Selector:
         r"""Returns the set of `x' \in S /\ rest` or `\E x \in S : rest` in an action.
 
         If a rule applies, that is a filter by the leading guards. The caller still solves them,
-        which counts their ways.
+        which counts their ways. The filter's result is interned, so the set must be a large one.
         """
-        if elements.has_effects or not (elements.kind is Kind.FUNCTION_SET or _is_large(elements)):
+        if elements.has_effects or not _guess_size(elements) >= MANY:
             return elements
-        guards = takewhile(partial(_is_plain_guard, missing - {name}), conjuncts(rest))
         element = new_bound("element")
+        guards = _list_guards(name, elements, conjuncts(rest), missing - {name})
         formula = substitute(make(Kind.AND, *guards), {name: element})
         selection = make(Kind.FILTER, elements, formula, data=element)
-        is_faster = self.find_pointwise(selection) or self.rewrite(selection)
+        if formula.kind is Kind.FORALL and elements.kind is not Kind.POWERSET:
+            is_faster = bool(self.find_pointwise(selection))  # the other rules stop at a FALSE
+        else:
+            is_faster = bool(guards and name in guards[0].free and self.rewrite(selection))
         return selection if is_faster and name not in formula.free else elements
 
 
-def _is_plain_guard(missing: frozenset[Term], term: Term) -> bool:
-    """Does a conjunct assign nothing, and evaluate no more in an action than as a formula?
+def _list_guards(
+    name: Term, elements: Term, rest: list[Term], missing: frozenset[Term]
+) -> list[Term]:
+    r"""Returns the leading conjuncts by which a set may be filtered.
 
-    In an action, TLC tries each disjunct and each witness, so it may meet further errors.
+    A first `\A` stands alone, and needs a rule that tests all its elements, whatever their order.
     """
-    if term.kind in (Kind.FORALL, Kind.IF, Kind.AND):
+    is_plain = partial(_is_plain_guard, missing)
+    if not rest or rest[0].kind is not Kind.FORALL:
+        return list(takewhile(is_plain, rest))
+    base, body = rest[0].operands
+    has_rule = elements.kind is not Kind.POWERSET or (base is name and name not in body.free)
+    return rest[:1] if has_rule and is_plain(base) and is_plain(body) else []
+
+
+def _is_plain_guard(missing: frozenset[Term], term: Term) -> bool:
+    r"""Does a conjunct assign nothing, and evaluate no more in an action than as a formula?
+
+    In an action, TLC tries each disjunct and each witness, and takes the elements of a `\A` in
+    another order. So it may meet further errors.
+    """
+    if term.kind in (Kind.IF, Kind.IMPLIES, Kind.AND):
         parts = term.operands if term.kind is Kind.AND else term.operands[1:]
         if not all(_is_plain_guard(missing, part) for part in parts):
             return False
-    is_branching = term.kind in (Kind.OR, Kind.EXISTS, Kind.CALL, Kind.ACTION)
+    is_branching = term.kind in (Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.CALL, Kind.ACTION)
     return not (is_branching or term.has_effects) and term.free.isdisjoint(missing)
 
 
@@ -175,7 +193,7 @@ def _find_pointwise(binder: Term) -> tuple[Term, Term] | None:
     Only the product of these sets need be listed. The same goes for `\E` and CHOOSE.
     """
     functions = binder.operands[0]
-    if functions.kind is not Kind.FUNCTION_SET or _guess_size(functions) <= FEW:
+    if functions.kind is not Kind.FUNCTION_SET or _guess_size(functions) < MANY:
         return None
     keys, choices = functions.operands
     key, value = new_bound("key"), new_bound("value")
