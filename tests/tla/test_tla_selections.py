@@ -142,7 +142,7 @@ def test_some_random_selections() -> None:
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("low_thresholds")
-@pytest.mark.parametrize("seeds", split_seeds(4, 2000, in_ci=150), ids=str)
+@pytest.mark.parametrize("seeds", split_seeds(4, 2000, in_ci=300), ids=str)
 def test_random_selections(seeds: range) -> None:
     compare_seeds(seeds)
 

@@ -68,7 +68,7 @@ class Selector:
         guards = _list_guards(name, elements, conjuncts(rest), missing - {name})
         formula = substitute(make(Kind.AND, *guards), {name: element})
         selection = make(Kind.FILTER, elements, formula, data=element)
-        if formula.kind is Kind.FORALL and elements.kind is not Kind.POWERSET:
+        if guards and guards[0].kind is Kind.FORALL and elements.kind is not Kind.POWERSET:
             is_faster = bool(self.find_pointwise(selection))  # the other rules stop at a FALSE
         else:
             is_faster = bool(guards and name in guards[0].free and self.rewrite(selection))
