@@ -14,11 +14,15 @@ from spectrace.core.checking.spec.model import SpecModel
 from spectrace.core.engines import retries
 from spectrace.core.engines.liveness import confirm_fair_lasso
 from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.reduction import deadlocks
 from spectrace.core.engines.reduction.deadlocks import excludes_deadlock, excludes_idle_states
 from spectrace.core.engines.reduction.explanations import explain_actions
 from spectrace.core.engines.reduction.independence import Independence
+from spectrace.core.engines.reduction.local import find_surroundings, isolate_process
 from spectrace.core.engines.results import Trace, Verdict
 from spectrace.core.sizing.widening import with_unlimited_capacities
+from spectrace.core.spec.typed.instance import FORGED
+from spectrace.core.spec.typed.traversal import statements
 
 pytestmark = pytest.mark.verdict
 
@@ -76,6 +80,26 @@ def test_a_way_back_may_need_a_larger_backlog(short_searches):
     text = KNOCKS + "recoverable Crowded: in_flight >= 4\ninstance one: backlog 2\n"
     result = check(text)
     assert result.verdict == "unknown" and "may need a larger `backlog`" in str(result)
+
+
+def test_a_cycle_that_is_unfair_with_the_real_numbers_is_no_verdict(short_searches, monkeypatch):
+    monkeypatch.setattr(endless_closing, "show_fairness", lambda *_: None)
+    result = check(KNOCKS + "liveness Rests: eventually always not is_open\n")
+    assert (result.verdict, result.message) == ("unknown", endless_closing.STRONG)
+
+
+def test_a_starved_handler_is_no_verdict(short_searches, monkeypatch):
+    run_search = endless_closing.run_search
+
+    def starve(instance, *arguments):
+        found = run_search(instance, *arguments)
+        if instance.model.recycling and instance.model.recycling.forgets:
+            found = replace(found, result=found.result.with_(verdict=Verdict.VIOLATED))
+        return found
+
+    monkeypatch.setattr(endless_closing, "run_search", starve)
+    result = check(KNOCKS + SHUTS, audit=False)
+    assert result.verdict == "unknown" and "never pauses" in result.message
 
 
 def test_a_cycle_on_new_connections_is_confirmed(short_searches, monkeypatch):
@@ -146,9 +170,51 @@ def test_a_fault_that_is_always_enabled_excludes_no_deadlock(fault):
     )
 
 
-def test_no_fault_is_blamed_for_a_lack_of_reduction():
-    instance = bind_workers("mark == 0", "mark := 1", faults=", fault crash(Worker) <= 1")
-    assert not [x for x in explain_actions(Independence(instance, True)) if "crash" in x]
+def test_a_step_of_the_adversary_excludes_no_deadlock():
+    rules = Independence(bind_workers("not is_done", "mark := 1"), True)
+    (work,) = (x for x in rules.local.values() if x.name == "Work")
+    assert deadlocks._is_enabled_until_terminal(rules, work)
+    assert not deadlocks._is_enabled_until_terminal(rules, replace(work, kind="byzantine"))
+
+
+def test_only_the_actions_of_the_spec_are_blamed_for_a_lack_of_reduction():
+    faults = ", fault crash(Worker) <= 1\naction Reset(w: Worker)\n    mark[w] := 0"
+    lines = list(explain_actions(Independence(bind_workers("true", faults=faults), True)))
+    assert [x for x in lines if "Reset" in x] and not [x for x in lines if "crash" in x]
+
+
+def test_a_variable_that_a_foreign_action_reads_is_visible():
+    instance = bind_workers("true", faults="\naction Peek(w: Worker)\n    require flip[w] == 0")
+    assert "flip" in find_surroundings(instance, False).visible
+
+
+ECHOES = """
+sort Node
+network set
+message Echo(n: Node)
+process Node
+    var heard: set[Node] = {}
+    action Call
+        send Echo(self)
+    on Echo(n)
+        discard n in heard
+        heard := heard + {n}
+instance two: Node = 2, fault byzantine(Node) <= 1
+"""
+
+
+def test_the_network_and_its_forgeries_are_no_part_of_a_process():
+    instance = with_unlimited_capacities(spectrace.bind(ECHOES))
+    shared = {x.name for x in instance.vars.values() if x.hidden == "network"}
+    shared |= {name for name in instance.vars if name.startswith(FORGED)}
+    process = next(x.process for x in instance.actions if x.process)
+    isolated = isolate_process(instance, process, find_surroundings(instance, False))
+
+    def list_written(actions):
+        return {getattr(s, "var", None) for x in actions for s in statements(x.body)}
+
+    assert any(name.startswith(FORGED) for name in list_written(instance.actions) & shared)
+    assert not list_written(isolated.actions) & shared
 
 
 @pytest.mark.parametrize("error", [None, KeyboardInterrupt, TimeLimitExceeded])
@@ -202,3 +268,9 @@ def test_a_fault_that_no_capacity_cuts_is_listed(bound):
     text = text.replace(" capacity 1", "") if bound else text
     result = spectrace.check(text, engine="compiled")
     assert [x for x in result.not_checked if x.subject == "duplication" and not x.intended]
+
+
+def test_a_proof_says_that_the_instance_exceeds_its_capacity():
+    text = SPARE.replace("MOST", "2").replace("terminal", "invariant Few: sent_jobs <= 2\nterminal")
+    proof = spectrace.prove(text, unbounded=True)
+    assert "can exceed it after" in " ".join(str(proof).split())

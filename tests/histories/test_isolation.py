@@ -5,6 +5,7 @@ import random
 import re
 from collections import Counter
 from itertools import product
+from types import SimpleNamespace
 from unittest.mock import Mock
 
 import pytest
@@ -16,6 +17,7 @@ from spectrace.core.base.errors import AuditError
 from spectrace.histories.isolation import check, orders, runs
 from spectrace.histories.isolation.anomalies import LEVELS
 from spectrace.histories.isolation.audit import Execution, audit_execution
+from spectrace.histories.isolation.check import _confirm_name
 from spectrace.histories.objects.initial_values import InitialValues
 
 from .isolation_histories import (
@@ -359,3 +361,12 @@ def check_names(seeds, path):
 def test_no_anomaly_is_named_that_the_database_forbids(seeds, tmp_path):
     names = check_names(seeds, tmp_path / "h.ndjson")
     assert len(names) > 3 and names["unclassified"] < names.total() / 10
+
+
+@pytest.mark.verdict
+def test_a_cycle_that_no_satisfied_order_confirms_has_no_name():
+    anomaly = SimpleNamespace(counts={}, has_others=False, is_certain=False, cycle=[1], name="G1c")
+    anomaly.full_level = "read-committed"
+    history = SimpleNamespace(check_in_order=lambda *_: None)
+    _confirm_name(anomaly, "serializable", lambda _: (history, None))
+    assert anomaly.name == "unclassified"
