@@ -259,7 +259,7 @@ instance one: fault duplication <= 1
 def test_a_capacity_that_cuts_a_fault_excuses_no_other_action():
     result = spectrace.check(SPARE.replace("MOST", "1"), engine="compiled")
     listed = {x.subject: x.reason for x in result.not_checked if x.kind == "action"}
-    assert "capacity" in listed["duplication"] and "Retire" in listed
+    assert "capacity" in listed["duplication"] and "its guard" in listed["Retire"]
 
 
 @pytest.mark.parametrize("bound", ["", "\n    bound in_flight == 0"], ids=["idle", "bounded"])
@@ -267,10 +267,23 @@ def test_a_fault_that_no_capacity_cuts_is_listed(bound):
     text = SPARE.replace("MOST", "1" if bound else "0").rstrip() + bound
     text = text.replace(" capacity 1", "") if bound else text
     result = spectrace.check(text, engine="compiled")
-    assert [x for x in result.not_checked if x.subject == "duplication" and not x.intended]
+    (entry,) = (x for x in result.not_checked if x.subject == "duplication")
+    assert entry.reason == ("cannot happen within the bound" if bound else "never happens")
+    assert not entry.intended
 
 
 def test_a_proof_says_that_the_instance_exceeds_its_capacity():
     text = SPARE.replace("MOST", "2").replace("terminal", "invariant Few: sent_jobs <= 2\nterminal")
     proof = spectrace.prove(text, unbounded=True)
     assert "can exceed it after" in " ".join(str(proof).split())
+
+
+def test_a_proof_says_that_the_instance_gets_stuck():
+    text = SPARE.replace("MOST", "1").partition("terminal")[0] + "invariant Few: sent_jobs <= 2\n"
+    assert "can get stuck after" in " ".join(str(spectrace.prove(text, unbounded=True)).split())
+
+
+def test_a_capacity_that_cuts_nothing_excuses_no_fault(monkeypatch):
+    monkeypatch.setattr("spectrace.core.report.account.list_untaken", lambda *_: ())
+    result = spectrace.check(SPARE.replace("MOST", "0"), engine="compiled")
+    assert "duplication" in [x.subject for x in result.not_checked]

@@ -1,0 +1,17 @@
+protocol retry
+sort Client
+message Req
+message Resp
+process Client
+    var waiting: bool = false
+    action Call
+        require not waiting
+        waiting := true
+        send Req
+    fair on Resp
+        waiting := false
+single process Server
+    fair on Req from c
+        send Resp to c
+liveness Answered: forall c: Client. waiting[c] leads_to not waiting[c]
+instance two: Client = 2
