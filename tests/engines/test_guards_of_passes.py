@@ -280,7 +280,8 @@ def test_a_proof_says_that_the_instance_exceeds_its_capacity():
 
 def test_a_proof_says_that_the_instance_gets_stuck():
     text = SPARE.replace("MOST", "1").partition("terminal")[0] + "invariant Few: sent_jobs <= 2\n"
-    assert "can get stuck after" in " ".join(str(spectrace.prove(text, unbounded=True)).split())
+    (entry,) = (x for x in spectrace.prove(text, unbounded=True).not_checked if "stuck" in x.reason)
+    assert entry.kind == "deadlock"
 
 
 def test_a_capacity_that_cuts_nothing_excuses_no_fault(monkeypatch):
