@@ -287,10 +287,15 @@ def test_a_default_counts_where_it_is_compared(connect):
     guarded = upsert.replace("now()", "excluded.at WHERE held.at < excluded.at")
     clocks = {upsert: False, guarded: True}
     clocks |= {"INSERT INTO bids DEFAULT VALUES": True, "TABLE daily": False}
+    clocks |= {"INSERT INTO visits VALUES (1) ON CONFLICT DO NOTHING": True}
+    clocks |= {"INSERT INTO hits VALUES (1) ON CONFLICT DO NOTHING": False}
     with connect() as db:
         db.execute("""
             CREATE TABLE held (id int PRIMARY KEY CHECK (id > 0), at timestamptz DEFAULT now());
             CREATE TABLE bids (at timestamptz DEFAULT now() CHECK (at < '2999-01-01'));
+            CREATE TABLE visits (who int, day date DEFAULT current_date, UNIQUE (who, day));
+            CREATE TABLE hits (id int, day date DEFAULT current_date, UNIQUE (id));
+            CREATE INDEX ON hits (day);
             CREATE MATERIALIZED VIEW daily AS SELECT now() AS refreshed""")
         found = {text: notes_clock(partial(db.execute, text)) for text in clocks}
     assert found == clocks

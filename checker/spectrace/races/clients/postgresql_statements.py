@@ -22,7 +22,7 @@ from typing import NamedTuple
 # - What is attached is read from the stored expression, since printing it would wait for a lock on
 #   the table. The first nine SQLVALUEFUNCTIONs are clocks.
 # - It may cause further writes, whose verbs are added to its definition. `*` is for any column.
-# - A default is marked as one, since it only stores its value.
+# - A default is marked as one, since it only stores its value, unless a unique index compares it.
 # - Texts come as bytes, since a database in SQL_ASCII does not know their encoding.
 ASK_CATALOGUE = r"""
     WITH own AS (
@@ -43,7 +43,9 @@ ASK_CATALOGUE = r"""
             WHERE ev_type = '1' AND ev_class IN (SELECT oid FROM pg_class WHERE relkind = 'v')
         UNION ALL SELECT ev_class, ev_action::text, '.', 'insert delete update *' FROM pg_rewrite
             WHERE ev_type <> '1'
-        UNION ALL SELECT adrelid, adbin::text, '.', 'default' FROM pg_attrdef
+        UNION ALL SELECT adrelid, adbin::text, '.', CASE WHEN NOT EXISTS (SELECT FROM pg_index
+            WHERE indrelid = adrelid AND adnum = ANY (indkey) AND (indisunique OR indisexclusion))
+            THEN 'default' END FROM pg_attrdef
         UNION ALL SELECT conrelid, conbin::text, '.', '' FROM pg_constraint
         UNION ALL SELECT inhparent, 'relid ' || inhrelid, '.', '' FROM pg_inherits
         UNION ALL SELECT partrelid, 'relid ' || partrelid, 'update', 'insert delete'
