@@ -160,6 +160,7 @@ instance three: n = 3, Value = 1, rounds = 1
 instance faulty_proposer: n = 2, Value = 2, rounds = 2, extra_power = 2, fault byzantine(Validator) <= 1
     bound 1 in byzantine(Validator) and not (sent Prevote from 1 or sent Precommit from 1) and len({(v, vr) for v in Value for vr in {none, 0, 1} if sent Proposal(1, v, vr)}) <= 2
     not_checked "SkipRounds", not_checked "on Prevote", not_checked "on Precommit"
+    not_checked "byzantine Validator Prevote", not_checked "byzantine Validator Precommit"
     expect holds
     states 2967 by "TLC"
     orbits 1487 by "TLC with SYMMETRY"

@@ -67,8 +67,8 @@ def needed_sizes_data(instance: Instance, sizes: Sizes) -> dict[str, int | list[
 def unbounded_growth_hint(instance: Instance, result: Result) -> str | None:
     """A hint for a search that did not finish while some sizes kept growing."""
     growing = result.growing
-    has_outgrown = NUMBERS in growing and result.stopped_by == StopCause.SIZE
-    if has_outgrown and (remedy := suggest_connection_bound(instance)):
+    is_endless = result.stopped_by == StopCause.SIZE or instance.model.reads_numbers
+    if NUMBERS in growing and is_endless and (remedy := suggest_connection_bound(instance)):
         return remedy
     owners = _find_owners(instance)
     growing = {x: size for x, size in growing.items() if x in owners}

@@ -94,7 +94,9 @@ class Comparisons(TermBuilder):
             lowered = [
                 (*fields[:i], self.shift(t.MINUS, fields[i], 1), *fields[i + 1 :])
                 for i in range(len(choices))
-                if kind[i].is_lowered and 1 in kind[i].offsets
+                if isinstance(record, types.Tuple)  # a record's field has a range that could fail
+                and kind[i].is_lowered
+                and 1 in kind[i].offsets
                 for fields in plain
             ]
             for fields in plain + lowered:

@@ -30,7 +30,8 @@ def look_beyond(
         raised = {name: times * value + plus for name, value in bounds.items()}
         with suppress(BindError):  # an assumption may exclude these sizes
             larger, result = simulate(raised), replace(result, raised=raised)
-            if larger.verdict != "spec_fault":  # a fixed range may be too small, and hide a flaw
+            # A fixed range may be too small for the nodes, and hide a flaw.
+            if larger.verdict != "spec_fault" or larger.unplayed:
                 break
     if not bounds or not (reason := _describe_doubt(result, larger)):
         return result
