@@ -145,5 +145,9 @@ def install_commit(commit: str, output: Path) -> Version:
             install += ["--no-build-isolation", "--target", "installed/packages", "."]
             subprocess.run(install, cwd=source, check=True)
             Path(source, "installed", "answers").mkdir()
-            Path(source, "installed").rename(home)
+            try:
+                Path(source, "installed").rename(home)
+            except OSError:
+                if not home.is_dir():  # otherwise a run of another part has just installed it
+                    raise
     return Version(commit, [home / "packages"], home / "answers")

@@ -168,8 +168,8 @@ def _list_idle_settings(plan: ClusterPlan) -> list[NotChecked]:
             is_steady = timer.backoff and not (timer.unless or timer.choose)
             conditions.append((f"timers.{name}.resets", is_foreign, f"a step of {process.name}"))
             conditions.append((f"timers.{name}.backoff", is_steady, "`unless` or a detector"))
-            is_limited = timer.is_patient and not timer.backoff
-            conditions.append((f"timers.{name}.patient", is_limited, "`backoff`"))
+            lacks_backoff = timer.is_patient and not timer.backoff
+            conditions.append((f"timers.{name}.patient", lacks_backoff, "`backoff`"))
     return list_idle(conditions)
 
 
@@ -183,9 +183,8 @@ def list_unused_links(links: Links, is_failover: bool = False) -> list[NotChecke
     if links.stray_leader:
         reason = f"later, {links.stray_leader} has led from elsewhere"
         remedy = "lengthen the warm-up, unless a fault is meant to move the leader"
-        entries.append(
-            NotChecked(Unchecked.CONFIGURATION, place, reason, remedy, None, is_failover)
-        )
+        entry = NotChecked(Unchecked.CONFIGURATION, place, reason, remedy, intended=is_failover)
+        entries.append(entry)
     return entries
 
 

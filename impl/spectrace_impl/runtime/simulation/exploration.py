@@ -338,12 +338,10 @@ class Explorer:
                 self._omit(reason, False)
                 self.summary.unshown = "--explore"
                 own_faults = set(read_budgets(self._plan.nodes.instance))
-                if instance.sizes == self._declared_sizes and own_faults >= {
-                    *read_budgets(instance)
-                }:
-                    self.summary.unplayed = (
-                        self.summary.unplayed or SpecReport(instance, result).explain()
-                    )
+                has_own_faults = own_faults.issuperset(read_budgets(instance))
+                is_declared = instance.sizes == self._declared_sizes and has_own_faults
+                if is_declared and not self.summary.unplayed:
+                    self.summary.unplayed = SpecReport(instance, result).explain()
                 return None
         self._delayed |= schedule.delayed
         if reason:
