@@ -48,7 +48,7 @@ Row = dict[str, Any]
 PRODUCT = ["checker", "impl", "specs"]
 JVM_OPTIONS = ["-XX:+UseParallelGC"]  # TLC asks for this collector
 TLC_FLAG = "-noGenerateSpecTE"  # or TLC loads a module whose names clash with those of SASwap
-SMALL_MODELS = ["TwoPhaseCommit"]
+SMALL_MODELS = ["TwoPhaseCommit", "ChosenSubset"]
 SEARCHES = {  # Rumur would need minutes for the larger two
     "paxos-2": ["c", "spin", "rumur"],
     "two_phase_commit-8": ["c", "spin", "rumur"],
