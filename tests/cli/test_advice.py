@@ -60,31 +60,6 @@ def test_a_violation_is_not_blamed_for_its_count_of_states() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("network", ["bag", "fifo"])
-def test_a_growing_network_names_its_message(network: str) -> None:
-    spec = f"""protocol beats
-network {network}
-message Alpha
-message Beat
-single process Heart
-    var began: bool = false
-    action Begin
-        require not began
-        began := true
-        send Alpha
-    action Pump
-        send Beat
-single process Ear
-    on Alpha
-        require false
-    on Beat
-        require false
-instance one:
-"""
-    assert "(mostly `Beat`)" in str(spectrace.check(spec, max_states=200))
-
-
-@pytest.mark.slow
 def test_each_arm_of_a_case_is_negated_alone(tmp_path) -> None:
     (tmp_path / "Arms.tla").write_text(
         "---- MODULE Arms ----\nVARIABLE x\nInit == x = 0\nInv == x # 9\n"

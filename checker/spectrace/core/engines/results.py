@@ -297,8 +297,6 @@ class Result(LazilyReported):
     """The largest value of each size that the spec leaves out."""
     growing: dict[str, int] = field(default_factory=dict, repr=False)
     """The sizes that were still growing in the last levels."""
-    commonest_message: str | None = field(default=None, repr=False, kw_only=True)
-    """If sizes were growing, the kind of message of which the last states have the most."""
     reporter: Callable[[Any], CommandResult] | None = field(default=None, repr=False, compare=False)
     """Makes the report that the command prints."""
     viewed: bool = False

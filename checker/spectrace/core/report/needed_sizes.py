@@ -84,10 +84,6 @@ def unbounded_growth_hint(instance: Instance, result: Result) -> str | None:
         for x, size in growing.items()
         if owners[x].bound and not x.startswith(LOWER_PREFIX)
     )
-    if result.commonest_message and (network := NETWORK_NAMES.get(instance.network)) in names:
-        names[names.index(network)] = (
-            f"the number of {network} (mostly `{result.commonest_message}`)"
-        )
     verb = "was" if len(names) == 1 else "were"
     example = next(examples, "`bound EXPR`. That would leave out every behaviour that breaks it")
     return (

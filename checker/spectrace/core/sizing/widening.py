@@ -37,7 +37,6 @@ from __future__ import annotations
 
 import json
 import re
-from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from pathlib import Path
@@ -66,7 +65,6 @@ from spectrace.core.spec.typed.capacities import (
 from spectrace.core.spec.typed.connections import NUMBERS
 from spectrace.core.spec.typed.ir import Const, ErrorKind
 from spectrace.core.spec.typed.relocation import find_code, move_capacities
-from spectrace.core.spec.typed.values import Bag
 from spectrace.core.system.clocks import perf_counter
 
 if TYPE_CHECKING:
@@ -75,7 +73,6 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.instance import Instance
     from spectrace.core.spec.typed.model import Model
 
-LAST_STATES = 200  # in which the messages of a growing network are counted
 Capacities = Mapping[str, int]
 # Searches an instance within limits. The third argument is true in the trial.
 Explore = Callable[["Instance", Limits, bool], Result]
@@ -345,23 +342,6 @@ def measure_usage(
         return sizes, {}
     before = measure_sizes(layout, stored, stored.count // 4)
     return sizes, {name: n for name, n in sizes.items() if n != before.get(name)}
-
-
-def find_commonest_message(exploration: Exploration) -> str | None:
-    """The kind of message of which one of the last stored states has the most."""
-    from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
-
-    assert exploration.search is not None
-    instance, stored = exploration.instance, exploration.search.partition
-    most = Counter[str]()
-    for row in stored.arena.read(range(stored.count)[-LAST_STATES:]):
-        scope = EvaluationScope(instance, exploration.compiled.layout.unpack(row.tolist()))
-        for name, message in instance.messages.items():
-            network = scope.state[message.var]
-            present = messages_in_network(scope, name)
-            count = sum(network[x] for x in present) if isinstance(network, Bag) else len(present)
-            most[name] = max(most[name], count)
-    return max(most, key=most.__getitem__, default=None)
 
 
 def explore_with_widening(

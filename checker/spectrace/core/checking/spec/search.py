@@ -547,8 +547,6 @@ class NativeSearch:
         if exploration.in_memory:
             with recording_bugs(result.internal_errors, "hint"):
                 result.needed, result.growing = widening.measure_usage(exploration, result)
-                if result.growing:
-                    result.commonest_message = widening.find_commonest_message(exploration)
         was_slow = result.seconds["explore"] > ADVICE_AFTER_SECONDS
         if was_slow and not (options.reduce or instance.view or widening.has_overflowed(result)):
             from spectrace.core.engines.reduction.advice import estimate_gain
