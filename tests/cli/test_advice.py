@@ -5,7 +5,7 @@ import re
 import pytest
 
 import spectrace
-from spectrace.proofs.lemmas.gaps import suggest_next_step
+from spectrace.proofs.lemmas.gaps import name_blocking_range
 
 NEWS = """protocol news
 sort Reader
@@ -71,27 +71,8 @@ def test_each_arm_of_a_case_is_negated_alone(tmp_path) -> None:
     assert len(result.trials) == 2
 
 
-def search_lemmas(spec: str) -> str:
-    return str(spectrace.prove(spec, unbounded=True, find_lemmas=True, deadlock=False, jobs=1))
-
-
 @pytest.mark.slow
-def test_a_violation_at_other_sizes_suggests_an_assumption() -> None:
-    spec = """protocol few
-param most: int
-var n: int = 0
-action Add
-    require n == 0
-    n := 2
-invariant Fits: n <= most
-instance one: most = 3
-"""
-    assert "exclude them with `assume`" in search_lemmas(spec)
-    assert "holds" in search_lemmas(spec.replace("var n", "assume most >= 2\nvar n"))
-
-
-@pytest.mark.slow
-def test_a_failed_step_names_its_counter_or_a_ghost() -> None:
+def test_a_failed_step_names_the_counter_that_overflows() -> None:
     spec = """protocol count
 network bag
 message Tick
@@ -107,7 +88,6 @@ single process Counter
         ticks += 1
 instance one:
 """
-    assert "range of `ticks`" in suggest_next_step(spectrace.prove(spec, deadlock=False).proof)
+    assert "range of `ticks`" in name_blocking_range(spectrace.prove(spec, deadlock=False).proof)
     spec = spec.replace("0..1", "int").replace("instance", "invariant One: ticks <= 1\ninstance")
-    proof = spectrace.prove(spec, unbounded=True, deadlock=False).proof
-    assert "`ghost`" in suggest_next_step(proof)
+    assert not name_blocking_range(spectrace.prove(spec, unbounded=True, deadlock=False).proof)

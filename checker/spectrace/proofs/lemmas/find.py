@@ -36,7 +36,7 @@ from spectrace.proofs import shares
 from spectrace.proofs.abstraction import OF_ORDER
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import Attempt, list_unanswered
-from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps, suggest_next_step
+from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps, name_blocking_range
 from spectrace.proofs.lemmas.obstacles import show_as_met, show_smallest
 from spectrace.proofs.lemmas.proving import ask_until_unproved, make_attempt
 from spectrace.proofs.lemmas.result import (
@@ -171,8 +171,6 @@ def _conclude(proof: Proof, finder: Finder) -> None:
         search.lemmas, search.candidates = [], []
         if proof.counterexample is not search.violation or not search.failure.startswith(VIOLATED):
             search.failure = VIOLATED  # without its sizes, since the trace has others
-        if proof.small_instance and proof.small_instance.sizes != instance.sizes:
-            search.advice = "if the design is not meant for these sizes, exclude them with `assume`"
     elif artefact := finder.artefact or proof.artefact:
         proof.artefact = artefact
         search.failure = ARTEFACT
@@ -181,7 +179,7 @@ def _conclude(proof: Proof, finder: Finder) -> None:
         add_suspects(proof)
         search.suspects = proof.suspects
         search.gaps = describe_gaps(instance.model, search.suspects)
-        search.advice = suggest_next_step(proof)
+        search.advice = name_blocking_range(proof)
         if search.failure in (INEXPRESSIBLE, SWAMPED) and not search.gaps:
             search.gaps = [GENERAL_GAP]
 

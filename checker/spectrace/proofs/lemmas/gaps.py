@@ -30,25 +30,18 @@ def describe_gaps(model: Model, suspects: Collection[str]) -> list[str]:
     return list(dict.fromkeys([*describe_recursion(model), *texts]))
 
 
-def suggest_next_step(proof: Proof) -> str:
-    """What the counterexample to induction asks of a person; "" if it shows nothing special."""
+def name_blocking_range(proof: Proof) -> str:
+    """The advice if a counter overflows in the counterexample to induction; otherwise ""."""
     cti = proof.cti
-    if cti is None or cti.query.action is None:
+    if cti is None or cti.query.action is None or not cti.fault:
         return ""
     instance = proof.cti_instance
     action = instance.actions[cti.query.action]
-    if cti.fault:
-        assigned = (x.var for x in statements(action.body) if isinstance(x, ir.Assign))
-        for name in (x for x in assigned if cti.fault.text.endswith(f"does not fit `{x}`")):
-            kind = instance.vars[name].type
-            if isinstance(kind.val if isinstance(kind, types.MapOf) else kind, types.Int):
-                return f"the range of `{name}` blocks the proof: make it `int`, or add a guard"
-    # A set network keeps all messages, and so is a record of the past already.
-    elif action.receive and instance.network != "set":
-        return (
-            f"the step receives `{action.receive.message}`; if it relies on what was true when "
-            "that was sent, record this in a `ghost`; see `spectrace docs lemma-files`"
-        )
+    assigned = (x.var for x in statements(action.body) if isinstance(x, ir.Assign))
+    for name in (x for x in assigned if cti.fault.text.endswith(f"does not fit `{x}`")):
+        kind = instance.vars[name].type
+        if isinstance(kind.val if isinstance(kind, types.MapOf) else kind, types.Int):
+            return f"the range of `{name}` blocks the proof: make it `int`, or add a guard"
     return ""
 
 
