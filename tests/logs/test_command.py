@@ -6,7 +6,6 @@ import io
 import json
 import subprocess
 from pathlib import Path
-from textwrap import wrap
 from typing import Any
 
 import pytest
@@ -202,9 +201,3 @@ def test_itf_of_other_tools(capsys: Any, tmp_path: Path) -> None:
     capsys.readouterr()
     assert run_validate() == 1
     assert "RM is RM1, RM2, RM3; RMState is working, " in capsys.readouterr().err
-
-
-def test_a_pass_takes_six_rows_of_a_terminal(cli, monkeypatch):
-    monkeypatch.chdir(Path(__file__).parents[2] / "traces/two_phase_commit")
-    lines = cli("validate", "two_phase_commit", "accepted/commit.ndjson").out.splitlines()
-    assert lines[1].startswith("ACCEPT") and sum(len(wrap(line, 80)) for line in lines) <= 6

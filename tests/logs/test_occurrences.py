@@ -149,7 +149,7 @@ def test_the_lines_that_are_kept_do_not_grow_with_the_log():
     lines = [rest("x", seen={f"id{n}": [n]}) for n in range(600)]
     result = validate([{"ev": "Note"}, *lines], """ignore = ["ev == 'Note'"]""")
     assert len(result.result.survey.samples) == 202
-    assert "1,200 of 1,800 values compared; 1 line dropped" in str(result)
+    assert "1,200 of 1,800 values compared; 1 of 601 lines dropped" in str(result)
 
 
 def test_a_field_can_be_declared_for_one_rule():

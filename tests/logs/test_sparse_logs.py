@@ -114,7 +114,7 @@ def test_absent_messages_and_their_fields_are_counted():
 
 def test_absent_variables_are_counted_without_rules():
     lines = [{"ev": "Enter", "node": "a", "paid": 0}, {"ev": "Enter", "node": "a"}]
-    assert "`paid` in 1 event" in "".join(validate("Club.tla", lines, "").verbose())
+    assert "`paid` in 1 event" in str(validate("Club.tla", lines, ""))
 
 
 @pytest.mark.parametrize(

@@ -368,10 +368,7 @@ class LogReport(Validated):
         partly = {x.subject for x in self.not_checked if x.kind is Unchecked.PROPERTY}
         held = [x for x in result.validation.list_held() if x not in partly]
         if held and result.verdict == "accept" and result.events:
-            lemmas = [] if verbose else [x for x in result.validation.list_lemmas() if x in held]
-            names = join_properties([x for x in held if x not in lemmas], verbose)
-            counted = format_count(len(lemmas), "lemma") if lemmas else ""
-            shown.append(f"checked: {', '.join(filter(None, [names, counted]))}")
+            shown.append(f"checked: {join_properties(held, verbose)}")
         if result.has_end and result.verdict == "accept":
             shown.append("`at_end` holds")
         shown += [describe_goal(goal, verbose) for goal in self.unfinished]
@@ -394,17 +391,13 @@ class LogReport(Validated):
             values = f"{totals['compared']:,} of {format_count(totals['values'], 'value')}"
             work.append(f"{values} compared")
             if totals["dropped"] or verbose:
-                work[-1] += f"; {format_count(totals['dropped'], 'line')} dropped"
-        if is_short and self._absent:
-            work.append(f"{format_count(len(self._absent), 'field')} absent")
-        else:
-            work += describe_absent(self._absent, "event")
+                work[-1] += f"; {totals['dropped']:,} of {lines} dropped"
+        work += describe_absent(self._absent, "event")
         work += describe_idle(result) if result.verdict == "accept" else []
         instance = wrap(self.instance.describe(), MAX_WIDTH - 2)
         notes = result.validation.list_notes()
         if is_short:
-            used = self.instance.describe(result.validation.list_defaults())
-            groups = [*shown, used, *scope, *notes, *details], work
+            groups = shown, [" ".join(instance), *scope, *notes, *details], work
             return ["; ".join(truncate(x, MAX_WIDTH) for x in group) for group in groups if group]
         audit = [self.audit.describe()] if self.audit else []
         return list(dict.fromkeys([*scope, *shown, *details, *work, *instance, *notes, *audit]))

@@ -298,7 +298,8 @@ class SpecValidation(Validation):
         # A message from outside changes a state without a step, and a followed log has no end.
         needs_all = follow or self.compares_states or self.binding.receive.open
         if self.needs_one_explanation and not needs_all:
-            self._trusted_lemmas = frozenset(self.list_lemmas()).difference(self.binding.skip)
+            lemmas = frozenset(x.name for x in self.instance.properties if x.kind == "lemma")
+            self._trusted_lemmas = lemmas.difference(self.binding.skip)
         while self._trusted_lemmas:
             try:
                 # A false lemma may come before an unreadable line, or keep a search within limits.
@@ -486,15 +487,6 @@ class SpecValidation(Validation):
         """Returns the names of the properties that are checked after each step."""
         safety = [p.name for p in self.instance.properties if p.kind != "reachable"]
         return [name for name in safety if name not in self.binding.skip]
-
-    def list_lemmas(self) -> list[str]:
-        return [x.name for x in self.instance.properties if x.kind == "lemma"]
-
-    def list_defaults(self) -> list[str]:
-        if self._other_instance:  # the user may not have meant the defaults
-            return []
-        sizes, params = self.instance.sizes, self.instance.model.params
-        return [x for x, p in params.items() if getattr(p.default, "value", None) == sizes[x]]
 
     def list_omissions(self, search: SpecSearch) -> Iterator[NotChecked]:
         instance = self.instance

@@ -11,7 +11,7 @@ file, can say where to find them:
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from itertools import chain
 from typing import Any, NamedTuple
 
@@ -30,18 +30,15 @@ class UsedInstance(NamedTuple):
     network: str | None = None
     faults: list[str] | None = None
 
-    def describe(self, defaults: Collection[str] | None = None) -> str:
-        """defaults: for a short text, the parameters to leave out."""
+    def describe(self) -> str:
         implied = "allows loss and duplication" if self.network == "set" else "no faults"
-        sizes = (x for x in self.sizes.items() if x[0] not in (defaults or ()))
         parts = [
-            ", ".join(f"{name} = {truncate(value, 30)}" for name, value in sizes),
+            ", ".join(f"{name} = {truncate(value, 30)}" for name, value in self.sizes.items()),
             self.network and f"network {self.network}",
-            self.faults is not None and (", ".join(self.faults) or (defaults is None and implied)),
+            self.faults is not None and (", ".join(self.faults) or implied),
         ]
         title = f"instance {self.name}" if self.name else "instance"
-        nothing = "no constants" if defaults is None else "the defaults"
-        return f"{title}: {'; '.join(str(x) for x in parts if x) or nothing}"
+        return f"{title}: {'; '.join(str(x) for x in parts if x) or 'no constants'}"
 
 
 def find_sizes(binding: Binding, logs: list[Log], reader: FieldCompiler) -> dict[str, Any]:

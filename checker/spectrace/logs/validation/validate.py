@@ -256,13 +256,6 @@ class Validation(ABC):
         """The properties that an accepted log has satisfied, unless `list_scope` names them."""
         return []
 
-    def list_lemmas(self) -> list[str]:
-        return []
-
-    def list_defaults(self) -> list[str] | None:
-        """The parameters that have the values which the spec gives them, if it can give any."""
-        return None
-
     def list_scope_data(self, result: LogResult) -> list[str]:
         """Returns the lines of `list_scope` for JSON, with some of what was not checked."""
         return []
