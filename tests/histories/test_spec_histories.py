@@ -1,13 +1,13 @@
 """The shipped specs of snapshot isolation and `linearizable --isolation` agree with each other.
 
-Traces become histories by the script in docs/how-to/isolation.md.
+Traces become histories by the script that docs/how-to/isolation.md runs.
 """
 
 from itertools import permutations
+from runpy import run_path
 
 import pytest
 from called import REPO
-from code_blocks import read_blocks
 from tiers import long
 
 import spectrace
@@ -16,9 +16,7 @@ import spectrace
 @pytest.fixture
 def check(tmp_path):
     """A function that checks a trace against an isolation level."""
-    (script,) = read_blocks(REPO / "docs" / "how-to" / "isolation.md", "python")
-    names = {"__name__": "history"}
-    exec(script.text, names)
+    names = run_path(str(REPO / "traces/recorders/record_write_skew.py"))
 
     def check_trace(trace, level):
         path = tmp_path / "history.ndjson"
