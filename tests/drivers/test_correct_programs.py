@@ -8,6 +8,9 @@ import calendar
 import os
 import random
 import sqlite3
+import subprocess
+import sys
+import tempfile
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -21,6 +24,7 @@ from tiers import chunks
 
 import spectrace
 from spectrace.drivers.aio import clock, runtime
+from spectrace.drivers.aio.native_clocks import find_sqlite
 from spectrace.testing import Driver, action
 
 pytestmark = pytest.mark.verdict
@@ -59,6 +63,11 @@ def read_file_time(folder):
     return os.path.getmtime(folder / "stamp")
 
 
+def read_touched_time(folder):
+    (folder / "touched").touch()
+    return (folder / "touched").stat().st_mtime_ns / 1e9
+
+
 DATES = {
     "time": lambda _: time.time(),
     "stored": lambda _: Stamps().local.timestamp(),
@@ -66,8 +75,13 @@ DATES = {
     "gmtime": lambda _: calendar.timegm(time.gmtime()),
     "strftime": lambda _: datetime.fromisoformat(time.strftime("%Y-%m-%d %H:%M:%S")).timestamp(),
     "thread": lambda _: read_in_thread(datetime.now).timestamp(),
+    "file": read_file_time,
+    "touched": read_touched_time,
 }
-LAGGING = {"import": lambda _: IMPORTED, "sqlite": read_sqlite, "file": read_file_time}
+if hasattr(time, "clock_gettime"):
+    DATES["gettime"] = lambda _: time.clock_gettime(time.CLOCK_REALTIME)
+LAGGING = {"import": lambda _: IMPORTED}
+(DATES if find_sqlite() else LAGGING)["sqlite"] = read_sqlite
 
 
 async def compare_dates(rng, folder):
@@ -115,6 +129,24 @@ async def poll_thread(rng, folder):
     raise TimeoutError("the worker is late")
 
 
+async def measure_wait(rng, folder):
+    waits = [
+        partial(threading.Event().wait, 0.002),
+        partial(read_in_thread, partial(time.sleep, 0.002)),
+    ]
+    began = time.monotonic()
+    rng.choice(waits)()
+    assert time.monotonic() - began > 0.0019 - RESOLUTION
+
+
+async def keep_file_time(rng, folder):
+    stamp = read_file_time(folder)
+    if rng.random() < 0.5:
+        os.utime(folder / "stamp", (stamp := 10**9, stamp))
+    time.sleep(0.002)
+    assert os.path.getmtime(folder / "stamp") == stamp
+
+
 async def run_program(seed, folder, operations):
     rng = random.Random(seed)
     for operation in rng.choices(operations, k=3):
@@ -145,7 +177,7 @@ def drive(program, folder, prepare=id, **options):
 
 def compare(seeds, folder):
     operations = [compare_dates] * 5 + [measure_uptime, mix_with_loop] * 2
-    operations += [measure_sleep, poll_thread]
+    operations += [measure_sleep, measure_wait, poll_thread, keep_file_time]
     for seed in seeds:
         program = partial(run_program, seed, folder, operations)
         asyncio.run(program())
@@ -173,6 +205,32 @@ def test_each_date_moves_with_the_others(name, tmp_path):
         assert time.time() < DATES[name](tmp_path) + 1.1 < time.time() + 2.2
 
     assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
+
+
+def test_a_file_ages_until_it_is_written_again(tmp_path):
+    async def program():
+        with tempfile.NamedTemporaryFile(dir=tmp_path) as file:
+            time.sleep(3600)
+            assert time.time() - os.fstat(file.fileno()).st_mtime > 3599
+            os.utime(file.name, (5, 5))
+            assert os.fstat(file.fileno()).st_mtime == 5
+
+    assert (result := drive(program, tmp_path, steps=4)).exit == 0, result
+    assert abs(read_file_time(tmp_path) - read_sqlite(tmp_path)) < 1800
+    assert os.utime in os.supports_fd or sys.platform == "win32"
+
+
+@pytest.mark.slow
+def test_polling_lets_a_subprocess_run(tmp_path, monkeypatch):
+    async def program():
+        deadline = time.monotonic() + 60
+        with subprocess.Popen([sys.executable, "-Sc", "pass"]) as child:
+            while child.poll() is None:
+                assert time.monotonic() < deadline
+                time.sleep(10)
+
+    monkeypatch.setattr(runtime, "THREAD_SECONDS", 60)
+    assert (result := drive(program, tmp_path, steps=4)).exit == 0, result
 
 
 @pytest.mark.slow

@@ -41,6 +41,8 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
 from inspect import signature
 from multiprocessing.pool import ApplyResult
+from subprocess import Popen
+from time import sleep
 from types import CoroutineType
 from typing import Any
 
@@ -59,7 +61,7 @@ EXECUTORS = ("concurrent.futures.", "asyncio.tasks")
 # The modules whose exception hooks only report an exception.
 PRINTING_HOOKS = ("_thread", "threading", "sys", "_pytest")
 
-Work = Any  # a thread, a future, or the result of a pool of `multiprocessing`
+Work = Any  # a thread, a future, a subprocess, or the result of a pool of `multiprocessing`
 ListErrors = Callable[[], Iterable[type[BaseException]]]
 
 
@@ -233,12 +235,18 @@ class Scope:
 def _has_ended(work: Work) -> bool:
     if isinstance(work, threading.Thread):
         return not work.is_alive()
+    if isinstance(work, Popen):
+        return work.poll() is not None
     return work.done() if isinstance(work, Future) else bool(work.ready())
 
 
 def _wait_for(work: Work, seconds: float) -> None:
     if isinstance(work, threading.Thread):
         work.join(seconds)
+    elif isinstance(work, Popen):  # its `wait` would call the patched `time.sleep`
+        end = perf_counter() + seconds
+        while work.poll() is None and perf_counter() < end:
+            sleep(0.001)
     elif not isinstance(work, Future):
         work.wait(seconds)
     elif not work.done():  # `wait` does not take a cancelled job for done
@@ -251,7 +259,7 @@ def find_scope() -> Scope | None:
     return None if scope is None or scope.background.is_over else scope
 
 
-def _find_starter() -> Scope | None:
+def find_starter() -> Scope | None:
     """Returns the behaviour that is to own a thread or job which is started now, if any.
 
     There is none while the spec runs, whose compiler has threads, too.
@@ -304,7 +312,7 @@ def _run_in_scope(scope: Scope, run: Callable[[], object], get_hook: Callable[[]
 
 def _start_raw_thread(start: Callable[..., int], function: Any, args: Any, *kwargs: Any) -> int:
     """Wraps `_thread.start_new_thread`. Its threads cannot be joined, so a future marks the end."""
-    scope = _find_starter()
+    scope = find_starter()
     if scope is None:
         return start(function, args, *kwargs)
     ended: Future[None] = Future()
@@ -322,7 +330,7 @@ def _start_raw_thread(start: Callable[..., int], function: Any, args: Any, *kwar
 
 def _start_thread(start: Callable[[threading.Thread], None], thread: threading.Thread) -> None:
     """Wraps `Thread.start`, so that the thread runs in the scope of the code that starts it."""
-    scope = _find_starter()
+    scope = find_starter()
     if scope is None or thread.ident is not None:
         start(thread)
         return
@@ -390,7 +398,7 @@ class _Job(Future[Any]):
 def _create_future(initialize: Callable[..., None], future: Any, *args: Any, **kwargs: Any) -> None:
     """Wraps `Future.__init__`, and turns the future of an executor into a `_Job`."""
     initialize(future, *args, **kwargs)
-    scope = _find_starter()
+    scope = find_starter()
     if scope and type(future) is Future and _is_called_by_executor():
         future.__class__ = _Job
         vars(future).update(scope=scope, step=scope.step)
@@ -404,7 +412,7 @@ def _create_pool_result(
 
     A `_Job` stands in for its exception, to note whether the code reads that.
     """
-    scope = _find_starter()
+    scope = find_starter()
     if scope is None or error_callback is not None:
         initialize(result, pool, callback, error_callback)
         return

@@ -3,8 +3,9 @@
 If the code leads, all clocks show one time: a start, plus what the behaviour has skipped. The start
 is a whole second just ahead of the real time. So a stamp from before the run, or from a clock out
 of reach, never lies in the future, and yet a seed repeats the differences between readings. Real
-time counts only once it overtakes that time, or once a thread reads a clock. A driver that calls
-`patch_time` gets *fixed* clocks, which always start alike, and leave threads alone.
+time counts only once it overtakes that time, a thread reads a clock, or the code really waits. A
+driver that calls `patch_time` gets *fixed* clocks, which always start alike, and leave threads,
+SQLite and files alone.
 
 The patch is global, so each call checks whether it comes from the code under test or its threads.
 """
@@ -17,14 +18,20 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from datetime import UTC, date, datetime
-from functools import partial, update_wrapper
-from threading import get_ident
-from types import MethodType
+from functools import partial
+from subprocess import Popen
+from threading import Condition, get_ident
 from typing import Any, NamedTuple
 
-from spectrace.drivers.aio.background import find_scope
+from spectrace.drivers.aio.background import find_scope, find_starter
 from spectrace.drivers.aio.loop import VirtualLoop, is_reader
-from spectrace.drivers.aio.patches import SharedContext, replacing_builtin
+from spectrace.drivers.aio.native_clocks import FileDates, NativeClocks
+from spectrace.drivers.aio.patches import (
+    SharedContext,
+    replacing_builtin,
+    wrapping,
+    wrapping_builtin,
+)
 from spectrace.drivers.aio.references import replace_references
 
 EPOCH = 1_700_000_000  # what a fixed `time.time()` returns when the virtual clock shows 0
@@ -43,6 +50,7 @@ class Clock(NamedTuple):
     """Lets threads run before so many seconds are skipped. None makes the clocks fixed."""
     offsets: dict[str, int]
     """The seconds by which each function of `time` is ahead of `loop.time`."""
+    files: FileDates
 
 
 _clocks: dict[int, Clock] = {}  # by the id of the thread of the loop
@@ -58,7 +66,7 @@ def virtual_time(
         real = {name: read() for name, read in REAL.items()}
         loop.origin = math.ceil(real["monotonic"]) + HEAD_START
         offsets = {name: math.ceil(x - real["monotonic"]) for name, x in real.items()}
-    _clocks[get_ident()] = Clock(loop, is_in_code, wait, offsets)
+    _clocks[get_ident()] = Clock(loop, is_in_code, wait, offsets, {})
     try:
         with _PATCHED:
             yield
@@ -85,7 +93,38 @@ def _sleep(real: Callable[[float], None], seconds: float) -> None:
             clock.wait(seconds)
         clock.loop.now += seconds
     else:
+        _count_real_time()
         real(seconds)
+
+
+def _count_real_time() -> None:
+    """Lets the clocks run by themselves, since the code may be measuring a real wait."""
+    clock = _find_own_clock() or _find_shared_clock()
+    if clock and clock.wait and clock.loop.drift:
+        clock.loop.read_in_thread()
+
+
+def _wait(
+    original: Callable[..., bool], condition: Condition, timeout: float | None = None
+) -> bool:
+    if timeout:
+        _count_real_time()
+    return original(condition, timeout)
+
+
+def _start_child(original: Callable[..., None], child: Any, /, *args: Any, **options: Any) -> None:
+    _count_real_time()
+    original(child, *args, **options)
+    if scope := find_starter():
+        scope.started.append(child)
+
+
+def _find_date() -> tuple[float, FileDates] | None:
+    """Unlike a reading, this does not show that the code depends on the time."""
+    clock = _find_own_clock() or _find_shared_clock()
+    if not (clock and clock.wait):
+        return None
+    return clock.offsets["time"] + clock.loop.peek_clock(), clock.files
 
 
 def _read(name: str, unit: str, real: Callable[[], float]) -> float:
@@ -97,6 +136,11 @@ def _read(name: str, unit: str, real: Callable[[], float]) -> float:
         return real()
     offset = clock.offsets.get(name, 0)
     return offset * 10**9 + round(now * 1e9) if unit else offset + now
+
+
+def _read_by_id(unit: str, real: Callable[[int], float], number: int) -> float:
+    name = {time.CLOCK_REALTIME: "time", time.CLOCK_MONOTONIC: "monotonic"}.get(number)
+    return _read(name, unit, partial(real, number)) if name else real(number)
 
 
 def _convert(original: Callable[..., Any], seconds: float | None = None) -> Any:
@@ -111,6 +155,8 @@ def _format(original: Callable[..., str], form: str, *moment: Any) -> str:
 CALENDAR: dict[str, Any] = dict.fromkeys(("gmtime", "localtime", "ctime"), _convert)
 CALENDAR["strftime"] = _format
 READINGS = {name + unit: partial(_read, name, unit) for name in REAL for unit in ("", "_ns")}
+if hasattr(time, "clock_gettime"):
+    READINGS |= {f"clock_gettime{unit}": partial(_read_by_id, unit) for unit in ("", "_ns")}
 WRAPPERS = CALENDAR | READINGS | {"sleep": _sleep}
 
 
@@ -133,29 +179,18 @@ def patching_dates(is_virtual: Callable[[], bool]) -> Iterator[None]:
         yield
 
 
-@contextmanager
-def _wrapping_time(name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
-    """Like `wrapping`. But as with the original, a class that stores the result gets no method."""
-    original = getattr(time, name)
-    setattr(time, name, patched := MethodType(update_wrapper(wrapper, original), original))
-    try:
-        yield
-    finally:
-        if getattr(time, name) is patched:  # else the code under test has put its own there
-            setattr(time, name, original)
-
-
 def _patch() -> ExitStack:
     stack = ExitStack()
     stack.enter_context(patching_dates(lambda: bool(_find_own_clock() or _find_shared_clock())))
     for name, wrapper in WRAPPERS.items():
-        stack.enter_context(_wrapping_time(name, partial(wrapper)))
+        stack.enter_context(wrapping_builtin(time, name, wrapper))
     return stack
 
 
 @contextmanager
 def _patch_imports() -> Iterator[None]:
-    with _PATCHED:
+    waits, children = wrapping(Condition, "wait", _wait), wrapping(Popen, "__init__", _start_child)
+    with _PATCHED, _NATIVE.patching(), waits, children:
         pairs = [(getattr(time, name).__wrapped__, getattr(time, name)) for name in WRAPPERS]
         pairs += zip(DATES, (datetime.now, datetime.utcnow, datetime.today, date.today))
         replace_references(pairs)
@@ -165,5 +200,6 @@ def _patch_imports() -> Iterator[None]:
             replace_references((new, old) for old, new in pairs)
 
 
+_NATIVE = NativeClocks(_find_date)
 _PATCHED = SharedContext(_patch)
 IMPORTED_CLOCKS = SharedContext(_patch_imports)  # it is too slow to enter for each behaviour

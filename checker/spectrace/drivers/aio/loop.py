@@ -121,6 +121,10 @@ class VirtualLoop(asyncio.BaseEventLoop):
             self.drift += self.reading_time
         return self.origin + self.now + self.drift
 
+    def peek_clock(self) -> float:
+        """The time of a clock with an origin. It changes nothing, so any thread may ask."""
+        return max(self.origin + self.now + self.drift, monotonic() + self.lead)
+
     def read_in_thread(self) -> float:
         """A thread really waits, so its clock runs by itself. It only catches up with the loop."""
         real = monotonic()

@@ -8,6 +8,8 @@ import inspect
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
+from functools import partial, update_wrapper
+from types import MethodType
 from typing import Any
 
 from spectrace.drivers.errors import DriverError
@@ -57,6 +59,19 @@ def wrapping(owner: object, name: str, wrapper: Callable[..., Any]) -> Iterator[
         current = vars(owner).get(name) if is_decorated else getattr(owner, name)
         if current is patched:  # else the code under test has put its own there
             setattr(owner, name, member)
+
+
+@contextmanager
+def wrapping_builtin(module: object, name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
+    """Like `wrapping`. But as with the original, a class that stores the result gets no method."""
+    original = getattr(module, name)
+    patched = MethodType(update_wrapper(partial(wrapper), original), original)
+    setattr(module, name, patched)
+    try:
+        yield
+    finally:
+        if getattr(module, name) is patched:  # else the code under test has put its own there
+            setattr(module, name, original)
 
 
 @contextmanager

@@ -1,0 +1,110 @@
+"""Moves the two clocks outside Python that `drive` can reach: SQLite's, and the times of files.
+
+Otherwise, after the test has skipped an hour, each new row or file would look an hour old.
+"""
+
+from __future__ import annotations
+
+import builtins
+import ctypes
+import io
+import os
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
+from importlib import import_module
+from time import time
+from typing import Any
+
+from spectrace.drivers.aio.patches import replacing_builtin, wrapping_builtin
+
+JULIAN_EPOCH = 210_866_760_000_000  # 1970 in the milliseconds of SQLite
+REAL_MTIME = vars(os.stat_result)["st_mtime_ns"].__get__
+SqliteClock = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_void_p, ctypes.POINTER(ctypes.c_int64))
+
+FileDates = dict[tuple[int, int], dict[int | None, float]]
+"""By device and inode, the date that is shown for each real time of a file. That of the last
+opening is under None, until the code sees which real time the file has got."""
+
+
+class _Vfs(ctypes.Structure):
+    """SQLite's public `sqlite3_vfs`, up to its member `xCurrentTimeInt64`."""
+
+    _fields_ = ("sizes", ctypes.c_int * 3), ("_", ctypes.c_void_p * 15), ("clock", ctypes.c_void_p)
+
+
+def find_sqlite() -> _Vfs | None:
+    """None if this Python lacks SQLite, or hides its symbols."""
+    try:
+        find = ctypes.CDLL(import_module("_sqlite3").__file__).sqlite3_vfs_find  # noqa: TID251
+    except (ImportError, OSError, AttributeError):
+        return None
+    find.restype = ctypes.POINTER(_Vfs)
+    vfs: _Vfs = find(None).contents
+    return vfs
+
+
+class NativeClocks:
+    """Make only one: a thread may still be in its callback after a patch has ended.
+
+    find_date: the date of the calling thread with the files of its behaviour, or None.
+    """
+
+    def __init__(self, find_date: Callable[[], tuple[float, FileDates] | None]) -> None:
+        self._find_date = find_date
+        self._sqlite_clock = SqliteClock(self._tell_sqlite)
+
+    @contextmanager
+    def patching(self) -> Iterator[None]:
+        with ExitStack() as stack:
+            if vfs := find_sqlite():
+                stack.callback(setattr, vfs, "clock", vfs.clock)
+                vfs.clock = ctypes.cast(self._sqlite_clock, ctypes.c_void_p).value
+            stack.enter_context(wrapping_builtin(builtins, "open", self._open))
+            stack.enter_context(wrapping_builtin(io, "open", self._open))
+            stack.enter_context(wrapping_builtin(os, "open", self._open_descriptor))
+            stack.enter_context(wrapping_builtin(os, "utime", self._touch))
+            for name in "st_mtime", "st_mtime_ns", "st_ctime", "st_ctime_ns":
+                shown = property(partial(self._show_time, vars(os.stat_result)[name]))
+                stack.enter_context(replacing_builtin(os.stat_result, name, shown))
+            yield
+
+    def _tell_sqlite(self, vfs: int, result: Any) -> int:
+        found = self._find_date()
+        result[0] = JULIAN_EPOCH + int((found[0] if found else time()) * 1000)
+        return 0
+
+    def _open(self, original: Any, *args: Any, **options: Any) -> Any:
+        file = original(*args, **options)
+        if isinstance(file, io.IOBase) and file.writable():
+            self._note_change(file)
+        return file
+
+    def _open_descriptor(
+        self, original: Any, path: Any, flags: int, *args: Any, **more: Any
+    ) -> Any:
+        file = original(path, flags, *args, **more)
+        if flags & (os.O_WRONLY | os.O_RDWR):
+            self._note_change(file)
+        return file
+
+    def _touch(self, original: Any, path: Any, times: Any = None, **options: Any) -> None:
+        original(path, times, **options)
+        self._note_change(path, is_now=not (times or "ns" in options))
+
+    def _note_change(self, file: Any, is_now: bool = True) -> None:
+        if found := self._find_date():
+            date, files = found
+            with suppress(OSError):  # it is no real file
+                status = os.stat(file.fileno() if isinstance(file, io.IOBase) else file)
+                files[status.st_dev, status.st_ino] = {None: date} if is_now else {}
+
+    def _show_time(self, field: Any, status: os.stat_result) -> Any:
+        real = field.__get__(status)
+        found = self._find_date()
+        dates = found and found[1].get((status.st_dev, status.st_ino))
+        if not (found and dates):
+            return real
+        if (key := REAL_MTIME(status)) not in dates:  # a file that stays open may change again
+            dates[key] = dates.pop(None, found[0])
+        return int(dates[key] * 1e6) * 1000 if type(real) is int else dates[key]
