@@ -54,9 +54,11 @@ STORED_TIME = re.compile(
     r"|(?:(?<=;)|\b(begin|then|else))\s*new\.\w+\s*:?=(?![^;]*\b(age|between)\b)[^;<>=-]*(?=;)",
     re.IGNORECASE,
 )
+ORDER = r"(?<![-<>=])(<(?!>)|>|\bbetween\b)"
+INTERVAL = re.compile(r"\binterval\s+['\d%$]|\bepoch\s+from\b|\bjulianday\(", re.IGNORECASE)
 # But an upsert, a RETURNING, a trigger or a constraint may compare what has just been stored.
 COMPARISON = re.compile(
-    r"\b(conflict|returning|if|when)\b[^;]*?(?<![-<>=])(<(?!>)|>|\bbetween\b|\binterval\b)"
+    rf"\b(conflict|returning|if|when)\b[^;]*?({ORDER}|\binterval\b)"
     r"|\b(timestamp(tz)?|date)_(lt|le|gt|ge)\w*\(",
     re.IGNORECASE,
 )
@@ -125,6 +127,8 @@ class Findings:
         """Does the code ask whether a lock is held, or give up waiting for one?"""
         self.server_clock: str | None = None
         """A statement that depends on a server's clock."""
+        self.stamp: str | None = None
+        """A statement that stores a server's time. Empty once a failure has been tried for that."""
         self.has_omitted_parts = False
         """Was a request one step, although the server may interleave others with it?"""
         self.has_server_timeout = False
@@ -171,10 +175,15 @@ class Findings:
         return [_describe_unfired(subject, timeouts) for subject, timeouts in unfired.items()]
 
     def note_statement(self, text: str) -> None:
-        has_timeout, uses_clock = _find_uses_of_time(text)
-        self.has_server_timeout |= has_timeout
-        if not self.server_clock and (has_timeout or uses_clock):
-            self.server_clock = text
+        use = find_use_of_time(text)
+        self.has_server_timeout |= use.has_timeout
+        self.note_use_of_time(use, text)
+
+    def note_use_of_time(self, use: UseOfTime, text: str) -> None:
+        if use.mentions_clock and self.stamp is None:
+            self.stamp = text
+        if use.has_timeout or use.needs_clock or (use.compares_times and self.stamp):
+            self.server_clock = self.server_clock or text
 
     def note_wait(self, seconds: float) -> None:
         """Notes a helper's sleep, beyond the patience, that a call has waited for.
@@ -210,15 +219,22 @@ def _describe_unfired(subject: str, timeouts: list[Timeout]) -> NotChecked:
     return replace(entry, intended=True, warning="") if is_default else entry
 
 
-def uses_server_clock(statement: str) -> bool:
-    return any(_find_uses_of_time(statement))
+class UseOfTime(NamedTuple):
+    has_timeout: bool  # it names one of the server
+    mentions_clock: bool
+    needs_clock: bool  # it does more than store the time
+    compares_times: bool  # as in `ended - begun > interval '1 s'`
 
 
 @lru_cache(maxsize=1_000)  # the patterns are slow, and most statements come again
-def _find_uses_of_time(statement: str) -> tuple[bool, bool]:
-    """Returns whether a statement names a server's timeout, and whether it uses its clock."""
+def find_use_of_time(statement: str) -> UseOfTime:
     used = statement if COMPARISON.search(statement) else STORED_TIME.sub(" ", statement)
-    return bool(SERVER_TIMEOUT.search(statement)), bool(SERVER_CLOCK.search(used))
+    return UseOfTime(
+        has_timeout=bool(SERVER_TIMEOUT.search(statement)),
+        mentions_clock=bool(SERVER_CLOCK.search(statement)),
+        needs_clock=bool(SERVER_CLOCK.search(used)),
+        compares_times=bool(INTERVAL.search(statement) and re.search(ORDER, statement.lower())),
+    )
 
 
 class SwitchSite(NamedTuple):

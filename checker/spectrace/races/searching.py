@@ -246,6 +246,21 @@ class Searcher:
             return failure
         return run
 
+    def _suspect_stamp(self, failure: Run) -> Run:
+        """Tries real sleeps once, since Python may compare a stored time with its own clock.
+
+        If they cure a failure that repeats without them, the server's clock matters from now on.
+        """
+        findings = self.findings
+        stamp, findings.stamp = findings.stamp, ""
+        findings.server_clock, findings.real_seconds = stamp, REAL_SECONDS
+        run = self._replay(failure)
+        findings.server_clock = None
+        if run.error is not None or not all(self._replay(failure).error for _ in range(REPEATS)):
+            return failure
+        findings.server_clock = stamp
+        return run
+
     def _excuse(self, run: Run) -> None:
         """Turns a failure with a `limit` into an inconclusive verdict that still shows it."""
         assert run.limit
@@ -283,7 +298,9 @@ class Searcher:
         earlier run; it waits for a thread that the scheduler does not control.
         """
         findings = self.findings
-        if findings.server_clock and SKIPPED.wall:
+        if findings.stamp and not findings.server_clock and SKIPPED.wall and run.error is not None:
+            run = run if run.is_hanging else self._suspect_stamp(run)
+        elif findings.server_clock and SKIPPED.wall:
             reason = "skipped time was not applied to the server's clock, which matters in"
             reason += f" `{findings.server_clock}`"
             findings.omit(Unchecked.CLOCK, "server", reason, SHORTER_SLEEPS)

@@ -18,7 +18,7 @@ from tiers import chunks
 
 import spectrace
 from spectrace.races.clients.postgresql_statements import ASK_CATALOGUE, Catalogue
-from spectrace.races.findings import uses_server_clock
+from spectrace.races.findings import find_use_of_time
 
 pytestmark = pytest.mark.verdict
 CLAIM = "INSERT INTO claims SELECT 1 WHERE NOT EXISTS (SELECT FROM claims)"
@@ -301,6 +301,35 @@ def test_a_default_counts_where_it_is_compared(connect):
     assert found == clocks
 
 
+@pytest.mark.slow
+def test_stored_times_that_a_later_statement_compares(connect):
+    def store_and_run(text):
+        db.execute("INSERT INTO spans DEFAULT VALUES")
+        db.execute(text)
+
+    with connect() as db:
+        db.execute("CREATE TABLE spans (begun timestamptz, ended timestamptz DEFAULT now())")
+        compare = "SELECT FROM spans WHERE ended - begun > interval '1 s'"
+        assert notes_clock(partial(store_and_run, compare))
+        assert not notes_clock(partial(db.execute, compare))
+        assert not notes_clock(partial(store_and_run, "SELECT begun + interval '1 s' FROM spans"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_bug", [False, True])
+def test_a_stored_time_that_python_compares(connect, has_bug):
+    def call(_):
+        time.sleep(0.2)
+        before = time.time()
+        [stamp] = db.execute("INSERT INTO fresh DEFAULT VALUES RETURNING at").fetchone()
+        assert stamp.timestamp() > before - 0.1 and not has_bug
+
+    with connect() as db:
+        db.execute("DROP TABLE IF EXISTS fresh; CREATE TABLE fresh (at timestamptz DEFAULT now())")
+        result = spectrace.race(list, call, call, invariant=lambda _: True, **OPTIONS | FEW)
+    assert (result.verdict == "reject") == has_bug, result
+
+
 def test_storing_the_time_is_not_depending_on_it():
     for text in [
         "SELECT transaction_date, local_time, current_date_of_birth FROM t",
@@ -384,6 +413,10 @@ def test_the_cause_of_a_lost_update_is_no_function_of_the_client(connect):
             saved=False,
         )
     assert result.verdict == "reject" and result.cause.subject == "`claims`", result
+
+
+def uses_server_clock(text):
+    return find_use_of_time(text).needs_clock
 
 
 def notes_clock(use):

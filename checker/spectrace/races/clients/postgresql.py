@@ -38,7 +38,7 @@ from weakref import WeakKeyDictionary, WeakSet
 from spectrace.core.interface.machine import graphs
 from spectrace.drivers.aio.watchdog import deferring_interrupt
 from spectrace.races.clients.postgresql_statements import ASK_CATALOGUE, Catalogue
-from spectrace.races.findings import Limit, uses_server_clock
+from spectrace.races.findings import Limit, find_use_of_time
 from spectrace.races.statements import describe
 from spectrace.races.tasks import (
     DATABASE_WAITS,
@@ -220,8 +220,10 @@ class Server(ABC):
             with uncontrolled(), ExitStack() as opened:  # briefly, as `setup` may drop the database
                 self._catalogues[database] = Catalogue(self._open_monitor(opened)(ASK_CATALOGUE))
         effects = self._catalogues[database].find_effects(text)
-        expanded = effects.definitions and f"{text};\n{effects.definitions}"
-        if effects.routines or uses_server_clock(expanded):
+        if effects.definitions:
+            use = find_use_of_time(f"{text};\n{effects.definitions}")
+            findings.note_use_of_time(use, describe(text))
+        if effects.routines:
             findings.server_clock = findings.server_clock or describe(text)
         for name in effects.routines:
             remedy = "send its statements one by one, or declare it if it holds a lock throughout"
