@@ -338,6 +338,11 @@ def _group_rotated(readers: list[_LogReader], report: ExtractionReport) -> list[
                 problem = f"rotated files that count as different logs, since {log.name} is missing"
                 report.note("rotated", problem, reader.name)
             lacking.add(key)
+    for path, files in pieces.items():
+        numbers = {-age for (age, _), _ in files}
+        if gaps := set(range(1, max(numbers))) - numbers:
+            problem = f"logs whose rotated file number {min(gaps)} is missing"
+            report.note("rotated", problem, given[path].name)
     return [[r for _, r in sorted(match, key=lambda x: x[0])] for match in pieces.values()]
 
 
