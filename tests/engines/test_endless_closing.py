@@ -169,6 +169,13 @@ def test_a_count_of_messages_needs_a_larger_backlog(count, monkeypatch):
         assert check(write_pool(f"invariant Any: {count} == 0 or open <= 1", 1)).verdict == "holds"
 
 
+def test_a_quantifier_over_messages_counts_nothing(monkeypatch):
+    monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 1)
+    monkeypatch.setattr(endless_closing, "MAX_RAISES", 2)
+    claim = "invariant Any: (exists m in sent Use. true) or open <= 1"
+    assert check(write_pool(claim, cap=1)).verdict == "holds"
+
+
 def test_a_liveness_property_that_counts_messages_needs_a_larger_backlog(monkeypatch):
     monkeypatch.setattr(endless_closing, "MAX_RAISES", 4)
     monkeypatch.setattr(endless_closing, "FURTHER_PYTHON_STATES", 500)

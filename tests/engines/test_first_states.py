@@ -12,6 +12,7 @@ import spectrace
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.checking import early_liveness
 from spectrace.core.checking.scheduler import Share
+from spectrace.core.checking.spec.model import _select_early_properties
 from spectrace.core.checking.spec.swarm import CountedSwarm
 from spectrace.core.engines.native.searching import running
 from spectrace.core.engines.results import Result, Verdict
@@ -106,6 +107,14 @@ def test_a_way_back_may_lie_beyond_the_first_states(tmp_path):
     far = write(tmp_path, CLOCK + "recoverable Late: clock >= 1000000\n")
     result = check(far, max_states=3000)
     assert result.verdict == "unknown" and "no violation" not in str(result)
+
+
+@pytest.mark.parametrize(("count", "is_early"), [("", True), ("    states 2\n", False)])
+def test_an_expected_count_needs_the_whole_search(count, is_early, tmp_path):
+    text = "var on: bool = true\naction Jam\n    on := false\nrecoverable On: on\n"
+    text += f"instance one:\n    expect violates On\n{count}"
+    instance = spectrace.load(write(tmp_path, text)).instance("one")
+    assert bool(_select_early_properties(instance).temporal) == is_early
 
 
 @pytest.mark.slow(drafts=True)

@@ -55,7 +55,7 @@ def _list_observed(instance: Instance, counted: set[str]) -> list[str]:
 
 
 def _list_counted_messages(instance: Instance) -> set[str]:
-    """A comparison with 0 counts nothing, as it only asks whether there is such a message."""
+    """A quantifier or a comparison with 0 counts nothing, as it asks whether there is such a message."""
     model = instance.model
     claims = [prop.expr for prop in model.properties if prop.kind != "reachable"]
     claims += [e for prop in model.temporal for e in (prop.first, prop.then) if e]
@@ -65,6 +65,7 @@ def _list_counted_messages(instance: Instance) -> set[str]:
     comparisons = (x for x in nodes if isinstance(x, ir.Apply) and x.type == types.BOOL)
     tests = (x for x in comparisons if any(map(_is_zero, x.args)))
     tested = {id(argument) for test in tests for argument in test.args}
+    tested |= {id(x.domain) for x in nodes if isinstance(x, ir.Quant)}
     nodes = [x for x in nodes if id(x) not in tested]
     if model.limited or any(isinstance(x, ir.InFlight) for x in nodes):
         return set(model.senders) & instance.messages.keys()
