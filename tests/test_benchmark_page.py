@@ -42,6 +42,6 @@ def test_our_failure_lowers_the_median_and_a_short_model_does_not_count(failure)
     models = {
         "passed": {"spectrace": ours, "tlc": ours | {"wall": 60}},
         "failed": {"spectrace": ours | failure, "tlc": ours | {"wall": 60}},
-        "short": {"spectrace": ours, "tlc": ours | {"wall": 9}},
+        "short": {"spectrace": ours, "tlc": ours | {"wall": 4}},
     }
     assert PAGE["summarise_ratios"](PAGE["select_long"](models), "wall") == ("15", "0.00 to 30")
