@@ -16,6 +16,7 @@ from spectrace.core.checking.spec.model import _select_early_properties
 from spectrace.core.checking.spec.swarm import CountedSwarm
 from spectrace.core.engines.native.searching import running
 from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.spec.instantiate.bind import bind
 
 pytestmark = pytest.mark.verdict
 CLOCK = "var clock: int = 0\naction Tick\n    clock += 1\n"
@@ -113,7 +114,7 @@ def test_a_way_back_may_lie_beyond_the_first_states(tmp_path):
 def test_an_expected_count_needs_the_whole_search(count, is_early, tmp_path):
     text = "var on: bool = true\naction Jam\n    on := false\nrecoverable On: on\n"
     text += f"instance one:\n    expect violates On\n{count}"
-    instance = spectrace.load(write(tmp_path, text)).instance("one")
+    instance = bind(spectrace.load(write(tmp_path, text)), "one")
     assert bool(_select_early_properties(instance).temporal) == is_early
 
 

@@ -55,7 +55,7 @@ def _list_observed(instance: Instance, counted: set[str]) -> list[str]:
 
 
 def _list_counted_messages(instance: Instance) -> set[str]:
-    """A quantifier or a comparison with 0 counts nothing, as it asks whether there is such a message."""
+    """A quantifier or a comparison with 0 counts nothing: it only asks for such a message."""
     model = instance.model
     claims = [prop.expr for prop in model.properties if prop.kind != "reachable"]
     claims += [e for prop in model.temporal for e in (prop.first, prop.then) if e]
