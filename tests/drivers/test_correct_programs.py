@@ -80,8 +80,8 @@ DATES = {
 }
 if hasattr(time, "clock_gettime"):
     DATES["gettime"] = lambda _: time.clock_gettime(time.CLOCK_REALTIME)
-LAGGING = {"import": lambda _: IMPORTED}
-(DATES if find_sqlite() else LAGGING)["sqlite"] = read_sqlite
+LAGGING = {"import": lambda _: IMPORTED, "sqlite": read_sqlite}  # SQLite lags beside threads
+MOVING = DATES | ({"sqlite": read_sqlite} if find_sqlite() else {})
 
 
 async def compare_dates(rng, folder):
@@ -196,20 +196,49 @@ def test_one_small_program(tmp_path):
 
 
 @pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize("name", DATES)
+@pytest.mark.parametrize("name", MOVING)
 def test_each_date_moves_with_the_others(name, tmp_path):
     async def program():
-        began = DATES[name](tmp_path)
+        began = MOVING[name](tmp_path)
         await asyncio.sleep(3600)
-        assert DATES[name](tmp_path) - began > 3598
-        assert time.time() < DATES[name](tmp_path) + 1.1 < time.time() + 2.2
+        assert MOVING[name](tmp_path) - began > 3598
+        assert time.time() < MOVING[name](tmp_path) + 1.1 < time.time() + 2.2
 
     assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
 
 
+def test_code_that_passes_gets_real_files_and_sqlite(tmp_path):
+    async def program():
+        await asyncio.sleep(3600)
+        assert max(read_file_time(tmp_path), read_sqlite(tmp_path)) < time.time() - 1800
+
+    assert (result := drive(program, tmp_path, steps=4)).exit == 0, result
+
+
+@pytest.mark.parametrize("read", [read_file_time, read_sqlite])
+def test_moved_clocks_excuse_no_other_failure(read, tmp_path):
+    async def program():
+        await asyncio.sleep(3600)
+        assert time.time() - read(tmp_path) < 1800
+        raise KeyError
+
+    assert drive(program, tmp_path, steps=10).verdict == "reject"
+
+
+def test_a_failure_that_comes_and_goes_is_not_excused(tmp_path):
+    outcomes = iter([False, True, False])
+
+    async def program():
+        assert time.time() and next(outcomes, True)
+
+    assert drive(program, tmp_path, steps=1).verdict == "reject"
+
+
 def test_a_file_ages_until_it_is_written_again(tmp_path):
     async def program():
+        time.sleep(3600)
         with tempfile.NamedTemporaryFile(dir=tmp_path) as file:
+            assert time.time() - os.fstat(file.fileno()).st_mtime < 1800
             time.sleep(3600)
             assert time.time() - os.fstat(file.fileno()).st_mtime > 3599
             os.utime(file.name, (5, 5))

@@ -190,7 +190,7 @@ def _patch() -> ExitStack:
 @contextmanager
 def _patch_imports() -> Iterator[None]:
     waits, children = wrapping(Condition, "wait", _wait), wrapping(Popen, "__init__", _start_child)
-    with _PATCHED, _NATIVE.patching(), waits, children:
+    with _PATCHED, waits, children:
         pairs = [(getattr(time, name).__wrapped__, getattr(time, name)) for name in WRAPPERS]
         pairs += zip(DATES, (datetime.now, datetime.utcnow, datetime.today, date.today))
         replace_references(pairs)
@@ -200,6 +200,8 @@ def _patch_imports() -> Iterator[None]:
             replace_references((new, old) for old, new in pairs)
 
 
-_NATIVE = NativeClocks(_find_date)
+NATIVE = NativeClocks(_find_date)
+FILE_TIMES = SharedContext(NATIVE.patching_files)
+SQLITE_CLOCK = SharedContext(NATIVE.patching_sqlite)
 _PATCHED = SharedContext(_patch)
 IMPORTED_CLOCKS = SharedContext(_patch_imports)  # it is too slow to enter for each behaviour

@@ -1,6 +1,10 @@
 """Moves the two clocks outside Python that `drive` can reach: SQLite's, and the times of files.
 
 Otherwise, after the test has skipped an hour, each new row or file would look an hour old.
+
+These patches have flaws of their own: a file that another program writes keeps its real time, and
+threads that share a connection can deadlock in SQLite's callback. So they are used only for code
+that fails without them (leading/runner.py).
 """
 
 from __future__ import annotations
@@ -52,14 +56,21 @@ class NativeClocks:
 
     def __init__(self, find_date: Callable[[], tuple[float, FileDates] | None]) -> None:
         self._find_date = find_date
+        self.readings = 0
         self._sqlite_clock = SqliteClock(self._tell_sqlite)
 
     @contextmanager
-    def patching(self) -> Iterator[None]:
+    def patching_sqlite(self) -> Iterator[None]:
+        vfs = find_sqlite() or _Vfs()
+        original, vfs.clock = vfs.clock, ctypes.cast(self._sqlite_clock, ctypes.c_void_p).value
+        try:
+            yield
+        finally:
+            vfs.clock = original
+
+    @contextmanager
+    def patching_files(self) -> Iterator[None]:
         with ExitStack() as stack:
-            if vfs := find_sqlite():
-                stack.callback(setattr, vfs, "clock", vfs.clock)
-                vfs.clock = ctypes.cast(self._sqlite_clock, ctypes.c_void_p).value
             stack.enter_context(wrapping_builtin(builtins, "open", self._open))
             stack.enter_context(wrapping_builtin(io, "open", self._open))
             stack.enter_context(wrapping_builtin(os, "open", self._open_descriptor))
@@ -71,6 +82,7 @@ class NativeClocks:
 
     def _tell_sqlite(self, vfs: int, result: Any) -> int:
         found = self._find_date()
+        self.readings += 1
         result[0] = JULIAN_EPOCH + int((found[0] if found else time()) * 1000)
         return 0
 
@@ -105,6 +117,7 @@ class NativeClocks:
         dates = found and found[1].get((status.st_dev, status.st_ino))
         if not (found and dates):
             return real
+        self.readings += 1
         if (key := REAL_MTIME(status)) not in dates:  # a file that stays open may change again
             dates[key] = dates.pop(None, found[0])
         return int(dates[key] * 1e6) * 1000 if type(real) is int else dates[key]

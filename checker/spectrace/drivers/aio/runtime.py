@@ -28,11 +28,12 @@ import inspect
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
 from functools import partial
+from subprocess import Popen
 from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType
 from typing import Any, TypeVar
 
 from spectrace.drivers.aio.background import Background, Scope, find_loop_error
-from spectrace.drivers.aio.clock import IMPORTED_CLOCKS
+from spectrace.drivers.aio.clock import FILE_TIMES, IMPORTED_CLOCKS, NATIVE, SQLITE_CLOCK
 from spectrace.drivers.aio.controls import AsyncControls, Scheduler
 from spectrace.drivers.aio.loop import INCARNATION, Timer, VirtualLoop, without_running_loop
 from spectrace.drivers.aio.watchdog import Interrupted, Watchdog
@@ -67,6 +68,7 @@ class Runtime:
         self.background = Background(self._is_in_code)
         self._patches = ExitStack()
         self._skips_sleeps = True
+        self._moves_native_clocks = False
         self._idled = 0.0  # the seconds that it has waited for threads, since they last ended
 
     def __enter__(self) -> Runtime:
@@ -121,6 +123,26 @@ class Runtime:
             self._patches.enter_context(IMPORTED_CLOCKS)
         self._scheduler.patch_time(self.let_threads_run)
         self._loop.reading_time = READING_SECONDS
+
+    def try_native_clocks(self, fails: Callable[[], bool]) -> bool:
+        """Does moving the clocks of files and SQLite cure the last failure? Then they stay moved.
+
+        fails: repeats its behaviour.
+        """
+        if self._moves_native_clocks or not (self._loop.origin and self._loop.drift):
+            return False
+        has_threads = not all(isinstance(work, Popen) for work in self.scope.started)
+        sqlite = nullcontext() if has_threads else SQLITE_CLOCK
+        readings = NATIVE.readings
+        with FILE_TIMES, sqlite:
+            is_cured = not fails() and NATIVE.readings > readings
+        if not (is_cured and fails()):
+            return False
+        self._patches.enter_context(FILE_TIMES)
+        self._patches.enter_context(sqlite)
+        self._moves_native_clocks = True
+        self.background.failed.clear()
+        return True
 
     def let_threads_run(self, seconds: float, least: float = 1e-3) -> None:
         """Really waits for the code's threads, before so many seconds are skipped.

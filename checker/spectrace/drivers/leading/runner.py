@@ -15,10 +15,10 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.drivers.accounting import enter_members, enter_requests
 from spectrace.drivers.assertions import has_assertions
-from spectrace.drivers.errors import PropertyViolation, WrongHistory
+from spectrace.drivers.errors import Malfunction, PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
 from spectrace.drivers.leading.events import BREAK, DELIVERY, Event
-from spectrace.drivers.leading.player import SimulatedBehaviour
+from spectrace.drivers.leading.player import SimulatedBehaviour, SimulationPlayer
 from spectrace.drivers.leading.recovery import HASTY_PATIENCE, PATIENCE, RecoveringPlayer
 from spectrace.drivers.leading.result import ObservedTrace, SimulationResult
 from spectrace.drivers.leading.walks import play_walks
@@ -46,12 +46,25 @@ class SimulationRunner(Runner):
     def _list_phases(self, store: FailureStore | None) -> Iterator[Phase]:
         self._store = store
         if store:
-            yield "saved", store.replay(self.player)
+            yield "saved", filter(self._is_genuine, store.replay(self.player))
         options = self.options
         rng = random.Random(options.seed)
         # As in a graph that is too large for a tour, further walks take its place.
         steps = options.steps * (1 + GUIDED_FACTOR if options.tour else 1)
-        yield "walks", self._end_at_stall(play_walks(self.player, rng, steps, options.depth))
+        walks = filter(self._is_genuine, play_walks(self.player, rng, steps, options.depth))
+        yield "walks", self._end_at_stall(walks)
+
+    def _is_genuine(self, behaviour: Behaviour) -> bool:
+        """False if it has failed only because a file or SQLite has missed the skipped time."""
+        error, player = behaviour.error, self.player
+        if error is None or isinstance(error, Malfunction) or behaviour.failed_in_background:
+            return True
+
+        def fails() -> bool:  # a separate player keeps this out of the run's counts
+            probe = SimulationPlayer(self.graph, player.runtime, player.fixtures)
+            return repeat(probe, behaviour.plan).error is not None
+
+        return not player.runtime.try_native_clocks(fails)
 
     def _end_at_stall(self, walks: Iterator[Behaviour]) -> Iterator[Behaviour]:
         """A stall fails only a strict run. Any other goes on, since a violation would fail it."""
