@@ -90,6 +90,7 @@ def test_an_event_that_receives_and_sends_keeps_all_its_ids(tmp_path):
         ("app.log.gz", "app.log.1.gz", "ab", []),
         ("app.log.xz", "app.log-20260701", "ab", []),
         ("app.log", "app.log.0", "ab", []),
+        ("app.log", "app.log.2026", "ab", []),
         ("app.log", "app.log.2.gz", "ab", ["rotated"]),
         ("app.log.1", "app.log.2", "ba", ["rotated"]),
         ("node.1", "node.2", "ba", []),

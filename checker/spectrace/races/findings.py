@@ -182,7 +182,7 @@ class Findings:
     def note_use_of_time(self, use: UseOfTime, text: str) -> None:
         if use.mentions_clock and self.stamp is None:
             self.stamp = text
-        if use.has_timeout or use.needs_clock or (use.compares_times and self.stamp):
+        if use.has_timeout or use.needs_clock or (use.compares_times and self.stamp is not None):
             self.server_clock = self.server_clock or text
 
     def note_wait(self, seconds: float) -> None:

@@ -256,10 +256,16 @@ class Searcher:
         findings.server_clock, findings.real_seconds = stamp, REAL_SECONDS
         run = self._replay(failure)
         findings.server_clock = None
+        if run.error is not None and SKIPPED.wall:  # the sleeps did not fit into REAL_SECONDS
+            self._list_server_clock(stamp)
         if run.error is not None or not all(self._replay(failure).error for _ in range(REPEATS)):
             return failure
         findings.server_clock = stamp
         return run
+
+    def _list_server_clock(self, statement: str | None) -> None:
+        reason = "skipped time was not applied to the server's clock, which matters in"
+        self.findings.omit(Unchecked.CLOCK, "server", f"{reason} `{statement}`", SHORTER_SLEEPS)
 
     def _excuse(self, run: Run) -> None:
         """Turns a failure with a `limit` into an inconclusive verdict that still shows it."""
@@ -301,9 +307,7 @@ class Searcher:
         if findings.stamp and not findings.server_clock and SKIPPED.wall and run.error is not None:
             run = run if run.is_hanging else self._suspect_stamp(run)
         elif findings.server_clock and SKIPPED.wall:
-            reason = "skipped time was not applied to the server's clock, which matters in"
-            reason += f" `{findings.server_clock}`"
-            findings.omit(Unchecked.CLOCK, "server", reason, SHORTER_SLEEPS)
+            self._list_server_clock(findings.server_clock)
             if run.error is not None and not run.is_hanging:
                 run = self._play_in_real_time(run)
         # A hang that recurs when all calls are made one after another is reported in that form.

@@ -340,7 +340,8 @@ def _group_rotated(readers: list[_LogReader], report: ExtractionReport) -> list[
             lacking.add(key)
     for path, files in pieces.items():
         numbers = {-age for (age, _), _ in files}
-        if gaps := set(range(1, max(numbers))) - numbers:
+        gaps = set(range(1, max(numbers))) - numbers
+        if gaps and max(numbers) < 1000:  # a larger one is a year
             problem = f"logs whose rotated file number {min(gaps)} is missing"
             report.note("rotated", problem, given[path].name)
     return [[r for _, r in sorted(match, key=lambda x: x[0])] for match in pieces.values()]
