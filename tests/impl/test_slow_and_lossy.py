@@ -116,3 +116,12 @@ def model_frames(delay, loss):
 def test_a_lost_message_is_not_a_slow_answer(delay, loss, patient, tmp_path):
     expected = model_frames(delay, loss)
     assert count_frames(tmp_path, delay, loss, patient) == pytest.approx(expected, rel=0.15)
+
+
+@pytest.mark.slow
+def test_a_leader_repeats_a_lost_proposal_while_others_are_answered():
+    """If it takes their answers for a sign of a queue, there are about 5 answers a second."""
+    keywords = {"nodes": 3, "clients": 4, "duration": 10, **TIMED}
+    network = 'links = [{ delay = "40ms", loss = 0.1 }]'
+    runs = [spectrace.run("multi_paxos", network=network, seed=x, **keywords) for x in range(8)]
+    assert fmean(run.outcome.measured.throughput for run in runs) > 6

@@ -6,7 +6,7 @@ variables, and a timer's action is skipped if the pulses show that it is not nee
 
     Begin    is skipped while another proposer has a higher ballot, this one leads and progresses,
              or it hears too few acceptors
-    Again    is skipped unless the first open slot is still the same, and not merely in a queue
+    Again    is skipped unless the first open slot is still the same
     Resign   is skipped unless another proposer has a higher ballot
     Report   is skipped if all proposers know how far this replica is
     Miss     is skipped if this replica has caught up
@@ -95,20 +95,14 @@ def is_stuck(now: Snapshot, before: Snapshot | None) -> bool:
 
 
 def is_progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Is no slot open, has the ballot or the first open slot changed, or are acceptors behind?
+    """Is no slot open, or has the ballot or the first open slot changed?
 
-    Then no proposal needs to be repeated. Acceptors are behind if they answer old proposals, and
-    no new one has been chosen: the first is probably in their queues, and copies would add to them.
+    Then no proposal needs to be repeated.
     """
     slots = open_slots(now.state)
     if not slots or not before or before.state["ballot"] != now.state["ballot"]:
         return True
-    old = open_slots(before.state)
-    if old[:1] != slots[:1]:
-        return True
-    new = range(before.state["next"], now.state["next"])
-    # The last of the old ones may have just been sent, so its answer shows no queue.
-    return is_answered(old[:-1], now, before) and set(new) <= set(slots)
+    return bool(open_slots(before.state)[:1] != slots[:1])
 
 
 def is_reported(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
