@@ -201,8 +201,8 @@ def test_each_date_moves_with_the_others(name, tmp_path):
     async def program():
         began = MOVING[name](tmp_path)
         await asyncio.sleep(3600)
-        assert MOVING[name](tmp_path) - began > 3598
         assert time.time() < MOVING[name](tmp_path) + 1.1 < time.time() + 2.2
+        assert MOVING[name](tmp_path) - began > 3598
 
     assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
 
