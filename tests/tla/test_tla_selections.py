@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from exports import tlc
+from skips import expect_failure
 from test_tla_machine_code import LIBRARY, compare, explore
 from tiers import split_seeds
 from tla_text import module_text
@@ -103,6 +104,8 @@ STEPS = [
     r"x' = ENABLED (\E f \in S : P /\ x' = f)",
 ]
 HOLE = re.compile("<(" + "|".join(FORMS) + ")>")
+# In these, TLC may fail in a part of a false `\A` that cannot change the answer.
+NEEDLESS_ERROR = re.compile(r"<<9, 0>>|ENABLED.*f\[1\] >= 0 =>")
 CONFIG = "INIT Init NEXT Next CHECK_DEADLOCK FALSE"
 
 
@@ -160,11 +163,25 @@ def test_random_selections_beside_tlc(
         module.write_text(text := draw_model(random.Random(seed)))
         expected = tlc.printed(module, "-deadlock").replace("<< >>", "<<>>")
         run = spectrace.tlc(["-nowarning", "-deadlock", module])
+        if "Error:" in expected and not run.exit and NEEDLESS_ERROR.search(text):
+            continue
         assert bool(run.exit) == ("Error:" in expected), text
         if not run.exit:  # the counts, and the printed lines, which TLC repeats for each way
             lines = re.compile(r"^(?:\d+ states generated|[<{[(]).*", re.M)
             ours, theirs = ([*dict.fromkeys(lines.findall(str(x)))] for x in (run, expected))
             assert ours == theirs, text
+
+
+@pytest.mark.slow
+@expect_failure("TLC may take the elements of a false `\\A` in another order", AssertionError)
+def test_a_needless_error_of_tlc(tmp_path: Path) -> None:
+    false = r"\A i \in 1..3 : \A j \in 1..3 : <<9, 0>>[j] > f[i]"
+    step = rf"(\E f \in [1..3 -> 0..2] : ({false}) /\ \A i \in 1..3 : f[i] + i > 0) /\ x' = x"
+    module = tmp_path / "Test.tla"
+    module.write_text(module_text(f"VARIABLE x\nInit == x = 0\nNext == {step}"))
+    module.with_suffix(".cfg").write_text("INIT Init NEXT Next")
+    has_failed = "Error:" in tlc.printed(module, "-deadlock")
+    assert bool(spectrace.tlc(["-deadlock", module]).exit) == has_failed
 
 
 @pytest.mark.usefixtures("low_thresholds")
