@@ -68,6 +68,18 @@ def read_touched_time(folder):
     return (folder / "touched").stat().st_mtime_ns / 1e9
 
 
+def read_log_time(folder):
+    with (folder / "log").open("a") as log:
+        print("x", file=log)
+    return (folder / "log").stat().st_mtime
+
+
+def read_lock_time(folder):
+    (folder / "lock").unlink(missing_ok=True)
+    os.close(os.open(folder / "lock", os.O_CREAT | os.O_EXCL))
+    return (folder / "lock").stat().st_mtime
+
+
 DATES = {
     "time": lambda _: time.time(),
     "stored": lambda _: Stamps().local.timestamp(),
@@ -77,6 +89,8 @@ DATES = {
     "thread": lambda _: read_in_thread(datetime.now).timestamp(),
     "file": read_file_time,
     "touched": read_touched_time,
+    "log": read_log_time,
+    "lock": read_lock_time,
 }
 if hasattr(time, "clock_gettime"):
     DATES["gettime"] = lambda _: time.clock_gettime(time.CLOCK_REALTIME)

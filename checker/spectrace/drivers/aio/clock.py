@@ -66,7 +66,7 @@ def virtual_time(
         real = {name: read() for name, read in REAL.items()}
         loop.origin = math.ceil(real["monotonic"]) + HEAD_START
         offsets = {name: math.ceil(x - real["monotonic"]) for name, x in real.items()}
-    _clocks[get_ident()] = Clock(loop, is_in_code, wait, offsets, {})
+    _clocks[get_ident()] = Clock(loop, is_in_code, wait, offsets, FileDates())
     try:
         with _PATCHED:
             yield
@@ -115,8 +115,13 @@ def _wait(
 def _start_child(original: Callable[..., None], child: Any, /, *args: Any, **options: Any) -> None:
     _count_real_time()
     original(child, *args, **options)
-    if scope := find_starter():
+
+
+def _poll_child(original: Callable[..., int | None], child: Any) -> int | None:
+    """From now on, a skip of time first waits for it."""
+    if (scope := find_starter()) and child not in scope.started:
         scope.started.append(child)
+    return original(child)
 
 
 def _find_date() -> tuple[float, FileDates] | None:
@@ -189,8 +194,12 @@ def _patch() -> ExitStack:
 
 @contextmanager
 def _patch_imports() -> Iterator[None]:
-    waits, children = wrapping(Condition, "wait", _wait), wrapping(Popen, "__init__", _start_child)
-    with _PATCHED, waits, children:
+    with (
+        _PATCHED,
+        wrapping(Condition, "wait", _wait),
+        wrapping(Popen, "__init__", _start_child),
+        wrapping(Popen, "poll", _poll_child),
+    ):
         pairs = [(getattr(time, name).__wrapped__, getattr(time, name)) for name in WRAPPERS]
         pairs += zip(DATES, (datetime.now, datetime.utcnow, datetime.today, date.today))
         replace_references(pairs)

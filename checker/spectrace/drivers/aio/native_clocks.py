@@ -2,9 +2,12 @@
 
 Otherwise, after the test has skipped an hour, each new row or file would look an hour old.
 
-These patches have flaws of their own: a file that another program writes keeps its real time, and
-threads that share a connection can deadlock in SQLite's callback. So they are used only for code
-that fails without them (leading/runner.py).
+A file's real time is too coarse to tell in which step it was written. So a file that the code
+creates, truncates or touches gets the date of that call. Any other change during the behaviour, as
+to an open log or by a subprocess, gets the date at which the code first sees it.
+
+That is a guess, and threads that share a connection can deadlock in SQLite's callback. So these
+patches are used only for code that fails without them (leading/runner.py).
 """
 
 from __future__ import annotations
@@ -15,6 +18,7 @@ import io
 import os
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import dataclass, field
 from functools import partial
 from importlib import import_module
 from time import time
@@ -26,9 +30,18 @@ JULIAN_EPOCH = 210_866_760_000_000  # 1970 in the milliseconds of SQLite
 REAL_MTIME = vars(os.stat_result)["st_mtime_ns"].__get__
 SqliteClock = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_void_p, ctypes.POINTER(ctypes.c_int64))
 
-FileDates = dict[tuple[int, int], dict[int | None, float]]
-"""By device and inode, the date that is shown for each real time of a file. That of the last
-opening is under None, until the code sees which real time the file has got."""
+TICK = 0.02  # the seconds by which the real time of a file may lag
+
+
+@dataclass
+class FileDates:
+    """What one behaviour shows of its files, by device and inode."""
+
+    began: float = field(default_factory=lambda: time() - TICK)
+    unseen: dict[tuple[int, int], float] = field(default_factory=dict)
+    """The date of the last call that has changed it, until the code looks."""
+    seen: dict[tuple[tuple[int, int], int, int], float] = field(default_factory=dict)
+    """The date for each real time and size that it has had."""
 
 
 class _Vfs(ctypes.Structure):
@@ -88,7 +101,7 @@ class NativeClocks:
 
     def _open(self, original: Any, *args: Any, **options: Any) -> Any:
         file = original(*args, **options)
-        if isinstance(file, io.IOBase) and file.writable():
+        if isinstance(file, io.IOBase) and {"w", "x"} & set(str(getattr(file, "mode", ""))):
             self._note_change(file)
         return file
 
@@ -96,28 +109,30 @@ class NativeClocks:
         self, original: Any, path: Any, flags: int, *args: Any, **more: Any
     ) -> Any:
         file = original(path, flags, *args, **more)
-        if flags & (os.O_WRONLY | os.O_RDWR):
+        if flags & (os.O_EXCL | os.O_TRUNC):
             self._note_change(file)
         return file
 
     def _touch(self, original: Any, path: Any, times: Any = None, **options: Any) -> None:
         original(path, times, **options)
-        self._note_change(path, is_now=not (times or "ns" in options))
+        if not (times or "ns" in options):
+            self._note_change(path)
 
-    def _note_change(self, file: Any, is_now: bool = True) -> None:
+    def _note_change(self, file: Any) -> None:
         if found := self._find_date():
             date, files = found
             with suppress(OSError):  # it is no real file
                 status = os.stat(file.fileno() if isinstance(file, io.IOBase) else file)
-                files[status.st_dev, status.st_ino] = {None: date} if is_now else {}
+                files.unseen[status.st_dev, status.st_ino] = date
 
-    def _show_time(self, field: Any, status: os.stat_result) -> Any:
-        real = field.__get__(status)
+    def _show_time(self, member: Any, status: os.stat_result) -> Any:
+        real = member.__get__(status)
         found = self._find_date()
-        dates = found and found[1].get((status.st_dev, status.st_ino))
-        if not (found and dates):
+        if not (found and found[1].began <= REAL_MTIME(status) / 1e9 <= time() + TICK):
             return real
         self.readings += 1
-        if (key := REAL_MTIME(status)) not in dates:  # a file that stays open may change again
-            dates[key] = dates.pop(None, found[0])
-        return int(dates[key] * 1e6) * 1000 if type(real) is int else dates[key]
+        now, files = found
+        file = status.st_dev, status.st_ino
+        version = file, REAL_MTIME(status), status.st_size
+        date = files.seen[version] = files.unseen.pop(file, files.seen.get(version, now))
+        return int(date * 1e6) * 1000 if type(real) is int else date
