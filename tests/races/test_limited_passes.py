@@ -180,3 +180,33 @@ def test_a_write_conflicts_with_the_earlier_read_of_another_thread():
         task = Mock(scheduler=Mock(held={}, schedule=Mock(options=[])))
         recording.add(task, site, [(counter, "count", site is write)], Counter)
     assert (recording.conflicting, recording.writers) == ({read, write}, {write})
+
+
+NOW = ["current_timestamp", "(datetime('now'))", "(strftime('%s', 'now'))", "(unixepoch())"]
+NOW += ["(date('now', 'localtime'))", "(julianday('now'))"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("now", NOW)
+@pytest.mark.parametrize(
+    ("statement", "is_listed"),
+    [
+        ("insert into jobs (n) values (1)", False),
+        ("insert into jobs values (1, NOW)", False),
+        ("update jobs set at = NOW where n = 1", False),
+        ("delete from jobs where at < NOW", True),
+        ("delete from jobs where (NOW - at) * 2 > 1", True),
+    ],
+)
+def test_sqlites_clock_is_listed_unless_it_is_only_stored(statement, is_listed, now):
+    def write_and_sleep(counter):
+        with closing(sqlite3.connect(":memory:")) as database:
+            database.execute(
+                f"create table if not exists jobs (n check (n > 0), at default {now} not null)"
+            )
+            database.execute(statement.replace("NOW", now.removeprefix("(").replace("))", ")")))
+        time.sleep(60)
+        counter.add()
+
+    result = race(Counter, write_and_sleep, Counter.add, observe=Counter.read, schedules=1)
+    assert ("server" in list_subjects(result)) == is_listed

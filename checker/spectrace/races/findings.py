@@ -36,29 +36,33 @@ BELOW_REQUESTS = {"sqlalchemy", "psycopg_pool", "flask", "werkzeug", "jinja2", "
 SERVER_TIMEOUT = re.compile(r"(lock|lock_wait|statement|transaction|session)_timeout", re.I)
 # SQL that mentions the time, and the commands of Redis for expiries, ages, scripts and modules.
 SERVER_CLOCK = re.compile(
-    r"\b(now\s*\(|'(now|today|tomorrow|yesterday)'|(age|unixepoch|timeofday|sysdate)\s*\("
+    r"'now'|'(today|tomorrow|yesterday)'::"
+    r"|\b(now\s*\(|(age|unixepoch|timeofday|sysdate)\s*\("
     r"|((current|utc)_(timestamp|time|date)|localtime(stamp)?)\b"
     r"|(clock|statement|transaction|unix)_(timestamp|time|date)\s*\()"
     r"|(^|; )(\w*(expire|ttl|setex|getex|eval|fcall|claim)\w*|time|restore|object|xpending|xinfo"
     r"|\w+\.\w+)( |;|$)| [ep]x(at)? ",
     re.IGNORECASE,
 )
-NOW = r"(now\(\)|current_(timestamp|date)|localtimestamp|\w+_timestamp\(\)|\w+\('now'\))"
+NOW = (
+    r"((now|unixepoch|\w+_timestamp)\(\)|current_(timestamp|date)|localtimestamp"
+    r"|\w+\(('[^']*',\s*)?'now'(,\s*'[a-z]+')?\))"  # as SQLite's `strftime('%s', 'now', 'utc')`
+)
 # To store the time is not to depend on it. These are `SET at = now()`, inserted rows in which it
 # is a whole value, a default, and a trigger's `NEW.at := now()`.
 STORED_TIME = re.compile(
     rf"""(\bset|,)\s*[\w."]+\s*=\s*{NOW}(?=\s*(,|;|$|where\b|returning\b))"""
     r"|\binsert\s+into\s[^;()]*(\([^()]*\))?\s*values"
     rf"(\s*\(((?<=[(,])\s*{NOW}(?=\s*[,)])|(?!{NOW})('[^']*'|\w+\(\)|[^()]))*+\),?)+"
-    r"|\bdefault \w+\("
+    rf"|\bdefault\s*\(?{NOW}(?!\s*[-+])|\bdefault \w+\("
     r"|(?:(?<=;)|\b(begin|then|else))\s*new\.\w+\s*:?=(?![^;]*\b(age|between)\b)[^;<>=-]*(?=;)",
     re.IGNORECASE,
 )
 ORDER = r"(?<![-<>=])(<(?!>)|>|\bbetween\b)"
-INTERVAL = re.compile(r"\binterval\s+['\d%$]|\bepoch\s+from\b|\bjulianday\(", re.IGNORECASE)
+INTERVAL = re.compile(r"\binterval\s+['\d%$]|\bepoch\s+from\b|\bjulianday\((?!'now)", re.IGNORECASE)
 # But an upsert, a RETURNING, a trigger or a constraint may compare what has just been stored.
 COMPARISON = re.compile(
-    rf"\b(conflict|returning|if|when)\b[^;]*?({ORDER}|\binterval\b)"
+    rf"\b(conflict|returning|if(?! not exists)|when)\b[^;]*?({ORDER}|\binterval\b)"
     r"|\b(timestamp(tz)?|date)_(lt|le|gt|ge)\w*\(",
     re.IGNORECASE,
 )

@@ -330,6 +330,32 @@ def test_a_stored_time_that_python_compares(connect, has_bug):
     assert (result.verdict == "reject") == has_bug, result
 
 
+@pytest.mark.slow
+def test_a_sleep_before_the_first_comparison_with_the_clock(connect):
+    def call(_):
+        db.execute("UPDATE visit SET at = now()")
+        time.sleep(0.2)
+        assert db.execute("SELECT FROM visit WHERE at < now() - interval '0.1 s'").rowcount
+
+    with connect() as db:
+        db.execute("CREATE TABLE visit AS SELECT now() AS at")
+        result = spectrace.race(list, call, lambda _: 0, observe=len, **OPTIONS | FEW)
+    assert result.verdict != "reject", result
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("condition", ["true", "now() > '2000-01-01'"])
+def test_a_trigger_that_logs_the_time(connect, condition):
+    with connect() as db:
+        db.execute(f"""
+            DROP TABLE IF EXISTS items, changes;
+            CREATE TABLE items (n int); CREATE TABLE changes (at timestamptz DEFAULT now());
+            CREATE OR REPLACE FUNCTION log() RETURNS trigger LANGUAGE plpgsql AS
+                $$ BEGIN INSERT INTO changes SELECT WHERE {condition}; RETURN NULL; END $$;
+            CREATE TRIGGER t AFTER UPDATE ON items EXECUTE FUNCTION log()""")
+        assert notes_clock(partial(db.execute, "UPDATE items SET n = 1")) == (condition != "true")
+
+
 def test_storing_the_time_is_not_depending_on_it():
     for text in [
         "SELECT transaction_date, local_time, current_date_of_birth FROM t",

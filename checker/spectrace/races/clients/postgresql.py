@@ -37,7 +37,7 @@ from weakref import WeakKeyDictionary, WeakSet
 
 from spectrace.core.interface.machine import graphs
 from spectrace.drivers.aio.watchdog import deferring_interrupt
-from spectrace.races.clients.postgresql_statements import ASK_CATALOGUE, Catalogue
+from spectrace.races.clients.postgresql_statements import ASK_CATALOGUE, CHANGES_ROWS, Catalogue
 from spectrace.races.findings import Limit, find_use_of_time
 from spectrace.races.statements import describe
 from spectrace.races.tasks import (
@@ -223,7 +223,7 @@ class Server(ABC):
         if effects.definitions:
             use = find_use_of_time(f"{text};\n{effects.definitions}")
             findings.note_use_of_time(use, describe(text))
-        if effects.routines:
+        if effects.routines and not CHANGES_ROWS.search(text.lower()):  # its writes are unknown
             findings.server_clock = findings.server_clock or describe(text)
         for name in effects.routines:
             remedy = "send its statements one by one, or declare it if it holds a lock throughout"

@@ -15,6 +15,7 @@ from collections.abc import Iterator, Sequence
 from spectrace.core.interface.reports import Unchecked
 from spectrace.drivers.errors import DriverError, describe_exception
 from spectrace.drivers.result import shorten_path
+from spectrace.races.clocks import SKIPPED
 from spectrace.races.events import classify_file, is_standard
 from spectrace.races.memory import sites
 from spectrace.races.memory.tracer import AccessTracer
@@ -31,8 +32,10 @@ def rehearse(searcher: OrderSearcher) -> None:
         first = searcher.play_order(positions)
         if first.is_hanging:
             return
-        outcome = subject.outcome
         places = list(_list_places(tracer, [first]))
+        if searcher.findings.server_clock and SKIPPED.wall:  # it has slept before that was known
+            first = searcher.play_order(positions)
+        outcome = subject.outcome
         tracer.forget()
         second = searcher.play_order(positions)
         if first.error and not second.error:
