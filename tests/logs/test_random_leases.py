@@ -16,13 +16,16 @@ from oracle.expressions import list_actors
 from tiers import split_seeds
 
 import spectrace
-from spectrace.logs.spec.clients import ClientSearch
+from spectrace.logs.api import validate
+from spectrace.logs.spec import clients
+from spectrace.logs.spec.clients import FEW_CANDIDATES, ClientSearch
 
 from .test_random_connections import Case, allow_late_dials, skip_narrow_search
 
 pytestmark = pytest.mark.verdict
 SPEC = """protocol leases
 type P = 1..2
+param most: int = 2
 network tcp
 message Request(more: bool)
 message Reply
@@ -98,6 +101,8 @@ class Leases(Case):
         self.generous = self.load("generous.spec", self.text)
         self.silent = ["P.on Reply", *rng.sample(["P.on disconnect", "Server.on Request"], 1)]
         self.spelling = SPELLINGS[seed % len(SPELLINGS)]
+        # A size from the log takes a pass of its own, which must not wait for more lines.
+        self.sizes = 'sizes.most = { max = "who" }' if seed % 4 == 3 else ""
         self.list_steps = cache(self.list_steps)
 
     def list_steps(self, spec, state):
@@ -130,6 +135,7 @@ class Leases(Case):
         text = f"""instance = "drawn"
             names.self = "P = who"
             {names}
+            {self.sizes}
             receive = {{ when = "has(more)", from = "peer", message = "{message}" }}
             event = [{{ when = "has(more)", do = "{steps}" }}, {", ".join(sorted(rules))}]
             silent = [{{ do = "{" | ".join(self.silent)}", run = 100 }}]
@@ -142,8 +148,10 @@ class Leases(Case):
         log.write_text(json.dumps(lines[0]) + "\n")
         unwritten = lines[1:]
         waits = []
+        shown, clock = [], [0]
 
         def write_more(_):
+            clock[0] += 60
             if not unwritten:
                 waits.append(True)
                 signal.raise_signal(signal.SIGINT)
@@ -153,8 +161,12 @@ class Leases(Case):
 
         with monkeypatch.context() as patch:
             patch.setattr(time, "sleep", write_more)
+            patch.setattr(validate, "perf_counter", lambda: clock[0])
+            patch.setattr(validate, "PROGRESS_SECONDS", 100)
             files = self.folder / "drawn.spec", log, self.folder / "binding.toml"
-            return spectrace.validate(*files, follow=True), bool(waits)
+            result = spectrace.validate(*files, follow=True, progress=shown.append)
+        assert not any("read up to here" in text for text in shown), "only waiting took time"
+        return result, bool(waits)
 
 
 def compare(seeds, folder, monkeypatch):
@@ -162,7 +174,8 @@ def compare(seeds, folder, monkeypatch):
     found = Counter()
     for seed in seeds:
         case = Leases(seed, folder)
-        skip_narrow_search(monkeypatch, seed % 7 < 6)
+        skip_narrow_search(monkeypatch, seed % 7 < 6 and not case.sizes)
+        monkeypatch.setattr(clients, "FEW_CANDIDATES", 1 if case.sizes else FEW_CANDIDATES)
         for lines in case.draw_logs():
             expected = "accept" if case.allows(lines) else "reject"
             context = f"seed {seed}\n{case.text}\n{case.spelling}\n{lines}"

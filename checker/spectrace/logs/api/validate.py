@@ -76,11 +76,14 @@ class Progress:
         # Makes the report of a rejection that is certain, in case its diagnosis is stopped.
         self.rejection: Callable[[Diagnose], LogReport] | None = None
         self._shown: LogEvent | None = None
+        self.postpone()
+
+    def postpone(self) -> None:
         self._next_report = perf_counter() + PROGRESS_SECONDS
 
     def show_position(self, validation: Validation) -> None:
         if self.show and perf_counter() > self._next_report:
-            self._next_report = perf_counter() + PROGRESS_SECONDS
+            self.postpone()
             self.show(describe_position(validation.furthest, validation.linking))
             validation.furthest.suspect_first()
             self._show_suspect(validation)
@@ -316,6 +319,7 @@ def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
         check_sort(options.spec.require_model("`per`"), binding.per)
     echo_ends = inf
     with closing(FollowedLog(options.traces[0])) as log:
+        log.on_idle = options.progress.postpone  # waiting for lines is no slow search
 
         def end(*_: object) -> None:
             """Ends the log. The search finishes its lines, unless it is stuck or this recurs."""

@@ -70,7 +70,7 @@ class FollowedLog(Log):
         self.keeps_lines = True
         # The reader may set this. It is called while no new line is there, and ends the pass by
         # returning true.
-        self.on_idle: Callable[[], bool] | None = None
+        self.on_idle: Callable[[], bool | None] | None = None
         self._recent = deque[LogLine](maxlen=RECENT_LINES)
         self._most_rows = 0  # of any pass: Ctrl-C must not hide a line at which one has failed
         self._partial = b""  # the start of a line that goes on in the next file

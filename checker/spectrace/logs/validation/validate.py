@@ -615,6 +615,8 @@ class Validation(ABC):
                 raise UsageError(error.text, misspelt) from None
             self.turns.resume_solver()
             raise
+        finally:
+            self.follow(False)  # other passes, as for the sizes, must not wait for more lines
         search.next_pause = inf
         if search.statistics.is_void:
             self.outside = False
