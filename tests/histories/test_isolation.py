@@ -5,7 +5,6 @@ import random
 import re
 from collections import Counter
 from itertools import product
-from types import SimpleNamespace
 from unittest.mock import Mock
 
 import pytest
@@ -17,7 +16,6 @@ from spectrace.core.base.errors import AuditError
 from spectrace.histories.isolation import check, orders, runs
 from spectrace.histories.isolation.anomalies import LEVELS
 from spectrace.histories.isolation.audit import Execution, audit_execution
-from spectrace.histories.isolation.check import _confirm_name
 from spectrace.histories.objects.initial_values import InitialValues
 
 from .isolation_histories import (
@@ -336,6 +334,16 @@ def is_forbidden(name, prefix, base):
     return has_order and FORBIDDEN_FROM.get(name, 3) <= base
 
 
+def list_bystanders():
+    """Concurrent transactions on keys of their own, which are serial in another order only."""
+    transactions = parse("wa1 | wa2 wb1 | ra1 wb2")
+    return [
+        {"process": 10 + n, "type": kind, "f": "txn", "value": steps}
+        for kind in ("invoke", "ok")
+        for n, (_, steps) in enumerate(transactions)
+    ]
+
+
 def check_names(seeds, path):
     names = Counter()
     levels = list(product(range(3), range(3)))
@@ -343,7 +351,8 @@ def check_names(seeds, path):
         rng = random.Random(seed)
         prefix, base = rng.choice(levels[:-1])
         known = f"{PREFIXES[prefix]}+{LEVELS[base]}"
-        write_events(path, draw_database_history(rng, known, rng.choice([8, 20, 60])))
+        events = draw_database_history(rng, known, rng.choice([8, 20, 60]))
+        write_events(path, list_bystanders() * (seed % 2) + events)
         for asked in (x for x in levels if x[0] >= prefix and x[1] >= base):
             level = f"{PREFIXES[asked[0]]}-{LEVELS[asked[1]]}".lstrip("-")
             level = "strict-serializable" if asked == (2, 2) else level
@@ -352,6 +361,8 @@ def check_names(seeds, path):
             assert data["verdict"] != "reject" or asked != (prefix, base), (seed, known)
             for name in [anomaly["name"], *anomaly["counts"]] if anomaly else ():
                 assert not is_forbidden(name, prefix, base), (seed, known, level, name)
+            for edge in anomaly["cycle"] if anomaly else ():
+                assert edge["key"] not in ("a", "b"), (seed, known, level)
             names.update([anomaly["name"]] if anomaly else [])
     return names
 
@@ -360,13 +371,15 @@ def check_names(seeds, path):
 @pytest.mark.parametrize("seeds", split_seeds(5, 600, in_ci=120), ids=str)
 def test_no_anomaly_is_named_that_the_database_forbids(seeds, tmp_path):
     names = check_names(seeds, tmp_path / "h.ndjson")
-    assert len(names) > 3 and names["unclassified"] < names.total() / 10
+    assert len(names) > 3 and names["unclassified"] < names.total() / 4
 
 
 @pytest.mark.verdict
-def test_a_cycle_that_no_satisfied_order_confirms_has_no_name():
-    anomaly = SimpleNamespace(counts={}, has_others=False, is_certain=False, cycle=[1], name="G1c")
-    anomaly.full_level = "read-committed"
-    history = SimpleNamespace(check_in_order=lambda *_: None)
-    _confirm_name(anomaly, "serializable", lambda _: (history, None))
-    assert anomaly.name == "unclassified"
+@pytest.mark.parametrize("harmless", ["wa1 | wa2 wb1 | ra1 wb2", "wa1 | wa1 | ra1 ra1"])
+def test_a_cycle_whose_name_is_not_confirmed_keeps_its_place(tmp_path, harmless):
+    """Read committed holds, so the last three transactions have no G1c."""
+    history = parse(f"{harmless} | wx1 wy1 wz1 | rx1 wy2 wz2 | ry1 rz2")
+    write_history(path := tmp_path / "h.ndjson", history)
+    anomaly = spectrace.linearizable(path, isolation="serializable").data()["anomaly"]
+    assert anomaly["name"] == "unclassified"
+    assert {edge["key"] for edge in anomaly["cycle"]} == {"x", "y"}

@@ -27,7 +27,7 @@ is a shortcut where choices are many.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Iterator
 from functools import cache, partial
 from itertools import accumulate, filterfalse, pairwise, product
 from operator import itemgetter
@@ -122,7 +122,8 @@ def _check_sources(
 ) -> tuple[_History, Anomaly | None]:
     """Returns a choice of sources without an anomaly, or else the one with the mildest.
 
-    That is the anomaly that the fewest levels forbid.
+    That is the cycle that the fewest levels forbid. An anomaly without a cycle counts only if every
+    choice has one, since two reads of one value may have been given different sources.
     """
     mildest: list[tuple[_History, Anomaly]] = []
     for readers in _choose_sources(keys, len(transactions)):
@@ -130,7 +131,8 @@ def _check_sources(
         anomaly = history.check(level)
         if anomaly is None:
             return history, None
-        mildest = [max([*mildest, (history, anomaly)], key=lambda x: LEVELS.index(x[1].level))]
+        mildest.append((history, anomaly))
+        mildest = [max(mildest, key=lambda x: (bool(x[1].cycle), LEVELS.index(x[1].level)))]
     return mildest[0]
 
 
@@ -140,34 +142,20 @@ def _confirm_name(
     check: Callable[[str], tuple[_History, Anomaly | None]],
     is_ambiguous: bool = False,
 ) -> Anomaly:
-    """Returns an anomaly of a violated level whose name accuses no level that holds.
+    """Returns the anomaly of a violated level, without its name if that accuses a level that holds.
 
     The search for a serial order may force an order of two writes, and so arrive at a G1c, although
     read committed holds with the other order. So the weakest level that forbids the anomaly is
-    checked too. If it holds, a cycle is taken from the order of writes that shows this.
+    checked too. The cycle stays, since that other order may have cycles of harmless transactions.
     """
-    counts = Counter[str]() if is_ambiguous else anomaly.counts
-    has_others = anomaly.has_others
-    satisfied: dict[str, _History] = {}
-    try:
-        while (is_ambiguous or not anomaly.is_certain) and anomaly.full_level != level:
-            weakest = anomaly.full_level
-            if weakest not in satisfied:
-                history, found = check(weakest)
-                if found:
-                    level = weakest
-                    anomaly = anomaly if found.full_level == level else found
-                    continue
-                satisfied[weakest] = history
-            others = (x.check_in_order(level, satisfied) for x in satisfied.values())
-            if not (found := next(filter(None, others), None)):
-                raise TooManyOrders  # each order has a cycle, but perhaps of another kind
-            anomaly = found
-    except TooManyOrders:
-        if anomaly.cycle:
+    if (is_ambiguous or not anomaly.is_certain) and anomaly.full_level != level:
+        try:
+            _, found = check(anomaly.full_level)
+        except TooManyOrders:
+            found = None
+        if anomaly.cycle and not found:
             anomaly.name, anomaly.description = "unclassified", "cycle of dependencies"
-    anomaly.counts = counts | Counter([anomaly.name])
-    anomaly.has_others = has_others
+    anomaly.counts = (Counter() if is_ambiguous else anomaly.counts) | Counter([anomaly.name])
     return anomaly
 
 
@@ -254,8 +242,6 @@ class _History:
         self.deadline = deadline
         self._find_strict = find_strict
         self.strict: Execution | None = None  # if `check` has needed one
-        self._position: dict[Transaction, int] = {}  # of each commit, if their order is given
-        self._satisfied: Collection[str] = ()
         # A transaction with an unknown outcome is taken to have committed only if a read has seen
         # its write. The keys of `by_source` are the writers that were read from.
         self.committed = {t for t in transactions if t.status == "ok"}
@@ -292,15 +278,6 @@ class _History:
             return None
         return order_runs(graph, groups, self.transactions, self.deadline, self._is_strict)
 
-    def check_in_order(self, level: str, satisfied: Collection[str]) -> Anomaly | None:
-        """Checks a level with the order of writes that an earlier `check` has found.
-
-        Cycles that one of the satisfied levels forbids are ignored.
-        """
-        self._position = self._position or {t: n for n, t in enumerate(self.list_order())}
-        self._satisfied = satisfied
-        return self.check(level, solve=False)
-
     def _add_real_time(self, graph: DependencyGraph, groups: list[list[Run]]) -> None:
         graph.add_moments(self.committed)
         for group in groups if graph.level != READ_COMMITTED else ():
@@ -312,7 +289,7 @@ class _History:
 
     def _find_anomaly(self, graph: DependencyGraph) -> Anomaly | None:
         """Lost updates are the shortest cycles, and were found without the graph."""
-        found = graph.find_anomaly(self._satisfied)
+        found = graph.find_anomaly()
         for anomaly in self._lost_updates[:1]:
             anomaly.counts = Counter({anomaly.name: len(self._lost_updates)})
             anomaly.counts |= found.counts if found else Counter()
@@ -348,16 +325,6 @@ class _History:
         observed = set(key.observed)
         unordered = [w for w in key.writers if w in self.committed and w not in observed]
         steps = list(pairwise([None, *key.observed]))
-        if self._position:
-            ordered = sorted(unordered, key=self._position.__getitem__)
-            versions = [
-                Run(key.key, w, w, readers.get(w, [])) for w in [None, *key.observed, *ordered]
-            ]
-            for older, newer in pairwise(versions):
-                is_inferred = older.last not in observed and newer.first not in older.readers
-                for edge in older.precede(newer, is_inferred and older.last is not None):
-                    graph.add(edge)
-            return []
         successors = {}
         if graph.level != READ_COMMITTED:
             successors = _find_successors(key, readers, set(unordered), self._lost_updates)

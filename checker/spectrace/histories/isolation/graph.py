@@ -137,11 +137,8 @@ class DependencyGraph:
                     heappush(ready, (priority(target), target))
         return order if len(order) == len(waiting) else None
 
-    def find_anomaly(self, ignored: Collection[str] = ()) -> Anomaly | None:
-        """Returns the anomaly with the shortest cycle; None if there is no cycle.
-
-        ignored: levels whose anomalies are passed over. Others may then be missed.
-        """
+    def find_anomaly(self) -> Anomaly | None:
+        """Returns the anomaly with the shortest cycle; None if there is no cycle."""
         components = graphs.find_components(self.edges, self.edges.__getitem__, min_size=2)
         # A lagging replica can make one component of the whole history, with many short cycles.
         starts = {
@@ -151,29 +148,26 @@ class DependencyGraph:
             if node % 2 == 0 and not self.is_moment(node)
         }
         starts = dict(sorted(starts.items()))
-        found = (self._find_shortest(starts, most, ignored) for most in LENGTHS)
+        found = (self._find_shortest(starts, most) for most in LENGTHS)
         if anomaly := next(filter(None, found), None):
             cycles = self._list_disjoint(starts, anomaly)
             anomaly.counts = Counter(x.name for x in cycles if x.is_certain)
             anomaly.has_others = len(cycles) > 1
         return anomaly
 
-    def _find_shortest(
-        self, starts: dict[int, set[int]], most: int, ignored: Collection[str]
-    ) -> Anomaly | None:
+    def _find_shortest(self, starts: dict[int, set[int]], most: int) -> Anomaly | None:
         """Searches breadth first from each start. After MAX_VISITS, the best so far will do."""
         best: list[Dependency] = []
         visits = 0
         for start, component in starts.items():
             # No cycle is shorter than 2, as `add` ignores self-loops.
-            if len(best) == 2 or (visits > MAX_VISITS and (best or ignored or most < LENGTHS[-1])):
+            if len(best) == 2 or (visits > MAX_VISITS and (best or most < LENGTHS[-1])):
                 break
             cycle, work = self._cycle_through(start, component, len(best) - 1 if best else most)
-            if cycle and name_cycle(cycle).full_level not in ignored:
-                best = cycle
+            best = cycle or best
             visits += work
         has_sessions = any(edge.kind == PROCESS for edge in best)  # which may have shortcuts
-        is_shortest = len(best) == 2 or not (visits > MAX_VISITS or has_sessions or ignored)
+        is_shortest = len(best) == 2 or not (visits > MAX_VISITS or has_sessions)
         return name_cycle(best, is_shortest) if best else None
 
     def _list_disjoint(self, starts: dict[int, set[int]], first: Anomaly) -> list[Anomaly]:
