@@ -25,7 +25,7 @@ from tiers import chunks
 import spectrace
 from spectrace.drivers.aio import clock, runtime
 from spectrace.drivers.aio.native_clocks import find_sqlite
-from spectrace.testing import Driver, action
+from spectrace.testing import Driver, DriverError, action
 
 pytestmark = pytest.mark.verdict
 SPEC = """protocol calls
@@ -246,6 +246,20 @@ def test_a_failure_that_comes_and_goes_is_not_excused(tmp_path):
         assert time.time() and next(outcomes, True)
 
     assert drive(program, tmp_path, steps=1).verdict == "reject"
+
+
+def test_a_second_setup_that_is_refused_hides_no_failure(tmp_path):
+    drivers = []
+
+    def prepare(driver):
+        drivers.append(driver)
+        if len(drivers) > 1:
+            raise DriverError("the folder is in use")
+
+    async def program():
+        assert not time.time()
+
+    assert drive(program, tmp_path, prepare).verdict == "reject"
 
 
 def test_a_file_ages_until_it_is_written_again(tmp_path):

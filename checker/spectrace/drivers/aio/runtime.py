@@ -134,6 +134,7 @@ class Runtime:
         has_threads = not all(isinstance(work, Popen) for work in self.scope.started)
         sqlite = nullcontext() if has_threads else SQLITE_CLOCK
         readings = NATIVE.readings
+        earlier = [scope for scope in self.background.failed if scope is not self.scope]
         with FILE_TIMES, sqlite:
             is_cured = not fails() and NATIVE.readings > readings
         if not (is_cured and fails()):
@@ -141,7 +142,7 @@ class Runtime:
         self._patches.enter_context(FILE_TIMES)
         self._patches.enter_context(sqlite)
         self._moves_native_clocks = True
-        self.background.failed.clear()
+        self.background.failed[:] = earlier
         return True
 
     def let_threads_run(self, seconds: float, least: float = 1e-3) -> None:

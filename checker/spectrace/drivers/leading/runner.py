@@ -15,7 +15,7 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.drivers.accounting import enter_members, enter_requests
 from spectrace.drivers.assertions import has_assertions
-from spectrace.drivers.errors import Malfunction, PropertyViolation, WrongHistory
+from spectrace.drivers.errors import DriverError, Malfunction, PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
 from spectrace.drivers.leading.events import BREAK, DELIVERY, Event
 from spectrace.drivers.leading.player import SimulatedBehaviour, SimulationPlayer
@@ -64,7 +64,10 @@ class SimulationRunner(Runner):
             probe = SimulationPlayer(self.graph, player.runtime, player.fixtures)
             return repeat(probe, behaviour.plan).error is not None
 
-        return not player.runtime.try_native_clocks(fails)
+        try:
+            return not player.runtime.try_native_clocks(fails)
+        except DriverError:  # as when `setup` meets what the failure has left
+            return True
 
     def _end_at_stall(self, walks: Iterator[Behaviour]) -> Iterator[Behaviour]:
         """A stall fails only a strict run. Any other goes on, since a violation would fail it."""
