@@ -193,7 +193,10 @@ NOW += ["(date('now', 'localtime'))", "(julianday('now'))"]
     [
         ("insert into jobs (n) values (1)", False),
         ("insert into jobs values (1, NOW)", False),
-        ("update jobs set at = NOW where n = 1", False),
+        ("insert or replace into jobs values (1, NOW)", False),
+        ("update jobs set at = NOW where n = 1 or n = 'now'", False),
+        ("update jobs set at = cast(date('now', '+1 day') as text)", False),
+        ("delete from jobs where strftime('%s', at) - strftime('%s', n) > 1", True),
         ("delete from jobs where at < NOW", True),
         ("delete from jobs where (NOW - at) * 2 > 1", True),
     ],

@@ -36,7 +36,7 @@ BELOW_REQUESTS = {"sqlalchemy", "psycopg_pool", "flask", "werkzeug", "jinja2", "
 SERVER_TIMEOUT = re.compile(r"(lock|lock_wait|statement|transaction|session)_timeout", re.I)
 # SQL that mentions the time, and the commands of Redis for expiries, ages, scripts and modules.
 SERVER_CLOCK = re.compile(
-    r"'now'|'(today|tomorrow|yesterday)'::"
+    r"[(,]\s*'now'\s*[,)]|'(now|today|tomorrow|yesterday)'::"
     r"|\b(now\s*\(|(age|unixepoch|timeofday|sysdate)\s*\("
     r"|((current|utc)_(timestamp|time|date)|localtime(stamp)?)\b"
     r"|(clock|statement|transaction|unix)_(timestamp|time|date)\s*\()"
@@ -44,25 +44,30 @@ SERVER_CLOCK = re.compile(
     r"|\w+\.\w+)( |;|$)| [ep]x(at)? ",
     re.IGNORECASE,
 )
+SQLITE_NOW = r"\w+\(('[^']*',\s*)?'now'(,\s*('[^']*'|\?))*\)"  # as `strftime('%s', 'now', 'utc')`
 NOW = (
     r"((now|unixepoch|\w+_timestamp)\(\)|current_(timestamp|date)|localtimestamp"
-    r"|\w+\(('[^']*',\s*)?'now'(,\s*'[a-z]+')?\))"  # as SQLite's `strftime('%s', 'now', 'utc')`
+    rf"|{SQLITE_NOW}|cast\({SQLITE_NOW} as \w+\))"
 )
 # To store the time is not to depend on it. These are `SET at = now()`, inserted rows in which it
 # is a whole value, a default, and a trigger's `NEW.at := now()`.
 STORED_TIME = re.compile(
     rf"""(\bset|,)\s*[\w."]+\s*=\s*{NOW}(?=\s*(,|;|$|where\b|returning\b))"""
-    r"|\binsert\s+into\s[^;()]*(\([^()]*\))?\s*values"
-    rf"(\s*\(((?<=[(,])\s*{NOW}(?=\s*[,)])|(?!{NOW})('[^']*'|\w+\(\)|[^()]))*+\),?)+"
+    r"|\b(insert(\s+or\s+\w+)?|replace)\s+into\s[^;()]*(\([^()]*\))?\s*values"
+    rf"(\s*\(((?<=[(,])\s*{NOW}(?=\s*[,)])|(?!{NOW})('[^']*'|\w+\((\?|%s)?\)|[^()]))*+\),?)+"
     rf"|\bdefault\s*\(?{NOW}(?!\s*[-+])|\bdefault \w+\("
     r"|(?:(?<=;)|\b(begin|then|else))\s*new\.\w+\s*:?=(?![^;]*\b(age|between)\b)[^;<>=-]*(?=;)",
     re.IGNORECASE,
 )
 ORDER = r"(?<![-<>=])(<(?!>)|>|\bbetween\b)"
-INTERVAL = re.compile(r"\binterval\s+['\d%$]|\bepoch\s+from\b|\bjulianday\((?!'now)", re.IGNORECASE)
+INTERVAL = re.compile(
+    r"\binterval\s+['\d%$]|(::|make_)interval|\bepoch\s+from\b|\btimestampdiff\("
+    r"|\b(julianday\(|unixepoch\(|strftime\('%s',)\s*[\w\"]",
+    re.IGNORECASE,
+)
 # But an upsert, a RETURNING, a trigger or a constraint may compare what has just been stored.
 COMPARISON = re.compile(
-    rf"\b(conflict|returning|if(?! not exists)|when)\b[^;]*?({ORDER}|\binterval\b)"
+    rf"\b(conflict|returning|(?<!table )(?<!trigger )if|when)\b[^;]*?({ORDER}|\binterval\b)"
     r"|\b(timestamp(tz)?|date)_(lt|le|gt|ge)\w*\(",
     re.IGNORECASE,
 )
@@ -232,10 +237,12 @@ class UseOfTime(NamedTuple):
 
 @lru_cache(maxsize=1_000)  # the patterns are slow, and most statements come again
 def find_use_of_time(statement: str) -> UseOfTime:
-    used = statement if COMPARISON.search(statement) else STORED_TIME.sub(" ", statement)
+    mentions_clock = bool(SERVER_CLOCK.search(statement))
+    may_only_store = mentions_clock and not COMPARISON.search(statement)
+    used = STORED_TIME.sub(" ", statement) if may_only_store else statement
     return UseOfTime(
         has_timeout=bool(SERVER_TIMEOUT.search(statement)),
-        mentions_clock=bool(SERVER_CLOCK.search(statement)),
+        mentions_clock=mentions_clock,
         needs_clock=bool(SERVER_CLOCK.search(used)),
         compares_times=bool(INTERVAL.search(statement) and re.search(ORDER, statement.lower())),
     )

@@ -311,6 +311,7 @@ def test_stored_times_that_a_later_statement_compares(connect):
         db.execute("CREATE TABLE spans (begun timestamptz, ended timestamptz DEFAULT now())")
         compare = "SELECT FROM spans WHERE ended - begun > interval '1 s'"
         assert notes_clock(partial(store_and_run, compare))
+        assert notes_clock(partial(store_and_run, compare.replace("interval ", "") + "::interval"))
         assert not notes_clock(partial(db.execute, compare))
         assert not notes_clock(partial(store_and_run, "SELECT begun + interval '1 s' FROM spans"))
 
@@ -376,6 +377,7 @@ def test_storing_the_time_is_not_depending_on_it():
         "INSERT INTO t VALUES (1, now()) ON CONFLICT (a) DO UPDATE SET n = 1 WHERE t.b < excluded.b",
         "UPDATE t SET seen = now() RETURNING seen >= ends",
         "BEGIN new.seen := now(); IF new.seen > old.ends THEN RETURN NULL; END IF; END",
+        "BEGIN new.at := now(); IF NOT EXISTS (SELECT FROM l WHERE ends > new.at) THEN END IF; END",
         "SELECT 1 FROM t WHERE ends < UTC_TIMESTAMP",
         "BEGIN new.is_late := new.due < now(); RETURN new; END",
         "BEGIN IF new.due < transaction_timestamp() THEN RETURN NULL; END IF; END",
