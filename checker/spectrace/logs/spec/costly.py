@@ -27,7 +27,7 @@ def list_costly_features(rules: SpecRules, refusals: Collection[Refusal]) -> lis
     steps = [x for x in silent if x.kind in ("action", "handler")]
     clients = list_client_kinds(rules.instance.model)
     hints = [
-        f"`{x.name}` may or may not hold between lines; log the steps that it reads"
+        f"`{x.name}` is false in some explanations of the log; log the silent steps"
         for x in rules.instance.properties
         if x.name in refusals
     ]
