@@ -60,7 +60,7 @@ def test_break_one_thing(seed: int, tmp_path: Path) -> None:
 @pytest.mark.parametrize("seed", SEEDS[3:])
 def test_add_nothing(seed: int, tmp_path: Path) -> None:
     rng = random.Random(seed)
-    claim = rng.choice(["", *CLAIMS[:2], "reachable Claim: true"]).format(3)
+    claim = rng.choice([CLAIMS[0], *CLAIMS[:2], "reachable Claim: true"]).format(3)
     run, record = run_and_validate(claim, seed, tmp_path, whole_state=rng.random() < 0.5)
     assert (run.exit, run.not_checked) == (0, []), run
     left_to_check = ["Claim"] if claim.startswith("reachable") else []
