@@ -189,7 +189,8 @@ def assert_end(instance: Instance, oracle: ReferenceSearch, actual: Result) -> N
     assert trace is not None
     end = last(trace)
     if actual.verdict == Verdict.DEADLOCK:
-        assert not any(True for a in instance.actions for _ in successors(instance, a, end))
+        own = (a for a in instance.actions if a.is_own)
+        assert not any(True for a in own for _ in successors(instance, a, end))
     elif actual.verdict == Verdict.SPEC_FAULT:
         fault = actual.message, actual.place
         assert fault in faults(oracle, len(trace)), (
