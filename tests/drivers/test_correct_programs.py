@@ -239,6 +239,17 @@ def test_moved_clocks_excuse_no_other_failure(read, tmp_path):
     assert drive(program, tmp_path, steps=10).verdict == "reject"
 
 
+@pytest.mark.usefixtures("_without_real_time")
+def test_a_file_that_is_only_just_too_old_is_cured(tmp_path):
+    ages = []
+
+    async def program():
+        ages.append(time.time() - read_file_time(tmp_path))
+        assert ages[-1] < ages[0]
+
+    assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
+
+
 def test_a_failure_that_comes_and_goes_is_not_excused(tmp_path):
     outcomes = iter([False, True, False])
 

@@ -69,6 +69,7 @@ class Runtime:
         self._patches = ExitStack()
         self._skips_sleeps = True
         self._moves_native_clocks = False
+        self._further_ahead = 0  # the seconds that are added to the head start of the clocks
         self._idled = 0.0  # the seconds that it has waited for threads, since they last ended
 
     def __enter__(self) -> Runtime:
@@ -122,6 +123,7 @@ class Runtime:
             self._skips_sleeps = False
             self._patches.enter_context(IMPORTED_CLOCKS)
         self._scheduler.patch_time(self.let_threads_run)
+        self._loop.origin += self._further_ahead
         self._loop.reading_time = READING_SECONDS
 
     def try_native_clocks(self, fails: Callable[[], bool]) -> bool:
@@ -137,13 +139,21 @@ class Runtime:
         earlier = [scope for scope in self.background.failed if scope is not self.scope]
         with FILE_TIMES, sqlite:
             is_cured = not fails() and NATIVE.readings > readings
-        if not (is_cured and fails()):
+        if not (is_cured and self._fails_further_ahead(fails)):
             return False
         self._patches.enter_context(FILE_TIMES)
         self._patches.enter_context(sqlite)
         self._moves_native_clocks = True
         self.background.failed[:] = earlier
         return True
+
+    def _fails_further_ahead(self, fails: Callable[[], bool]) -> bool:
+        """The head start varies by up to a second, and a failure may need all that it had."""
+        self._further_ahead = 1
+        try:
+            return fails()
+        finally:
+            self._further_ahead = 0
 
     def let_threads_run(self, seconds: float, least: float = 1e-3) -> None:
         """Really waits for the code's threads, before so many seconds are skipped.
