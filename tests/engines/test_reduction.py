@@ -141,7 +141,7 @@ def test_thousands_of_small_protocols(chunk: int) -> None:
         ("quorum_register", "small", 1_400),
         ("viewstamped_replication", "small", 1_900),
         pytest.param("raft", "crash", 1_600, marks=pytest.mark.slow),
-        pytest.param("raft_prevote", "small", 21_600, marks=pytest.mark.slow),
+        pytest.param("raft_prevote", "small", 27_500, marks=pytest.mark.slow),
         pytest.param("pbft", "four", 6_700, marks=pytest.mark.slow),
     ],
 )

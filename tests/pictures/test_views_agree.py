@@ -86,7 +86,10 @@ def check_views(seed: int, folder: Path) -> set[str]:
     assert offered == unwatched
     run.save(file := folder / "trace.json")
     shown = read_text(spectrace.show(file).lines())
-    assert list_subjects(shown) == list_subjects(unwatched)
+    # Only the view of a file repeats the forged message that the step's label names.
+    for label, saved, live in zip(run.labels, list_subjects(shown), list_subjects(unwatched)):
+        assert saved == live | ({"sends"} & saved if label.startswith("Byzantine ") else set())
+    assert len(shown) == len(unwatched) == len(run.labels)
     assert read_page(spectrace.show(file, form="html").text) == shown
     hidden = json.loads(run.itf())["#meta"]["hidden"]
     assert not any(f" {name}[" in str(spectrace.show(file)) for name in hidden)

@@ -606,7 +606,9 @@ def test_a_timeout_of_asyncpg_is_virtual(drive, async_counter, postgresql, is_de
     assert "TimeoutError" in str(drive(Hasty))
     Hasty.aborts = (TimeoutError,)
     result = drive(Hasty)
-    assert result.verdict == "accept" and result.aborted_calls, result
+    # The pool's default also limits the reset that follows a commit, so that call has had an effect.
+    assert result.verdict == ("reject" if is_default else "accept"), result
+    assert result.aborted_calls, result
 
 
 def test_a_wake_up_that_a_client_has_consumed_ends_no_schedule(drive) -> None:
