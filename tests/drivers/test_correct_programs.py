@@ -221,6 +221,14 @@ def test_each_date_moves_with_the_others(name, tmp_path):
     assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
 
 
+def test_a_file_is_fresh_for_code_that_reads_the_time_only_in_threads(tmp_path):
+    async def program():
+        await asyncio.sleep(3600)
+        assert read_in_thread(lambda: time.time() - read_file_time(tmp_path)) < 1800
+
+    assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
+
+
 def test_code_that_passes_gets_real_files_and_sqlite(tmp_path):
     async def program():
         await asyncio.sleep(3600)

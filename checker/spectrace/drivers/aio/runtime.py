@@ -131,7 +131,8 @@ class Runtime:
 
         fails: repeats its behaviour.
         """
-        if self._moves_native_clocks or not (self._loop.origin and self._loop.drift):
+        has_read_clock = self._loop.drift or self._loop.lead  # on the loop, or in a thread
+        if self._moves_native_clocks or not (self._loop.origin and has_read_clock):
             return False
         has_threads = not all(isinstance(work, Popen) for work in self.scope.started)
         sqlite = nullcontext() if has_threads else SQLITE_CLOCK
