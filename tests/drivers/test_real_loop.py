@@ -232,7 +232,8 @@ def find_in_memory(seed, wanted, spec):
         visited.add(state)
         return is_new and "time passes" not in steps and any(x[: len(log)] == log for x in missing)
 
-    play_all(Running, spec, goes_on, overlaps=True)
+    with mock.patch("spectrace.drivers.aio.clock.HEAD_START", 1000):  # real time never counts
+        play_all(Running, spec, goes_on, overlaps=True)
     return missing
 
 

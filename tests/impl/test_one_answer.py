@@ -19,6 +19,7 @@ ROOT = Path(__file__).parents[2]
 FAULTS = "partition,loss,duplicate"
 FILES = sorted([*ROOT.glob("specs/*/*.spec"), *ROOT.glob("benchmarks/designs/*.spec")])
 FILES += sorted(ROOT.glob("docs/how-to/cookbook/*.md"))
+FLAWED_IF_LARGER = {("article_zab", "one_time")}  # as its instance `two_times` shows
 # Their flaws need servers that fail for good or are suspected, which their settings switch off.
 SWITCHED_OFF = ("chain_replication", "primary_backup", "three_phase_commit")
 # The settings end these hangs: by a stated timer, by a random one, or by lifting a limit.
@@ -116,7 +117,10 @@ def test_the_share_of_flaws_that_are_shown(kind):
 )
 def test_a_correct_instance_passes_or_is_left(file):
     for model, instance, kind in list_cases(file):
-        if kind == "holds":
+        if (file.stem, instance) in FLAWED_IF_LARGER:
+            run = spectrace.run(model, instance, faults=f"crash,{FAULTS}", duration=3)
+            assert run.data()["beyond"], str(run)
+        elif kind == "holds":
             assert_not_accused(model, instance)
 
 

@@ -18,7 +18,7 @@ import z3
 from spectrace.core.base.errors import BindError
 from spectrace.core.engines.python.explore import state_key
 from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.semantics.bounds import BEYOND
+from spectrace.core.spec.semantics.bounds import CUT_FLAGS
 from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.interpreter import (
     EvaluationError,
@@ -93,7 +93,7 @@ def _outcomes(instance: Instance, a: Transition, state: State) -> Iterator[State
     Leaves out the faults of a full network, and steps that the bound cuts.
     """
     for o in successors(instance, a, state):
-        cut = o.state is not None and o.state.get(BEYOND)
+        cut = o.state is not None and any(map(o.state.get, CUT_FLAGS))
         if not cut and (o.fault is None or o.fault.kind is not ErrorKind.NETWORK_FULL):
             yield o.state
 

@@ -26,6 +26,8 @@ SKIPPED_CODES = (2262, 2187, 2200, 2212, 2268, 2269, 2401)
 SKIPPED_LINES = re.compile(
     r"TLC2|Running|Parsing|Semantic|Linting|Progress|Implied|The average|Computed|\tat |javax"
 )
+# TLC has no such warnings, and -nowarning keeps them if a property holds vacuously.
+NOT_CHECKED = re.compile(r"(?m)^Warning: not checked: .*\n|^@.*\nnot checked: .*\n@.*\n")
 VARYING = re.compile(r"\d{4}-\d\d-\d\d [\d:]+|val = .*|in \d+m?s at|(?<=<Move\d)\(\d\)")
 
 
@@ -79,6 +81,7 @@ def normalise(output: str, continues: bool) -> list[str]:
     """After violations, TLC's -continue says that there were none."""
     for code in (*SKIPPED_CODES, *((1000, 2193) if continues else ())):
         output = re.sub(rf"@!@!@STARTMSG {code}:.*?ENDMSG {code} @!@!@\n", "", output, flags=re.S)
+    output = NOT_CHECKED.sub("", output)
     if continues:
         output = re.sub(r"Model checking completed.*\n(  .*\n)*", "", output)
         # It shows violations by initial states before their number.
