@@ -136,10 +136,10 @@ async def poll_thread(rng, folder):
     (worker := threading.Timer(0.003, bool)).start()
     pause = asyncio.sleep if rng.random() < 0.5 else None
     for _ in range(20):
-        if not worker.is_alive():
-            return
         time.monotonic()
         await pause(0.25) if pause else time.sleep(0.25)
+        if not worker.is_alive():  # not before the pause, or real time would decide the steps
+            return
     raise TimeoutError("the worker is late")
 
 
