@@ -267,6 +267,20 @@ def test_a_failure_that_comes_and_goes_is_not_excused(tmp_path):
     assert drive(program, tmp_path, steps=1).verdict == "reject"
 
 
+@pytest.mark.usefixtures("_without_real_time")
+def test_an_old_file_excuses_no_failure_of_the_first_use(tmp_path):
+    is_used = []
+
+    async def program():
+        age = time.time() - read_file_time(tmp_path)
+        if not is_used:
+            is_used.append(True)
+            raise FileNotFoundError
+        assert age < 500
+
+    assert "FileNotFoundError" in str(drive(program, tmp_path, steps=10))
+
+
 def test_a_second_setup_that_is_refused_hides_no_failure(tmp_path):
     drivers = []
 

@@ -126,10 +126,10 @@ class Runtime:
         self._loop.origin += self._further_ahead
         self._loop.reading_time = READING_SECONDS
 
-    def try_native_clocks(self, fails: Callable[[], bool]) -> bool:
+    def try_native_clocks(self, replay: Callable[[], object], failure: object) -> bool:
         """Does moving the clocks of files and SQLite cure the last failure? Then they stay moved.
 
-        fails: repeats its behaviour.
+        replay: repeats its behaviour, and returns None, or what equals `failure` if that recurs.
         """
         has_read_clock = self._loop.drift or self._loop.lead  # on the loop, or in a thread
         if self._moves_native_clocks or not (self._loop.origin and has_read_clock):
@@ -139,8 +139,10 @@ class Runtime:
         readings = NATIVE.readings
         earlier = [scope for scope in self.background.failed if scope is not self.scope]
         with FILE_TIMES, sqlite:
-            is_cured = not fails() and NATIVE.readings > readings
-        if not (is_cured and self._fails_further_ahead(fails)):
+            is_cured = replay() is None and NATIVE.readings > readings
+        if not is_cured:
+            return False
+        if replay() != failure and self._replay_further_ahead(replay) != failure:
             return False
         self._patches.enter_context(FILE_TIMES)
         self._patches.enter_context(sqlite)
@@ -148,11 +150,11 @@ class Runtime:
         self.background.failed[:] = earlier
         return True
 
-    def _fails_further_ahead(self, fails: Callable[[], bool]) -> bool:
+    def _replay_further_ahead(self, replay: Callable[[], object]) -> object:
         """The head start varies by up to a second, and a failure may need all that it had."""
         self._further_ahead = 1
         try:
-            return fails()
+            return replay()
         finally:
             self._further_ahead = 0
 

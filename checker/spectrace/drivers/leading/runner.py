@@ -38,6 +38,14 @@ LINEARIZABLE = "Linearizable"
 STALL_SECONDS = 5.0  # for shrinking a stall
 
 
+def _identify(error: BaseException | None) -> object:
+    """What a failure has in common with its repetition. A message may contain the time."""
+    if error is None:
+        return None
+    failure = describe_failure(error, None)
+    return type(error), failure.place or failure.text
+
+
 class SimulationRunner(Runner):
     player: RecoveringPlayer
     result: SimulationResult
@@ -60,12 +68,12 @@ class SimulationRunner(Runner):
         if error is None or isinstance(error, Malfunction) or behaviour.failed_in_background:
             return True
 
-        def fails() -> bool:  # a separate player keeps this out of the run's counts
+        def replay() -> object:  # a separate player keeps this out of the run's counts
             probe = SimulationPlayer(self.graph, player.runtime, player.fixtures)
-            return repeat(probe, behaviour.plan).error is not None
+            return _identify(repeat(probe, behaviour.plan).error)
 
         try:
-            return not player.runtime.try_native_clocks(fails)
+            return not player.runtime.try_native_clocks(replay, _identify(error))
         except DriverError:  # as when `setup` meets what the failure has left
             return True
 
