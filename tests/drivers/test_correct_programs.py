@@ -221,6 +221,20 @@ def test_each_date_moves_with_the_others(name, tmp_path):
     assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
 
 
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("name", MOVING)
+def test_a_date_moves_also_if_only_the_recovery_violates_an_invariant(name, tmp_path):
+    drivers = []
+
+    async def program():
+        await asyncio.sleep(3600)
+        if time.time() - MOVING[name](tmp_path) > 1800:
+            drivers[-1].ended = 1  # with this call, more have ended than begun
+
+    result = drive(program, tmp_path, drivers.append, steps=20, depth=1)
+    assert result.exit == 0, str(result)
+
+
 def test_a_file_is_fresh_for_code_that_reads_the_time_only_in_threads(tmp_path):
     async def program():
         await asyncio.sleep(3600)

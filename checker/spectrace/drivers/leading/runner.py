@@ -15,7 +15,13 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.drivers.accounting import enter_members, enter_requests
 from spectrace.drivers.assertions import has_assertions
-from spectrace.drivers.errors import DriverError, Malfunction, PropertyViolation, WrongHistory
+from spectrace.drivers.errors import (
+    DriverError,
+    Malfunction,
+    Mismatch,
+    PropertyViolation,
+    WrongHistory,
+)
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
 from spectrace.drivers.leading.events import BREAK, DELIVERY, Event
 from spectrace.drivers.leading.player import SimulatedBehaviour, SimulationPlayer
@@ -42,6 +48,8 @@ def _identify(error: BaseException | None) -> object:
     """What a failure has in common with its repetition. A message may contain the time."""
     if error is None:
         return None
+    if isinstance(error, Mismatch) and not error.__cause__:
+        return error.text  # its traceback differs between a recovery and the replay of one
     failure = describe_failure(error, None)
     return type(error), failure.place or failure.text
 
