@@ -295,6 +295,40 @@ def test_an_old_file_excuses_no_failure_of_the_first_use(tmp_path):
     assert "FileNotFoundError" in str(drive(program, tmp_path, steps=10))
 
 
+@pytest.mark.usefixtures("_without_real_time")
+def test_a_failure_that_may_have_been_a_bug_is_listed(tmp_path):
+    is_used = []
+
+    async def program():
+        is_used.append(True)
+        assert time.time() - read_file_time(tmp_path) < 500 and len(is_used) > 1
+
+    assert "clock files" in [entry.title for entry in drive(program, tmp_path).not_checked]
+
+
+@pytest.mark.parametrize("depth", [1, 50])
+def test_the_message_of_a_cured_failure_may_vary(depth, tmp_path):
+    async def program():
+        await asyncio.sleep(3600)
+        if time.time() - read_file_time(tmp_path) > 1800:
+            asyncio.get_running_loop().call_soon(os.unlink, tempfile.mktemp(dir=tmp_path))
+            await asyncio.sleep(1)
+
+    assert (result := drive(program, tmp_path, steps=20, depth=depth)).exit == 0, result
+
+
+@pytest.mark.usefixtures("_without_real_time")
+def test_the_place_of_a_cured_failure_may_vary(tmp_path):
+    ages = []
+
+    async def program():
+        ages.append(time.time() - read_file_time(tmp_path))
+        assert len(ages) == 1 or ages[-1] < 500
+        assert ages[-1] < 500
+
+    assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
+
+
 def test_a_second_setup_that_is_refused_hides_no_failure(tmp_path):
     drivers = []
 

@@ -68,7 +68,7 @@ class Runtime:
         self.background = Background(self._is_in_code)
         self._patches = ExitStack()
         self._skips_sleeps = True
-        self._moves_native_clocks = False
+        self.moves_native_clocks = False
         self._further_ahead = 0  # the seconds that are added to the head start of the clocks
         self._idled = 0.0  # the seconds that it has waited for threads, since they last ended
 
@@ -132,7 +132,7 @@ class Runtime:
         replay: repeats its behaviour, and returns None, or what equals `failure` if that recurs.
         """
         has_read_clock = self._loop.drift or self._loop.lead  # on the loop, or in a thread
-        if self._moves_native_clocks or not (self._loop.origin and has_read_clock):
+        if self.moves_native_clocks or not (self._loop.origin and has_read_clock):
             return False
         has_threads = not all(isinstance(work, Popen) for work in self.scope.started)
         sqlite = nullcontext() if has_threads else SQLITE_CLOCK
@@ -146,7 +146,7 @@ class Runtime:
             return False
         self._patches.enter_context(FILE_TIMES)
         self._patches.enter_context(sqlite)
-        self._moves_native_clocks = True
+        self.moves_native_clocks = True
         self.background.failed[:] = earlier
         return True
 

@@ -15,13 +15,7 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.drivers.accounting import enter_members, enter_requests
 from spectrace.drivers.assertions import has_assertions
-from spectrace.drivers.errors import (
-    DriverError,
-    Malfunction,
-    Mismatch,
-    PropertyViolation,
-    WrongHistory,
-)
+from spectrace.drivers.errors import DriverError, Malfunction, PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
 from spectrace.drivers.leading.events import BREAK, DELIVERY, Event
 from spectrace.drivers.leading.player import SimulatedBehaviour, SimulationPlayer
@@ -45,13 +39,10 @@ STALL_SECONDS = 5.0  # for shrinking a stall
 
 
 def _identify(error: BaseException | None) -> object:
-    """What a failure has in common with its repetition. A message may contain the time."""
-    if error is None:
-        return None
-    if isinstance(error, Mismatch) and not error.__cause__:
-        return error.text  # its traceback differs between a recovery and the replay of one
-    failure = describe_failure(error, None)
-    return type(error), failure.place or failure.text
+    """The kind of a failure. Its message and place may vary with the time, or a folder's name."""
+    if isinstance(error, PropertyViolation):
+        return error.property.name
+    return None if error is None else type(error)
 
 
 class SimulationRunner(Runner):
@@ -267,6 +258,10 @@ class SimulationRunner(Runner):
         if player.has_exceeded_delay:
             reason = "a step has moved the clock beyond it, while a message was in transit"
             yield NotChecked(Unchecked.CLOCK, "max_delay", reason, "let only timers move the clock")
+        if player.runtime.moves_native_clocks:  # a bug that strikes only once can look the same
+            reason = "a discarded walk has failed only while files and SQLite kept real time"
+            remedy = "make sure that no state of the code outlives a walk"
+            yield NotChecked(Unchecked.CLOCK, "files", reason, remedy, intended=True)
         if player.has_held_time:
             reason = (
                 "after a crash or stop, time stood still for a timer that belongs to no process"
