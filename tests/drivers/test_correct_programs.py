@@ -25,6 +25,7 @@ from tiers import chunks
 import spectrace
 from spectrace.drivers.aio import clock, runtime
 from spectrace.drivers.aio.native_clocks import find_sqlite
+from spectrace.drivers.leading import recovery
 from spectrace.testing import Driver, DriverError, action
 
 pytestmark = pytest.mark.verdict
@@ -233,6 +234,29 @@ def test_a_date_moves_also_if_only_the_recovery_violates_an_invariant(name, tmp_
 
     result = drive(program, tmp_path, drivers.append, steps=20, depth=1)
     assert result.exit == 0, str(result)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", sorted(MOVING.keys() & {"file", "log", "lock", "sqlite"}))
+@pytest.mark.parametrize("is_stuck", [False, True])
+def test_waiting_for_a_date_is_no_stall(name, is_stuck, tmp_path, monkeypatch):
+    async def program():
+        due = time.time() + 3600
+        while MOVING[name](tmp_path) < due or is_stuck:
+            await asyncio.sleep(1000)
+
+    monkeypatch.setattr(recovery, "MAX_POLLS", 10)
+    result = drive(program, tmp_path, steps=20, depth=1)
+    assert bool(result.stalls) == (result.exit != 0) == is_stuck, str(result)
+
+
+def test_a_failure_of_the_recovery_shows_only_the_frames_of_the_code(tmp_path):
+    async def program():
+        await asyncio.sleep(3600)
+        raise KeyError
+
+    report = str(drive(program, tmp_path, steps=1, depth=1))
+    assert "KeyError" in report and "judging.py" not in report
 
 
 def test_a_file_is_fresh_for_code_that_reads_the_time_only_in_threads(tmp_path):

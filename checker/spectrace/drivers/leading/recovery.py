@@ -132,6 +132,16 @@ class RecoveringPlayer(SimulationPlayer):
             else run.behaviour
         )
 
+    def forget_stall(self) -> None:
+        """Lets later walks recover, and judges the liveness properties anew."""
+        self.stalled = None
+        self.recovery_steps = self.watching_steps = 0
+        if self.obligations:
+            for name in self.obligations.stalled:
+                self.obligations.gaps.pop(name, None)
+            self.obligations.judged -= self.obligations.stalled
+            self.obligations.stalled = set()
+
     def list_unrecovered(self) -> Iterator[NotChecked]:
         if stalled := self.stalled or self.excused:
             entry = self.monitor.base.goals.stall

@@ -5,6 +5,7 @@ from __future__ import annotations
 import random
 from collections.abc import Iterator
 from dataclasses import replace
+from pathlib import PurePath
 
 from spectrace.core.interface.reports import (
     Account,
@@ -18,7 +19,7 @@ from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError, Malfunction, PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
 from spectrace.drivers.leading.events import BREAK, DELIVERY, Event
-from spectrace.drivers.leading.player import SimulatedBehaviour, SimulationPlayer
+from spectrace.drivers.leading.player import SimulatedBehaviour
 from spectrace.drivers.leading.recovery import HASTY_PATIENCE, PATIENCE, RecoveringPlayer
 from spectrace.drivers.leading.result import ObservedTrace, SimulationResult
 from spectrace.drivers.leading.walks import play_walks
@@ -38,11 +39,19 @@ LINEARIZABLE = "Linearizable"
 STALL_SECONDS = 5.0  # for shrinking a stall
 
 
-def _identify(error: BaseException | None) -> object:
-    """The kind of a failure. Its message and place may vary with the time, or a folder's name."""
-    if isinstance(error, PropertyViolation):
-        return error.property.name
-    return None if error is None else type(error)
+def _identify(behaviour: Behaviour) -> object:
+    """The kind of its failure. A message or place may vary with the time, or a folder's name."""
+    assert isinstance(behaviour, SimulatedBehaviour)
+    if isinstance(behaviour.error, PropertyViolation):
+        return behaviour.error.property.name
+    if behaviour.error is not None:
+        return type(behaviour.error)
+    return "a stall" if behaviour.stalls else None
+
+
+def _is_shown(file: str) -> bool:
+    """A recovery runs below the judge of liveness, whose frames are of no use to the user."""
+    return not PurePath(file).match("spectrace_impl/runtime/judging.py")
 
 
 class SimulationRunner(Runner):
@@ -62,19 +71,25 @@ class SimulationRunner(Runner):
         yield "walks", self._end_at_stall(walks)
 
     def _is_genuine(self, behaviour: Behaviour) -> bool:
-        """False if it has failed only because a file or SQLite has missed the skipped time."""
+        """False if it has failed or stalled only as a file or SQLite has missed skipped time."""
         error, player = behaviour.error, self.player
-        if error is None or isinstance(error, Malfunction) or behaviour.failed_in_background:
+        has_stalled = behaviour is player.stalled
+        has_failed = error is not None and not isinstance(error, Malfunction)
+        if not (has_stalled or has_failed) or behaviour.failed_in_background:
             return True
 
         def replay() -> object:  # a separate player keeps this out of the run's counts
-            probe = SimulationPlayer(self.graph, player.runtime, player.fixtures)
-            return _identify(repeat(probe, behaviour.plan).error)
+            probe = RecoveringPlayer(self.graph, player.runtime, player.fixtures)
+            probe.patience = player.patience if has_stalled else 0
+            return _identify(repeat(probe, behaviour.plan))
 
         try:
-            return not player.runtime.try_native_clocks(replay, _identify(error))
+            is_cured = player.runtime.try_native_clocks(replay, _identify(behaviour))
         except DriverError:  # as when `setup` meets what the failure has left
             return True
+        if is_cured and has_stalled:
+            player.forget_stall()
+        return not is_cured
 
     def _end_at_stall(self, walks: Iterator[Behaviour]) -> Iterator[Behaviour]:
         """A stall fails only a strict run. Any other goes on, since a violation would fail it."""
@@ -157,7 +172,7 @@ class SimulationRunner(Runner):
         result.report = trace = ObservedTrace(behaviour, model, self.player.observer.compared)
         result.verdict = "reject"
         result.inputs = trace.labels
-        failure = describe_failure(error, None)
+        failure = describe_failure(error, None, _is_shown)
         if isinstance(error, PropertyViolation):
             result.violation = error.property.name
             why = "" if error.fault else "\n".join(trace.explain(error.property))
