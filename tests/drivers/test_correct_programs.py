@@ -24,7 +24,7 @@ from tiers import chunks
 
 import spectrace
 from spectrace.drivers.aio import clock, runtime
-from spectrace.drivers.aio.native_clocks import find_sqlite
+from spectrace.drivers.aio.native_clocks import REAL_MTIME, find_sqlite
 from spectrace.drivers.leading import recovery
 from spectrace.testing import Driver, DriverError, action
 
@@ -237,7 +237,7 @@ def test_a_date_moves_also_if_only_the_recovery_violates_an_invariant(name, tmp_
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", sorted(MOVING.keys() & {"file", "log", "lock", "sqlite"}))
+@pytest.mark.parametrize("name", sorted(MOVING.keys() & {"file", "touched", "lock", "sqlite"}))
 @pytest.mark.parametrize("is_stuck", [False, True])
 def test_waiting_for_a_date_is_no_stall(name, is_stuck, tmp_path, monkeypatch):
     async def program():
@@ -248,6 +248,45 @@ def test_waiting_for_a_date_is_no_stall(name, is_stuck, tmp_path, monkeypatch):
     monkeypatch.setattr(recovery, "MAX_POLLS", 10)
     result = drive(program, tmp_path, steps=20, depth=1)
     assert bool(result.stalls) == (result.exit != 0) == is_stuck, str(result)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("waits", "mode"), [(False, "w"), (True, "w"), (True, "a")])
+def test_moved_clocks_make_no_stale_file_fresh(waits, mode, tmp_path, monkeypatch):
+    async def program():
+        assert time.time()
+        with (tmp_path / "log").open("a") as log:
+            print("x", file=log)
+        while True:  # until the coarse clock of the file system has ticked
+            with (tmp_path / "source").open(mode) as source:
+                print("x", file=source)
+            if is_newer("source", "log"):
+                break
+        await asyncio.sleep(1000)
+        while os.path.getmtime(tmp_path / "log") < os.path.getmtime(tmp_path / "source"):
+            assert waits
+            await asyncio.sleep(1000)
+
+    def is_newer(one, other):
+        return REAL_MTIME(os.stat(tmp_path / one)) > REAL_MTIME(os.stat(tmp_path / other))
+
+    monkeypatch.setattr(recovery, "MAX_POLLS", 10)
+    result = drive(program, tmp_path, steps=20, depth=1)
+    assert result.stalls if waits else result.verdict == "reject", str(result)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_faulty", [False, True])
+def test_a_cured_walk_is_played_to_its_end(is_faulty, tmp_path, monkeypatch):
+    async def program():
+        due = time.time() + 3600
+        while read_file_time(tmp_path) < due:
+            await asyncio.sleep(1000)
+        assert not is_faulty
+
+    monkeypatch.setattr(recovery, "MAX_POLLS", 10)
+    result = drive(program, tmp_path, steps=1, depth=1)
+    assert result.exit == (14 if is_faulty else 0), str(result)
 
 
 def test_a_failure_of_the_recovery_shows_only_the_frames_of_the_code(tmp_path):

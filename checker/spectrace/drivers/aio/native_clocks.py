@@ -4,7 +4,8 @@ Otherwise, after the test has skipped an hour, each new row or file would look a
 
 A file's real time is too coarse to tell in which step it was written. So a file that the code
 creates, truncates or touches gets the date of that call. Any other change during the behaviour, as
-to an open log or by a subprocess, gets the date at which the code first sees it.
+to an open log or by a subprocess, gets the date at which the code first sees it, but
+stays before the calls that have really come after it.
 
 That is a guess, and threads that share a connection can deadlock in SQLite's callback. So these
 patches are used only for code that fails without them (leading/runner.py).
@@ -15,7 +16,9 @@ from __future__ import annotations
 import builtins
 import ctypes
 import io
+import math
 import os
+from bisect import bisect
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
@@ -31,6 +34,7 @@ REAL_MTIME = vars(os.stat_result)["st_mtime_ns"].__get__
 SqliteClock = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_void_p, ctypes.POINTER(ctypes.c_int64))
 
 TICK = 0.02  # the seconds by which the real time of a file may lag
+JUST_BEFORE = 2e-6  # seconds; dates are shown in whole microseconds
 
 
 @dataclass
@@ -42,6 +46,13 @@ class FileDates:
     """The date of the last call that has changed it, until the code looks."""
     seen: dict[tuple[tuple[int, int], int, int], float] = field(default_factory=dict)
     """The date for each real time and size that it has had."""
+    calls: list[tuple[int, float]] = field(default_factory=list)
+    """The real time and the date of each call that has changed a file, in order."""
+
+    def guess_date(self, real_time: int, now: float) -> float:
+        """The latest date that a change at this real time can have had."""
+        later = bisect(self.calls, (real_time, math.inf))
+        return self.calls[later][1] - JUST_BEFORE if later < len(self.calls) else now
 
 
 class _Vfs(ctypes.Structure):
@@ -70,6 +81,7 @@ class NativeClocks:
     def __init__(self, find_date: Callable[[], tuple[float, FileDates] | None]) -> None:
         self._find_date = find_date
         self.readings = 0
+        self.guesses = 0
         self._sqlite_clock = SqliteClock(self._tell_sqlite)
 
     @contextmanager
@@ -124,6 +136,7 @@ class NativeClocks:
             with suppress(OSError):  # it is no real file
                 status = os.stat(file.fileno() if isinstance(file, io.IOBase) else file)
                 files.unseen[status.st_dev, status.st_ino] = date
+                files.calls.append((REAL_MTIME(status), date))
 
     def _show_time(self, member: Any, status: os.stat_result) -> Any:
         real = member.__get__(status)
@@ -134,5 +147,10 @@ class NativeClocks:
         now, files = found
         file = status.st_dev, status.st_ino
         version = file, REAL_MTIME(status), status.st_size
-        date = files.seen[version] = files.unseen.pop(file, files.seen.get(version, now))
+        if file in files.unseen:
+            files.seen[version] = files.unseen.pop(file)
+        elif version not in files.seen:
+            self.guesses += 1
+            files.seen[version] = files.guess_date(REAL_MTIME(status), now)
+        date = files.seen[version]
         return int(date * 1e6) * 1000 if type(real) is int else date

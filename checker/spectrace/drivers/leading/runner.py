@@ -15,6 +15,7 @@ from spectrace.core.interface.reports import (
     write_stderr,
 )
 from spectrace.drivers.accounting import enter_members, enter_requests
+from spectrace.drivers.aio.clock import NATIVE
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError, Malfunction, PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
@@ -36,17 +37,15 @@ from spectrace.drivers.saved import FailureStore
 from spectrace.drivers.shrinking import Shrinker, repeat
 
 LINEARIZABLE = "Linearizable"
+STALL = "a stall"
 STALL_SECONDS = 5.0  # for shrinking a stall
 
 
-def _identify(behaviour: Behaviour) -> object:
-    """The kind of its failure. A message or place may vary with the time, or a folder's name."""
-    assert isinstance(behaviour, SimulatedBehaviour)
-    if isinstance(behaviour.error, PropertyViolation):
-        return behaviour.error.property.name
-    if behaviour.error is not None:
-        return type(behaviour.error)
-    return "a stall" if behaviour.stalls else None
+def _identify(error: BaseException | None) -> object:
+    """The kind of a failure. Its message and place may vary with the time, or a folder's name."""
+    if isinstance(error, PropertyViolation):
+        return error.property.name
+    return None if error is None else type(error)
 
 
 def _is_shown(file: str) -> bool:
@@ -62,34 +61,40 @@ class SimulationRunner(Runner):
     def _list_phases(self, store: FailureStore | None) -> Iterator[Phase]:
         self._store = store
         if store:
-            yield "saved", filter(self._is_genuine, store.replay(self.player))
+            yield "saved", map(self._retry_with_moved_clocks, store.replay(self.player))
         options = self.options
         rng = random.Random(options.seed)
         # As in a graph that is too large for a tour, further walks take its place.
         steps = options.steps * (1 + GUIDED_FACTOR if options.tour else 1)
-        walks = filter(self._is_genuine, play_walks(self.player, rng, steps, options.depth))
-        yield "walks", self._end_at_stall(walks)
+        walks = play_walks(self.player, rng, steps, options.depth)
+        yield "walks", self._end_at_stall(map(self._retry_with_moved_clocks, walks))
 
-    def _is_genuine(self, behaviour: Behaviour) -> bool:
-        """False if it has failed or stalled only as a file or SQLite has missed skipped time."""
+    def _retry_with_moved_clocks(self, behaviour: Behaviour) -> Behaviour:
+        """Plays it again if it has failed or stalled only as a file or SQLite kept real time."""
         error, player = behaviour.error, self.player
         has_stalled = behaviour is player.stalled
         has_failed = error is not None and not isinstance(error, Malfunction)
         if not (has_stalled or has_failed) or behaviour.failed_in_background:
-            return True
+            return behaviour
 
         def replay() -> object:  # a separate player keeps this out of the run's counts
             probe = RecoveringPlayer(self.graph, player.runtime, player.fixtures)
-            probe.patience = player.patience if has_stalled else 0
-            return _identify(repeat(probe, behaviour.plan))
+            if not has_stalled:
+                probe.patience = 0
+                return _identify(repeat(probe, behaviour.plan).error)
+            guesses = NATIVE.guesses  # a guessed date could end a wait that really has no end
+            repeat(probe, behaviour.plan)
+            return STALL if probe.stalled or NATIVE.guesses > guesses else None
 
+        failure = STALL if has_stalled else _identify(error)
         try:
-            is_cured = player.runtime.try_native_clocks(replay, _identify(behaviour))
+            if not player.runtime.try_native_clocks(replay, failure):
+                return behaviour
         except DriverError:  # as when `setup` meets what the failure has left
-            return True
-        if is_cured and has_stalled:
+            return behaviour
+        if has_stalled:
             player.forget_stall()
-        return not is_cured
+        return repeat(player, behaviour.plan)
 
     def _end_at_stall(self, walks: Iterator[Behaviour]) -> Iterator[Behaviour]:
         """A stall fails only a strict run. Any other goes on, since a violation would fail it."""
@@ -274,7 +279,7 @@ class SimulationRunner(Runner):
             reason = "a step has moved the clock beyond it, while a message was in transit"
             yield NotChecked(Unchecked.CLOCK, "max_delay", reason, "let only timers move the clock")
         if player.runtime.moves_native_clocks:  # a bug that strikes only once can look the same
-            reason = "a discarded walk has failed only while files and SQLite kept real time"
+            reason = "a walk has failed, but only while files and SQLite kept real time"
             remedy = "make sure that no state of the code outlives a walk"
             yield NotChecked(Unchecked.CLOCK, "files", reason, remedy, intended=True)
         if player.has_held_time:
