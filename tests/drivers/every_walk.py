@@ -25,9 +25,11 @@ def play_all(driver, spec, goes_on, seed=0, overlaps=False):
             first, *others = inputs
             prefixes.extend((*taken, text) for text in others)
             taken.append(first)
+        elif offer.is_overlapping:  # the player would take this turn anyway
+            taken.append(TURN.text)
         else:
             return None
-        return inputs[taken[-1]]
+        return TURN if taken[-1] == TURN.text else inputs[taken[-1]]
 
     with runtime:
         while prefixes:
