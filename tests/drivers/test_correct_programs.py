@@ -69,6 +69,12 @@ def read_touched_time(folder):
     return (folder / "touched").stat().st_mtime_ns / 1e9
 
 
+def read_created_time(folder):
+    (folder / "created").unlink(missing_ok=True)
+    (folder / "created").touch()
+    return (folder / "created").stat().st_mtime
+
+
 def read_log_time(folder):
     with (folder / "log").open("a") as log:
         print("x", file=log)
@@ -90,6 +96,7 @@ DATES = {
     "thread": lambda _: read_in_thread(datetime.now).timestamp(),
     "file": read_file_time,
     "touched": read_touched_time,
+    "created": read_created_time,
     "log": read_log_time,
     "lock": read_lock_time,
 }
@@ -237,7 +244,7 @@ def test_a_date_moves_also_if_only_the_recovery_violates_an_invariant(name, tmp_
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", sorted(MOVING.keys() & {"file", "touched", "lock", "sqlite"}))
+@pytest.mark.parametrize("name", sorted(MOVING.keys() & {"file", "created", "lock", "sqlite"}))
 @pytest.mark.parametrize("is_stuck", [False, True])
 def test_waiting_for_a_date_is_no_stall(name, is_stuck, tmp_path, monkeypatch):
     async def program():
@@ -250,6 +257,30 @@ def test_waiting_for_a_date_is_no_stall(name, is_stuck, tmp_path, monkeypatch):
     assert bool(result.stalls) == (result.exit != 0) == is_stuck, str(result)
 
 
+def write_after(earlier, path, mode):
+    """Writes until the coarse clock of the file system has ticked."""
+    while True:
+        with path.open(mode) as file:
+            print("x", file=file)
+        if REAL_MTIME(path.stat()) > REAL_MTIME(earlier.stat()):
+            return
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(8))
+def test_moved_clocks_keep_the_order_of_files(seed, tmp_path):
+    async def program():
+        rng = random.Random(seed)
+        paths = [tmp_path / str(number) for number in range(4)]
+        await asyncio.sleep(3600)
+        for earlier, path in zip([tmp_path / "calls.spec", *paths], paths):
+            write_after(earlier, path, rng.choice("wa"))
+        dates = [path.stat().st_mtime for path in paths]
+        assert dates == sorted(dates) and time.time() - dates[0] < 1800
+
+    assert (result := drive(program, tmp_path, steps=1, depth=1)).exit == 0, str(result)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("waits", "mode"), [(False, "w"), (True, "w"), (True, "a")])
 def test_moved_clocks_make_no_stale_file_fresh(waits, mode, tmp_path, monkeypatch):
@@ -257,18 +288,11 @@ def test_moved_clocks_make_no_stale_file_fresh(waits, mode, tmp_path, monkeypatc
         assert time.time()
         with (tmp_path / "log").open("a") as log:
             print("x", file=log)
-        while True:  # until the coarse clock of the file system has ticked
-            with (tmp_path / "source").open(mode) as source:
-                print("x", file=source)
-            if is_newer("source", "log"):
-                break
+        write_after(tmp_path / "log", tmp_path / "source", mode)
         await asyncio.sleep(1000)
         while os.path.getmtime(tmp_path / "log") < os.path.getmtime(tmp_path / "source"):
             assert waits
             await asyncio.sleep(1000)
-
-    def is_newer(one, other):
-        return REAL_MTIME(os.stat(tmp_path / one)) > REAL_MTIME(os.stat(tmp_path / other))
 
     monkeypatch.setattr(recovery, "MAX_POLLS", 10)
     result = drive(program, tmp_path, steps=20, depth=1)

@@ -52,7 +52,10 @@ class FileDates:
     def guess_date(self, real_time: int, now: float) -> float:
         """The latest date that a change at this real time can have had."""
         later = bisect(self.calls, (real_time, math.inf))
-        return self.calls[later][1] - JUST_BEFORE if later < len(self.calls) else now
+        if later == len(self.calls):
+            return now
+        earliest = self.calls[later - 1][1] if later else 0
+        return max(earliest, self.calls[later][1] - JUST_BEFORE)
 
 
 class _Vfs(ctypes.Structure):
@@ -120,8 +123,10 @@ class NativeClocks:
     def _open_descriptor(
         self, original: Any, path: Any, flags: int, *args: Any, **more: Any
     ) -> Any:
+        may_create = flags & (os.O_CREAT | os.O_APPEND) == os.O_CREAT  # as `Path.touch` does
+        is_new = may_create and not more and not os.path.exists(path)
         file = original(path, flags, *args, **more)
-        if flags & (os.O_EXCL | os.O_TRUNC):
+        if is_new or flags & (os.O_EXCL | os.O_TRUNC):
             self._note_change(file)
         return file
 
