@@ -330,12 +330,30 @@ def test_a_file_is_fresh_for_code_that_reads_the_time_only_in_threads(tmp_path):
     assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
 
 
-def test_code_that_passes_gets_real_files_and_sqlite(tmp_path):
+def test_code_that_passes_gets_a_real_sqlite(tmp_path):
     async def program():
         await asyncio.sleep(3600)
-        assert max(read_file_time(tmp_path), read_sqlite(tmp_path)) < time.time() - 1800
+        assert read_sqlite(tmp_path) < time.time() - 1800
 
     assert (result := drive(program, tmp_path, steps=4)).exit == 0, result
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("waits", [False, True])
+@pytest.mark.parametrize("name", ["file", "touched", "created", "lock", "log"])
+def test_a_bug_that_needs_a_fresh_file_is_found_or_listed(name, waits, tmp_path, monkeypatch):
+    async def program():
+        await asyncio.sleep(3600)
+        while time.time() - DATES[name](tmp_path) < 1800:
+            assert waits
+            await asyncio.sleep(1000)
+
+    monkeypatch.setattr(recovery, "MAX_POLLS", 10)
+    result = drive(program, tmp_path, steps=40, depth=2)
+    if name == "log":  # its date is a guess
+        assert result.exit == 20 and "clock file dates" in [x.title for x in result.not_checked]
+    else:
+        assert result.stalls if waits else result.verdict == "reject", str(result)
 
 
 @pytest.mark.parametrize("read", [read_file_time, read_sqlite])

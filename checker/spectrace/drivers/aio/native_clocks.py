@@ -8,7 +8,8 @@ to an open log or by a subprocess, gets the date at which the code first sees it
 stays before the calls that have really come after it.
 
 That is a guess, and threads that share a connection can deadlock in SQLite's callback. So these
-patches are used only for code that fails without them (leading/runner.py).
+patches are kept only for code that fails without them, and those of files are otherwise used in
+every other walk (leading/runner.py).
 """
 
 from __future__ import annotations

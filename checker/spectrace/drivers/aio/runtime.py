@@ -126,13 +126,21 @@ class Runtime:
         self._loop.origin += self._further_ahead
         self._loop.reading_time = READING_SECONDS
 
+    @property
+    def may_move_native_clocks(self) -> bool:
+        """Has the last behaviour read a clock, on the loop or in a thread, that others lag?"""
+        has_read_clock = self._loop.origin and (self._loop.drift or self._loop.lead)
+        return bool(has_read_clock) and not self.moves_native_clocks
+
+    def keep_file_times_moved(self) -> None:
+        self._patches.enter_context(FILE_TIMES)
+
     def try_native_clocks(self, replay: Callable[[], object], failure: object) -> bool:
         """Does moving the clocks of files and SQLite cure the last failure? Then they stay moved.
 
         replay: repeats its behaviour, and returns None, or what equals `failure` if that recurs.
         """
-        has_read_clock = self._loop.drift or self._loop.lead  # on the loop, or in a thread
-        if self.moves_native_clocks or not (self._loop.origin and has_read_clock):
+        if not self.may_move_native_clocks:
             return False
         has_threads = not all(isinstance(work, Popen) for work in self.scope.started)
         sqlite = nullcontext() if has_threads else SQLITE_CLOCK

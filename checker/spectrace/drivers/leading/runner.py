@@ -15,7 +15,7 @@ from spectrace.core.interface.reports import (
     write_stderr,
 )
 from spectrace.drivers.accounting import enter_members, enter_requests
-from spectrace.drivers.aio.clock import NATIVE
+from spectrace.drivers.aio.clock import FILE_TIMES, NATIVE
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError, Malfunction, PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
@@ -57,6 +57,7 @@ class SimulationRunner(Runner):
     player: RecoveringPlayer
     result: SimulationResult
     result_type = SimulationResult
+    _has_doubted_dates = False
 
     def _list_phases(self, store: FailureStore | None) -> Iterator[Phase]:
         self._store = store
@@ -66,8 +67,34 @@ class SimulationRunner(Runner):
         rng = random.Random(options.seed)
         # As in a graph that is too large for a tour, further walks take its place.
         steps = options.steps * (1 + GUIDED_FACTOR if options.tour else 1)
-        walks = play_walks(self.player, rng, steps, options.depth)
+        walks = self._alternate_file_times(play_walks(self.player, rng, steps, options.depth))
         yield "walks", self._end_at_stall(map(self._retry_with_moved_clocks, walks))
+
+    def _alternate_file_times(self, walks: Iterator[Behaviour]) -> Iterator[Behaviour]:
+        """Moves the times of files in every other walk, since a bug may need a fresh file.
+
+        A failure that has read a guessed date proves nothing, and is played again with real times.
+        """
+        player = self.player
+        for real_walk in walks:
+            may_move = player.runtime.may_move_native_clocks
+            yield real_walk
+            if not may_move or self._has_doubted_dates or player.stalled:
+                continue
+            guesses, readings = NATIVE.guesses, NATIVE.readings
+            with FILE_TIMES:
+                walk = next(walks, None)
+            if walk is None:
+                return
+            if NATIVE.readings > readings and (walk.error is not None or player.stalled):
+                if NATIVE.guesses == guesses or player.runtime.moves_native_clocks:
+                    player.runtime.keep_file_times_moved()  # for shrinking
+                else:
+                    self._has_doubted_dates = True
+                    if player.stalled:
+                        player.forget_stall()
+                    walk = repeat(player, walk.plan)
+            yield walk
 
     def _retry_with_moved_clocks(self, behaviour: Behaviour) -> Behaviour:
         """Plays it again if it has failed or stalled only as a file or SQLite kept real time."""
@@ -282,6 +309,10 @@ class SimulationRunner(Runner):
             reason = "a walk has failed, but only while files and SQLite kept real time"
             remedy = "make sure that no state of the code outlives a walk"
             yield NotChecked(Unchecked.CLOCK, "files", reason, remedy, intended=True)
+        if self._has_doubted_dates:
+            reason = "a walk has failed or stalled, but only with the guessed date of a file"
+            remedy = "store Python's time instead"
+            yield NotChecked(Unchecked.CLOCK, "file dates", reason, remedy)
         if player.has_held_time:
             reason = (
                 "after a crash or stop, time stood still for a timer that belongs to no process"
