@@ -24,9 +24,9 @@ from tiers import chunks
 
 import spectrace
 from spectrace.drivers.aio import clock, runtime
-from spectrace.drivers.aio.native_clocks import REAL_MTIME, find_sqlite
+from spectrace.drivers.aio.file_times import REAL
 from spectrace.drivers.leading import recovery
-from spectrace.testing import Driver, DriverError, action
+from spectrace.testing import Driver, action
 
 pytestmark = pytest.mark.verdict
 SPEC = """protocol calls
@@ -99,15 +99,15 @@ DATES = {
     "created": read_created_time,
     "log": read_log_time,
     "lock": read_lock_time,
+    "sqlite": read_sqlite,
+    "sqlite in a thread": lambda folder: read_in_thread(partial(read_sqlite, folder)),
 }
 if hasattr(time, "clock_gettime"):
     DATES["gettime"] = lambda _: time.clock_gettime(time.CLOCK_REALTIME)
-LAGGING = {"import": lambda _: IMPORTED, "sqlite": read_sqlite}  # SQLite lags beside threads
-MOVING = DATES | ({"sqlite": read_sqlite} if find_sqlite() else {})
 
 
 async def compare_dates(rng, folder):
-    clocks = DATES | LAGGING
+    clocks = DATES | {"import": lambda _: IMPORTED}
     first, second = rng.choice(list(clocks)), rng.choice(list(DATES))
     earlier = clocks[first](folder)
     await asyncio.sleep(rng.choice([0, 0.002]))
@@ -218,25 +218,25 @@ def test_one_small_program(tmp_path):
 
 
 @pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize("name", MOVING)
+@pytest.mark.parametrize("name", DATES)
 def test_each_date_moves_with_the_others(name, tmp_path):
     async def program():
-        began = MOVING[name](tmp_path)
+        began = DATES[name](tmp_path)
         await asyncio.sleep(3600)
-        assert time.time() < MOVING[name](tmp_path) + 1.1 < time.time() + 2.2
-        assert MOVING[name](tmp_path) - began > 3598
+        assert time.time() < DATES[name](tmp_path) + 1.1 < time.time() + 2.2
+        assert DATES[name](tmp_path) - began > 3598
 
     assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
 
 
 @pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize("name", MOVING)
+@pytest.mark.parametrize("name", DATES)
 def test_a_date_moves_also_if_only_the_recovery_violates_an_invariant(name, tmp_path):
     drivers = []
 
     async def program():
         await asyncio.sleep(3600)
-        if time.time() - MOVING[name](tmp_path) > 1800:
+        if time.time() - DATES[name](tmp_path) > 1800:
             drivers[-1].ended = 1  # with this call, more have ended than begun
 
     result = drive(program, tmp_path, drivers.append, steps=20, depth=1)
@@ -244,12 +244,12 @@ def test_a_date_moves_also_if_only_the_recovery_violates_an_invariant(name, tmp_
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", sorted(MOVING.keys() & {"file", "created", "lock", "sqlite"}))
+@pytest.mark.parametrize("name", ["file", "created", "lock", "log", "sqlite"])
 @pytest.mark.parametrize("is_stuck", [False, True])
 def test_waiting_for_a_date_is_no_stall(name, is_stuck, tmp_path, monkeypatch):
     async def program():
         due = time.time() + 3600
-        while MOVING[name](tmp_path) < due or is_stuck:
+        while DATES[name](tmp_path) < due or is_stuck:
             await asyncio.sleep(1000)
 
     monkeypatch.setattr(recovery, "MAX_POLLS", 10)
@@ -262,23 +262,8 @@ def write_after(earlier, path, mode):
     while True:
         with path.open(mode) as file:
             print("x", file=file)
-        if REAL_MTIME(path.stat()) > REAL_MTIME(earlier.stat()):
+        if REAL["mtime"](path.stat()) > REAL["mtime"](earlier.stat()):
             return
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", range(8))
-def test_moved_clocks_keep_the_order_of_files(seed, tmp_path):
-    async def program():
-        rng = random.Random(seed)
-        paths = [tmp_path / str(number) for number in range(4)]
-        await asyncio.sleep(3600)
-        for earlier, path in zip([tmp_path / "calls.spec", *paths], paths):
-            write_after(earlier, path, rng.choice("wa"))
-        dates = [path.stat().st_mtime for path in paths]
-        assert dates == sorted(dates) and time.time() - dates[0] < 1800
-
-    assert (result := drive(program, tmp_path, steps=1, depth=1)).exit == 0, str(result)
 
 
 @pytest.mark.slow
@@ -301,7 +286,7 @@ def test_moved_clocks_make_no_stale_file_fresh(waits, mode, tmp_path, monkeypatc
 
 @pytest.mark.slow
 @pytest.mark.parametrize("is_faulty", [False, True])
-def test_a_cured_walk_is_played_to_its_end(is_faulty, tmp_path, monkeypatch):
+def test_a_bug_behind_a_wait_for_a_file_is_found(is_faulty, tmp_path, monkeypatch):
     async def program():
         due = time.time() + 3600
         while read_file_time(tmp_path) < due:
@@ -330,18 +315,10 @@ def test_a_file_is_fresh_for_code_that_reads_the_time_only_in_threads(tmp_path):
     assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
 
 
-def test_code_that_passes_gets_a_real_sqlite(tmp_path):
-    async def program():
-        await asyncio.sleep(3600)
-        assert read_sqlite(tmp_path) < time.time() - 1800
-
-    assert (result := drive(program, tmp_path, steps=4)).exit == 0, result
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("waits", [False, True])
-@pytest.mark.parametrize("name", ["file", "touched", "created", "lock", "log"])
-def test_a_bug_that_needs_a_fresh_file_is_found_or_listed(name, waits, tmp_path, monkeypatch):
+@pytest.mark.parametrize("name", ["file", "touched", "created", "lock", "log", "sqlite"])
+def test_a_bug_that_needs_a_fresh_stamp_is_found(name, waits, tmp_path, monkeypatch):
     async def program():
         await asyncio.sleep(3600)
         while time.time() - DATES[name](tmp_path) < 1800:
@@ -350,102 +327,7 @@ def test_a_bug_that_needs_a_fresh_file_is_found_or_listed(name, waits, tmp_path,
 
     monkeypatch.setattr(recovery, "MAX_POLLS", 10)
     result = drive(program, tmp_path, steps=40, depth=2)
-    if name == "log":  # its date is a guess
-        assert result.exit == 20 and "clock file dates" in [x.title for x in result.not_checked]
-    else:
-        assert result.stalls if waits else result.verdict == "reject", str(result)
-
-
-@pytest.mark.parametrize("read", [read_file_time, read_sqlite])
-def test_moved_clocks_excuse_no_other_failure(read, tmp_path):
-    async def program():
-        await asyncio.sleep(3600)
-        assert time.time() - read(tmp_path) < 1800
-        raise KeyError
-
-    assert drive(program, tmp_path, steps=10).verdict == "reject"
-
-
-@pytest.mark.usefixtures("_without_real_time")
-def test_a_file_that_is_only_just_too_old_is_cured(tmp_path):
-    ages = []
-
-    async def program():
-        ages.append(time.time() - read_file_time(tmp_path))
-        assert ages[-1] < ages[0]
-
-    assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
-
-
-def test_a_failure_that_comes_and_goes_is_not_excused(tmp_path):
-    outcomes = iter([False, True, False])
-
-    async def program():
-        assert time.time() and next(outcomes, True)
-
-    assert drive(program, tmp_path, steps=1).verdict == "reject"
-
-
-@pytest.mark.usefixtures("_without_real_time")
-def test_an_old_file_excuses_no_failure_of_the_first_use(tmp_path):
-    is_used = []
-
-    async def program():
-        age = time.time() - read_file_time(tmp_path)
-        if not is_used:
-            is_used.append(True)
-            raise FileNotFoundError
-        assert age < 500
-
-    assert "FileNotFoundError" in str(drive(program, tmp_path, steps=10))
-
-
-@pytest.mark.usefixtures("_without_real_time")
-def test_a_failure_that_may_have_been_a_bug_is_listed(tmp_path):
-    is_used = []
-
-    async def program():
-        is_used.append(True)
-        assert time.time() - read_file_time(tmp_path) < 500 and len(is_used) > 1
-
-    assert "clock files" in [entry.title for entry in drive(program, tmp_path).not_checked]
-
-
-@pytest.mark.parametrize("depth", [1, 50])
-def test_the_message_of_a_cured_failure_may_vary(depth, tmp_path):
-    async def program():
-        await asyncio.sleep(3600)
-        if time.time() - read_file_time(tmp_path) > 1800:
-            asyncio.get_running_loop().call_soon(os.unlink, tempfile.mktemp(dir=tmp_path))
-            await asyncio.sleep(1)
-
-    assert (result := drive(program, tmp_path, steps=20, depth=depth)).exit == 0, result
-
-
-@pytest.mark.usefixtures("_without_real_time")
-def test_the_place_of_a_cured_failure_may_vary(tmp_path):
-    ages = []
-
-    async def program():
-        ages.append(time.time() - read_file_time(tmp_path))
-        assert len(ages) == 1 or ages[-1] < 500
-        assert ages[-1] < 500
-
-    assert (result := drive(program, tmp_path, steps=10)).exit == 0, result
-
-
-def test_a_second_setup_that_is_refused_hides_no_failure(tmp_path):
-    drivers = []
-
-    def prepare(driver):
-        drivers.append(driver)
-        if len(drivers) > 1:
-            raise DriverError("the folder is in use")
-
-    async def program():
-        assert not time.time()
-
-    assert drive(program, tmp_path, prepare).verdict == "reject"
+    assert result.stalls if waits else result.verdict == "reject", str(result)
 
 
 def test_a_file_ages_until_it_is_written_again(tmp_path):

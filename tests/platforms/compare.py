@@ -151,6 +151,7 @@ def logs():
 @case
 def drivers():
     expect(0, "drive drivers.py:Right --steps 200")
+    expect(0, "drive drivers.py:Stamping --code-leads --steps 20 --step-timeout 1m")
     expect(14, "drive drivers.py:Wrong")
     expect(14, "drive drivers.py:Hanging --step-timeout 1s --no-shrink")
     expect(0, "drive tally.spec --steps 200 --step-timeout 1m", "--", sys.executable, "program.py")

@@ -16,7 +16,7 @@ import math
 import sys
 import time
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, nullcontext
 from datetime import UTC, date, datetime
 from functools import partial
 from subprocess import Popen
@@ -24,8 +24,8 @@ from threading import Condition, get_ident
 from typing import Any, NamedTuple
 
 from spectrace.drivers.aio.background import find_scope, find_starter
+from spectrace.drivers.aio.file_times import FileDates, patching_files
 from spectrace.drivers.aio.loop import VirtualLoop, is_reader
-from spectrace.drivers.aio.native_clocks import FileDates, NativeClocks
 from spectrace.drivers.aio.patches import (
     SharedContext,
     replacing_builtin,
@@ -33,6 +33,8 @@ from spectrace.drivers.aio.patches import (
     wrapping_builtin,
 )
 from spectrace.drivers.aio.references import replace_references
+from spectrace.drivers.aio.sqlite_clock import READINGS as SQLITE_READINGS
+from spectrace.drivers.aio.sqlite_clock import patching_sqlite, set_sqlite_clock
 
 EPOCH = 1_700_000_000  # what a fixed `time.time()` returns when the virtual clock shows 0
 HEAD_START = 1  # the real seconds that a behaviour may take before its readings depend on them
@@ -62,16 +64,46 @@ def virtual_time(
 ) -> Iterator[None]:
     """A context in which the code under test gets the time of this loop."""
     loop.origin, offsets = 0, {"time": EPOCH}
+    files = FileDates(partial(_advance, loop, offsets))
     if wait:
         real = {name: read() for name, read in REAL.items()}
         loop.origin = math.ceil(real["monotonic"]) + HEAD_START
-        offsets = {name: math.ceil(x - real["monotonic"]) for name, x in real.items()}
-    _clocks[get_ident()] = Clock(loop, is_in_code, wait, offsets, FileDates())
+        offsets |= {name: math.ceil(x - real["monotonic"]) for name, x in real.items()}
+        ahead = offsets["time"] + REAL["monotonic"]() - REAL["time"]()
+        loop.share_time = partial(_share_time, loop, offsets["time"], ahead)
+        loop.skipping = partial(_skipping, loop, files)
+        SQLITE_READINGS.value = 0
+    _clocks[get_ident()] = Clock(loop, is_in_code, wait, offsets, files)
     try:
+        loop.share_time()
         with _PATCHED:
             yield
     finally:
         _clocks.pop(get_ident(), None)
+        loop.share_time, loop.skipping = bool, nullcontext
+        set_sqlite_clock(0, 0)
+
+
+def _advance(loop: VirtualLoop, offsets: dict[str, int], seconds: float) -> float:
+    """Unlike a reading, this does not show that the code depends on the time."""
+    loop.origin += seconds
+    return offsets["time"] + loop.peek_clock()
+
+
+def _share_time(loop: VirtualLoop, offset: int, ahead: float) -> None:
+    """ahead: how far the date leads the real one if `time.monotonic` shows the real time."""
+    if len(_clocks) == 1:
+        set_sqlite_clock(offset + loop.origin + loop.now + loop.drift, ahead + loop.lead)
+    else:  # drivers in several threads would move each other's
+        set_sqlite_clock(0, 0)
+
+
+@contextmanager
+def _skipping(loop: VirtualLoop, files: FileDates) -> Iterator[None]:
+    files.prepare_skip()
+    yield
+    files.end_skip()
+    loop.share_time()
 
 
 def _find_own_clock() -> Clock | None:
@@ -91,7 +123,7 @@ def _sleep(real: Callable[[float], None], seconds: float) -> None:
     if (clock := _find_own_clock()) and seconds >= 0:
         if clock.wait:
             clock.wait(seconds)
-        clock.loop.now += seconds
+        clock.loop.skip_to(clock.loop.now + seconds)
     else:
         _count_real_time()
         real(seconds)
@@ -100,7 +132,7 @@ def _sleep(real: Callable[[float], None], seconds: float) -> None:
 def _count_real_time() -> None:
     """Lets the clocks run by themselves, since the code may be measuring a real wait."""
     clock = _find_own_clock() or _find_shared_clock()
-    if clock and clock.wait and clock.loop.drift:
+    if clock and clock.wait:
         clock.loop.read_in_thread()
 
 
@@ -114,6 +146,8 @@ def _wait(
 
 def _start_child(original: Callable[..., None], child: Any, /, *args: Any, **options: Any) -> None:
     _count_real_time()
+    if files := _find_files():
+        files.prepare_child()
     original(child, *args, **options)
 
 
@@ -124,18 +158,16 @@ def _poll_child(original: Callable[..., int | None], child: Any) -> int | None:
     return original(child)
 
 
-def _find_date() -> tuple[float, FileDates] | None:
-    """Unlike a reading, this does not show that the code depends on the time."""
+def _find_files() -> FileDates | None:
     clock = _find_own_clock() or _find_shared_clock()
-    if not (clock and clock.wait):
-        return None
-    return clock.offsets["time"] + clock.loop.peek_clock(), clock.files
+    return clock.files if clock and clock.wait else None
 
 
 def _read(name: str, unit: str, real: Callable[[], float]) -> float:
     if clock := _find_own_clock():
         now = clock.loop.read_clock(sys._getframe(1))
     elif (clock := _find_shared_clock()) and is_reader(sys._getframe(1)):
+        clock.loop.is_read_in_thread = True
         now = clock.loop.read_in_thread()
     else:  # a real event loop in a thread waits for real I/O, which no skipped time may cut short
         return real()
@@ -199,6 +231,8 @@ def _patch_imports() -> Iterator[None]:
         wrapping(Condition, "wait", _wait),
         wrapping(Popen, "__init__", _start_child),
         wrapping(Popen, "poll", _poll_child),
+        patching_files(_find_files),
+        patching_sqlite(),
     ):
         pairs = [(getattr(time, name).__wrapped__, getattr(time, name)) for name in WRAPPERS]
         pairs += zip(DATES, (datetime.now, datetime.utcnow, datetime.today, date.today))
@@ -209,8 +243,5 @@ def _patch_imports() -> Iterator[None]:
             replace_references((new, old) for old, new in pairs)
 
 
-NATIVE = NativeClocks(_find_date)
-FILE_TIMES = SharedContext(NATIVE.patching_files)
-SQLITE_CLOCK = SharedContext(NATIVE.patching_sqlite)
 _PATCHED = SharedContext(_patch)
 IMPORTED_CLOCKS = SharedContext(_patch_imports)  # it is too slow to enter for each behaviour

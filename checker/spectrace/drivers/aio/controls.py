@@ -70,9 +70,9 @@ class Scheduler:
         if end is None:
             raise NothingWaits("time passes until the next timer, but the code has set none")
         while (when := loop.next_timer()) is not None and when < end:
-            loop.now = max(loop.now, when)
+            loop.skip_to(max(loop.now, when))
             self.settle(max_turns)
-        loop.now = max(loop.now, end)
+        loop.skip_to(max(loop.now, end))
 
     def patch_time(self, wait: Callable[[float], None] | None = None) -> None:
         """wait: as in `Clock`."""

@@ -23,7 +23,7 @@ import math
 import sys
 from collections import deque
 from collections.abc import Callable, Hashable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import Context, ContextVar, copy_context
 from time import monotonic
 from types import FrameType
@@ -96,6 +96,10 @@ class VirtualLoop(asyncio.BaseEventLoop):
         self.origin = 0.0
         """What the code's clock shows beyond `now` and `drift`. With 0, it ignores real time."""
         self.lead = 0.0  # by which the code's threads are ahead of the real clock
+        self.is_read_in_thread = False
+        self.skipping: Callable[[], AbstractContextManager[None]] = nullcontext
+        """What clocks outside Python do before and after time is skipped."""
+        self.share_time: Callable[[], object] = bool  # tells them of any other change
         self.is_in_turn = False
         # the tasks and calls of executors whose outcome has not been looked at, oldest first
         self.tasks: list[asyncio.Future[Any]] = []
@@ -119,6 +123,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
             self.origin = max(self.origin, monotonic() + self.lead - self.now - self.drift)
         if is_reader(caller):
             self.drift += self.reading_time
+            self.share_time()
         return self.origin + self.now + self.drift
 
     def peek_clock(self) -> float:
@@ -130,7 +135,12 @@ class VirtualLoop(asyncio.BaseEventLoop):
         real = monotonic()
         least = self.origin + self.now + self.drift + self.reading_time  # despite any rounding
         self.lead = max(self.lead, least - real)
+        self.share_time()
         return real + self.lead
+
+    def skip_to(self, now: float) -> None:
+        with self.skipping():
+            self.now = now
 
     def is_running(self) -> bool:
         return self._is_current

@@ -28,14 +28,14 @@ import inspect
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
 from functools import partial
-from subprocess import Popen
 from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType
 from typing import Any, TypeVar
 
 from spectrace.drivers.aio.background import Background, Scope, find_loop_error
-from spectrace.drivers.aio.clock import FILE_TIMES, IMPORTED_CLOCKS, NATIVE, SQLITE_CLOCK
+from spectrace.drivers.aio.clock import IMPORTED_CLOCKS
 from spectrace.drivers.aio.controls import AsyncControls, Scheduler
 from spectrace.drivers.aio.loop import INCARNATION, Timer, VirtualLoop, without_running_loop
+from spectrace.drivers.aio.sqlite_clock import READINGS
 from spectrace.drivers.aio.watchdog import Interrupted, Watchdog
 from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
 
@@ -68,8 +68,6 @@ class Runtime:
         self.background = Background(self._is_in_code)
         self._patches = ExitStack()
         self._skips_sleeps = True
-        self.moves_native_clocks = False
-        self._further_ahead = 0  # the seconds that are added to the head start of the clocks
         self._idled = 0.0  # the seconds that it has waited for threads, since they last ended
 
     def __enter__(self) -> Runtime:
@@ -123,48 +121,7 @@ class Runtime:
             self._skips_sleeps = False
             self._patches.enter_context(IMPORTED_CLOCKS)
         self._scheduler.patch_time(self.let_threads_run)
-        self._loop.origin += self._further_ahead
         self._loop.reading_time = READING_SECONDS
-
-    @property
-    def may_move_native_clocks(self) -> bool:
-        """Has the last behaviour read a clock, on the loop or in a thread, that others lag?"""
-        has_read_clock = self._loop.origin and (self._loop.drift or self._loop.lead)
-        return bool(has_read_clock) and not self.moves_native_clocks
-
-    def keep_file_times_moved(self) -> None:
-        self._patches.enter_context(FILE_TIMES)
-
-    def try_native_clocks(self, replay: Callable[[], object], failure: object) -> bool:
-        """Does moving the clocks of files and SQLite cure the last failure? Then they stay moved.
-
-        replay: repeats its behaviour, and returns None, or what equals `failure` if that recurs.
-        """
-        if not self.may_move_native_clocks:
-            return False
-        has_threads = not all(isinstance(work, Popen) for work in self.scope.started)
-        sqlite = nullcontext() if has_threads else SQLITE_CLOCK
-        readings = NATIVE.readings
-        earlier = [scope for scope in self.background.failed if scope is not self.scope]
-        with FILE_TIMES, sqlite:
-            is_cured = replay() is None and NATIVE.readings > readings
-        if not is_cured:
-            return False
-        if replay() != failure and self._replay_further_ahead(replay) != failure:
-            return False
-        self._patches.enter_context(FILE_TIMES)
-        self._patches.enter_context(sqlite)
-        self.moves_native_clocks = True
-        self.background.failed[:] = earlier
-        return True
-
-    def _replay_further_ahead(self, replay: Callable[[], object]) -> object:
-        """The head start varies by up to a second, and a failure may need all that it had."""
-        self._further_ahead = 1
-        try:
-            return replay()
-        finally:
-            self._further_ahead = 0
 
     def let_threads_run(self, seconds: float, least: float = 1e-3) -> None:
         """Really waits for the code's threads, before so many seconds are skipped.
@@ -186,6 +143,11 @@ class Runtime:
     @property
     def now(self) -> float:
         return self._loop.now
+
+    @property
+    def readings(self) -> float:
+        """It starts at 0, and grows whenever the code reads SQLite's clock, or one on the loop."""
+        return self._loop.drift + (READINGS.value if self._loop.origin else 0)
 
     @property
     def holds_calls(self) -> bool:
@@ -308,7 +270,7 @@ class Runtime:
                 when = self._loop.next_timer()
                 if when is None:
                     break
-                self._loop.now = when
+                self._loop.skip_to(when)
             self._loop.turn()
         self._raise_background_error()
         raise DriverError(

@@ -392,7 +392,7 @@ class SimulatedRun(Run):
             if runtime.at_rest and self._overlap is None:
                 runtime.fire_next_timer()
             else:
-                loop.now = timer.due
+                loop.skip_to(timer.due)
             return
         self._begin_step(taken, taken.tag, None)
         if event is PAUSE:  # nothing tells which lengths matter, so they grow from a random one
@@ -401,16 +401,16 @@ class SimulatedRun(Run):
             self._pause = min(2 * self._pause or first, most)
             end = min(round(loop.now + self._pause, 6), self._find_horizon())
             self._let_threads_run(end)
-            loop.now = end
+            loop.skip_to(end)
             return
         if event is LATE_OVERLAP:
-            loop.now = max(loop.now, self._find_horizon())
+            loop.skip_to(max(loop.now, self._find_horizon()))
         self._overlap, runtime.is_stepwise = [], True
 
     def _let_threads_run(self, end: float) -> None:
         """The code may poll a thread until a deadline, and a thread may have one of its own."""
         loop = self.runtime.loop
-        if loop.drift or loop.lead:
+        if self.runtime.readings or loop.is_read_in_thread:
             self.runtime.let_threads_run(end - loop.now, least=0)
 
     def _begin_step(self, input: AbstractInput, tag: Hashable, process: Process | None) -> None:

@@ -132,16 +132,6 @@ class RecoveringPlayer(SimulationPlayer):
             else run.behaviour
         )
 
-    def forget_stall(self) -> None:
-        """Lets later walks recover, and judges the liveness properties anew."""
-        self.stalled = None
-        self.recovery_steps = self.watching_steps = 0
-        if self.obligations:
-            for name in self.obligations.stalled:
-                self.obligations.gaps.pop(name, None)
-            self.obligations.judged -= self.obligations.stalled
-            self.obligations.stalled = set()
-
     def list_unrecovered(self) -> Iterator[NotChecked]:
         if stalled := self.stalled or self.excused:
             entry = self.monitor.base.goals.stall
@@ -265,7 +255,7 @@ class _RecoveringRun(SimulatedRun):
         self._looked_at: dict[str, Any] | None = None  # these two are for `list_following`
         self._served: list[object] = []
         self._clock = 0  # counts the actions
-        self._drift = self.runtime.loop.drift  # it grows whenever the code reads a clock
+        self._readings = self.runtime.readings
         self._take_steps(self._choose)
         self._has_waited |= bool(self._seen)
 
@@ -369,7 +359,7 @@ class _RecoveringRun(SimulatedRun):
 
     def _polls_again(self) -> bool:
         """May the code be waiting for a deadline that is no timer? Counts a further timer then."""
-        is_polling = self.player.may_poll and self.runtime.loop.drift > self._drift
+        is_polling = self.player.may_poll and self.runtime.readings > self._readings
         if not is_polling or (self._reacted_at and not self.waiting):
             return False
         self._polls += 1

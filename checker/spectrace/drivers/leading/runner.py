@@ -15,9 +15,8 @@ from spectrace.core.interface.reports import (
     write_stderr,
 )
 from spectrace.drivers.accounting import enter_members, enter_requests
-from spectrace.drivers.aio.clock import FILE_TIMES, NATIVE
 from spectrace.drivers.assertions import has_assertions
-from spectrace.drivers.errors import DriverError, Malfunction, PropertyViolation, WrongHistory
+from spectrace.drivers.errors import PropertyViolation, WrongHistory
 from spectrace.drivers.judging import FEW_TRANSITIONS, Judge
 from spectrace.drivers.leading.events import BREAK, DELIVERY, Event
 from spectrace.drivers.leading.player import SimulatedBehaviour
@@ -37,15 +36,7 @@ from spectrace.drivers.saved import FailureStore
 from spectrace.drivers.shrinking import Shrinker, repeat
 
 LINEARIZABLE = "Linearizable"
-STALL = "a stall"
 STALL_SECONDS = 5.0  # for shrinking a stall
-
-
-def _identify(error: BaseException | None) -> object:
-    """The kind of a failure. Its message and place may vary with the time, or a folder's name."""
-    if isinstance(error, PropertyViolation):
-        return error.property.name
-    return None if error is None else type(error)
 
 
 def _is_shown(file: str) -> bool:
@@ -57,71 +48,16 @@ class SimulationRunner(Runner):
     player: RecoveringPlayer
     result: SimulationResult
     result_type = SimulationResult
-    _has_doubted_dates = False
 
     def _list_phases(self, store: FailureStore | None) -> Iterator[Phase]:
         self._store = store
         if store:
-            yield "saved", map(self._retry_with_moved_clocks, store.replay(self.player))
+            yield "saved", store.replay(self.player)
         options = self.options
         rng = random.Random(options.seed)
         # As in a graph that is too large for a tour, further walks take its place.
         steps = options.steps * (1 + GUIDED_FACTOR if options.tour else 1)
-        walks = self._alternate_file_times(play_walks(self.player, rng, steps, options.depth))
-        yield "walks", self._end_at_stall(map(self._retry_with_moved_clocks, walks))
-
-    def _alternate_file_times(self, walks: Iterator[Behaviour]) -> Iterator[Behaviour]:
-        """Moves the times of files in every other walk, since a bug may need a fresh file.
-
-        A failure that has read a guessed date proves nothing, and is played again with real times.
-        """
-        player = self.player
-        for real_walk in walks:
-            may_move = player.runtime.may_move_native_clocks
-            yield real_walk
-            if not may_move or self._has_doubted_dates or player.stalled:
-                continue
-            guesses, readings = NATIVE.guesses, NATIVE.readings
-            with FILE_TIMES:
-                walk = next(walks, None)
-            if walk is None:
-                return
-            if NATIVE.readings > readings and (walk.error is not None or player.stalled):
-                if NATIVE.guesses == guesses or player.runtime.moves_native_clocks:
-                    player.runtime.keep_file_times_moved()  # for shrinking
-                else:
-                    self._has_doubted_dates = True
-                    if player.stalled:
-                        player.forget_stall()
-                    walk = repeat(player, walk.plan)
-            yield walk
-
-    def _retry_with_moved_clocks(self, behaviour: Behaviour) -> Behaviour:
-        """Plays it again if it has failed or stalled only as a file or SQLite kept real time."""
-        error, player = behaviour.error, self.player
-        has_stalled = behaviour is player.stalled
-        has_failed = error is not None and not isinstance(error, Malfunction)
-        if not (has_stalled or has_failed) or behaviour.failed_in_background:
-            return behaviour
-
-        def replay() -> object:  # a separate player keeps this out of the run's counts
-            probe = RecoveringPlayer(self.graph, player.runtime, player.fixtures)
-            if not has_stalled:
-                probe.patience = 0
-                return _identify(repeat(probe, behaviour.plan).error)
-            guesses = NATIVE.guesses  # a guessed date could end a wait that really has no end
-            repeat(probe, behaviour.plan)
-            return STALL if probe.stalled or NATIVE.guesses > guesses else None
-
-        failure = STALL if has_stalled else _identify(error)
-        try:
-            if not player.runtime.try_native_clocks(replay, failure):
-                return behaviour
-        except DriverError:  # as when `setup` meets what the failure has left
-            return behaviour
-        if has_stalled:
-            player.forget_stall()
-        return repeat(player, behaviour.plan)
+        yield "walks", self._end_at_stall(play_walks(self.player, rng, steps, options.depth))
 
     def _end_at_stall(self, walks: Iterator[Behaviour]) -> Iterator[Behaviour]:
         """A stall fails only a strict run. Any other goes on, since a violation would fail it."""
@@ -305,14 +241,6 @@ class SimulationRunner(Runner):
         if player.has_exceeded_delay:
             reason = "a step has moved the clock beyond it, while a message was in transit"
             yield NotChecked(Unchecked.CLOCK, "max_delay", reason, "let only timers move the clock")
-        if player.runtime.moves_native_clocks:  # a bug that strikes only once can look the same
-            reason = "a walk has failed, but only while files and SQLite kept real time"
-            remedy = "make sure that no state of the code outlives a walk"
-            yield NotChecked(Unchecked.CLOCK, "files", reason, remedy, intended=True)
-        if self._has_doubted_dates:
-            reason = "a walk has failed or stalled, but only with the guessed date of a file"
-            remedy = "store Python's time instead"
-            yield NotChecked(Unchecked.CLOCK, "file dates", reason, remedy)
         if player.has_held_time:
             reason = (
                 "after a crash or stop, time stood still for a timer that belongs to no process"
