@@ -108,7 +108,7 @@ def test_a_flaw_in_random_protocols_that_close_is_shown(tmp_path):
 
 @pytest.mark.slow
 def test_nodes_follow_the_walks_of_random_protocols(tmp_path):
-    check_random_runs(tmp_path, range(5, 9), 20)
+    check_random_runs(tmp_path, [5, 6, 7, 8, 158], 20)  # the last loses one of two equal messages
 
 
 @pytest.mark.long(reason="it takes minutes; CI has the first seeds")

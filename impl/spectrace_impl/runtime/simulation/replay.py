@@ -238,9 +238,10 @@ class Replay(Simulator):
         self._outbox = []
 
     def _route(self, message: Rec) -> tuple[Value, ...]:
-        """A message without its fields."""
+        """A message without its fields, except for the last of a tcp network: its connection."""
         fields = self._instance.messages[message.name].payload.fields
-        return message.name, *message.values[len(fields) :]
+        start = len(fields) - 1 if self.network.connections else len(fields)
+        return message.name, *message.values[start:]
 
     def _release(self, message: Rec, receiver: Address) -> Envelope:
         for at, (sent, envelope) in enumerate(self._held):
