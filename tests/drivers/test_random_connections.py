@@ -110,7 +110,7 @@ def draw_bug(rng, reference, transitions):
 
 
 @pytest.mark.slow(drafts=True)
-@pytest.mark.parametrize("chunk", chunks(16))
+@pytest.mark.parametrize("chunk", chunks(16, always=2))
 def test_the_spec_leads_through_random_specs(chunk, tmp_path):
     checked = 0
     for seed in range(chunk * 12, chunk * 12 + 12):

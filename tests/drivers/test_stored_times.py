@@ -3,17 +3,21 @@
 import asyncio
 import logging
 import os
+import pickle
 import random
 import shutil
 import sqlite3
+import stat
 import subprocess
 import sys
 import tempfile
 import threading
 import time
-from contextlib import ExitStack, closing
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing, suppress
 from functools import partial
 from pathlib import Path
+from unittest import mock
 
 import pytest
 from test_correct_programs import SPEC, drive, read_file_time, read_sqlite
@@ -74,6 +78,11 @@ class Folder:
         os.replace(name, path := self.choose("file"))
         self.note(path, is_entry=True)
 
+    def use_nameless_file(self):
+        with suppress(AttributeError, OSError):  # only some systems have them
+            os.close(os.open(self.root, os.O_TMPFILE | os.O_RDWR))
+            tempfile.TemporaryFile(dir=self.root).close()
+
     def remove(self):
         if (path := self.choose("file")).exists():
             path.unlink()
@@ -93,7 +102,9 @@ class Folder:
         self.note(path)
 
     def run_child(self):
-        subprocess.run(f'echo x> "{(path := self.choose("file"))}"', shell=True, check=True)
+        run = self.rng.choice([os.system, partial(subprocess.call, shell=True)])
+        path = self.choose("file")
+        assert run(f'echo x> "{path}"') == 0
         self.note(path)
 
     def write_in_thread(self):
@@ -107,6 +118,8 @@ class Folder:
             age = time.time() - date
             assert age >= 0 and round(age / UNIT) == self.now - self.changes[path][1], path
             assert self.shown.setdefault(path, date) == date, path
+            assert path.stat()[stat.ST_MTIME] == int(date)
+            assert abs(path.stat().st_ctime - date) < UNIT / 2, path
 
 
 async def change_files(seed, parent, has_children):
@@ -116,9 +129,8 @@ async def change_files(seed, parent, has_children):
         folder = Folder(root, rng, stack)
         operations = [folder.write, folder.touch, folder.append, folder.open_in_vain, folder.log]
         operations += [folder.replace, folder.remove, folder.lock, folder.write_in_thread]
-        operations += [folder.open_old_file, folder.look, folder.look, *[None] * 4] + [
-            folder.run_child
-        ] * has_children
+        operations += [folder.open_old_file, folder.use_nameless_file]
+        operations += [folder.look, folder.look, *[None] * 4] + [folder.run_child] * has_children
         for operation in [*rng.choices(operations, k=30), folder.look]:
             if operation:
                 operation()
@@ -171,6 +183,47 @@ def test_files_keep_their_real_order(chunk, tmp_path):
             assert all(x[1] < y[1] for x in times for y in times if x[0] < y[0]), sorted(times)
 
     assert (result := drive(program, tmp_path, steps=20)).exit == 0, str(result)
+
+
+@pytest.mark.slow
+def test_threads_see_one_order_of_their_files(tmp_path):
+    def work(name):
+        for number in range(150):
+            (path := tmp_path / f"{name}{number}").write_text("x")
+            date = path.stat().st_mtime_ns
+            (tmp_path / name).write_text("x")
+            assert date == path.stat().st_mtime_ns <= (tmp_path / name).stat().st_mtime_ns
+
+    async def program():
+        with ThreadPoolExecutor(4) as pool:
+            list(pool.map(work, "abcd"))
+
+    assert (result := drive(program, tmp_path, steps=4)).exit == 0, str(result)
+
+
+def test_wrapped_functions_can_be_mocked_and_pickled(tmp_path, monkeypatch):
+    async def program():
+        with mock.patch("os.replace", autospec=True), mock.patch("time.sleep", autospec=True):
+            os.replace("from", "to")
+            time.sleep(1)
+        with mock.patch("os.stat"), mock.patch("os.path.exists", side_effect=[]):
+            (tmp_path / "file").write_text("x")
+            pickle.loads(pickle.dumps(os.remove))(tmp_path / "file")
+        assert os.rename("from", "to") == "mocked"
+
+    monkeypatch.setattr(os, "rename", mock.Mock(return_value="mocked"))
+    assert (result := drive(program, tmp_path, steps=2)).exit == 0, str(result)
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no cp")
+def test_a_subprocess_can_copy_a_time(tmp_path):
+    async def program():
+        date = read_file_time(tmp_path)
+        time.sleep(UNIT)
+        subprocess.run(["cp", "-p", "stamp", "copy"], cwd=tmp_path, check=True)
+        assert os.path.getmtime(tmp_path / "copy") == date
+
+    assert (result := drive(program, tmp_path, steps=1, depth=1)).exit == 0, str(result)
 
 
 def test_a_time_that_the_code_has_set_is_kept_also_by_a_copy(tmp_path):

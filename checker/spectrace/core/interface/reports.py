@@ -17,6 +17,7 @@ if TYPE_CHECKING:
         NotChecked,
         Unchecked,
         demand_check,
+        describe_unobserved,
         find_declared,
         format_groups,
         format_not_checked,

@@ -8,6 +8,7 @@ from importlib.util import module_from_spec
 # A second instance of the module has its own functions, which no patch looks for.
 _time = module_from_spec(vars(time)["__spec__"])
 perf_counter: Callable[[], float] = _time.perf_counter
+time_ns: Callable[[], int] = _time.time_ns
 
 REALTIME_COARSE = 5  # the clock with which Linux stamps files
 

@@ -13,18 +13,21 @@ The patch is global, so each call checks whether it comes from the code under te
 from __future__ import annotations
 
 import math
+import os
 import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
 from datetime import UTC, date, datetime
 from functools import partial
+from multiprocessing.process import BaseProcess
 from subprocess import Popen
 from threading import Condition, get_ident
 from typing import Any, NamedTuple
 
 from spectrace.drivers.aio.background import find_scope, find_starter
-from spectrace.drivers.aio.file_times import FileDates, patching_files
+from spectrace.drivers.aio.file_patches import patching_files
+from spectrace.drivers.aio.file_times import FileDates
 from spectrace.drivers.aio.loop import VirtualLoop, is_reader
 from spectrace.drivers.aio.patches import (
     SharedContext,
@@ -144,11 +147,11 @@ def _wait(
     return original(condition, timeout)
 
 
-def _start_child(original: Callable[..., None], child: Any, /, *args: Any, **options: Any) -> None:
+def _start_child(original: Callable[..., Any], /, *args: Any, **options: Any) -> Any:
     _count_real_time()
     if files := _find_files():
         files.prepare_child()
-    original(child, *args, **options)
+    return original(*args, **options)
 
 
 def _poll_child(original: Callable[..., int | None], child: Any) -> int | None:
@@ -230,6 +233,8 @@ def _patch_imports() -> Iterator[None]:
         _PATCHED,
         wrapping(Condition, "wait", _wait),
         wrapping(Popen, "__init__", _start_child),
+        wrapping(BaseProcess, "start", _start_child),
+        wrapping_builtin(os, "system", _start_child),
         wrapping(Popen, "poll", _poll_child),
         patching_files(_find_files),
         patching_sqlite(),

@@ -9,7 +9,8 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from functools import partial, update_wrapper
-from types import MethodType
+from pkgutil import resolve_name
+from types import ModuleType
 from typing import Any
 
 from spectrace.drivers.errors import DriverError
@@ -61,11 +62,25 @@ def wrapping(owner: object, name: str, wrapper: Callable[..., Any]) -> Iterator[
             setattr(owner, name, member)
 
 
+class _Builtin(partial[Any]):
+    """As with a function in C, a class that stores it gets no method, and it is pickled by name."""
+
+    path: str
+
+    def __get__(self, instance: object, owner: type | None = None) -> _Builtin:
+        return self
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return resolve_name, (self.path,)
+
+
 @contextmanager
-def wrapping_builtin(module: object, name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
-    """Like `wrapping`. But as with the original, a class that stores the result gets no method."""
+def wrapping_builtin(module: ModuleType, name: str, wrapper: Callable[..., Any]) -> Iterator[None]:
+    """Like `wrapping`, for a module's function that is written in C."""
     original = getattr(module, name)
-    patched = MethodType(update_wrapper(partial(wrapper), original), original)
+    patched = _Builtin(wrapper, original)
+    update_wrapper(patched, original, updated=())
+    patched.path = f"{module.__name__}:{name}"
     setattr(module, name, patched)
     try:
         yield

@@ -80,7 +80,7 @@ class _Patch:
 
     vfs: _Vfs | None = None
 
-    def find_spec(self, name: str, *_: object) -> None:
+    def find_spec(self, name: str, path: object = None, target: object = None) -> None:
         if name == "sqlite3.dbapi2" and self.vfs is None:
             self.install()
 
