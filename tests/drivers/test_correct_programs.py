@@ -6,7 +6,6 @@ This is the converse of test_real_loop.py. No assertion needs a fast machine.
 import asyncio
 import calendar
 import os
-import queue
 import random
 import sqlite3
 import subprocess
@@ -19,7 +18,6 @@ from contextlib import closing
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import partial
-from itertools import pairwise
 
 import pytest
 from tiers import chunks
@@ -392,14 +390,9 @@ def _without_real_time(monkeypatch):
 
 @pytest.fixture
 def start_idle_thread():
-    """The runtime cannot tell that it is idle."""
-
-    def wait():
-        with lock:
-            pass
-
-    with (lock := threading.Lock()):
-        yield lambda _: threading.Thread(target=wait, daemon=True).start()
+    done = threading.Event()
+    yield lambda _: threading.Thread(target=done.wait, daemon=True).start()
+    done.set()
 
 
 @pytest.mark.slow
@@ -493,34 +486,6 @@ def test_a_thread_keeps_its_deadline(has_loop, tmp_path, monkeypatch):
     if has_loop:  # it may never end, and then nothing waits for it
         monkeypatch.setattr(runtime, "THREAD_SECONDS", 0)
     assert (result := drive(program, tmp_path, steps=6)).exit == 0, result
-
-
-@pytest.mark.mostly_slow(every=4)
-@pytest.mark.parametrize("chunk", chunks(8))
-def test_a_skip_waits_for_a_pipeline_of_threads_until_it_is_idle(chunk, tmp_path, monkeypatch):
-    rng = random.Random(chunk)
-
-    def forward(source, target, seconds):
-        while source.get():
-            time.sleep(seconds)
-            target.put(True)
-
-    async def program():
-        queues = [queue.Queue() for _ in range(rng.randint(2, 4))]
-        stages = [pair for pair in pairwise(queues) for _ in range(rng.randint(1, 3))]
-        for stage in stages:
-            threading.Thread(target=forward, args=[*stage, rng.choice([0, 0.002])]).start()
-        try:
-            for count in range(1, 5):
-                queues[0].put(time.time())
-                time.sleep(3600)  # a wait for an idle thread would be reported as a hang
-                assert queues[-1].qsize() == count
-        finally:
-            for source, _ in stages:
-                source.put(False)
-
-    monkeypatch.setattr(runtime, "THREAD_SECONDS", 3600)
-    assert (result := drive(program, tmp_path, steps=12)).exit == 0, str(result)
 
 
 def test_patch_time_fixes_the_start_unless_a_clock_was_read(tmp_path):

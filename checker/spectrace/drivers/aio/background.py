@@ -48,7 +48,6 @@ from typing import Any
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
-from spectrace.drivers.aio.idle_threads import IDLE
 from spectrace.drivers.aio.patches import SharedContext, wrapping
 from spectrace.drivers.aio.transport import HANG_UPS, MemoryTransport
 from spectrace.drivers.errors import DriverError, Malfunction, describe_exception
@@ -61,7 +60,6 @@ NEVER_AWAITED = "was never awaited"
 EXECUTORS = ("concurrent.futures.", "asyncio.tasks")
 # The modules whose exception hooks only report an exception.
 PRINTING_HOOKS = ("_thread", "threading", "sys", "_pytest")
-POLL_SECONDS = 1e-4  # between two looks at whether a thread has become idle
 
 Work = Any  # a thread, a future, a subprocess, or the result of a pool of `multiprocessing`
 ListErrors = Callable[[], Iterable[type[BaseException]]]
@@ -225,18 +223,13 @@ class Scope:
         self.background.running[work] = self.step
 
     def let_run(self, seconds: float) -> float:
-        """Waits at most so long for its threads and jobs to rest, and returns how long it has."""
-        began, waited = perf_counter(), 0.0
-        while (work := self._find_busy()) is not None:
-            _wait_for(work, min(POLL_SECONDS, max(0, seconds - waited)))
-            if (waited := perf_counter() - began) >= seconds:
-                break
-        return waited
-
-    def _find_busy(self) -> Work | None:
-        running = [work for work in self.started if not _has_ended(work)]
-        idle = IDLE.copy()  # afterwards and at once, as a thread may wake another before it rests
-        return next((x for x in running if getattr(x, "ident", None) not in idle), None)
+        """Waits at most so long for its threads and jobs to end, and returns how long it has."""
+        if not (running := [work for work in self.started if not _has_ended(work)]):
+            return 0
+        began = perf_counter()
+        for work in running:
+            _wait_for(work, max(0, began + seconds - perf_counter()))
+        return perf_counter() - began
 
 
 def _has_ended(work: Work) -> bool:

@@ -28,7 +28,6 @@ from typing import Any, NamedTuple
 from spectrace.drivers.aio.background import find_scope, find_starter
 from spectrace.drivers.aio.file_patches import patching_files
 from spectrace.drivers.aio.file_times import FileDates
-from spectrace.drivers.aio.idle_threads import noting_idle_threads
 from spectrace.drivers.aio.loop import VirtualLoop, is_reader
 from spectrace.drivers.aio.patches import (
     SharedContext,
@@ -232,7 +231,6 @@ def _patch() -> ExitStack:
 def _patch_imports() -> Iterator[None]:
     with (
         _PATCHED,
-        noting_idle_threads(),
         wrapping(Condition, "wait", _wait),
         wrapping(Popen, "__init__", _start_child),
         wrapping(BaseProcess, "start", _start_child),
