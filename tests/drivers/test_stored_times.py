@@ -101,6 +101,17 @@ class Folder:
         self.handles[path].emit(logging.makeLogRecord({"msg": "x"}))
         self.note(path)
 
+    def copy_link(self):
+        if (path := self.choose("file")).exists() and sys.platform != "win32":
+            with tempfile.TemporaryDirectory(dir=self.root.parent) as other:
+                os.symlink(path, link := Path(other, "link"))
+                shutil.copy2(link, Path(other, "copy"), follow_symlinks=False)
+
+    def open_many(self):
+        other = self.stack.enter_context(tempfile.TemporaryDirectory(dir=self.root.parent))
+        for number in range(file_times.RECENT):
+            self.stack.callback(os.close, os.open(Path(other, str(number)), os.O_CREAT))
+
     def run_child(self):
         run = self.rng.choice([os.system, partial(subprocess.call, shell=True)])
         path = self.choose("file")
@@ -129,7 +140,8 @@ async def change_files(seed, parent, has_children):
         folder = Folder(root, rng, stack)
         operations = [folder.write, folder.touch, folder.append, folder.open_in_vain, folder.log]
         operations += [folder.replace, folder.remove, folder.lock, folder.write_in_thread]
-        operations += [folder.open_old_file, folder.use_nameless_file]
+        operations += [folder.open_old_file, folder.use_nameless_file, folder.copy_link]
+        operations += [folder.log, folder.open_many]
         operations += [folder.look, folder.look, *[None] * 4] + [folder.run_child] * has_children
         for operation in [*rng.choices(operations, k=30), folder.look]:
             if operation:
@@ -176,7 +188,8 @@ def test_files_keep_their_real_order(chunk, tmp_path):
             root = Path(stack.enter_context(tempfile.TemporaryDirectory(dir=tmp_path)))
             folder = Folder(root, rng, stack)
             operations = [folder.write, folder.append, folder.log, folder.lock, folder.run_child]
-            for operation in rng.choices([*operations, partial(time.sleep, UNIT)], k=12):
+            operations += [folder.log, folder.open_many, partial(time.sleep, UNIT)]
+            for operation in rng.choices(operations, k=12):
                 operation()
             found = [path.stat() for path in rng.sample(list(folder.changes), len(folder.changes))]
             times = [(file_times.REAL["mtime"](x), x.st_mtime) for x in found]

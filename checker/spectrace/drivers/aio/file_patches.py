@@ -74,7 +74,7 @@ def _touch(find: Find, original: Any, /, path: Any, *args: Any, **options: Any) 
     found = _find_path(path, options)
     is_set = any(args) or bool(options.get("times")) or "ns" in options
     if is_set and (found or type(path) is int):
-        dates.keep_times(found or path)
+        dates.keep_times(found or path, options.get("follow_symlinks", True))
     if found:
         dates.watch(found, has_changed=not is_set)
     return result

@@ -62,7 +62,9 @@ class FileDates:
         self._watched: dict[str, Watched] = {}  # by path, the newest last
         self._dates: dict[Version, float | None] = {}  # None where the code has set the time
         self._marks = [(0, 0.0)]  # real times with their dates, in order
-        self._skipped_at = 0  # the real time of the last mark before the last skip
+        self._skip = self._marks[0]  # the mark at the end of the last skip
+        self._copies: dict[tuple[int, int], float] = {}  # the date for a real time and a size
+        self._has_had_child = False
         self._has_child = False  # has a subprocess been started since the last skip?
         self._locks = defaultdict[int, RLock](RLock)  # by process, as a fork may find one taken
 
@@ -74,25 +76,31 @@ class FileDates:
                 descriptor = former.descriptor
             self._watched[path] = Watched(version, descriptor, has_changed)
 
-    def keep_times(self, file: str | int) -> None:
+    def keep_times(self, file: str | int, follow_symlinks: bool) -> None:
         with suppress(OSError):
-            status = stat(file)
+            status = stat(file, follow_symlinks=follow_symlinks)
             self._dates[identify(status)] = self._dates[identify(status, "atime")] = None
 
     def date_changes(self, most: int | None = RECENT) -> None:
         """Looks at the newest watched files, and stops watching those that are closed."""
         with self._locks[getpid()]:
-            changes, others = [], []
-            for path, former in list(islice(reversed(self._watched.items()), most)):
+            changes: list[Version] = []
+            others: list[Version] = []
+            for path, former in islice(reversed(self._watched.copy().items()), most):
                 if status := self._look_again(path, former):
-                    if former.has_changed or identify(status) != former.version:
-                        changes.append(identify(status))
+                    version = identify(status)
+                    has_returned = version != former.version and self._is_before_skip(version)
+                    (changes if former.has_changed or has_returned else others).append(version)
                     others.append(identify(status, "ctime"))  # a new name changes only that
             for version in sorted(changes):
                 if self._dates.get(version, 0) is not None:
                     self._date_recent(version)
-            for version in others:
+            for version in sorted(others):
                 self._date_if_new(version)
+
+    def _is_before_skip(self, version: Version) -> bool:
+        """Within one tick, a file that is written again can return to such a version."""
+        return (self._dates.get(version) or math.inf) < self._skip[1]
 
     def _look_again(self, path: str, former: Watched) -> stat_result | None:
         with suppress(OSError):  # it is closed
@@ -108,25 +116,33 @@ class FileDates:
 
     def prepare_child(self) -> None:
         self.date_changes()
-        self._has_child = True
-        wait_for_file_clock(self._skipped_at)  # else its changes could seem to be before the skip
+        self._has_child = self._has_had_child = True
+        wait_for_file_clock(self._skip[0])  # else its changes could seem to be before the skip
 
     def prepare_skip(self) -> None:
         with self._locks[getpid()]:
             self.date_changes(most=None)
             self._mark_child()
+            if self._has_child:
+                wait_for_file_clock(self._marks[-1][0])
             self._has_child = False
-            self._skipped_at = self._marks[-1][0]
 
     def end_skip(self) -> None:
-        self._earliest = self._advance(0)
+        """Any other change that has the real time of the last mark is taken to come later."""
+        with self._locks[getpid()]:
+            self._skip = self._marks[-1][0], self._advance(0)
+            self._marks.append(self._skip)
 
     def find_date(self, version: Version) -> float | None:
         """None if the real time is to be shown."""
         with self._locks[getpid()]:
             self.date_changes()
-            if version not in self._dates:
+            if self._is_new(version):
+                self.date_changes(most=None)
                 self._mark_child()
+                copied = self._copies.get((version.real_time, version.size))
+                if copied and self._has_had_child:  # as by `cp -p`
+                    self._dates.setdefault(version, copied)
                 self._date_if_new(version)
             return self._dates.get(version)
 
@@ -135,8 +151,11 @@ class FileDates:
         if self._has_child:
             self._marks.append((time_ns(), self._advance(2 * STEP)))
 
+    def _is_new(self, version: Version) -> bool:
+        return version not in self._dates and self._began <= version.real_time <= time_ns() + LAG
+
     def _date_if_new(self, version: Version) -> None:
-        if version in self._dates or not self._began <= version.real_time <= time_ns() + LAG:
+        if not self._is_new(version):
             return
         if version.real_time < self._marks[-1][0]:
             self._date_earlier(version)
@@ -150,7 +169,7 @@ class FileDates:
         date = min(now, max(max(self._earliest, latest) + 2 * STEP, now - age))
         if real_time == version.real_time and date - latest < INSTANT:
             date = latest  # code that relies on their order has to fail, as it really does
-        self._dates[version] = date
+        self._dates[version] = self._copies[version.real_time, version.size] = date
         if version.real_time <= time_ns() + LAG:  # it may lag behind the mark of a subprocess
             self._marks.append((max(version.real_time, real_time), date))
 
