@@ -24,7 +24,7 @@ from test_correct_programs import SPEC, drive, read_file_time, read_sqlite
 from tiers import chunks
 
 from spectrace.core.system.clocks import wait_for_file_clock
-from spectrace.drivers.aio import file_times, sqlite_clock
+from spectrace.drivers.aio import clock, file_times, sqlite_clock
 
 pytestmark = pytest.mark.verdict
 UNIT = 1000  # seconds, far more than a slow machine adds
@@ -277,11 +277,11 @@ def test_a_failure_that_needs_a_fresh_stamp_is_saved(read, tmp_path, monkeypatch
 
 
 @pytest.mark.slow
-def test_polling_only_sqlite_until_a_deadline_is_no_stall(tmp_path):
+def test_polling_only_sqlite_reaches_a_deadline(tmp_path):
     async def program():
         due = read_sqlite(tmp_path) + UNIT
         while read_sqlite(tmp_path) < due:
-            await asyncio.sleep(0.2)
+            await asyncio.sleep(UNIT / 20)
 
     assert (result := drive(program, tmp_path, steps=4)).exit == 0, str(result)
 
@@ -296,6 +296,16 @@ def test_sqlite_shows_a_real_wait(tmp_path):
 
     assert (result := drive(program, tmp_path, steps=2)).exit == 0, str(result)
     assert abs(read_sqlite(tmp_path) - time.time()) < UNIT / 2
+
+
+def test_sqlite_keeps_the_real_time_beside_another_run(tmp_path):
+    async def program():
+        began = time.time()
+        time.sleep(UNIT)
+        assert read_sqlite(tmp_path) < began + UNIT / 2
+
+    with clock.IMPORTED_CLOCKS:  # as a run holds it, also between its walks
+        assert (result := drive(program, tmp_path, steps=2)).exit == 0, str(result)
 
 
 DRIVER = """import sys, threading, time

@@ -3,9 +3,9 @@
 If the code leads, all clocks show one time: a start, plus what the behaviour has skipped. The start
 is a whole second just ahead of the real time. So a stamp from before the run, or from a clock out
 of reach, never lies in the future, and yet a seed repeats the differences between readings. Real
-time counts only once it overtakes that time, a thread reads a clock, or the code really waits. A
-driver that calls `patch_time` gets *fixed* clocks, which always start alike, and leave threads,
-SQLite and files alone.
+time counts only once it overtakes that time, a thread reads a clock, or the code really waits or
+starts a subprocess. A driver that calls `patch_time` gets *fixed* clocks, which always start alike,
+and leave threads, SQLite and files alone.
 
 The patch is global, so each call checks whether it comes from the code under test or its threads.
 """
@@ -36,8 +36,7 @@ from spectrace.drivers.aio.patches import (
     wrapping_builtin,
 )
 from spectrace.drivers.aio.references import replace_references
-from spectrace.drivers.aio.sqlite_clock import READINGS as SQLITE_READINGS
-from spectrace.drivers.aio.sqlite_clock import patching_sqlite, set_sqlite_clock
+from spectrace.drivers.aio.sqlite_clock import IS_READ, patching_sqlite, set_sqlite_clock
 
 EPOCH = 1_700_000_000  # what a fixed `time.time()` returns when the virtual clock shows 0
 HEAD_START = 1  # the real seconds that a behaviour may take before its readings depend on them
@@ -75,7 +74,7 @@ def virtual_time(
         ahead = offsets["time"] + REAL["monotonic"]() - REAL["time"]()
         loop.share_time = partial(_share_time, loop, offsets["time"], ahead)
         loop.skipping = partial(_skipping, loop, files)
-        SQLITE_READINGS.value = 0
+        IS_READ.value = 0
     _clocks[get_ident()] = Clock(loop, is_in_code, wait, offsets, files)
     try:
         loop.share_time()
@@ -84,7 +83,8 @@ def virtual_time(
     finally:
         _clocks.pop(get_ident(), None)
         loop.share_time, loop.skipping = bool, nullcontext
-        set_sqlite_clock(0, 0)
+        if wait:
+            set_sqlite_clock(0, 0)
 
 
 def _advance(loop: VirtualLoop, offsets: dict[str, int], seconds: float) -> float:
@@ -95,7 +95,7 @@ def _advance(loop: VirtualLoop, offsets: dict[str, int], seconds: float) -> floa
 
 def _share_time(loop: VirtualLoop, offset: int, ahead: float) -> None:
     """ahead: how far the date leads the real one if `time.monotonic` shows the real time."""
-    if len(_clocks) == 1:
+    if IMPORTED_CLOCKS.users == 1:
         set_sqlite_clock(offset + loop.origin + loop.now + loop.drift, ahead + loop.lead)
     else:  # drivers in several threads would move each other's
         set_sqlite_clock(0, 0)

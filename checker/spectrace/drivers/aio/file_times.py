@@ -138,10 +138,10 @@ class FileDates:
         with self._locks[getpid()]:
             self.date_changes()
             if self._is_new(version):
-                self.date_changes(most=None)
                 self._mark_child()
                 copied = self._copies.get((version.real_time, version.size))
-                if copied and self._has_had_child:  # as by `cp -p`
+                if copied and version.size and self._has_had_child:  # as by `cp -p`
+                    self.date_changes(most=None)  # a watched file is no copy
                     self._dates.setdefault(version, copied)
                 self._date_if_new(version)
             return self._dates.get(version)

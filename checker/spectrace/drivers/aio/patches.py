@@ -23,18 +23,18 @@ class SharedContext:
         self._make = make
         self._lock = threading.RLock()
         self._stack = ExitStack()
-        self._users = 0
+        self.users = 0
 
     def __enter__(self) -> None:
         with self._lock:
-            if not self._users:
+            if not self.users:
                 self._stack.enter_context(self._make())
-            self._users += 1
+            self.users += 1
 
     def __exit__(self, *exception: object) -> None:
         with self._lock:
-            self._users -= 1
-            if not self._users:
+            self.users -= 1
+            if not self.users:
                 self._stack.close()
 
 

@@ -35,7 +35,7 @@ from spectrace.drivers.aio.background import Background, Scope, find_loop_error
 from spectrace.drivers.aio.clock import IMPORTED_CLOCKS
 from spectrace.drivers.aio.controls import AsyncControls, Scheduler
 from spectrace.drivers.aio.loop import INCARNATION, Timer, VirtualLoop, without_running_loop
-from spectrace.drivers.aio.sqlite_clock import READINGS
+from spectrace.drivers.aio.sqlite_clock import IS_READ
 from spectrace.drivers.aio.watchdog import Interrupted, Watchdog
 from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
 
@@ -145,9 +145,10 @@ class Runtime:
         return self._loop.now
 
     @property
-    def readings(self) -> float:
-        """It starts at 0, and grows whenever the code reads SQLite's clock, or one on the loop."""
-        return self._loop.drift + (READINGS.value if self._loop.origin else 0)
+    def has_read_clock(self) -> bool:
+        """Has the code done so in this behaviour, also in a thread or through SQLite?"""
+        loop = self._loop
+        return bool(loop.drift or loop.is_read_in_thread or (loop.origin and IS_READ.value))
 
     @property
     def holds_calls(self) -> bool:

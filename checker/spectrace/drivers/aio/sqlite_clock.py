@@ -19,7 +19,7 @@ from spectrace.core.interface import runtime
 
 JULIAN_EPOCH = 210_866_760_000_000  # 1970 in the milliseconds of SQLite
 
-# *result = max(real time + lead, least); readings += 1
+# *result = max(real time + lead, least); is_read = 1
 CLOCK_IR = """
 define i32 @tell_time(ptr %vfs, ptr %result) {{
   %original = load volatile ptr, ptr inttoptr (i64 {original} to ptr)
@@ -31,12 +31,12 @@ define i32 @tell_time(ptr %vfs, ptr %result) {{
   %is_ahead = icmp sgt i64 %running, %least
   %time = select i1 %is_ahead, i64 %running, i64 %least
   store i64 %time, ptr %result
-  atomicrmw add ptr inttoptr (i64 {readings} to ptr), i64 1 monotonic
+  store volatile i64 1, ptr inttoptr (i64 {is_read} to ptr)
   ret i32 %status
 }}
 """
 _original, _lead, _least = ctypes.c_void_p(), ctypes.c_int64(), ctypes.c_int64()
-READINGS = ctypes.c_int64()
+IS_READ = ctypes.c_int64()
 
 
 class _Vfs(ctypes.Structure):
@@ -70,7 +70,7 @@ def find_private_vfs() -> int:
 
 @cache
 def _compile_clock() -> Any:
-    cells = {"original": _original, "lead": _lead, "least": _least, "readings": READINGS}
+    cells = {"original": _original, "lead": _lead, "least": _least, "is_read": IS_READ}
     ir = CLOCK_IR.format_map({name: ctypes.addressof(cell) for name, cell in cells.items()})
     return runtime.create_engine(runtime.emit_object_code(ir))
 

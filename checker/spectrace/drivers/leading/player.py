@@ -409,9 +409,8 @@ class SimulatedRun(Run):
 
     def _let_threads_run(self, end: float) -> None:
         """The code may poll a thread until a deadline, and a thread may have one of its own."""
-        loop = self.runtime.loop
-        if self.runtime.readings or loop.is_read_in_thread:
-            self.runtime.let_threads_run(end - loop.now, least=0)
+        if self.runtime.has_read_clock:
+            self.runtime.let_threads_run(end - self.runtime.now, least=0)
 
     def _begin_step(self, input: AbstractInput, tag: Hashable, process: Process | None) -> None:
         self.inputs.append(input)

@@ -255,7 +255,7 @@ class _RecoveringRun(SimulatedRun):
         self._looked_at: dict[str, Any] | None = None  # these two are for `list_following`
         self._served: list[object] = []
         self._clock = 0  # counts the actions
-        self._readings = self.runtime.readings
+        self._drift = self.runtime.loop.drift  # it grows whenever the code reads a clock
         self._take_steps(self._choose)
         self._has_waited |= bool(self._seen)
 
@@ -359,7 +359,7 @@ class _RecoveringRun(SimulatedRun):
 
     def _polls_again(self) -> bool:
         """May the code be waiting for a deadline that is no timer? Counts a further timer then."""
-        is_polling = self.player.may_poll and self.runtime.readings > self._readings
+        is_polling = self.player.may_poll and self.runtime.loop.drift > self._drift
         if not is_polling or (self._reacted_at and not self.waiting):
             return False
         self._polls += 1
