@@ -108,6 +108,48 @@ instance two: Node = 2
 """
 
 
+def list_states(lines: list[bytes]) -> list[dict[str, Any]]:
+    """Applies the differences of each step to what its node has written since it has resumed."""
+    known: dict[str, dict[str, Any]] = {}
+    states = []
+    for line in map(json.loads, b"".join(lines).splitlines()):
+        if line["event"] == "resume":
+            known[line["node"]] = {}
+        elif "state" in line:
+            own = known.setdefault(line["node"], {})
+            for name, value in line["state"].items():
+                if isinstance(value, dict) and value.keys() == {"keep", "add"}:
+                    value = own[name][: value["keep"]] + value["add"]
+                elif isinstance(value, list) and isinstance(own.get(name), dict):
+                    value = own[name] | dict(value)
+                own[name] = value
+            states.append({name: own[name] for name in line["state"]})
+    return states
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize("seeds", deal_seeds(range(8), 4))
+@pytest.mark.parametrize("spec", ["zab", "raft"])
+def test_differences_refer_to_the_current_piece_of_a_record(spec: str, seeds: range) -> None:
+    class Rotating(Recorder):
+        def step(self, at: float, ready: Any) -> None:
+            if rng.random() < 0.02:
+                self.flush()
+                self.resume(at, ready.node, {}, {}, (0, 0))
+            super().step(at, ready)
+
+    plan = make_plan(load(spec), None, None)
+    for seed in seeds:
+        rng = random.Random(seed)
+        whole: list[bytes] = []
+        pieces: list[bytes] = []
+        for recorder in Recorder(plan, whole.append, whole=True), Rotating(plan, pieces.append):
+            Simulator(plan, seed, parse_faults("crash=1"), recorder, None, 2).run(2)
+        assert b'"resume"' in b"".join(pieces)
+        for changed, state in zip(list_states(pieces), list_states(whole), strict=True):
+            assert changed.items() <= state.items(), seed
+
+
 def test_messages_with_the_same_fields_keep_their_names(tmp_path: Path) -> None:
     plan = make_plan(load_model(Source("kinds", TWO_KINDS)), None, None)
     lines: list[bytes] = []

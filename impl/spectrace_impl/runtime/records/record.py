@@ -175,7 +175,7 @@ class Recorder:
         sent: the two numbers in the id of its last message: how often the node has started, and how
             many messages it has sent since.
         """
-        self.last[node] = {}
+        self.last[node].clear()  # in place, since `constant_parts` refers to it
         variables = "{" + COMMA([self.variables[v]({}, x) for v, x in state.items()]) + "}"
         fields = {"node": node, "event": "resume", "clock": clock, "sent": sent, **more}
         about = to_json(fields)[1:-1]
