@@ -24,7 +24,7 @@ from tiers import chunks
 
 import spectrace
 from spectrace.drivers.aio import clock, runtime
-from spectrace.drivers.aio.file_times import REAL
+from spectrace.drivers.aio.file_clock import REAL
 from spectrace.drivers.leading import recovery
 from spectrace.testing import Driver, action
 

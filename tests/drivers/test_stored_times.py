@@ -16,6 +16,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, suppress
 from functools import partial
+from itertools import pairwise
 from pathlib import Path
 from unittest import mock
 
@@ -23,7 +24,6 @@ import pytest
 from test_correct_programs import SPEC, drive, read_file_time, read_sqlite
 from tiers import chunks
 
-from spectrace.core.system.clocks import wait_for_file_clock
 from spectrace.drivers.aio import clock, file_times, sqlite_clock
 
 pytestmark = pytest.mark.verdict
@@ -101,6 +101,11 @@ class Folder:
         self.handles[path].emit(logging.makeLogRecord({"msg": "x"}))
         self.note(path)
 
+    def write_database(self):
+        with closing(sqlite3.connect(path := self.root / f"{self.count}.db")) as db:
+            db.execute("CREATE TABLE t (x)")
+        self.note(path)
+
     def copy_link(self):
         if (path := self.choose("file")).exists() and sys.platform != "win32":
             with tempfile.TemporaryDirectory(dir=self.root.parent) as other:
@@ -151,17 +156,12 @@ async def change_files(seed, parent, has_children):
                 folder.now += 1
 
 
-def wait_for_tick(nanoseconds):
-    wait_for_file_clock(nanoseconds + TICK)
-
-
 @pytest.fixture(params=["real", "coarse"])
 def _file_clock(request, monkeypatch):
     """Linux before 6.13 gives all changes within one tick of the kernel the same time."""
     if request.param == "coarse":
         for kind, read in file_times.REAL.items():
             monkeypatch.setitem(file_times.REAL, kind, lambda x, f=read: f(x) // TICK * TICK)
-        monkeypatch.setattr(file_times, "wait_for_file_clock", wait_for_tick)
 
 
 @pytest.mark.mostly_slow(every=4)
@@ -189,11 +189,15 @@ def test_files_keep_their_real_order(chunk, tmp_path):
             folder = Folder(root, rng, stack)
             operations = [folder.write, folder.append, folder.log, folder.lock, folder.run_child]
             operations += [folder.log, folder.open_many, partial(time.sleep, UNIT)]
+            operations += [folder.write_database] * rng.choice([0, 2, 20])
             for operation in rng.choices(operations, k=12):
                 operation()
             found = [path.stat() for path in rng.sample(list(folder.changes), len(folder.changes))]
             times = [(file_times.REAL["mtime"](x), x.st_mtime) for x in found]
-            assert all(x[1] < y[1] for x in times for y in times if x[0] < y[0]), sorted(times)
+            may_tie = any(path.suffix == ".db" for path in folder.changes)  # if there are many
+            for (earlier, date), (later, next_date) in pairwise(sorted(times)):
+                assert earlier == later or date < next_date or may_tie, sorted(times)
+                assert date <= next_date, sorted(times)
 
     assert (result := drive(program, tmp_path, steps=20)).exit == 0, str(result)
 
@@ -237,6 +241,39 @@ def test_a_subprocess_can_copy_a_time(tmp_path):
         assert os.path.getmtime(tmp_path / "copy") == date
 
     assert (result := drive(program, tmp_path, steps=1, depth=1)).exit == 0, str(result)
+
+
+@pytest.mark.slow
+def test_a_database_is_as_old_as_the_skips_since_the_next_tick(tmp_path):
+    async def program():
+        with tempfile.TemporaryDirectory(dir=tmp_path) as root:
+            folder = Folder(Path(root), None, None)
+            for _ in range(4):
+                folder.write_database()
+                threading.Event().wait(0.05)
+                time.sleep(UNIT)
+            ages = [time.time() - x.stat().st_mtime for x in sorted(Path(root).iterdir())]
+            assert [round(age / UNIT) for age in ages] == [4, 3, 2, 1]
+
+    assert (result := drive(program, tmp_path, steps=2)).exit == 0, str(result)
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("seed", range(4))
+def test_snapshots_of_a_database_keep_their_order(seed, tmp_path):
+    rng = random.Random(seed)
+
+    async def program():
+        with tempfile.TemporaryDirectory(dir=tmp_path) as root:
+            folder = Folder(Path(root), rng, None)
+            for _ in range(8):
+                folder.write_database()
+                time.sleep(5)
+            found = [path.stat() for path in rng.sample(list(Path(root).iterdir()), 8)]
+            times = {(file_times.REAL["mtime"](x), x.st_mtime) for x in found}
+            assert all(x[1] < y[1] for x, y in pairwise(sorted(times))), sorted(times)
+
+    assert (result := drive(program, tmp_path, steps=6)).exit == 0, str(result)
 
 
 def test_a_time_that_the_code_has_set_is_kept_also_by_a_copy(tmp_path):

@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.jit.machine import create_engine, emit_object_code
 
     # What differs between operating systems
-    from spectrace.core.system.clocks import perf_counter, time_ns, wait_for_file_clock
+    from spectrace.core.system.clocks import perf_counter, time_ns
     from spectrace.core.system.cores import count_cores, name_processor
     from spectrace.core.system.files import (
         is_seekable,

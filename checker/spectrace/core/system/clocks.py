@@ -1,6 +1,5 @@
 """Real time, even in a test that has replaced the clocks, as freezegun does in every module."""
 
-import sys
 import time
 from collections.abc import Callable
 from importlib.util import module_from_spec
@@ -9,11 +8,3 @@ from importlib.util import module_from_spec
 _time = module_from_spec(vars(time)["__spec__"])
 perf_counter: Callable[[], float] = _time.perf_counter
 time_ns: Callable[[], int] = _time.time_ns
-
-REALTIME_COARSE = 5  # the clock with which Linux stamps files
-
-
-def wait_for_file_clock(nanoseconds: int) -> None:
-    """Returns once each further change of a file gets a later time than this recent one."""
-    while sys.platform == "linux" and _time.clock_gettime_ns(REALTIME_COARSE) <= nanoseconds:
-        _time.sleep(2e-4)

@@ -54,7 +54,7 @@ class Clock(NamedTuple):
     """Lets threads run before so many seconds are skipped. None makes the clocks fixed."""
     offsets: dict[str, int]
     """The seconds by which each function of `time` is ahead of `loop.time`."""
-    files: FileDates
+    files: FileDates | None
 
 
 _clocks: dict[int, Clock] = {}  # by the id of the thread of the loop
@@ -66,12 +66,13 @@ def virtual_time(
 ) -> Iterator[None]:
     """A context in which the code under test gets the time of this loop."""
     loop.origin, offsets = 0, {"time": EPOCH}
-    files = FileDates(partial(_advance, loop, offsets))
+    files = None
     if wait:
         real = {name: read() for name, read in REAL.items()}
         loop.origin = math.ceil(real["monotonic"]) + HEAD_START
         offsets |= {name: math.ceil(x - real["monotonic"]) for name, x in real.items()}
         ahead = offsets["time"] + REAL["monotonic"]() - REAL["time"]()
+        files = FileDates(partial(_advance, loop, offsets))
         loop.share_time = partial(_share_time, loop, offsets["time"], ahead)
         loop.skipping = partial(_skipping, loop, files)
         IS_READ.value = 0
@@ -163,7 +164,7 @@ def _poll_child(original: Callable[..., int | None], child: Any) -> int | None:
 
 def _find_files() -> FileDates | None:
     clock = _find_own_clock() or _find_shared_clock()
-    return clock.files if clock and clock.wait else None
+    return clock.files if clock else None
 
 
 def _read(name: str, unit: str, real: Callable[[], float]) -> float:

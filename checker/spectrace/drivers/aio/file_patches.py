@@ -17,7 +17,8 @@ from os.path import abspath, dirname
 from stat import ST_ATIME, ST_CTIME, ST_MTIME
 from typing import Any
 
-from spectrace.drivers.aio.file_times import REAL, FileDates, identify
+from spectrace.drivers.aio.file_clock import REAL, opening_file_clock
+from spectrace.drivers.aio.file_times import FileDates, identify
 from spectrace.drivers.aio.patches import replacing_builtin, wrapping, wrapping_builtin
 
 Find = Callable[[], FileDates | None]
@@ -120,6 +121,7 @@ OS_WRAPPERS |= {
 @contextmanager
 def patching_files(find: Find) -> Iterator[None]:
     with ExitStack() as stack:
+        stack.enter_context(opening_file_clock())
         for module in builtins, io:
             stack.enter_context(wrapping_builtin(module, "open", partial(_open, find)))
         for name, wrapper in OS_WRAPPERS.items():

@@ -6,8 +6,9 @@ A file's real time is too coarse to tell on which side of a skip it was changed.
 the code opens for writing are *watched* until they are closed (file_patches.py). Before each skip,
 their changes get their dates. After `log.write(...)` and `sleep(60)`, the log is thus a minute old.
 
-A change of any other file, as by a library in C, is placed among the dated ones by its real time.
-If none of those is later, it counts as made after the last skip, which can be too recent.
+A change of any other file, as by a library in C, is placed by its real time between two *marks*.
+These are the dated changes, and both ends of each skip. If it has the same real time as a skip, it
+counts as made afterwards, which can be too late.
 """
 
 from __future__ import annotations
@@ -22,11 +23,10 @@ from os import fstat, getpid, stat, stat_result  # so they stay real when a test
 from threading import RLock
 from typing import NamedTuple
 
-from spectrace.core.interface.runtime import time_ns, wait_for_file_clock
+from spectrace.core.interface.runtime import time_ns
+from spectrace.drivers.aio.file_clock import LAG, REAL, read_file_clock, wait_for_file_clock
 
-REAL = {kind: vars(stat_result)[f"st_{kind}_ns"].__get__ for kind in ("mtime", "ctime", "atime")}
-LAG = 20_000_000  # the nanoseconds by which the real time of a file may lag
-STEP = 2e-6  # seconds between two dates, which are shown in whole microseconds
+STEP = 2e-5  # seconds between two dates, which leaves room for others
 INSTANT = 1e-3  # seconds
 RECENT = 8  # of many watched files, so many are looked at between two skips
 
@@ -61,7 +61,7 @@ class FileDates:
         self._earliest = 0.0  # for a change from now on
         self._watched: dict[str, Watched] = {}  # by path, the newest last
         self._dates: dict[Version, float | None] = {}  # None where the code has set the time
-        self._marks = [(0, 0.0)]  # real times with their dates, in order
+        self._marks = [(self._began, advance(0) - INSTANT)]  # real times and dates, in order
         self._skip = self._marks[0]  # the mark at the end of the last skip
         self._copies: dict[tuple[int, int], float] = {}  # the date for a real time and a size
         self._has_had_child = False
@@ -122,34 +122,31 @@ class FileDates:
     def prepare_skip(self) -> None:
         with self._locks[getpid()]:
             self.date_changes(most=None)
-            self._mark_child()
-            if self._has_child:
-                wait_for_file_clock(self._marks[-1][0])
-            self._has_child = False
+            if self._has_child:  # what it has written lies before the mark
+                self._has_child = False
+                wait_for_file_clock(read_file_clock())
+            date = self._advance(0 if self._marks[-1] is self._skip else STEP)
+            self._marks.append((max(self._marks[-1][0], read_file_clock()), date))
 
     def end_skip(self) -> None:
-        """Any other change that has the real time of the last mark is taken to come later."""
+        """Its mark lags a little, since the code may read no clock until the next one."""
         with self._locks[getpid()]:
-            self._skip = self._marks[-1][0], self._advance(0)
+            real_time, began = self._marks[-1]
+            self._skip = real_time, max(began, self._advance(0) - INSTANT)
             self._marks.append(self._skip)
 
     def find_date(self, version: Version) -> float | None:
         """None if the real time is to be shown."""
         with self._locks[getpid()]:
             self.date_changes()
-            if self._is_new(version):
-                self._mark_child()
-                copied = self._copies.get((version.real_time, version.size))
-                if copied and version.size and self._has_had_child:  # as by `cp -p`
-                    self.date_changes(most=None)  # a watched file is no copy
-                    self._dates.setdefault(version, copied)
-                self._date_if_new(version)
+            copied = self._copies.get((version.real_time, version.size))
+            if self._is_new(version) and copied and version.size and self._has_had_child:
+                self.date_changes(most=None)  # a watched file is no copy
+                self._dates.setdefault(version, copied)  # as by `cp -p`
+            if self._is_new(version) and version.real_time > self._marks[-1][0]:
+                self._earliest = self._advance(INSTANT)  # room for changes that it has yet to see
+            self._date_if_new(version)
             return self._dates.get(version)
-
-    def _mark_child(self) -> None:
-        """What a subprocess has written so far lies before this mark."""
-        if self._has_child:
-            self._marks.append((time_ns(), self._advance(2 * STEP)))
 
     def _is_new(self, version: Version) -> bool:
         return version not in self._dates and self._began <= version.real_time <= time_ns() + LAG
@@ -164,19 +161,18 @@ class FileDates:
 
     def _date_recent(self, version: Version) -> None:
         age = (time_ns() - version.real_time) / 1e9
-        now = self._advance(2 * STEP)
+        now = self._advance(STEP)
         real_time, latest = self._marks[-1]
-        date = min(now, max(max(self._earliest, latest) + 2 * STEP, now - age))
+        date = min(now, max(max(self._earliest, latest) + STEP, now - age))
         if real_time == version.real_time and date - latest < INSTANT:
             date = latest  # code that relies on their order has to fail, as it really does
         self._dates[version] = self._copies[version.real_time, version.size] = date
-        if version.real_time <= time_ns() + LAG:  # it may lag behind the mark of a subprocess
+        if version.real_time <= time_ns() + LAG:  # another file system may be coarser
             self._marks.append((max(version.real_time, real_time), date))
 
     def _date_earlier(self, version: Version) -> None:
         later = bisect(self._marks, (version.real_time, math.inf))
         (before, earliest), (after, latest) = self._marks[later - 1 : later + 1]
-        distance = (after - version.real_time) / 1e9
-        date = min(latest, max(earliest + STEP, latest - distance))
-        self._dates[version] = date = earliest if before == version.real_time else date
-        self._marks.insert(later, (version.real_time, date))
+        share = (version.real_time - before) / (after - before)
+        margin = min(STEP, latest - earliest) / 10 if share else 0  # or rounding could make a tie
+        self._dates[version] = earliest + margin + share * (latest - earliest - 2 * margin)

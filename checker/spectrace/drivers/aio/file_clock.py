@@ -1,0 +1,48 @@
+"""Reads the clock with which the system stamps files, by touching a temporary one.
+
+That clock lags behind `time.time()` by up to a tick of the kernel. But since Linux 6.13, a file
+whose time has been read gets an exact one at its next change, and no later stamp is earlier.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from os import fstat, stat_result, utime  # so they stay real when they are wrapped or mocked
+from tempfile import TemporaryFile
+from time import sleep
+
+from spectrace.core.interface.runtime import time_ns
+
+REAL = {kind: vars(stat_result)[f"st_{kind}_ns"].__get__ for kind in ("mtime", "ctime", "atime")}
+LAG = 20_000_000  # the nanoseconds by which the real time of a file may lag
+
+_descriptors: list[int] = []
+
+
+@contextmanager
+def opening_file_clock() -> Iterator[None]:
+    with ExitStack() as stack:
+        stack.callback(_descriptors.clear)
+        if utime in os.supports_fd:
+            with suppress(OSError):  # no folder is writable
+                _descriptors.append(stack.enter_context(TemporaryFile()).fileno())
+        yield
+
+
+def read_file_clock() -> int:
+    """No further change of a file gets an earlier time."""
+    with suppress(IndexError, OSError):
+        utime(descriptor := _descriptors[0])
+        fstat(descriptor)
+        utime(descriptor)
+        return int(REAL["mtime"](fstat(descriptor)))
+    return time_ns() - LAG
+
+
+def wait_for_file_clock(nanoseconds: int) -> None:
+    """Returns once each further change of a file gets a later time than this."""
+    end = time_ns() + LAG  # some file systems have only whole seconds
+    while _descriptors and read_file_clock() <= nanoseconds and time_ns() < end:
+        sleep(2e-4)
