@@ -276,6 +276,29 @@ def test_snapshots_of_a_database_keep_their_order(seed, tmp_path):
     assert (result := drive(program, tmp_path, steps=6)).exit == 0, str(result)
 
 
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("chunk", chunks(4))
+def test_a_date_lies_between_the_readings_around_its_change(chunk, tmp_path):
+    rng = random.Random(chunk)
+
+    async def program():
+        with ExitStack() as stack:
+            root = Path(stack.enter_context(tempfile.TemporaryDirectory(dir=tmp_path)))
+            folder = Folder(root, rng, stack)
+            operations = [folder.write, folder.append, folder.replace, folder.lock]
+            for operation in rng.choices([*operations, folder.run_child], k=8):
+                before = time.time()
+                operation()
+                after = time.time()
+                if rng.random() < 0.5:
+                    time.sleep(UNIT)
+                    after += 0.5 if operation == folder.run_child else 0  # it is interpolated
+                path = max(folder.changes.keys() - {root}, key=folder.changes.get)
+                assert before - 0.002 < path.stat().st_mtime <= after, operation.__name__
+
+    assert (result := drive(program, tmp_path, steps=20)).exit == 0, str(result)
+
+
 def test_a_time_that_the_code_has_set_is_kept_also_by_a_copy(tmp_path):
     async def program():
         for stamp in int(time.time()) - 2, int(time.time()) + 5, 10**9:

@@ -168,6 +168,8 @@ def _find_files() -> FileDates | None:
 
 
 def _read(name: str, unit: str, real: Callable[[], float]) -> float:
+    if (files := _find_files()) and is_reader(sys._getframe(1)):
+        files.date_changes()  # else a file that has just been written would lie in the future
     if clock := _find_own_clock():
         now = clock.loop.read_clock(sys._getframe(1))
     elif (clock := _find_shared_clock()) and is_reader(sys._getframe(1)):

@@ -7,15 +7,17 @@ whose time has been read gets an exact one at its next change, and no later stam
 from __future__ import annotations
 
 import os
+import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
-from os import fstat, stat_result, utime  # so they stay real when they are wrapped or mocked
-from tempfile import TemporaryFile
+from functools import partial
 from time import sleep
 
 from spectrace.core.interface.runtime import time_ns
 
-REAL = {kind: vars(stat_result)[f"st_{kind}_ns"].__get__ for kind in ("mtime", "ctime", "atime")}
+# In this form, neither a mock nor pyfakefs replaces them.
+stat, fstat, utime = partial(os.stat), partial(os.fstat), partial(os.utime)
+REAL = {kind: vars(os.stat_result)[f"st_{kind}_ns"].__get__ for kind in ("mtime", "ctime", "atime")}
 LAG = 20_000_000  # the nanoseconds by which the real time of a file may lag
 
 _descriptors: list[int] = []
@@ -25,9 +27,11 @@ _descriptors: list[int] = []
 def opening_file_clock() -> Iterator[None]:
     with ExitStack() as stack:
         stack.callback(_descriptors.clear)
-        if utime in os.supports_fd:
+        if utime.func in os.supports_fd:
+            folder = tempfile.tempdir
             with suppress(OSError):  # no folder is writable
-                _descriptors.append(stack.enter_context(TemporaryFile()).fileno())
+                _descriptors.append(stack.enter_context(tempfile.TemporaryFile()).fileno())
+            tempfile.tempdir = folder  # the driver may yet set TMPDIR
         yield
 
 

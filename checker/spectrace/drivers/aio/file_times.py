@@ -7,8 +7,9 @@ the code opens for writing are *watched* until they are closed (file_patches.py)
 their changes get their dates. After `log.write(...)` and `sleep(60)`, the log is thus a minute old.
 
 A change of any other file, as by a library in C, is placed by its real time between two *marks*.
-These are the dated changes, and both ends of each skip. If it has the same real time as a skip, it
-counts as made afterwards, which can be too late.
+These are the dated changes, the start of each subprocess, and both ends of each skip. If it has the
+same real time as a skip, it counts as made afterwards, which can be too late. After the last mark,
+it keeps its real age, as far as that mark allows.
 """
 
 from __future__ import annotations
@@ -19,12 +20,19 @@ from collections import defaultdict
 from collections.abc import Callable
 from contextlib import suppress
 from itertools import islice
-from os import fstat, getpid, stat, stat_result  # so they stay real when a test mocks them
+from os import getpid, stat_result
 from threading import RLock
 from typing import NamedTuple
 
 from spectrace.core.interface.runtime import time_ns
-from spectrace.drivers.aio.file_clock import LAG, REAL, read_file_clock, wait_for_file_clock
+from spectrace.drivers.aio.file_clock import (
+    LAG,
+    REAL,
+    fstat,
+    read_file_clock,
+    stat,
+    wait_for_file_clock,
+)
 
 STEP = 2e-5  # seconds between two dates, which leaves room for others
 INSTANT = 1e-3  # seconds
@@ -83,6 +91,8 @@ class FileDates:
 
     def date_changes(self, most: int | None = RECENT) -> None:
         """Looks at the newest watched files, and stops watching those that are closed."""
+        if not self._watched:
+            return
         with self._locks[getpid()]:
             changes: list[Version] = []
             others: list[Version] = []
@@ -118,6 +128,7 @@ class FileDates:
         self.date_changes()
         self._has_child = self._has_had_child = True
         wait_for_file_clock(self._skip[0])  # else its changes could seem to be before the skip
+        self._mark_present()
 
     def prepare_skip(self) -> None:
         with self._locks[getpid()]:
@@ -125,6 +136,10 @@ class FileDates:
             if self._has_child:  # what it has written lies before the mark
                 self._has_child = False
                 wait_for_file_clock(read_file_clock())
+            self._mark_present()
+
+    def _mark_present(self) -> None:
+        with self._locks[getpid()]:
             date = self._advance(0 if self._marks[-1] is self._skip else STEP)
             self._marks.append((max(self._marks[-1][0], read_file_clock()), date))
 
@@ -143,8 +158,6 @@ class FileDates:
             if self._is_new(version) and copied and version.size and self._has_had_child:
                 self.date_changes(most=None)  # a watched file is no copy
                 self._dates.setdefault(version, copied)  # as by `cp -p`
-            if self._is_new(version) and version.real_time > self._marks[-1][0]:
-                self._earliest = self._advance(INSTANT)  # room for changes that it has yet to see
             self._date_if_new(version)
             return self._dates.get(version)
 
@@ -160,8 +173,8 @@ class FileDates:
             self._date_recent(version)
 
     def _date_recent(self, version: Version) -> None:
+        now = self._advance(2 * STEP)  # so the next change can come before the next reading
         age = (time_ns() - version.real_time) / 1e9
-        now = self._advance(STEP)
         real_time, latest = self._marks[-1]
         date = min(now, max(max(self._earliest, latest) + STEP, now - age))
         if real_time == version.real_time and date - latest < INSTANT:
