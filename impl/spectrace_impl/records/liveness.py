@@ -18,12 +18,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from spectrace.core.interface.reports import (
-    NotChecked,
-    Unchecked,
-    describe_unobserved,
-    find_declared,
-)
+from spectrace.core.interface.reports import NotChecked, Unchecked, find_declared
 from spectrace.core.interface.runtime import Same
 from spectrace.core.interface.spec import (
     FALSE,
@@ -171,8 +166,10 @@ class Obligations:
             ):
                 continue  # these states could only show that Q has become true once
             evaluator = Evaluator(state, log)
-            if missing := goal.opened.reads - state.keys():
-                self._give_up(goal, describe_unobserved(missing))
+            if missing := sorted(goal.opened.reads - state.keys()):
+                is_generated = " " in missing[0]
+                name = "the state of the network" if is_generated else f"`{missing[0]}`"
+                self._give_up(goal, f"it reads {name}, which the driver does not show")
             elif is_costly and not self.is_recovering:
                 self._give_up(goal, "it is too costly to follow in every state")
             else:

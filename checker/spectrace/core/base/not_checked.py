@@ -202,12 +202,6 @@ def describe_saved_search(doubt: str) -> NotChecked:
     )
 
 
-def describe_unobserved(variables: Iterable[str]) -> str:
-    """Why a property was not judged. Variables with a space are generated for the network."""
-    names = {"the state of the network" if " " in name else f"`{name}`" for name in variables}
-    return f"it reads {', '.join(sorted(names))}, which the driver does not show"
-
-
 def split_declarations(text: str) -> list[str]:
     return [part.strip() for part in re.findall(DECLARATION, text) if part.strip()]
 

@@ -17,7 +17,6 @@ if TYPE_CHECKING:
         NotChecked,
         Unchecked,
         demand_check,
-        describe_unobserved,
         find_declared,
         format_groups,
         format_not_checked,

@@ -37,11 +37,8 @@ if TYPE_CHECKING:
     from spectrace.core.checking.auditing.budget import Budget, parse_budget
     from spectrace.core.checking.auditing.disagreement import report_bug
 
-    # Machine code from LLVM IR
-    from spectrace.core.engines.native.jit.machine import create_engine, emit_object_code
-
     # What differs between operating systems
-    from spectrace.core.system.clocks import perf_counter, time_ns
+    from spectrace.core.system.clocks import perf_counter
     from spectrace.core.system.cores import count_cores, name_processor
     from spectrace.core.system.files import (
         is_seekable,

@@ -5,6 +5,4 @@ from collections.abc import Callable
 from importlib.util import module_from_spec
 
 # A second instance of the module has its own functions, which no patch looks for.
-_time = module_from_spec(vars(time)["__spec__"])
-perf_counter: Callable[[], float] = _time.perf_counter
-time_ns: Callable[[], int] = _time.time_ns
+perf_counter: Callable[[], float] = module_from_spec(vars(time)["__spec__"]).perf_counter

@@ -8,14 +8,13 @@ from __future__ import annotations
 
 import os
 import tempfile
+import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
-from time import sleep
 
-from spectrace.core.interface.runtime import time_ns
-
-# In this form, neither a mock nor pyfakefs replaces them.
+# In this form, neither a mock, freezegun nor pyfakefs replaces them.
+time_ns, sleep = partial(time.time_ns), partial(time.sleep)
 stat, fstat, utime = partial(os.stat), partial(os.fstat), partial(os.utime)
 REAL = {kind: vars(os.stat_result)[f"st_{kind}_ns"].__get__ for kind in ("mtime", "ctime", "atime")}
 LAG = 20_000_000  # the nanoseconds by which the real time of a file may lag

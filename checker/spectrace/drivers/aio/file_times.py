@@ -24,13 +24,13 @@ from os import getpid, stat_result
 from threading import RLock
 from typing import NamedTuple
 
-from spectrace.core.interface.runtime import time_ns
 from spectrace.drivers.aio.file_clock import (
     LAG,
     REAL,
     fstat,
     read_file_clock,
     stat,
+    time_ns,
     wait_for_file_clock,
 )
 

@@ -15,8 +15,6 @@ from functools import cache
 from importlib import import_module
 from typing import Any
 
-from spectrace.core.interface import runtime
-
 JULIAN_EPOCH = 210_866_760_000_000  # 1970 in the milliseconds of SQLite
 
 # *result = max(real time + lead, least); is_read = 1
@@ -70,9 +68,16 @@ def find_private_vfs() -> int:
 
 @cache
 def _compile_clock() -> Any:
+    import llvmlite.binding as llvm  # only here, since it is slow
+
+    llvm.initialize_native_target()
+    llvm.initialize_native_asmprinter()
     cells = {"original": _original, "lead": _lead, "least": _least, "is_read": IS_READ}
     ir = CLOCK_IR.format_map({name: ctypes.addressof(cell) for name, cell in cells.items()})
-    return runtime.create_engine(runtime.emit_object_code(ir))
+    target = llvm.Target.from_default_triple().create_target_machine(opt=0)
+    engine = llvm.create_mcjit_compiler(llvm.parse_assembly(ir), target)
+    engine.finalize_object()
+    return engine
 
 
 class _Patch:

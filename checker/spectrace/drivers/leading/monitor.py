@@ -22,13 +22,7 @@ from spectrace.core.interface.machine import (
     State,
     Value,
 )
-from spectrace.core.interface.reports import (
-    NotChecked,
-    Unchecked,
-    describe_unobserved,
-    leave_to_check,
-    truncate,
-)
+from spectrace.core.interface.reports import NotChecked, Unchecked, leave_to_check, truncate
 from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
 from spectrace.drivers.errors import DriverError, Mismatch, PropertyViolation
 from spectrace.drivers.leading.events import Process
@@ -200,7 +194,10 @@ class Monitor:
                 continue
             known = shown - new if prop.kind == "step" else shown
             if missing := frozenset(self.reads[number]) - known:
-                self._gaps.setdefault(prop.name, describe_unobserved(missing))
+                names = ", ".join(f"`{name}`" for name in sorted(missing))
+                self._gaps.setdefault(
+                    prop.name, f"it reads {names}, which the driver does not show"
+                )
             if (missing and prop.kind == "reachable") or prop.name in self._reached:
                 continue
             part = self._find_part(model, number, missing)
