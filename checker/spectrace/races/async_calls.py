@@ -78,8 +78,7 @@ class _DriverLoop(asyncio.SelectorEventLoop):
     def now(self) -> float:
         return local.task.scheduler.now if local.task else 0.0
 
-    @now.setter
-    def now(self, due: float) -> None:
+    def skip_to(self, due: float) -> None:
         if local.task:
             local.task.scheduler.advance(due)
 
