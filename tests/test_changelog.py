@@ -26,6 +26,7 @@ def split_at(marker: str, text: str) -> dict[str, str]:
 
 
 RELEASES = split_at("##", TEXT)
+OLDER = RELEASES.pop("Older releases")
 
 
 def get_section(release: str, heading: str) -> str:
@@ -50,9 +51,10 @@ def test_a_release_has_at_most_1200_words_beside_its_wrong_passes() -> None:
     assert max(words.values()) <= 1200, words
 
 
-def test_the_releases_before_0_13_have_at_most_4000_such_words_together() -> None:
-    versions = [release.split()[0] for release in RELEASES]
-    assert sum(map(count_limited_words, list(RELEASES)[versions.index("0.12.0") :])) <= 4000
+def test_older_releases_share_one_short_section() -> None:
+    assert len(RELEASES) <= 2
+    assert TEXT.endswith(OLDER)
+    assert len(OLDER.split()) <= 1500
 
 
 def test_each_release_has_its_date() -> None:
