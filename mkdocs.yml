@@ -139,11 +139,11 @@ nav:
       - benchmarks/logs.md
       - reference/comparison.md
   - Changelog: CHANGELOG.md
-  - Internals:
+  - For maintainers:
       - Contributing: CONTRIBUTING.md
-      - architecture.md
+      - internals/architecture.md
       - internals/search.md
       - internals/reduction.md
       - internals/symbolic-liveness.md
       - internals/proofs.md
-      - Design decisions: decisions/README.md
+      - Design decisions: internals/decisions.md

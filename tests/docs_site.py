@@ -30,6 +30,7 @@ SOURCES = [
     "experiments/README.md",
     "experiments/*.svg",
     "impl/README.md",
+    "internals/*.md",
     "specs/*/README.md",
     "tests/README.md",
     "tests/*/README.md",

@@ -25,6 +25,7 @@ from spectrace.tlc_cli.flags import find_flag
 
 ROOT = Path(__file__).parent.parent
 DOCS = ROOT / "docs"
+INTERNALS = sorted((ROOT / "internals").glob("*.md"))
 PAGES = [
     ROOT / "README.md",
     ROOT / "CONTRIBUTING.md",
@@ -33,6 +34,7 @@ PAGES = [
     *sorted((ROOT / "benchmarks").rglob("*.md")),
     ROOT / "experiments" / "README.md",
     *sorted(DOCS.rglob("*.md")),
+    *INTERNALS,
 ]
 
 
@@ -86,6 +88,7 @@ def test_the_site_colours_specs_without_changing_them() -> None:
 def test_every_page_is_in_the_navigation() -> None:
     listed = re.findall(r"\S+\.md", (ROOT / "mkdocs.yml").read_text(encoding="utf-8"))
     assert set(DOCS.rglob("*.md")) <= {DOCS / name for name in listed}
+    assert set(INTERNALS) <= {ROOT / name for name in listed}
 
 
 def test_the_tutorial_shows_the_starter_spec() -> None:
@@ -206,7 +209,7 @@ def test_the_diagram_in_the_readme_is_up_to_date() -> None:
 
 
 def test_the_route_of_a_search_names_functions_that_exist(pytestconfig) -> None:
-    text = (pytestconfig.rootpath / "docs/internals/search.md").read_text(encoding="utf-8")
+    text = (pytestconfig.rootpath / "internals/search.md").read_text(encoding="utf-8")
     stops = re.findall(r"`([\w.]+)`\s+in\s+`([\w/]+\.py)`", text)
     assert len(stops) == text.count(".py`")
     for name, file in stops:

@@ -13,7 +13,7 @@ PROVE = (REPO / "docs" / "how-to" / "prove.md").read_text(encoding="utf-8")
 @pytest.mark.slow
 def test_all_pages_are_listed(cli: Command) -> None:
     found = cli("docs")
-    assert found.code == 0 and "prove " in found.out and "decisions " in found.out
+    assert found.code == 0 and "prove " in found.out and "tutorial " in found.out
     pages = [page["page"] for page in cli("docs", "--json").json["pages"]]
     assert [line.split()[0] for line in found.out.splitlines()] == pages
     assert all(cli("docs", page).code == 0 for page in pages)

@@ -1,4 +1,4 @@
-"""Each condition in docs/internals/reduction.md is needed: without it, a verdict is wrong."""
+"""Each condition in internals/reduction.md is needed: without it, a verdict is wrong."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Each condition of docs/internals/symbolic-liveness.md is needed, and the audit guards a pass."""
+"""Each condition of internals/symbolic-liveness.md is needed, and the audit guards a pass."""
 
 import inspect
 import sys

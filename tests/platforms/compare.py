@@ -127,7 +127,7 @@ def commands():
     expect(0, "test die_hard", verdict="as_expected")
     output = run(0, "tlc -workers 2 -config Live.cfg", Path("Grid.tla").absolute())
     assert "2701 states generated, 1000 distinct states found" in output, output
-    for line in "new lock", "fmt lock.spec", "show lock.spec", "docs architecture":
+    for line in "new lock", "fmt lock.spec", "show lock.spec", "docs tutorial":
         run(0, line)
 
 

@@ -2,5 +2,5 @@
 
 The packages beside it, such as `proofs`, `logs` and `drivers`, are the *parts*. Each adds one use
 of a spec. The core imports no part. The parts use it through `interface`, and it calls them through
-`base/hooks.py`. docs/architecture.md describes its packages.
+`base/hooks.py`. internals/architecture.md describes its packages.
 """

@@ -1,4 +1,4 @@
-"""One test or more for each rule in docs/internals/proofs.md that prevents a false proof of TLA+."""
+"""One test or more for each rule in internals/proofs.md that prevents a false proof of TLA+."""
 
 from __future__ import annotations
 

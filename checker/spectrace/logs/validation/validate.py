@@ -18,7 +18,7 @@ and with the solver if the language has one (turns.py). Silent steps are first t
 event can notice them (postponing.py). If one links all ids, the deferring search first runs with
 the conflicts of the lines alone, and takes it only before a line that fails. That can only accept.
 
-A server with clients gets ../spec/clients.py first. docs/architecture.md lists all searches.
+A server with clients gets ../spec/clients.py first. internals/architecture.md lists all searches.
 
 The binding's `at_end` is one more event, without fields, which follows all others.
 

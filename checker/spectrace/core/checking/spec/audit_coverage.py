@@ -1,7 +1,7 @@
 """Audits a search by macro steps: each state of the plain model must be covered by a stored one.
 
 A stored state *covers* a state s if invisible steps lead from it to s, or on a set network to s
-with more messages (docs/internals/reduction.md). For example, a candidate that has counted no vote
+with more messages (internals/reduction.md). For example, a candidate that has counted no vote
 covers the same candidate with one vote.
 
 The reference interpreter explores the plain model as in any audit. After each step it looks for a

@@ -10,7 +10,7 @@ Both are computed before the search, from each process's graph of local states. 
 bisimilar, so verdicts and the lengths of shortest paths are preserved; only the number of states
 shrinks. Liveness needs two more conditions (fairness.py), and its lassos may get longer.
 
-Larger searches also postpone invisible steps and take sends at once. docs/internals/reduction.md
+Larger searches also postpone invisible steps and take sends at once. internals/reduction.md
 explains these two reductions, and explore.py combines all three.
 
 A process reads only its own variables, its parameters and the received message, so its local states

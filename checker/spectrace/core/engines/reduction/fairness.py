@@ -9,7 +9,7 @@ wrong here, if nothing reads `bit`:
 
 A behaviour can be fair to `Work` by flipping the bit for ever. With both values of the bit merged,
 only the step that finishes is left, and `eventually done` would hold. So the inert steps of such an
-action must be able to change the state only finitely often. docs/internals/reduction.md has the
+action must be able to change the state only finitely often. internals/reduction.md has the
 argument.
 """
 

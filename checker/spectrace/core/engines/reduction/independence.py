@@ -1,6 +1,6 @@
 """Finds from the text of a spec which steps `--reduce` may postpone or take at once.
 
-docs/internals/reduction.md has the conditions, the terms and the argument. This module decides the
+internals/reduction.md has the conditions, the terms and the argument. This module decides the
 static part: which actions are local, which variables and messages are observed, and which
 statements make a step visible. Whether a step runs such a statement or changes such a variable is
 tested during the search. So in

@@ -4,7 +4,7 @@ The merged graph lacks the *inert* steps, which stay among merged states. Fairne
 a late vote must still be received, although nobody will count it. Also, a cycle may return to
 another real state than it has left, as when it flips a bit that nothing reads. So the cycle is
 followed, with the inert steps that are due, until a lap begins where an earlier one did.
-docs/internals/reduction.md says why the result is fair.
+internals/reduction.md says why the result is fair.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 It is the ordinary breadth-first search with another successor function, the kernel in
 native/kernels/search/macro.py. So symmetry, threads and the search from disk work unchanged, but a
-level is one macro step deep. docs/internals/reduction.md has the idea.
+level is one macro step deep. internals/reduction.md has the idea.
 """
 
 from __future__ import annotations

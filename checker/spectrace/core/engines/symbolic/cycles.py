@@ -5,7 +5,7 @@ message to a set. Without them further ones lose their way back, such as the han
 that nobody sends any more. Often none is left, and then a fair behaviour ends *at rest*, where no
 fair step is enabled. The steps that remain get the fixed point of Emerson and Lei.
 
-docs/internals/symbolic-liveness.md has the argument, and numbers the rules.
+internals/symbolic-liveness.md has the argument, and numbers the rules.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The successor function of `--reduce`, which takes macro steps (docs/internals/reduction.md).
+"""The successor function of `--reduce`, which takes macro steps (internals/reduction.md).
 
 For each process, it cuts the *view* out of the state: the variables that the process uses, and the
 messages that it can receive. local_search.py gives the results for that view, each a new view and
