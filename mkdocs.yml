@@ -132,7 +132,6 @@ nav:
   - Benchmarks:
       - Overview: benchmarks/README.md
       - benchmarks/scaling.md
-      - benchmarks/reduce.md
       - benchmarks/verdicts.md
       - benchmarks/proofs.md
       - benchmarks/code.md

@@ -11,10 +11,6 @@ a new process, on a copy of the folder. The exit code is 1 if an answer differs 
 prints a Markdown table of the Examples whose manifests give 10 to 300 seconds. The file keeps each
 answer as soon as it is known, so a later call measures only what is missing. With `--reduce`,
 each model is also checked with that flag, which must not change the answer.
-
-    python benchmarks/tla.py benchmarks/tla/reduce --library benchmarks/tla --reduce
-
-measures the worst cases of that flag: variants of Paxos in which it saves little or nothing.
 """
 
 from __future__ import annotations

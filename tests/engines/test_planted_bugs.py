@@ -1,6 +1,6 @@
 """The default audit stops most wrong results of bugs in the engines (planted/bugs.py).
 
-benchmarks/verdicts.md has the figures. `python tests/engines/planted/campaign.py` shows each case.
+`python tests/engines/planted/campaign.py` shows each case.
 """
 
 import json
