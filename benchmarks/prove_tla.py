@@ -110,7 +110,7 @@ class Model:
         options = ProveArguments(self.module, unbounded=True)
         return translate(open_request(TlaOptions(self.module, self.config), (), options))
 
-    def prove(self, **options: float) -> spectrace.Answer:
+    def prove(self, **options: float) -> spectrace.CommandResult:
         options.setdefault("time_limit", NO_LIMIT)
         return spectrace.prove(self.module, config=self.config, unbounded=True, jobs=1, **options)
 

@@ -259,7 +259,7 @@ def functions() -> str:
         classes = [
             (f"`{name}`", member.__doc__.partition("\n\n")[0])
             for name, member in members.items()
-            if inspect.isclass(member) and member.__name__ == name  # not an earlier name
+            if inspect.isclass(member)
         ]
         parts += [f"## {module.__name__}", format_table(("class", "meaning"), classes)]
         for name, member in members.items():

@@ -21,7 +21,7 @@ from guards.rule import Mutant, find_mutants
 ROOT = Path(__file__).resolve().parent.parent
 PACKAGES = [ROOT / "checker" / "spectrace", ROOT / "impl" / "spectrace_impl"]
 # Modules that need an optional package or another system, or that run when they are imported.
-NOT_PRELOADED = re.compile(r"/(kernels|distributed|editors|clients|old_name)/|__main__|windows")
+NOT_PRELOADED = re.compile(r"/(kernels|distributed|editors|clients)/|__main__|windows")
 
 
 def parse_arguments() -> tuple[argparse.Namespace, list[str]]:

@@ -19,15 +19,12 @@ PYTEST_DONT_REWRITE: else pytest warns if a program has imported this package be
 import os
 import sys
 
-from spectrace import compat
 from spectrace.core.base.version import __version__ as __version__
 
 if "types" not in sys.modules:  # a `types.py` beside the user's program would hide it
     sys.path.insert(0, os.path.dirname(os.__file__))
     __import__("types")
     del sys.path[0]
-
-compat.install()
 
 TYPE_CHECKING = False  # start.py reorders sys.path before any other module is imported
 if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _EXPORTS
@@ -91,11 +88,6 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace_impl.runtime.store.api import client as client
     from spectrace_impl.runtime.store.caller import Client as Client
 
-    Answer = CommandResult
-    Mistake = UsageError
-    Unable = UnsupportedError
-    Unanswered = NoReplyError
-
 # The public names of each module, which is imported when one of them is first used. They are not
 # read from the imports above, since that needs `re`, and sys.path may not be in order yet.
 _EXPORTS = {
@@ -153,15 +145,7 @@ _EXPORTS = {
     "spectrace_impl.runtime.store.api": ["client"],
 }
 
-_RENAMED = {  # names of earlier releases
-    "Answer": "CommandResult",
-    "Mistake": "UsageError",
-    "Unable": "UnsupportedError",
-    "Unanswered": "NoReplyError",
-}
-
 _HOME = {name: module for module, names in _EXPORTS.items() for name in names}
-_HOME |= {old: _HOME[new] for old, new in _RENAMED.items()}
 
 if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every name
     __all__ = sorted(_HOME)
@@ -177,7 +161,7 @@ if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every na
             from spectrace.core.base.exits import require_posix
 
             return lambda *_, **__: require_posix(f"spectrace.{name}")
-        value = import_name(_HOME[name], _RENAMED.get(name, name))
+        value = import_name(_HOME[name], name)
         globals()[name] = value
         return value
 

@@ -26,7 +26,6 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from spectrace import compat
 from spectrace.core.base import RESULT_OBSERVERS, STRICT_TESTS
 
 if TYPE_CHECKING:
@@ -46,8 +45,7 @@ class _PlainFinder:
 
     @staticmethod
     def find_spec(name: str, path: Sequence[str] | None, target: Any = None) -> ModuleSpec | None:
-        # An old module name, for which `translate` gives the present one, is left to compat.py.
-        is_ours = name.startswith(("spectrace.", "spectrace_impl.")) and not compat.translate(name)
+        is_ours = name.startswith(("spectrace.", "spectrace_impl."))
         return PathFinder.find_spec(name, path) if is_ours else None
 
 

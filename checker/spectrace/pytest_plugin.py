@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from spectrace.core.checking.testing import Case
     from spectrace.core.engines.results import Limits
 
-pytest_plugins = ["spectrace.tools.pytest_fixture"]  # the name of its entry point
+pytest_plugins = ["spectrace.pytest_fixture"]  # the name of its entry point
 
 WHOLE = "(the spec)"  # name of the single test for a spec with errors
 

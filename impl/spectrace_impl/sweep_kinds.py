@@ -201,7 +201,6 @@ RUN = RunKind(
     ),
     _measure_run,
     has_limits=False,
-    reserved="nodes seed faults timers duration clients workload bug check",
     is_seeded=True,
     list_conditions=_list_conditions,
 )
@@ -258,6 +257,5 @@ COMPARE = RunKind(
     FIGURES,
     _measure_comparison,
     has_limits=False,
-    reserved="nodes seed condition",
     is_seeded=True,
 )

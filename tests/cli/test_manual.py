@@ -5,8 +5,6 @@ from __future__ import annotations
 import pytest
 from called import REPO, Command
 
-from spectrace.core.manual.pages import read
-
 PROVE = (REPO / "docs" / "how-to" / "prove.md").read_text(encoding="utf-8")
 
 
@@ -23,36 +21,13 @@ def test_all_pages_are_listed(cli: Command) -> None:
     "name",
     [
         "prove",
-        "guides/prove.md",
         "../how-to/prove.md",
-        "../guides/prove.md",
-        "docs/guides/prove.md",
+        "docs/how-to/prove.md",
     ],
 )
 def test_a_page_by_name_or_link(cli: Command, name: str) -> None:
     assert cli("docs", name).out == PROVE
     assert cli("docs", name, "--json").json["text"] == PROVE
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("release", ["0.2.0", "0.3.0"])
-def test_released_names_still_work(release: str) -> None:
-    names = (REPO / "tests" / "docs" / f"pages_of_{release}.txt").read_text("utf-8").split()
-    assert len(names) > 100
-    for name in names:
-        assert read(name)[1].startswith("#"), name
-
-
-@pytest.mark.parametrize(
-    ("name", "heading"),
-    [
-        ("choosing", "## Choose a protocol"),
-        ("choosing#locks", "### Locks"),
-        ("reference/distributions.md", "### What a simulation draws"),
-    ],
-)
-def test_a_page_that_became_a_section_keeps_its_name(name: str, heading: str) -> None:
-    assert read(name)[1].startswith(f"{heading}\n")
 
 
 def test_a_recipe_needs_no_folder(cli: Command) -> None:

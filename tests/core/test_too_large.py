@@ -55,11 +55,13 @@ def test_quantifiers_over_a_huge_domain(domain: str) -> None:
         f"protocol p\ntype T = 0..{n}\nvar x: T = 0\naction A\n    require {condition}\n"
         "    x := 1\nterminal: true\n"
     )
-    with pytest.raises(spectrace.Unable, match="1,000,000,000,000,000,000,000,000,000,00"):
+    with pytest.raises(
+        spectrace.UnsupportedError, match="1,000,000,000,000,000,000,000,000,000,00"
+    ):
         spectrace.explore(bind(load_model(Source("values.spec", text))))
 
 
 def test_a_computed_map_that_exceeds_the_stack() -> None:
     text = "protocol p\nvar x: 0..3 = 1\ninvariant I: {k: x for k in 0..100000000}[0] > 0\n"
-    with pytest.raises(spectrace.Unable, match="too large to be computed"):
+    with pytest.raises(spectrace.UnsupportedError, match="too large to be computed"):
         spectrace.explore(bind(load_model(Source("values.spec", text))))

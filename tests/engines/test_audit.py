@@ -111,7 +111,7 @@ def test_a_divided_audit_covers_as_much_with_any_number_of_processes():
     def audit(threads):
         return spectrace.check("paxos", symmetry=False, audit=0.1, threads=threads).audit
 
-    with thresholds.lowered({"checking.auditing.division.MIN_UNITS": 1 << 60}):
+    with thresholds.lowered({"core.checking.auditing.division.MIN_UNITS": 1 << 60}):
         whole = audit(1)
     with thresholds.lowered(thresholds.DIVIDED_AUDIT):
         divided = audit(1)
@@ -154,7 +154,7 @@ def test_values_of_the_option(given, budget):
 
 @pytest.mark.parametrize("given", ["lots", "", "-1", -1, float("nan")])
 def test_wrong_values_of_the_option(given):
-    with pytest.raises(spectrace.Mistake, match="--audit"):
+    with pytest.raises(spectrace.UsageError, match="--audit"):
         spectrace.check("die_hard", audit=given)
 
 

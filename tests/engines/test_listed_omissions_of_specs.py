@@ -23,11 +23,6 @@ def test_a_formula_with_a_surprising_precedence(tmp_path: Path) -> None:
     assert "configuration W606" in [entry.title for entry in result.not_checked]
 
 
-def test_a_size_that_a_shipped_spec_no_longer_has(tmp_path: Path) -> None:
-    result = spectrace.check(write(tmp_path, SWITCH, "zab"), sizes={"channel": 2}, engine="python")
-    assert "configuration channel" in [entry.title for entry in result.not_checked]
-
-
 def test_a_slow_instance_that_the_tests_skip(tmp_path: Path) -> None:
     spec = write(tmp_path, f"{SWITCH}instance large:\n    slow\n    expect holds\n")
     assert "it is marked slow" in [entry.reason for entry in spectrace.test(spec).not_checked]

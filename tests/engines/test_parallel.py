@@ -189,7 +189,7 @@ def test_the_measured_sizes_do_not_depend_on_threads(tmp_path):
         "action Down\n    require low > -9\n    low := low - 1\n"
         "action Up\n    require high < 7\n    high := high + 1\n"
     )
-    with thresholds.lowered({"sizing.usage.CHUNK": 4, "sizing.usage.MIN_CHUNKS": 1}):
+    with thresholds.lowered({"core.sizing.usage.CHUNK": 4, "core.sizing.usage.MIN_CHUNKS": 1}):
         for threads in (1, 9):
             result = spectrace.check(path, deadlock=False, threads=threads)
             assert sorted(result.needed.values()) == [-9, 0, 0, 7]

@@ -263,7 +263,7 @@ def test_usage_errors() -> None:
         spectrace.scenario(lock, ["Take(ann)", "eve: Take"])
     with pytest.raises(spectrace.BindError, match="there is no Client3 in two, where Client = 2"):
         spectrace.scenario(lock, ["Take(Client3)"])
-    with pytest.raises(spectrace.Mistake, match="has no scenario"):
+    with pytest.raises(spectrace.UsageError, match="has no scenario"):
         spectrace.scenario("paxos")
     no_fault = spectrace.scenario("two_phase_commit", ["RM1 crashes"])
     assert (

@@ -111,7 +111,7 @@ def test_messages_of_mutual_exclusion(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_messages_of_an_election_on_a_ring(tmp_path: Path) -> None:
     for row in rows("ring", tmp_path, {"nodes": [3, 5]}, first=1):
-        n = row["sizes.nodes"]
+        n = row["nodes"]
         assert row["messages.Election"] == (2 * n - 1 if row["clockwise"] else n * (n + 1) // 2)
 
 

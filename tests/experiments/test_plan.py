@@ -137,12 +137,12 @@ def test_a_size_with_the_name_of_a_column(tmp_path: Path) -> None:
     """It is called `sizes.NAME` in tables and plots."""
     spec = tmp_path / "mine.spec"
     spec.write_text(
-        "protocol mine\nparam depth: int\nvar x: 0..depth = 0\nterminal: true\n"
-        "instance one: depth = 1\n"
+        "protocol mine\nparam states: int\nvar x: 0..states = 0\nterminal: true\n"
+        "instance one: states = 1\n"
     )
-    run = {"spec": str(spec), "sizes": {"depth": [1, 2]}}
-    (plot,) = read_plan({"run": run, "plot": {"x": "sizes.depth", "y": "states"}}).plots
-    assert plot.x == "sizes.depth"
+    run = {"spec": str(spec), "sizes": {"states": [1, 2]}}
+    (plot,) = read_plan({"run": run, "plot": {"x": "sizes.states", "y": "states"}}).plots
+    assert plot.x == "sizes.states"
 
 
 @pytest.mark.parametrize("command", MEASURED)

@@ -16,15 +16,15 @@ from spectrace.core.sizing.widening import with_unlimited_capacities
 
 MAX_STATES = 1500
 # A small spec would use neither the search for an order, nor the partitions of properties.
-APART = {"engines.symbolic.conditions.MAX_LISTED": 0}
+APART = {"core.engines.symbolic.conditions.MAX_LISTED": 0}
 ORDERED = {
-    "engines.symbolic.planning.DECLARED_WORK": -1,
-    "engines.symbolic.planning.FIRST_WORK": -1,
-    "engines.symbolic.order.MOVES_PER_KIND": 2,
-    "engines.symbolic.order.WALKS": 2,
-    "engines.symbolic.lassos.BREADTH_FIRST_WORK": -1,
+    "core.engines.symbolic.planning.DECLARED_WORK": -1,
+    "core.engines.symbolic.planning.FIRST_WORK": -1,
+    "core.engines.symbolic.order.MOVES_PER_KIND": 2,
+    "core.engines.symbolic.order.WALKS": 2,
+    "core.engines.symbolic.lassos.BREADTH_FIRST_WORK": -1,
 }
-THRESHOLDS = [{}, APART, APART | ORDERED, {"engines.symbolic.cells.MAX_CELLS": 2}]
+THRESHOLDS = [{}, APART, APART | ORDERED, {"core.engines.symbolic.cells.MAX_CELLS": 2}]
 
 
 def summarise(result) -> dict:

@@ -115,7 +115,7 @@ class Workspace:
             result.data()
         except (spectrace.SpecErrors, spectrace.BindError) as error:
             return Outcome("refused", _describe(error))
-        except spectrace.Unable as error:
+        except spectrace.UnsupportedError as error:
             return Outcome("unable", str(error))
         except spectrace.Error as error:
             if error.exit == DISAGREEMENT:

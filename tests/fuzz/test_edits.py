@@ -96,7 +96,7 @@ def report(path):
     """The text of a check without its time, and the counts. No audit may catch a wrong result."""
     try:
         result = spectrace.check(path, max_states=3000, audit=False, early_liveness=False)
-    except (spectrace.SpecErrors, spectrace.BindError, spectrace.Unable) as error:
+    except (spectrace.SpecErrors, spectrace.BindError, spectrace.UnsupportedError) as error:
         return str(error), None
     if result.stopped_by not in (None, "event"):
         return "too large", None

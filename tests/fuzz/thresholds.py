@@ -17,17 +17,17 @@ from spectrace.core.engines.native.searching.search import MemorySearch
 
 Values = dict[str, object]  # by module and name, below spectrace
 
-SEARCH = "engines.native.searching"
-CODE = "engines.native.codegen"
+SEARCH = "core.engines.native.searching"
+CODE = "core.engines.native.codegen"
 
 THREADS: Values = {
     f"{SEARCH}.search.PARALLEL_LEVEL": 2,
     f"{SEARCH}.search.SCANNED_ROWS": 4,
     f"{SEARCH}.partition.SHARED_GROUPS": 1,
     f"{SEARCH}.external.PARALLEL_LEVEL": 2,
-    "engines.native.refinement.SHARED_STATES": 2,
-    "engines.native.liveness.chunks.MIN_CHUNK": 3,
-    "engines.native.liveness.chunks.ROUND_BYTES": 1000,
+    "core.engines.native.refinement.SHARED_STATES": 2,
+    "core.engines.native.liveness.chunks.MIN_CHUNK": 3,
+    "core.engines.native.liveness.chunks.ROUND_BYTES": 1000,
 }
 COMPRESSED: Values = {
     f"{SEARCH}.arena.MIN_WORDS": 1,
@@ -51,25 +51,25 @@ PAGED: Values = {
     f"{SEARCH}.paging.MIN_BYTES": 256,
 }
 GROWING: Values = {
-    "spec.typed.capacities.FIRST_ELEMENTS": 1,
-    "spec.typed.capacities.FIRST_MAGNITUDE": 1,
-    "spec.typed.capacities.FIRST_DEPTH": 1,
+    "core.spec.typed.capacities.FIRST_ELEMENTS": 1,
+    "core.spec.typed.capacities.FIRST_MAGNITUDE": 1,
+    "core.spec.typed.capacities.FIRST_DEPTH": 1,
 }
 OPTIMISED: Values = {
-    "engines.native.jit.compiled.SECONDS_PER_LINE": 0.0,
+    "core.engines.native.jit.compiled.SECONDS_PER_LINE": 0.0,
     f"{CODE}.lanes.UNOPTIMISED_SPLITS": 1000,
-    "engines.native.viewed.IMPROVED_AFTER": 0.0,
+    "core.engines.native.viewed.IMPROVED_AFTER": 0.0,
 }
 REUSED_STATES: Values = {
-    "engines.native.carry.MIN_TRANSITIONS": 0,
-    "engines.reduction.sharing.MIN_STATES": 0,
-    "engines.reduction.sharing.MIN_KEPT_SHARE": 0,
+    "core.engines.native.carry.MIN_TRANSITIONS": 0,
+    "core.engines.reduction.sharing.MIN_STATES": 0,
+    "core.engines.reduction.sharing.MIN_KEPT_SHARE": 0,
 }
 DIVIDED_AUDIT: Values = {
-    "checking.auditing.division.MIN_UNITS": 0,
-    "checking.auditing.division.UNITS_PER_STATE": 1 << 60,
-    "checking.auditing.division.PROCESS_BYTES": 1,
-    "checking.auditing.division.count_cores": lambda: 64,
+    "core.checking.auditing.division.MIN_UNITS": 0,
+    "core.checking.auditing.division.UNITS_PER_STATE": 1 << 60,
+    "core.checking.auditing.division.PROCESS_BYTES": 1,
+    "core.checking.auditing.division.count_cores": lambda: 64,
 }
 # The values of a group belong together.  A trial takes a random half of the groups.
 GROUPS: list[Values] = [
@@ -83,19 +83,25 @@ GROUPS: list[Values] = [
     {f"{SEARCH}.memory_levels.RESTORE_CHUNK": 3, f"{SEARCH}.finished.PIECE_BYTES": 400},
     REUSED_STATES,
     {
-        "engines.native.liveness.edge_collector.FIRST_CAP": 1,
-        "engines.native.liveness.edge_collector.FIRST_TABLE_ROWS": 1,
+        "core.engines.native.liveness.edge_collector.FIRST_CAP": 1,
+        "core.engines.native.liveness.edge_collector.FIRST_TABLE_ROWS": 1,
     },
-    {"sizing.widening.TRIAL": Limits(max_states=5, max_memory=1 << 28)},
-    {"sizing.trial.SIZING_LIMITS": Limits(max_states=3)},
-    {"sizing.usage.CHUNK": 4},
-    {"models.spec.scenarios.COMPILED_FROM": 0},
-    {"spec.typed.capacities.MAX_UNSIZED_SET": 2, "spec.instantiate.network.MAX_UNSIZED_SET": 2},
-    {"spec.instantiate.folding.FOLD_LIMIT": 0},
-    {"spec.instantiate.bind.MAX_BUILD_COST": 0},
-    {"spec.lower.footprints.MAX_ELEMENTS": 1},
-    {"spec.lower.layout.TABLE_LIMIT": 1, f"{CODE}.values.ranks.LISTED_RANKS": 1},
-    {"spec.typed.values.MIN_TRACKED_KEYS": 1, "spec.typed.sequences.MIN_TRACKED_LENGTH": 1},
+    {"core.sizing.widening.TRIAL": Limits(max_states=5, max_memory=1 << 28)},
+    {"proofs.trial_sizes.SIZING_LIMITS": Limits(max_states=3)},
+    {"core.sizing.usage.CHUNK": 4},
+    {"core.models.spec.scenarios.COMPILED_FROM": 0},
+    {
+        "core.spec.typed.capacities.MAX_UNSIZED_SET": 2,
+        "core.spec.instantiate.network.MAX_UNSIZED_SET": 2,
+    },
+    {"core.spec.instantiate.folding.FOLD_LIMIT": 0},
+    {"core.spec.instantiate.bind.MAX_BUILD_COST": 0},
+    {"core.spec.lower.footprints.MAX_ELEMENTS": 1},
+    {"core.spec.lower.layout.TABLE_LIMIT": 1, f"{CODE}.values.ranks.LISTED_RANKS": 1},
+    {
+        "core.spec.typed.values.MIN_TRACKED_KEYS": 1,
+        "core.spec.typed.sequences.MIN_TRACKED_LENGTH": 1,
+    },
     {f"{CODE}.costs.{name}_BUDGET": 0 for name in ("EXPR", "QUORUM", "PREDICATE", "ACTION")},
     {f"{CODE}.canonical.signatures.MAX_UNROLLED": 1, f"{CODE}.canonical.signatures.MAX_PAIRS": 0},
     {f"{CODE}.canonical.signatures.MAX_TABLED_BITS": 1},
@@ -103,7 +109,7 @@ GROUPS: list[Values] = [
     {f"{CODE}.canonical.moves.MAX_MOVED": 1, f"{CODE}.canonical.slots.MAX_VECTOR_BITS": 0},
     {f"{CODE}.repeats.{name}": 0 for name in ("MIN_ITERATIONS", "MIN_WORK")}
     | {f"{CODE}.repeats.MIN_REUSE": 1, f"{CODE}.expressions.LOOK_UP_LINES": -1},
-    {"engines.native.jit.background.MAX_STALL_SECONDS": -1},  # quick effort comes first
+    {"core.engines.native.jit.background.MAX_STALL_SECONDS": -1},  # quick effort comes first
     {f"{CODE}.llvm.emit.UNROLLED_WORDS": 0},
     {f"{CODE}.domains.MAX_BUILT_SET": 1},
     {f"{CODE}.filters.STRAIGHT_LINES": 0, f"{CODE}.filters.MAX_SCALAR_SLOTS": 0},
@@ -113,11 +119,11 @@ GROUPS: list[Values] = [
     },
     {f"{CODE}.predicates.{name}": 0 for name in ("ALWAYS_LINES", "STRAIGHT_LINES", "SPLIT_COST")},
     {f"{CODE}.llvm.iteration_bounds.INTERRUPTIBLE": 1},
-    {"engines.smt.terms.MASK_DOMAIN": 1},
-    {"engines.smt.cells.MAX_CASES": 2},
-    {"proving.lemmas.samples.MAX_STATES": 1, "proving.lemmas.instances.FIRST_ROWS": 64},
+    {"proofs.smt.terms.MASK_DOMAIN": 1},
+    {"proofs.smt.cells.MAX_CASES": 2},
+    {"proofs.lemmas.samples.MAX_STATES": 1, "proofs.lemmas.instances.FIRST_ROWS": 64},
     DIVIDED_AUDIT,
-    {"engines.reduction.explore.FEW_STATES": 1},
+    {"core.engines.reduction.explore.FEW_STATES": 1},
 ]
 
 

@@ -24,7 +24,6 @@ from spectrace_impl.records.record import validate_record
 from spectrace_impl.records.result import RecordAnswer
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
-from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.simulator import Simulator
@@ -46,7 +45,7 @@ def recorded(
     simulate: Any, file: Path, name: str, seed: int, seconds: float = 2
 ) -> list[dict[str, Any]]:
     faults = TOLERATED_FAULTS.get(name, ALL_FAULTS)
-    clients = 2 if protocol_of(name).service else 0
+    clients = 2 if make_plan(load(name), None, None).protocol.service else 0
     outcome, raw, _ = simulate(name, faults=faults, seed=seed, seconds=seconds, clients=clients)
     assert outcome.finding is None and outcome.fault is None
     file.write_bytes(raw)

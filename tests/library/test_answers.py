@@ -53,7 +53,7 @@ scenario Once
 instance one: n = 1
 """
 
-REQUESTS: dict[str, tuple[Callable[[], spectrace.Answer], str]] = {
+REQUESTS: dict[str, tuple[Callable[[], spectrace.CommandResult], str]] = {
     "check": (lambda: spectrace.check(LOCK, "careless"), f"check {LOCK} -i careless"),
     "prove": (
         lambda: spectrace.prove("two_phase_commit", sizes={"RM": 2}),
@@ -102,7 +102,7 @@ def test_a_result_matches_the_output_of_the_command(
 ) -> None:
     ask, line = REQUESTS[name]
     answer = ask()
-    assert isinstance(answer, spectrace.Answer) and isinstance(answer.verdict, str)
+    assert isinstance(answer, spectrace.CommandResult) and isinstance(answer.verdict, str)
     assert answer.exit == command_line(line.split())
     assert str(answer) == "\n".join(answer.lines())
     assert without_times(str(answer)) == without_times(capsys.readouterr().out) != []
@@ -151,7 +151,11 @@ def test_proofs_have_diagrams(copy_spec: Path) -> None:
 
 @pytest.mark.parametrize("limit", [TimeLimitExceeded, MemoryLimitExceeded])
 @pytest.mark.parametrize(
-    "where", ["engines.reduction.explore.build_reduction", "models.spec.scenarios.check_scenarios"]
+    "where",
+    [
+        "core.engines.reduction.explore.build_reduction",
+        "core.models.spec.scenarios.check_scenarios",
+    ],
 )
 def test_a_limit_outside_the_search_does_not_raise(
     where: str, limit: Any, copy_spec: Path, monkeypatch: pytest.MonkeyPatch

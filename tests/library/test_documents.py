@@ -44,7 +44,7 @@ def restore() -> None:
         Path(name).write_text(text, encoding="utf-8")
 
 
-CALLS_BY_COMMAND: dict[str, Callable[[], s.Answer]] = {
+CALLS_BY_COMMAND: dict[str, Callable[[], s.CommandResult]] = {
     "export lock.spec --to tla": lambda: s.export("lock.spec", "tla"),
     "export lock.spec --to tla -D Client=3 -o tlc": lambda: s.export(
         s.load("lock.spec"), "tla", sizes={"Client": 3}, output="tlc"

@@ -107,6 +107,6 @@ def test_numbers_in_other_forms() -> None:
 
 
 def test_errors_keep_their_released_base_classes() -> None:
-    assert issubclass(s.AssumptionFails, s.BindError) and not issubclass(s.BindError, s.Mistake)
+    assert issubclass(s.AssumptionFails, s.BindError) and not issubclass(s.BindError, s.UsageError)
     with pytest.raises(ValueError):
         s.check(LOCK, engine="fast")

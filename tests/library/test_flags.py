@@ -38,10 +38,10 @@ KEYWORDS = {
     "simulate --weight": "weights",
 }
 METHODS = {  # flags that correspond to a method of the result, or to another function
-    "--brief": spectrace.Answer.brief,
-    "--html": spectrace.Answer.html,
-    "--json": spectrace.Answer.data,
-    "--verbose": spectrace.Answer.verbose,
+    "--brief": spectrace.CommandResult.brief,
+    "--html": spectrace.CommandResult.html,
+    "--json": spectrace.CommandResult.data,
+    "--verbose": spectrace.CommandResult.verbose,
     "compare --output": Sweep.save,
     "explore --at": Explorer.go,
     "simulate --output": spectrace.Simulation.save,
@@ -121,5 +121,5 @@ def test_a_type_checker_sees_the_public_names_and_no_others() -> None:
     exec(source.replace("TYPE_CHECKING = False", "TYPE_CHECKING = True"), seen)
     assert "__getattr__" not in seen  # with it, `from spectrace import Nonsense` passes mypy
     assert {name: seen.get(name) for name in spectrace.__all__} == {
-        name: getattr(spectrace, name) for name in (*spectrace._HOME, *spectrace._RENAMED)
+        name: getattr(spectrace, name) for name in spectrace._HOME
     }

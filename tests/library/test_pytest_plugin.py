@@ -118,7 +118,7 @@ def test_projects_that_do_not_enable_it(project: pytest.Pytester) -> None:
 
 @pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize(
-    "flags", [[], ["-p", "spectrace.tools.pytest_fixture"]], ids=["unnamed", "named"]
+    "flags", [[], ["-p", "spectrace.pytest_fixture"]], ids=["unnamed", "named"]
 )
 def test_the_fixture_needs_no_setting_and_costs_little(project: pytest.Pytester, flags) -> None:
     project.makeini("[pytest]\n")

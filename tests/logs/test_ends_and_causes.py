@@ -69,7 +69,7 @@ def test_a_finished_log_has_nothing_unfinished(validate):
 
 def test_unfinished_keys(validate):
     found = validate(["Post a", *deliver("b")], per="Parcel")
-    assert [tuple(x) for x in found.unfinished] == [("terminal", ["a"]), ("Delivered", ["a"])]
+    assert [x[:2] for x in found.unfinished] == [("terminal", ["a"]), ("Delivered", ["a"])]
 
 
 @pytest.mark.parametrize("per", [None, "Parcel"])

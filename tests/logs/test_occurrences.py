@@ -161,7 +161,7 @@ def test_a_field_can_be_declared_for_one_rule():
 
 @both_languages
 @pytest.mark.parametrize(
-    ("declared", "code"), [("rule", 20), ("rule:*", 20), ("rule:cash = till", 0)]
+    ("declared", "code"), [("rule", 20), ("rule:*", 20), ("comparison:cash = till", 0)]
 )
 def test_a_comparison_that_was_never_made_needs_its_name(spec, declared, code):
     binding = f'not_checked = ["{declared}"]\nafter.cash = "till"\n'

@@ -65,14 +65,13 @@ def test_other_tests_run_the_checkout() -> None:
 
 @pytest.mark.slow
 def test_the_contents_of_the_wheel(python: Path) -> None:
-    """The wheel holds our two packages, and the .pth file that makes `import checker` work."""
+    """The wheel holds our two packages, and nothing that runs when Python starts."""
     with zipfile.ZipFile(next(python.parents[2].glob("*.whl"))) as wheel:
         names = wheel.namelist()
     tops = {name.split("/")[0] for name in names}
     assert {top for top in tops if not top.endswith(".dist-info")} == {
         "spectrace",
         "spectrace_impl",
-        "spectrace.pth",
     }
     assert not [name for name in names if name.endswith(".pyc")]
     for name in (
@@ -86,7 +85,7 @@ def test_the_contents_of_the_wheel(python: Path) -> None:
     ):
         assert f"spectrace/{name}" in names
     manual = [name for name in names if name.startswith("spectrace/docs/")]
-    assert all(name.endswith((".md", ".svg", ".png", ".css", "/redirects.toml")) for name in manual)
+    assert all(name.endswith((".md", ".svg", ".png", ".css")) for name in manual)
 
 
 @pytest.mark.slow
@@ -184,40 +183,7 @@ def test_beside_packages_of_these_names(tmp_path: Path, python: Path) -> None:
 
 
 @pytest.mark.slow
-def test_the_old_name(python: Path, tmp_path: Path) -> None:
-    """`import checker` gives the library and a warning, unless another package has that name."""
-    program = """
-import checker, spectrace
-from checker.conformance import EventLog
-print(all(getattr(checker, name) is getattr(spectrace, name) for name in spectrace.__all__), EventLog is spectrace.EventLog)
-try:
-    checker.nothing
-except AttributeError:
-    print("no such thing")
-"""
-    (tmp_path / "program.py").write_text(program)
-    process = run_in([python, "program.py"], tmp_path)
-    assert process.stdout == "True True\nno such thing\n", process.stderr
-    assert (
-        process.stderr.count("DeprecationWarning") == 1
-        and "import spectrace" in process.stderr
-        and "program.py:2" in process.stderr
-    )
-    assert run_in([python, "-m", "checker", "--version"], tmp_path).stdout.startswith("spectrace ")
-    # what an upgrade leaves of the old package
-    (tmp_path / "checker" / "__pycache__").mkdir(parents=True)
-    assert run_in([python, "program.py"], tmp_path).stdout == "True True\nno such thing\n"
-    (tmp_path / "checker" / "theirs.py").write_text("x = 1\n")
-    assert (
-        run_in([python, "-c", "import checker.theirs; print(checker.theirs.x)"], tmp_path).stdout
-        == "1\n"
-    )
-
-
-@pytest.mark.slow
 def test_starting_python_imports_little(python: Path, tmp_path: Path) -> None:
-    """Python reads the .pth file whenever it starts, and would run a line with `import`."""
-    assert "import" not in (installed.packages(python.parents[1]) / "spectrace.pth").read_text()
     loaded = run_in([python, "-c", "import sys; print(*sys.modules)"], tmp_path).stdout.split()
     ours = {name for name in loaded if name.startswith("spectrace")}
     without = run_in(
@@ -229,38 +195,3 @@ def test_starting_python_imports_little(python: Path, tmp_path: Path) -> None:
         "usercustomize",
         "encodings.utf_8_sig",
     }
-
-
-@pytest.mark.slow
-def test_the_import_paths_of_earlier_releases(python: Path, tmp_path: Path) -> None:
-    program = """
-import spectrace, spectrace.checker.conformance, spectrace.pytest_plugin
-from spectrace.checker.conformance.records.clients import Entries
-from spectrace.checker.errors import BindError
-from spectrace.impl.raft import PROTOCOL
-from spectrace.impl.runtime.protocol import COMMANDS, Operation, Protocol, Service, Timer
-print(spectrace.checker.conformance.EventLog is spectrace.EventLog, BindError is spectrace.BindError,
-      isinstance(PROTOCOL, Protocol))
-"""
-    process = run_in([python, "-W", "error", "-c", program], tmp_path)
-    assert process.stdout == "True True True\n", process.stderr
-    process = run_in([python, "-m", "spectrace.checker.distributed", "--help"], tmp_path)
-    assert "ray" in (process.stdout + process.stderr).lower() and "Traceback" not in process.stderr
-
-
-@pytest.mark.slow
-def test_a_users_protocol_in_the_old_location(python: Path, tmp_path: Path) -> None:
-    own_python = installed.fresh(tmp_path / "own")
-    packages = installed.packages(tmp_path / "own")
-    shutil.copytree(installed.packages(python.parents[1]), packages, dirs_exist_ok=True)
-    (packages / "spectrace" / "impl" / "mine").mkdir(parents=True)
-    module = (
-        "from spectrace.impl.runtime.protocol import Protocol\n"
-        "PROTOCOL = Protocol(sizes={'n': 7})\n"
-    )
-    (packages / "spectrace" / "impl" / "mine" / "__init__.py").write_text(module)
-    program = (
-        "from spectrace_impl.runtime.protocol import protocol_of; print(protocol_of('mine').sizes)"
-    )
-    process = run_in([own_python, "-c", program], tmp_path)
-    assert process.stdout == "{'n': 7}\n", process.stderr

@@ -71,12 +71,6 @@ def test_options_that_the_method_ignores_get_a_warning(
     assert all(f"not checked: configuration {flag}: ignored" in str(result) for flag in ignored)
 
 
-def test_results_keep_the_former_names_of_their_fields(tmp_path: Path) -> None:
-    result = prove(write(tmp_path, "var x: bool = false\ninvariant On: x\n"))
-    assert result.proof.found is result.proof.counterexample is not None
-    assert result.asked is result.options and result.found is result.lemma_search
-
-
 @pytest.mark.slow
 def test_found_lemmas_are_proved_with_the_capacities_that_were_needed(tmp_path: Path) -> None:
     counter = "var count: int = 0\naction Jump\n    count := 300\n"

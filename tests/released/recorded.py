@@ -1,10 +1,10 @@
-"""Records the observable behaviour of a release: command lines, flags, library and programs.
+"""Records the documented behaviour of the last release: command lines, flags, library and programs.
 
-With a release's name, it records the spectrace that is installed for the running Python:
+With `record`, it records the spectrace that is installed for the running Python:
 
-    .../bin/python tests/released/recorded.py 0.1.0
+    .../bin/python tests/released/recorded.py record
 
-Without one, it serves the tests, which compare the current behaviour with the recordings.
+Without it, it serves the tests, which compare the current behaviour with the recordings.
 
 A recording of a command holds the exit code, the verdict on each line of text, every JSON key, and
 the values of STABLE_KEYS. Wording, timings and the choice among equally short traces may change.
@@ -31,8 +31,9 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
-LAST_RELEASE = "04777f1b"
+LAST_RELEASE = "2e5692fb"
 HERE = Path(__file__).resolve().parent
+RECORDINGS = HERE / "last"
 Ask = Callable[..., Any]  # calls a function of this module in another process
 VERDICTS = (
     r"(holds|violated|deadlock|spec fault|unknown|proved|nothing wrong seen"
@@ -60,9 +61,9 @@ RANDOM_KEYS = {"traces", "steps", "depth", "fired", "witnesses", "property"}
 # command lines
 
 
-def lines(release: str) -> list[str]:
-    """The command lines written against a release; `&&` joins those that share a folder."""
-    text = (HERE / release / "commands.txt").read_text()
+def lines() -> list[str]:
+    """The command lines written against the release; `&&` joins those that share a folder."""
+    text = (RECORDINGS / "commands.txt").read_text()
     return [line for line in text.splitlines() if line and not line.startswith("#")]
 
 
@@ -71,7 +72,7 @@ def run_line(line: str, folder: str | Path) -> list[dict[str, Any]]:
     for spec in (HERE / "specs").iterdir():
         shutil.copy(spec, folder)
     # The clock chooses the engine for TLA+, and on a busy machine this search would be compiled.
-    trial = mock.patch("spectrace.checking.tla.search.TRIAL_SECONDS", 100)
+    trial = mock.patch("spectrace.core.checking.tla.search.TRIAL_SECONDS", 100)
     is_near_limit = "--depth-first" in line or "Mail.tla --strict" in line
     with contextlib.chdir(folder), trial if is_near_limit else contextlib.nullcontext():
         return [run_command(command) for command in line.split(" && ")]
@@ -93,7 +94,6 @@ def run_command(command: str) -> dict[str, Any]:
             if k in STABLE_KEYS and not (isinstance(v, list) and v and isinstance(v[0], dict))
         }
         return {"exit": code, "keys": sorted(set(_keys(data))), "same": same}
-    text = text.replace("no violation in", "nothing wrong seen in")  # the wording up to 0.9
     matches = [re.match(VERDICTS, line) for line in (text + err.getvalue()).splitlines()]
     return {"exit": code, "says": [match[1] for match in matches if match]}
 
@@ -149,13 +149,30 @@ def _flag(option: Any) -> dict[str, Any]:
 def library() -> dict[str, Any]:
     """The public functions with their parameters, and the public classes with their members."""
     import spectrace
+    from spectrace import testing
+    from spectrace.testing import concurrent
 
-    names = {name: _describe(getattr(spectrace, name)) for name in spectrace.__all__}
-    with contextlib.suppress(ImportError):  # earlier releases have no drivers
-        from spectrace import testing
+    return {
+        f"{module.__name__}.{name}": _describe(getattr(module, name))
+        for module in (spectrace, testing, concurrent)
+        for name in module.__all__
+    }
 
-        names |= {f"testing.{name}": _describe(getattr(testing, name)) for name in testing.__all__}
-    return names
+
+def documented_library() -> dict[str, Any]:
+    """`library`, reduced to the names and attributes that the manual has."""
+    docs = Path(home()).parent / "docs"
+    pages = [docs / "tutorial.md", *docs.glob("how-to/**/*.md"), *docs.glob("reference/*.md")]
+    text = "".join(x.read_text() for x in pages if x.name != "compatibility.md")
+    code = " ".join(re.findall(r"```(?:python|pycon).*?```|`[^`\n]+`", text, re.S))
+    names = re.findall(r"^(?:\| `|### )(\w+)", (docs / "reference/functions.md").read_text(), re.M)
+    attributes = set(re.findall(r"(?:\.|def |`(?=\w+[`(]))(\w+)", code))
+    described = {k: v for k, v in library().items() if k.rpartition(".")[2] in names}
+    for name, description in described.items():
+        if "has" in description:
+            is_opaque = name in ("spectrace.Model", "spectrace.Instance")
+            description["has"] = [] if is_opaque else sorted(attributes & {*description["has"]})
+    return described
 
 
 def _describe(obj: Any) -> Any:
@@ -183,8 +200,8 @@ def _parameters(obj: Callable[..., Any]) -> list[list[Any]]:
 # programs
 
 
-def programs(release: str) -> list[Path]:
-    return sorted((HERE / release / "programs").glob("*.py"))
+def programs() -> list[Path]:
+    return sorted((RECORDINGS / "programs").glob("*.py"))
 
 
 def run_program(program: str | Path, folder: str | Path) -> str:
@@ -199,15 +216,15 @@ def run_program(program: str | Path, folder: str | Path) -> str:
 # recording
 
 
-def record(release: str) -> None:
-    """Writes the recordings of a release."""
+def record() -> None:
+    """Writes the recordings of the installed release."""
 
     def write(name: str, data: Any) -> None:
         rows = (
             f"{json.dumps(key)}: {json.dumps(value, ensure_ascii=False)}"
             for key, value in data.items()
         )
-        (HERE / release / name).write_text("{\n" + ",\n".join(rows) + "\n}\n")
+        (RECORDINGS / name).write_text("{\n" + ",\n".join(rows) + "\n}\n")
 
     def in_new_folder(make: Callable[[Path], Any]) -> Any:
         with tempfile.TemporaryDirectory() as folder:
@@ -215,11 +232,11 @@ def record(release: str) -> None:
 
     write(
         "commands.json",
-        {line: in_new_folder(lambda f, x=line: run_line(x, f)) for line in lines(release)},
+        {line: in_new_folder(lambda f, x=line: run_line(x, f)) for line in lines()},
     )
     write("flags.json", flags())
-    write("library.json", library())
-    for program in programs(release):
+    write("library.json", documented_library())
+    for program in programs():
         program.with_suffix(".txt").write_text(
             in_new_folder(lambda f, x=program: run_program(x, f))
         )
@@ -258,7 +275,7 @@ def serving(python: str | Path, folder: Path, environment: dict[str, str]) -> It
 
 
 if __name__ == "__main__":
-    if len(sys.argv) > 1:
-        record(sys.argv[1])
+    if sys.argv[1:] == ["record"]:
+        record()
     else:
         serve()

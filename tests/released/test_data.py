@@ -26,7 +26,13 @@ from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import validate_record
 from spectrace_impl.records.versions import load_stored_model, texts_of_format_0
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
-from spectrace_impl.runtime.folder import find_free_ports, load_cluster_plan, require_config
+from spectrace_impl.runtime.folder import (
+    ClusterConfig,
+    find_free_ports,
+    load_cluster_plan,
+    prepare_folder,
+    require_config,
+)
 from spectrace_impl.runtime.node.disk import DamageError
 from spectrace_impl.runtime.node.recovery import open_disk
 from spectrace_impl.runtime.plan import make_plan
@@ -143,6 +149,16 @@ def test_a_cluster_restarts_from_its_folder(name: str, tmp_path: Path) -> None:
 @pytest.mark.parametrize("name", [n for n in FOLDERS if n not in QUICK_FOLDERS])
 def test_the_other_clusters_restart(name: str, tmp_path: Path) -> None:
     assert_restarts(name, tmp_path)
+
+
+@pytest.mark.parametrize("name", ["raft", "v3_raft"])
+def test_a_folder_opens_without_a_size_that_its_spec_has_lost(name: str, tmp_path: Path) -> None:
+    folder = unpack("folders", name, tmp_path)
+    stored = choose_ports(folder) | {"define": ["votes=3"]}
+    (folder / "cluster.json").write_text(json.dumps(stored))
+    plan = make_plan(load("raft"), stored["instance"], stored["nodes"])
+    given = ClusterConfig(stored["spec"], stored["instance"], [], stored["nodes"], {})
+    assert load_cluster_plan(prepare_folder(plan, folder, given)).addresses == plan.addresses
 
 
 def test_a_typed_cas_that_has_failed_takes_no_effect(tmp_path: Path) -> None:

@@ -103,6 +103,12 @@ SEARCHES |= {
     "v14_shipped": (4, {"spec": "raft_membership"}, ("holds", 7955, 32059)),
     "v14_tla_symmetric": (4, LARGE_BALLOTS, ("holds", 7882, 118496)),
 }
+# saved by 0.15.0
+SEARCHES |= {
+    "v15_dialling": SEARCHES["v13_dialling"],
+    "v15_shipped": (4, {"spec": "tendermint"}, ("holds", 4077, 11303)),
+    "v15_tla": SEARCHES["v5_tla"],
+}
 SEARCHED_AGAIN = ("v8_cut_loop", "v8_cut_steps", "v9_cut_steps")  # their rows were different
 SEARCHED_AGAIN += ("v13_dialling",)  # its levels may have a deadlock before a fault
 

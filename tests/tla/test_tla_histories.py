@@ -64,7 +64,7 @@ def compare_with_the_reference(seed: int, folder: Path) -> None:
     with (
         lowered(
             THREADS
-            | (COMPRESSED if seed % 2 else {"engines.native.searching.search.FIRST_SLICE": 4})
+            | (COMPRESSED if seed % 2 else {"core.engines.native.searching.search.FIRST_SLICE": 4})
         ),
         mock.patch.multiple(collector, MIN_YOUNG_BYTES=1, MAX_NEEDED_SHARE=2),
         mock.patch.multiple(search, YOUNG_SHARE=0, SAVED_YOUNG_SHARE=0),

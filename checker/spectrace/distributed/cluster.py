@@ -168,7 +168,7 @@ def _import_ray(address: str) -> Any:
         except (OSError, OverflowError) as error:
             raise UsageError(
                 f"nothing answers at {address}: {error}",
-                "`spectrace docs several-machines` says how to start a cluster",
+                "`spectrace docs long-runs#several-machines` says how to start a cluster",
             ) from None
     try:
         return import_module("ray")

@@ -15,7 +15,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from operator import attrgetter
 from typing import Any
 
 from spectrace.core.interface.reports import NotChecked
@@ -147,16 +146,6 @@ class Proof:
     """The requested instance, if `instance` has a bag in place of its `network tcp` (tcp.py)."""
     is_walked: bool = False
     """Whether random walks have searched the given instance for a violation."""
-
-    # The names that these attributes had in earlier releases.
-    found = property(attrgetter("counterexample"))
-    label = property(attrgetter("reachability"))
-    step = property(attrgetter("cti_report"))
-    shown = property(attrgetter("small_instance"))
-    tried = property(attrgetter("largest_proved"))
-    late = property(attrgetter("stopped"))
-    unread = property(attrgetter("unencoded"))
-    where = property(attrgetter("cti_instance"))
 
     def status(self, status: str) -> list[Answered]:
         """The obligations with this status."""

@@ -44,8 +44,6 @@ class ProofResult(CommandResult):
     audit: ProofAudit | None
     is_prose = True  # the command may break long lines
 
-    asked = property(attrgetter("options"))  # the former name
-
     @property
     def trace(self) -> Trace | None:
         """The counterexample, or the counterexample to induction, which need not be reachable."""
@@ -221,7 +219,6 @@ class Inductive(ProofResult):
     """With `cvc5`, which queries of a finished proof that solver has confirmed."""
 
     is_general = property(attrgetter("proof.is_general"))
-    found = property(attrgetter("lemma_search"))  # the former name
 
     @property
     def internal_errors(self) -> dict[str, str]:

@@ -23,15 +23,6 @@ from spectrace_impl.records.liveness import LivenessGoal, Obligations, Row
 from spectrace_impl.records.replay import Replay
 
 
-class NumberedGoal(OpenGoal):
-    """Also says what the ids stand for. That is no field, since programs unpack the pair."""
-
-    type = ""  # the name of the ids' type, if they are plain numbers
-
-    def describe_ids(self) -> list[str]:
-        return [f"{self.type} {x}".lstrip() for x in self.ids]
-
-
 class OpenGoals:
     """Follows a replay from its first line. What depends on unrecorded events is left out."""
 
@@ -95,9 +86,7 @@ class OpenGoals:
             if rows:
                 ids = sorted("/".join(map(display.value, row)) for row in rows if row)
                 goals = [x for x in [*unmet, *self._obligations.goals] if x.name == name]
-                found = NumberedGoal(name, ids)
-                found.type = _name_range(goals)
-                yield found
+                yield OpenGoal(name, ids, _name_range(goals))
 
 
 def _name_range(goals: list[LivenessGoal]) -> str:

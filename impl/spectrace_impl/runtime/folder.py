@@ -194,9 +194,14 @@ def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
 def _plan_with(cluster: ClusterConfig, model: Model, run_file: str | None) -> ClusterPlan:
     protocol = protocol_for(model, run_file, is_strict=False)
     if cluster.text is None or cluster.sizes is None:
-        sizes = validate_sizes(model, parse_definitions(cluster.define))
+        sizes = validate_sizes(model, parse_definitions(_select_declared(model, cluster.define)))
         return make_plan(model, cluster.instance, cluster.nodes, sizes, protocol=protocol)
     return plan_for(model, protocol, cluster.instance, sizes_from_json(model, cluster.sizes))
+
+
+def _select_declared(model: Model, definitions: list[str]) -> list[str]:
+    """A folder may store a `-D` for a size that its spec no longer has."""
+    return [x for x in definitions if x.partition("=")[0].strip() in {*model.sorts, *model.params}]
 
 
 def prepare_folder(
@@ -277,6 +282,8 @@ def _complete_config(
     # An existing cluster keeps its endpoints, and the stored text of a shipped spec. It keeps its
     # sizes too, unless the user's own spec or settings have changed.
     if old:
+        if cluster.define == _select_declared(model, old.define):
+            cluster.define = old.define
         for key, flag in IDENTITY.items():
             if (value := getattr(old, key)) != getattr(cluster, key):
                 given = ", ".join(value) if isinstance(value, list) else value

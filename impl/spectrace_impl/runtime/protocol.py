@@ -14,7 +14,6 @@ A *pulse* is a heartbeat that nodes send beside the spec's messages, for failure
 
 from __future__ import annotations
 
-import importlib.util
 import re
 from collections.abc import Callable, Container, Iterable, Mapping
 from dataclasses import field, replace
@@ -283,26 +282,3 @@ def parse_delay(text: str) -> Delay:
 def parse_time(text: str) -> float:
     """Like `parse_duration`, but the time may be zero."""
     return 0.0 if re.fullmatch(r"0+(\.0+)?(us|ms|s)?", text.strip()) else parse_duration(text)
-
-
-def protocol_of(name: str) -> Protocol:
-    """Returns the `PROTOCOL` of the Python module with a spec's name, or the default settings.
-
-    Earlier releases had the settings in such modules, shipped or installed by the user.
-    """
-    return _import_protocol(name, installed_only=False)
-
-
-def installed_protocol(name: str) -> Protocol:
-    """The `PROTOCOL` that a user of an earlier release has installed under a spec's name."""
-    return _import_protocol(name, installed_only=True)
-
-
-def _import_protocol(name: str, installed_only: bool) -> Protocol:
-    # A module with `has_location` is a real file, which is what a user has installed.
-    for package in ("spectrace_impl.protocols", "spectrace.impl") if name.isidentifier() else ():
-        found = importlib.util.find_spec(f"{package}.{name}")
-        if found and (found.has_location or not installed_only):
-            protocol = getattr(importlib.import_module(found.name), "PROTOCOL", None)
-            return protocol if isinstance(protocol, Protocol) else Protocol()
-    return Protocol()

@@ -58,7 +58,6 @@ from spectrace_impl.runtime.protocol import (
     Snapshot,
     Timer,
     find_named,
-    installed_protocol,
     parse_delay,
 )
 from spectrace_impl.settings import KEYS_OF_NETWORK, Table, parse_run_file
@@ -93,15 +92,11 @@ class RunFile:
         # the actions that timers or clients trigger
         spontaneous = (a.name for a in model.actions if not (a.receive or a.peer))
         self.actions = list(dict.fromkeys(spontaneous))
-        # The file overrides any settings that are installed as a Python module.
-        self.base = installed_protocol(model.name)
-        # The spec's `decided()` is used only if neither the file nor that module says what clients
-        # do. Otherwise `self.decided` is None.
+        # The spec's `decided()` is used only if the file does not say what clients do.
         self.declares_clients = not {"requests", "store", "operations"}.isdisjoint(
             self.settings.data
         )
-        is_known = self.declares_clients or self.base.service or self.base.operations
-        self.decided = None if is_known else find_definition(model, DECIDED)
+        self.decided = None if self.declares_clients else find_definition(model, DECIDED)
         # (action, parameter, sort) through which a store takes commands; None without a store
         self.accepts = self._find_accepting_action()
 
@@ -110,7 +105,7 @@ class RunFile:
         settings = self.settings
         model = self.model
         # The keys are fields of `Protocol`, which documents them. A setting that is absent, empty
-        # or false leaves the value of `self.base`.
+        # or false leaves the default.
         given = {
             "reliable": settings.get("reliable", bool),
             "lossy_alone": settings.get("lossy_alone", bool),
@@ -133,10 +128,9 @@ class RunFile:
         sizes = self._read_sizes()
         written = settings.table("sizes", None).data
         conditional = tuple(name for name in written if written[name] == UNBOUNDED_UNLESS_ZERO)
-        return replace(
-            self.base,
+        return Protocol(
             **{field: value for field, value in given.items() if value},
-            sizes=self.base.sizes | {n: x for n, x in sizes.items() if n not in conditional},
+            sizes={n: x for n, x in sizes.items() if n not in conditional},
             unbounded_unless_zero=conditional,
             complete=self._complete,
         )
@@ -144,8 +138,6 @@ class RunFile:
     def _complete(self, protocol: Protocol, nodes: CompiledProcesses) -> Protocol:
         """Adds what needs the compiled instance: timers, clients, leaders and the detector."""
         settings = self.settings
-        if self.base.complete:
-            protocol = self.base.complete(protocol, nodes)
         protocol = self.read_clients(protocol, nodes.instance)
         interface = protocol.interface
         for name in interface.values.data if interface and settings.is_strict else ():
@@ -160,7 +152,7 @@ class RunFile:
         own_timers = {name: self._read_timer(timers, name, nodes) for name in timers.data}
         if "other_timers" in settings.data:
             protocol = replace(protocol, default=self._read_timer(settings, "other_timers", nodes))
-        protocol = replace(protocol, timers=protocol.timers | own_timers)
+        protocol = replace(protocol, timers=own_timers)
         for name in filter(protocol.needs_client, own_timers):
             raise timers.error(name, "clients call this action, so it has no timer")
         return add_detector(protocol, settings, nodes)
@@ -172,9 +164,9 @@ class RunFile:
             protocol,
             interface=read_interface(self.settings, instance),
             may_block=self._read_may_block(instance),
-            leads=leads or protocol.leads,
-            service=self._read_service(instance, leads) or protocol.service,
-            operations=self._read_operations(instance) or protocol.operations,
+            leads=leads,
+            service=self._read_service(instance, leads),
+            operations=self._read_operations(instance),
         )
 
     # ── sizes and timers ──

@@ -44,14 +44,14 @@ COMPARISONS = {
     **LAWS,
 }
 LOW_THRESHOLDS = {
-    "spec.instantiate.folding.FOLD_LIMIT": 0,
-    "spec.instantiate.bind.MAX_BUILD_COST": 0,
-    "spec.instantiate.quorums.MAX_LISTED_IDENTITIES": 0,
-    "spec.instantiate.subsets.MAX_LISTED": 3,
-    "spec.instantiate.binder.MAX_SHARED_HEIGHT": 2,
-    "spec.instantiate.network.MASK_LIMIT": 16,
-    "spec.instantiate.network.MAX_UNSIZED_SET": 2,
-    "engines.python.lines.MAX_NESTING": 0,
+    "core.spec.instantiate.folding.FOLD_LIMIT": 0,
+    "core.spec.instantiate.bind.MAX_BUILD_COST": 0,
+    "core.spec.instantiate.quorums.MAX_LISTED_IDENTITIES": 0,
+    "core.spec.instantiate.subsets.MAX_LISTED": 3,
+    "core.spec.instantiate.binder.MAX_SHARED_HEIGHT": 2,
+    "core.spec.instantiate.network.MASK_LIMIT": 16,
+    "core.spec.instantiate.network.MAX_UNSIZED_SET": 2,
+    "core.engines.python.lines.MAX_NESTING": 0,
 }
 # The reasons for which a well-typed spec may be refused. Such a spec does not count as compared.
 REFUSALS = [
@@ -192,7 +192,10 @@ class ComposedCase:
         if actual.result is None:
             gives_up = is_proof and actual.verdict == "unable"
             # With this threshold, even two initial values count as too many to be listed.
-            if "spec.instantiate.bind.MAX_BUILD_COST" in lowered and " where " in self.text.text:
+            if (
+                "core.spec.instantiate.bind.MAX_BUILD_COST" in lowered
+                and " where " in self.text.text
+            ):
                 gives_up |= bool(re.search(r"over [\d,]+ possible elements", actual.message))
             if comparison != "any size" and not gives_up:
                 _verify_refusal(actual)

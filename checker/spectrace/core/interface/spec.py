@@ -127,7 +127,6 @@ if TYPE_CHECKING:
     )
     from spectrace.core.spec.typed.operators.table import FALSE, TABLE, TRUE, fresh_name
     from spectrace.core.spec.typed.ranks import STEP_RANK
-    from spectrace.core.spec.typed.removed_params import removed_sizes
     from spectrace.core.spec.typed.sequences import common_prefix_length
     from spectrace.core.spec.typed.subtyping import TypeMismatch, join, variants
     from spectrace.core.spec.typed.symmetry import fixed_identities, with_free_parameters

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import re
-import tomllib
 from collections.abc import Iterator
-from functools import cache
 from pathlib import Path
 
 from spectrace.core.base import arguments, spec_files
@@ -13,8 +11,8 @@ from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
 from spectrace.core.report.document import TextDocument, document_from_lines
 
-# Folders that group the pages without being part of their names. `guides` is that of release 0.2.
-GROUPS = ("docs", "how-to", "reference", "internals", "guides")
+# Folders that group the pages without being part of their names.
+GROUPS = ("docs", "how-to", "reference", "internals")
 CODE_BLOCK_OR_HEADING = re.compile(r"^```.*?^```$|^(#+) ([^\n]+)$", flags=re.M | re.S)
 
 
@@ -31,26 +29,10 @@ def _to_name(path: str) -> str:
     return "/".join(part for part in parts if part not in ("", ".", "..", "README", *GROUPS))
 
 
-@cache
-def _read_redirects() -> dict[str, dict[str, str]]:
-    """Returns, for each page of an earlier release, the `PAGE#SECTION` that each section moved to.
-
-    The key "" stands for the page as a whole.
-    """
-    file = spec_files.HERE / "docs" / "redirects.toml"
-    return tomllib.loads(file.read_text(encoding="utf-8")) if file.is_file() else {}
-
-
 def read(page: str) -> tuple[Path, str]:
     """Returns the file and text of `PAGE` or `PAGE#SECTION`. Raises UsageError if there is none."""
     link, _, section = page.partition("#")
     name = _to_name(link)
-    moved = _read_redirects().get(name, {})  # since an earlier release
-    fallback = None
-    if section and section.lower() in moved:
-        name, _, section = moved[section.lower()].partition("#")
-    elif "" in moved:
-        name, _, fallback = moved[""].partition("#")
     files = pages()
     if name not in files and f"cookbook/{name}" in files:
         name = f"cookbook/{name}"
@@ -58,8 +40,6 @@ def read(page: str) -> tuple[Path, str]:
         hint = suggest_name(name, files) or "`spectrace docs` lists the pages"
         raise UsageError(f"there is no page called `{page}`", hint)
     text = files[name].read_text(encoding="utf-8")
-    if fallback is not None and section.lower() not in (x for _, _, x in _find_headings(text)):
-        section = fallback
     return files[name], _extract_section(text, section, page) if section else text
 
 

@@ -145,7 +145,6 @@ class RunKind:
     # Adds the settings that the requested figures need.
     choose: Callable[[dict[str, list[Any]], set[str]], None] = lambda settings, measured: None
     has_limits: bool = True  # does the command have the flags --time-limit and --max-memory?
-    reserved: str = ""  # names of columns that released programs expect as `sizes.NAME`
     is_seeded: bool = False  # does the seed decide all figures but the time that a run takes?
     # The figures of a run that are conditions, whose mean is a probability.
     list_conditions: Callable[[Any, SweepRun], Collection[str]] = lambda model, run: ()
@@ -167,10 +166,10 @@ class RunKind:
     def column(self, size: str, given: Collection[str]) -> str:
         """The column of a size or parameter: its name, or `sizes.NAME` if that is taken.
 
-        A setting takes its name only if it is `given` or `reserved`, so a new flag renames nothing.
+        A setting takes its name only if it is `given`, so a new flag renames nothing.
         """
         figures = [figure.name for figure in self.figures if not figure.by_name]
-        taken = {*LEADING_COLUMNS, *TRAILING_COLUMNS, *self.reserved.split(), *given, *figures}
+        taken = {*LEADING_COLUMNS, *TRAILING_COLUMNS, *given, *figures}
         return f"sizes.{size}" if size in taken else size
 
 

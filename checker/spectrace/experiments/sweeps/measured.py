@@ -144,7 +144,6 @@ CHECK = RunKind(
     ),
     _measure_check,
     _choose_symmetry,
-    reserved="symmetry deadlock reduce threads max_states max_depth engine witness faults",
 )
 
 
@@ -217,7 +216,6 @@ PROVE = RunKind(
     ),
     _measure_prove,
     _choose_one_job,
-    reserved="method depth k jobs timeout max_states unbounded find_lemmas faults deadlock",
 )
 
 
@@ -283,6 +281,5 @@ SIMULATE = RunKind(
     ),
     _measure_simulate,
     _choose_for_walks,
-    reserved="traces depth seed weights faults deadlock",
     is_seeded=True,
 )

@@ -235,7 +235,6 @@ class Binding(TomlFile):
     agree: list[AgreeSection] = field(default_factory=list)
     unlogged: UnloggedSteps = field(default_factory=UnloggedSteps)
     skip: list[str] = field(default_factory=list)  # properties that are not checked
-    initial: str = "spec"  # without effect; accepted because released bindings may have it
     states: int = 20_000  # limit on the states that explain a prefix of the log
     repeat: int = 64  # limit on the repetitions of `*` in one event
     not_checked: list[str] = field(default_factory=list)  # what the user means to leave unchecked

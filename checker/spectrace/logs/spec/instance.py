@@ -34,7 +34,6 @@ from spectrace.core.interface.spec import (
     bind,
     find_declaration,
     ir,
-    removed_sizes,
     sizes_of,
     types,
     used_sizes,
@@ -205,9 +204,6 @@ def _sizes(
     names: dict[str, tuple[str, ...]] = {}
     derived = find_sizes(binding, logs, reader)
     for key, v in binding.sizes.items():
-        # A binding may still give a size that a shipped spec has dropped.
-        if key in removed_sizes(model):
-            continue
         if key not in model.sorts and key not in model.params:
             known = [*model.sorts, *model.params]
             raise binding.error(

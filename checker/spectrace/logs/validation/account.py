@@ -75,10 +75,6 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
             entries += [*_list_arguments(result), *_list_rules(result), *_list_clock(result)]
             entries += [*_list_steps(result), *result.validation.list_doubts(result.search)]
     declared = [*result.binding.not_checked, *result.validation.instance.intended]
-    # Bindings for earlier releases declare a single comparison as `rule TEXT`, so that also
-    # declares `comparison TEXT`.
-    renamed = [f"comparison{x[4:]}" for x in declared if re.match(r"rule[ :][^*]", x)]
-    entries = mark_intended(entries, renamed)
     where = DeclaredIn.BINDING
     if not result.binding.text:  # an ITF file or a TLA+ model needs no binding
         where = getattr(result.validation.instance, "declared_in", DeclaredIn.CONFIGURATION)

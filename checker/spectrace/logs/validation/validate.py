@@ -102,9 +102,10 @@ class OpenGoal(NamedTuple):
 
     name: str
     ids: list[str]
+    type: str = ""  # the name of the ids' type, if they are plain numbers
 
     def describe_ids(self) -> list[str]:
-        return self.ids
+        return [f"{self.type} {x}" for x in self.ids] if self.type else self.ids
 
     def data(self) -> dict[str, Any]:
         return {"name": self.name, "ids": self.ids}

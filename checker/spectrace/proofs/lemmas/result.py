@@ -7,7 +7,6 @@ reason in `failure`, the lemmas so far, and what is still `open`, such as "Take 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from operator import attrgetter
 
 from spectrace.core.interface.spec import SpecReport
 from spectrace.proofs.proof import Proof
@@ -122,7 +121,3 @@ class FoundLemmas:
     def can_be_written(self) -> bool:
         """Always true: found lemmas quantify only over what a spec can."""
         return True
-
-    # Former names.
-    tried = property(attrgetter("statistics"))
-    why = property(attrgetter("failure"))

@@ -9,7 +9,7 @@ What a plain check does not need is imported on demand, to keep start-up fast.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -17,7 +17,7 @@ from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.deadline import limit_loading
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import NotChecked, Unchecked, describe_saved_search
+from spectrace.core.base.not_checked import describe_saved_search
 from spectrace.core.checking.interface import ModelLoader, ModelTest
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.spec.model import SpecModel
@@ -75,7 +75,6 @@ class SpecLoader(ModelLoader):
             from spectrace.core.report.watch import parse_watched
 
             model.watched = parse_watched(instance, options.watch)
-        model.omissions += _list_removed_sizes(instance.model, self.sizes)
         if released:
             doubt = (
                 f"{options.resume} was saved with an earlier release's text of {released.name}, "
@@ -85,9 +84,7 @@ class SpecLoader(ModelLoader):
         return model
 
     def load_for_walks(self, options: WalkOptions) -> SpecModel:
-        model = SpecModel(self._bind())
-        model.omissions += _list_removed_sizes(model.instance.model, self.sizes)
-        return model
+        return SpecModel(self._bind())
 
     def open_presenter(self, compiled: bool = False) -> Presenter:
         from spectrace.core.models.spec.presenter import present_instance
@@ -148,16 +145,6 @@ def _check_witness(instance: Instance, name: str) -> None:
     if name not in names:
         hint = suggest_name(name, names) or f"it has {', '.join(names) or 'none'}"
         raise UsageError(f"{instance.model.name} has no `reachable {name}`", hint)
-
-
-def _list_removed_sizes(model: Model, sizes: Mapping[str, object] | None) -> Iterator[NotChecked]:
-    """Yields an entry for each given size that only earlier releases of a shipped spec had."""
-    for name in sizes or ():
-        from spectrace.core.spec.typed.removed_params import removed_sizes
-
-        if name in removed_sizes(model):
-            reason = f"{model.name} has no `{name}` any more: capacities grow as needed"
-            yield NotChecked(Unchecked.CONFIGURATION, name, reason, "omit it", warning=reason)
 
 
 def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> Model:

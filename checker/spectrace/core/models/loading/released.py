@@ -15,8 +15,8 @@ from spectrace.core.base.spec_files import shipped_specs
 from spectrace.core.spec.language.model_cache import model_of
 from spectrace.core.spec.typed.model import Model
 
-# 0.4.0 has the texts of 0.3.0, and 0.9.0 to 0.13.0 those of 0.8.0.
-RELEASES = ("0.14.0", "0.8.0", "0.7.0", "0.6.0", "0.5.0", "0.3.0", "0.2.0")
+# The newest comes first. An archive may lack a spec whose text is in another one.
+RELEASES = ("0.15.0", "0.14.0", "0.8.0", "0.7.0", "0.6.0", "0.5.0", "0.3.0", "0.2.0")
 
 
 @cache

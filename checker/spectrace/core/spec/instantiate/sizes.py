@@ -20,7 +20,6 @@ from spectrace.core.spec.semantics.interpreter import render
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.capacities import has_capacities
 from spectrace.core.spec.typed.model import Def, InstanceDecl, Model
-from spectrace.core.spec.typed.removed_params import removed_sizes
 from spectrace.core.spec.typed.subtyping import TypeMismatch
 from spectrace.core.spec.typed.values import Value
 
@@ -45,8 +44,6 @@ def find_declaration(model: Model, name: str | None) -> InstanceDecl:
 def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> dict[str, Value]:
     """The value of every sort and parameter. Raises BindError."""
     sizes: dict[str, Value] = {}
-    # An override of a parameter that only earlier versions of the spec had is ignored.
-    overrides = {name: v for name, v in overrides.items() if name not in removed_sizes(model)}
     for name in overrides:
         if name not in model.sorts and name not in model.params:
             raise BindError(

@@ -72,14 +72,8 @@ def format_size(value: Size) -> str:
 
 
 def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
-    """Validates the names and values of sizes and parameters. Raises BindError.
-
-    Returns them without those that only an earlier version of the spec had.
-    """
-    from spectrace.core.spec.typed.removed_params import removed_sizes
-
+    """Validates the names and values of sizes and parameters. Raises BindError."""
     settable = [*model.sorts, *model.params]
-    given = {name: value for name, value in given.items() if name not in removed_sizes(model)}
     for name, value in given.items():
         problem = None
         hint = None

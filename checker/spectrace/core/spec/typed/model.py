@@ -489,16 +489,6 @@ class Model:
         lemmas = self.source.lemmas
         return lemmas is not None and self.place(node).startswith(f"{lemmas.name}:")
 
-    @property
-    def cuts_local_maps(self) -> bool:
-        """What release 0.8.0 had in place of `max_cut_nesting`."""
-        return self.max_cut_nesting > 0
-
-    @property
-    def rooms(self) -> Mapping[str, int]:
-        """The name of `capacities` in release 0.2.0."""
-        return self.capacities
-
     def __repr__(self) -> str:
         return f"<Model {self.name} with the instances {', '.join(self.instances) or '(none)'}>"
 
