@@ -164,6 +164,7 @@ class Steps:
         self.here = empty_span_after(d.name.span)  # the span of generated nodes
         self.labels: dict[int, str] = {}  # by id() of a step or an `either`
         self.members: list[s.Ident] = []  # of the enum of labels
+        self.written = {_ident(x).name for x in nodes(d.body) if isinstance(x, Step)}
         self.end = ""  # the label after the last step, once it is needed
         self.looping: list[s.StepWhile] = []  # loops entered without reaching a step yet
         self.generated: list[s.Decl] = []
@@ -246,11 +247,12 @@ class Steps:
 
     # ── names ──
 
-    def _unused_name(self, name: str) -> str:
-        """`name`, with a numeric suffix if it is taken."""
+    def _unused_name(self, name: str, reserved: Iterable[str] = ()) -> str:
+        """`name`, with a numeric suffix if it is taken or `reserved`."""
+        used = {*self.taken, *reserved, *(m.name for m in self.members)}
         candidate = name
         n = 1
-        while candidate in self.taken or any(candidate == m.name for m in self.members):
+        while candidate in used:
             n += 1
             candidate = f"{name}_{n}"
         return candidate
@@ -258,7 +260,7 @@ class Steps:
     def _end(self) -> str:
         """The label of the final state, created on first use."""
         if not self.end:
-            self.end = self._unused_name(END)
+            self.end = self._unused_name(END, self.written - {END})
             self.members.append(s.Ident(self.here, self.end))
         return self.end
 
@@ -283,7 +285,9 @@ class Steps:
     def _add_label(self, nodes: list[s.Stage], steps: list[s.ActionDecl | s.Handler]) -> None:
         """Gives `nodes` and `steps` one new label, which is named after the steps."""
         names = [_ident(x) for x in steps]
-        label = self._unused_name("_or_".join(dict.fromkeys(n.name for n in names)) or END)
+        own = dict.fromkeys(n.name for n in names)
+        # `Done` is the end, and the name of another step is that step.
+        label = self._unused_name("_or_".join(own) or END, {END, *self.written.difference(own)})
         self.members.append(s.Ident(names[0].span if names else self.here, label))
         self.labels |= {id(x): label for x in (*nodes, *steps)}
 

@@ -237,6 +237,9 @@ class TypeChecker(ABC):
             Int: with_fix(f"the numbers below it are `range(0, {text})`", f"range(0, {text})"),
             MapOf: with_fix(f"its keys are `keys({text})`", f"keys({text})"),
         }
+        if isinstance(value.type, MapOf) and isinstance(value.type.val, Option):
+            present = f"{{k for k in {describe(value.type.key)} if {text}[k] != none}}"
+            hints[MapOf] = with_fix(f"its keys with a value are `{present}`", present)
         return self.reject(
             "E306",
             f"`{self.text(e)}` is {value_of_type(value.type)}",

@@ -186,21 +186,63 @@ def _check_membership(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
                 f"a `{describe(t.elem)}` before `{e.op}`",
             )
     elif not isinstance(t, types.Unknown):
-        hint = None
         if isinstance(t, types.MapOf):
-            hint = f"`{checker.text(e.left)} in keys({checker.text(e.right)})`"
+            text = f"`{checker.text(e.right)}` is a map, which has a value for every key"
+            return _reject_key_test(checker, e, text, e.right, t)
         return checker.reject(
             "E306",
             f"`{checker.text(e.right)}` is {value_of_type(t)}",
             e.right.span,
             f"a set, sequence or bag after `{e.op}`",
-            hint,
         )
+    if rejected := _reject_trivial_test(checker, e, left.type, right):
+        return rejected
     inside = ir.Apply(types.BOOL, "member", (left, right), span=e.span)
     return inside if e.op == "in" else ir.Apply(types.BOOL, "not", (inside,), span=e.span)
 
 
+def _reject_trivial_test(
+    checker: TypeChecker, e: s.Binary, t: types.Type, keys: ir.Expr
+) -> ir.Expr | None:
+    """Rejects a test whether values of the type t are in `keys(m)`, if all of them are."""
+    match e.right, keys:
+        case s.Call(args=[table]), ir.Apply(op="keys", args=(ir.Expr(type=types.MapOf() as m),)):
+            if _is_always_key(t, m.key):
+                truth = "false" if e.op == "not in" else "true"
+                text = f"this is always {truth}: a map has a value for every key"
+                return _reject_key_test(checker, e, text, table, m)
+    return None
+
+
+def _is_always_key(t: types.Type, key: types.Type) -> bool:
+    match t, key:
+        case types.Int(int(low), int(high)), types.Int(int(least), int(most)):
+            return least <= low and high <= most
+        case types.Tuple(parts), types.Tuple(key_parts):
+            return all(map(_is_always_key, parts, key_parts))
+    return t == key
+
+
+def _reject_key_test(
+    checker: TypeChecker, e: s.Binary, text: str, table: s.Expr, t: types.MapOf
+) -> ir.Expr:
+    """Rejects a test that takes a map for a dictionary."""
+    name, key = checker.text(table), checker.text(e.left)
+    test = f"{name}[{key}] {'==' if e.op == 'not in' else '!='} none"
+    if e.op == "subset":
+        test = f"(forall k in {key}. {name}[k] != none)"
+    hint: str = write_instead(test)
+    if not isinstance(t.val, types.Option):
+        optional = describe(types.MapOf(t.key, types.Option(t.val)))
+        hint = f"declare it as `{optional}`, with `none` for a missing key, and write `{test}`"
+    return checker.reject("E306", text, e.span, "a test of the value", hint)
+
+
 def _check_arithmetic(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
+    if e.op == "subset" and (
+        trivial := _reject_trivial_test(checker, e, element(left.type), right)
+    ):
+        return trivial
     op = "span" if e.op == ".." else resolve_overload(e.op, left.type, right.type)
     placeholder = report_bare_element(checker, e, e.op, left, right) if op != "span" else None
     return placeholder or checker.apply(op, [left, right], e, [e.left, e.right], label=f"`{e.op}`")
