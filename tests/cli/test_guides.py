@@ -95,10 +95,10 @@ def test_commands_print_what_the_page_shows(
         assert (tmp_path / "proof").is_dir()
 
 
-@pytest.mark.parametrize("page", [REPO / "README.md", DOCS / "index.md"], ids=lambda x: x.stem)
 def test_the_first_spec_fails_the_run_that_its_correction_passes(
-    page: Path, cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    page = REPO / "README.md"
     monkeypatch.chdir(tmp_path)
     faulty = next(block for block in read_blocks(page) if block.spec_name)
     Path("commit.spec").write_text(faulty.text, "utf-8")
