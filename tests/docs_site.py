@@ -17,6 +17,8 @@ from tempfile import TemporaryDirectory
 from docs_lexers import register_lexers
 from zensical.main import cli
 
+from spectrace.core.manual.pages import read_page
+
 ROOT = Path(__file__).resolve().parent.parent
 SOURCES = [
     "docs/**/*.md",
@@ -46,7 +48,7 @@ def rewrite_links(page: Path) -> str:
     def rewrite(link: re.Match[str]) -> str:
         return os.path.relpath(locate_on_site(page.parent / link[0]), locate_on_site(page).parent)
 
-    return RELATIVE_LINK.sub(rewrite, page.read_text(encoding="utf-8"))
+    return RELATIVE_LINK.sub(rewrite, read_page(page))
 
 
 def unescape_bars(text: str) -> str:

@@ -1,8 +1,7 @@
 """Writes the generated parts of the docs: `python tests/generate_docs.py`.
 
 - docs/reference/expressions.md: operators, from the operator table
-- docs/reference/flags.md, functions.md: from the declarations of the flags, and the docstrings
-- docs/reference/errors.md: the error codes, with messages from tests/language/diagnostics/
+- docs/reference/errors.md: the error codes
 - docs/reference/json.md: the keys that are documented attributes of a result
 - docs/protocols.md: the gallery, from the shipped specs (generate_gallery.py)
 - docs/how-to/tlc.md: the flags of TLC, from their table
@@ -16,22 +15,14 @@ import inspect
 import json
 import re
 import runpy
-import textwrap
-from collections import Counter
 from collections.abc import Callable
 from functools import partial
-from importlib import import_module
 from itertools import pairwise
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
 
-import typer
-
-from spectrace import check, explore
-from spectrace.cli import COMMANDS, app, import_command
+from spectrace import check
 from spectrace.core.base.errors import CODES
-from spectrace.core.commands.flags import SHARED, Flag
 from spectrace.core.engines.results import Result
 from spectrace.core.spec.typed.operators import (
     OperatorRow,
@@ -43,6 +34,7 @@ from spectrace.core.spec.typed.operators import (
 )
 from spectrace.drivers.result import DriveResult
 from spectrace.races.result import ConcurrentResult
+from spectrace.reference import format_table
 from spectrace.tlc_cli.flags import FLAGS
 
 TESTS = Path(__file__).parent
@@ -67,16 +59,6 @@ ERROR_GROUPS = {
     "E8": "TLA+ and PlusCal",
     "W6": "Warnings",
 }
-PUBLIC_MODULES = ("spectrace", "spectrace.testing", "spectrace.testing.concurrent")
-MIN_SHARING = 3  # A flag that so many commands describe in the same words is described once.
-# In `help()`, each function has this paragraph. The reference says it once, at its top.
-OTHER_KEYWORDS = re.compile(r" *The other keywords are like the flags [^.]*\.\n\n")
-# The table in commands.md explains these exit codes, so no command repeats them.
-COMMON_EXITS = re.compile(
-    r"0 (done|holds)|1 usage|2 error in the spec|10 assumption fails|11 deadlock|12 violated"
-    r"|13 liveness violated|15 not inductive|75 evaluation error|130 interrupted"
-)
-ESCAPES = {"<": "&lt;", "[": "\\[", "*": "\\*"}
 
 
 # ── expressions.md ──
@@ -99,27 +81,11 @@ def operators() -> str:
 # ── errors.md ──
 
 
-def find_example_messages() -> dict[str, str]:
-    """For each code, the shortest message that has a hint, or else the shortest of all."""
-    candidates = []
-    for file in TESTS.glob("language/diagnostics/*.txt"):
-        for report in file.read_text(encoding="utf-8").split("\n\n"):
-            if head := re.match(r"\w+\[(\w+)\]: (.*)", report):
-                hint = re.search(r"= (hint: .*)", report)
-                text = f"{head[2]} ({hint[1]})" if hint else head[2]
-                candidates.append((not hint, len(text), text, head[1]))
-    return {code: text for *_, text, code in sorted(candidates, reverse=True)}
-
-
 def error_codes() -> str:
-    examples = find_example_messages()
     groups: dict[str, list[tuple[str, ...]]] = {}
     for code, meaning in CODES.items():
-        # A corrected spelling is of no use without its spec.
-        example = re.sub(r" \(hint: did you mean `[^`]*`\?\)", "", examples.get(code, ""))
-        row = (f"`{code}`", meaning, example)
-        groups.setdefault(ERROR_GROUPS[code[:2]], []).append(row)
-    head = ("code", "meaning", "example")
+        groups.setdefault(ERROR_GROUPS[code[:2]], []).append((f"`{code}`", meaning))
+    head = ("code", "meaning")
     return "\n".join(f"## {name}\n\n{format_table(head, rows)}\n" for name, rows in groups.items())
 
 
@@ -150,123 +116,6 @@ def json_keys(command: str, *results: type) -> str:
                 case ast.AnnAssign(ast.Name(name)), ast.Expr(ast.Constant(text)) if name in keys:
                     rows.append((f"`{name}`", text.replace("None", "null")))
     return format_table(("key", "value"), rows) + "\n"
-
-
-# ── flags.md and functions.md ──
-
-
-def escape(text: str) -> str:
-    """Keeps Markdown from taking the plain text outside backticks for links, tags or emphasis."""
-    return re.sub(r"`[^`]*`|[<\[*]", lambda x: ESCAPES.get(x[0], x[0]), text)
-
-
-def format_table(head: tuple[str, ...], rows: list[tuple[str, ...]]) -> str:
-    lines = []
-    for row in [head, ("---",) * len(head), *rows]:
-        cells = [escape(" ".join(cell.split())).replace("|", "\\|") for cell in row]
-        lines.append(f"| {' | '.join(cells)} |")
-    return "\n".join(lines)
-
-
-def format_docstring(text: str, language: str) -> list[str]:
-    """Its paragraphs. Indented ones become code, and a list of arguments becomes a table."""
-    parts = []
-    for part in re.split(r"\n\n(?=\S)", inspect.cleandoc(text)):
-        prose, _, code = part.partition("\n\n")
-        if re.match(r"Args:|- \w+: ", prose):
-            listed = textwrap.dedent(part.removeprefix("Args:\n"))
-            entries = re.findall(r"^(?:- )?(\S[^:]*): (.*(?:\n .*)*)", listed, flags=re.M)
-            parts.append(format_table(("argument", "meaning"), [(f"`{n}`", x) for n, x in entries]))
-            continue
-        parts.append(escape(prose))
-        if code:
-            parts.append(f"```{language}\n{textwrap.dedent(code)}\n```")
-    return parts
-
-
-def describe_flag(param: Any) -> tuple[str, str]:
-    """Typer's own layout differs between its versions."""
-    written = (param.metavar or param.name.upper()).replace("|", "` or `")
-    if param.param_type_name == "option":
-        names = ", ".join(sorted(param.opts, key=len) + param.secondary_opts)
-        written = names if param.is_flag else f"{names} {written}"
-    text = param.help or ""
-    if param.show_default and type(param.default) in (int, float, str) and param.default != "":
-        text += f" Default: `{param.default}`."
-    return f"`{written}`", text
-
-
-def omit_common_exits(paragraph: str) -> str:
-    if not paragraph.startswith("Exit codes: 0"):
-        return paragraph
-    codes = " ".join(paragraph.split()[2:]).removesuffix(".")
-    own = [code for code in re.split(r"[,;] (?=\d+ )", codes) if not COMMON_EXITS.fullmatch(code)]
-    return f"Particular exit codes: {'; '.join(own)}." if own else ""
-
-
-def flags() -> str:
-    group: Any = typer.main.get_command(app)
-    commands = {name: group.get_command(None, name) for name in COMMANDS}
-    rows = {
-        name: [describe_flag(param) for param in command.params if not param.hidden]
-        for name, command in commands.items()
-    }
-    uses = Counter(row for own in rows.values() for row in own)
-    shared = [row for row, count in uses.most_common() if count >= MIN_SHARING]
-    parts = ["## Shared flags", format_table(("argument", "meaning"), shared)]
-    for name, command in commands.items():
-        paragraphs = map(omit_common_exits, format_docstring(command.help, "sh"))
-        parts += [f"## spectrace {name}", *filter(None, paragraphs)]
-        if own := [row for row in rows[name] if row not in shared]:
-            parts.append(format_table(("argument", "meaning"), own))
-        if names := [name_flag(row[0]) for row in rows[name] if row in shared]:
-            parts.append(f"[Shared](#shared-flags): {', '.join(names)}.")
-    return "\n\n".join(parts) + "\n"
-
-
-def name_flag(written: str) -> str:
-    """Shortens `-i, --instance NAME` to `--instance`. An argument such as `SPEC` stays."""
-    names = re.findall(r"-[\w-]+", written)
-    return f"`{names[-1]}`" if names else written
-
-
-def format_signature(name: str, function: Callable[..., Any]) -> str:
-    parameters = inspect.signature(function).parameters.values()
-    plain = inspect.Signature([each.replace(annotation=each.empty) for each in parameters])
-    return f"```text\n{textwrap.fill(f'{name}{plain}', 96, subsequent_indent='    ')}\n```"
-
-
-def list_described(function: Callable[..., Any]) -> set[str]:
-    """The parameters that have an entry in the docstring."""
-    entries = re.findall(r"^ *(?:- )?(\w+(?:, \w+)*): ", function.__doc__ or "", flags=re.M)
-    return {name for entry in entries for name in entry.split(", ")}
-
-
-def find_flags(function: Callable[..., Any]) -> dict[str, Flag]:
-    """The declarations of those parameters that the docstring leaves to them."""
-    commands = [import_command(name).command for name in COMMANDS]
-    declared = {command.function: command.flags for command in commands}
-    declared[explore] = declared[check]
-    flags = declared.get(function, SHARED)
-    names = inspect.signature(function).parameters.keys() - list_described(function)
-    return {name: flag for name, flag in flags.items() if name in names and flag.spellings}
-
-
-def functions() -> str:
-    parts = []
-    for module in map(import_module, PUBLIC_MODULES):
-        members = {name: getattr(module, name) for name in module.__all__}
-        classes = [
-            (f"`{name}`", member.__doc__.partition("\n\n")[0])
-            for name, member in members.items()
-            if inspect.isclass(member)
-        ]
-        parts += [f"## {module.__name__}", format_table(("class", "meaning"), classes)]
-        for name, member in members.items():
-            if inspect.isfunction(member):
-                parts += [f"### {name}", format_signature(name, member)]
-                parts += format_docstring(OTHER_KEYWORDS.sub("", member.__doc__), "python")
-    return "\n\n".join(parts) + "\n"
 
 
 # ── protocols.md ──
@@ -311,8 +160,6 @@ PAGES: dict[str, list[Callable[[], str]]] = {
         partial(json_keys, "check", Result),
         partial(json_keys, "drive", DriveResult, ConcurrentResult),
     ],
-    "reference/flags.md": [flags],
-    "reference/functions.md": [functions],
     "protocols.md": [protocols],
     "how-to/tlc.md": [tlc_flags],
 }

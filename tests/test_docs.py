@@ -10,14 +10,14 @@ from typing import Any
 
 import pytest
 import typer
-from code_blocks import read_blocks, read_prose
+from code_blocks import FENCE, read_blocks
 
 import spectrace
 from spectrace.cli import COMMANDS, app
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import Unchecked
 from spectrace.core.base.source import Source
-from spectrace.core.manual.pages import read
+from spectrace.core.manual.pages import read, read_page
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.operators import TABLE
@@ -39,9 +39,7 @@ PAGES = [
 
 
 GENERATED = ["protocols.md", "how-to/tlc.md"]
-GENERATED += [
-    f"reference/{name}.md" for name in ("errors", "expressions", "flags", "functions", "json")
-]
+GENERATED += [f"reference/{name}.md" for name in ("errors", "expressions", "json")]
 
 
 @pytest.mark.parametrize("page", GENERATED)
@@ -127,9 +125,7 @@ def test_flags_in_examples_exist() -> None:
     commands: Any = typer.main.get_command(app)
     seen = 0
     for page in PAGES:
-        for name, rest in re.findall(
-            r"\bspectrace ([a-z]+)( [^`\n#|&]*)", page.read_text(encoding="utf-8")
-        ):
+        for name, rest in re.findall(r"\bspectrace ([a-z]+)( [^`\n#|&]*)", read_page(page)):
             if name in COMMANDS:
                 flags = {flag for p in commands.get_command(None, name).params for flag in p.opts}
                 used = set(re.findall(r" (--?[a-zA-Z][\w-]*)", rest))
@@ -169,15 +165,13 @@ def test_specs_are_valid() -> None:
 
 def anchors(page: Path) -> set[str]:
     """The anchors of a page's headings, as a link gives them after `#`."""
-    heads = re.findall(r"^#+ (.+)$", read_prose(page), flags=re.M)
+    heads = re.findall(r"^#+ (.+)$", FENCE.sub("", read_page(page)), flags=re.M)
     return {re.sub(r"[^\w\- ]", "", head.lower()).replace(" ", "-") for head in heads}
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: str(p.relative_to(ROOT)))
 def test_links_lead_somewhere(page: Path) -> None:
-    for target, anchor in re.findall(
-        r"\]\(([^)#:]*)(?:#([^)]*))?\)", page.read_text(encoding="utf-8")
-    ):
+    for target, anchor in re.findall(r"\]\(([^)#:]*)(?:#([^)]*))?\)", read_page(page)):
         path = page.parent / target if target else page
         assert path.exists(), target
         assert not anchor or anchor in anchors(path), f"{target}#{anchor}"

@@ -3,7 +3,6 @@
 import dataclasses
 import inspect
 import re
-import runpy
 from pathlib import Path
 
 import pytest
@@ -13,7 +12,7 @@ from spectrace.cli import COMMANDS, FIRST_COMMANDS, import_command
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.explore import _format_command_line
-from spectrace.core.commands.flags import Flag
+from spectrace.core.commands.flags import SHARED, Flag
 from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.proofs.options import ProveArguments
 
@@ -95,13 +94,28 @@ def test_no_keyword_is_lost_when_options_are_gathered(function, kind, others):
     assert keywords - fields - set(LoadOptions._fields) <= {"strict", *others}
 
 
+def list_described(function):
+    """The parameters that have an entry in the docstring."""
+    entries = re.findall(r"^ *(?:- )?(\w+(?:, \w+)*): ", function.__doc__ or "", flags=re.M)
+    return {name for entry in entries for name in entry.split(", ")}
+
+
+def find_flags(function):
+    """The declarations of those parameters that the docstring leaves to them."""
+    commands = [import_command(name).command for name in COMMANDS]
+    declared = {command.function: command.flags for command in commands}
+    declared[spectrace.explore] = declared[spectrace.check]
+    flags = declared.get(function, SHARED)
+    names = inspect.signature(function).parameters.keys() - list_described(function)
+    return {name: flag for name, flag in flags.items() if name in names and flag.spellings}
+
+
 def test_every_keyword_is_described():
-    docs = runpy.run_path(str(Path(__file__).parents[1] / "generate_docs.py"))
     for name in COMMANDS:
         if function := import_command(name).command.function:
             parameters = inspect.signature(function).parameters.values()
             keywords = {each.name for each in parameters if each.kind is each.KEYWORD_ONLY}
-            described = {*docs["list_described"](function), *docs["find_flags"](function)}
+            described = {*list_described(function), *find_flags(function)}
             assert keywords <= described, name
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 from called import REPO, Command
 
@@ -28,6 +30,16 @@ def test_all_pages_are_listed(cli: Command) -> None:
 def test_a_page_by_name_or_link(cli: Command, name: str) -> None:
     assert cli("docs", name).out == PROVE
     assert cli("docs", name, "--json").json["text"] == PROVE
+
+
+@pytest.mark.parametrize(
+    ("name", "row"),
+    [("flags#spectrace-check", "| `--max-states N` |"), ("functions#watch", "| `on_reject` |")],
+)
+def test_the_lists_of_flags_and_functions_are_generated(cli: Command, name: str, row: str) -> None:
+    found = cli("docs", name, "--json").json
+    assert row in found["text"]
+    assert row not in Path(found["file"]).read_text(encoding="utf-8")
 
 
 def test_a_recipe_needs_no_folder(cli: Command) -> None:

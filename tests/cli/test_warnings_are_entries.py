@@ -8,8 +8,10 @@ import re
 from pathlib import Path
 
 import pytest
-from called import REPO, Command
+from called import Command
 from cli.test_verdict_contract import COMMANDS, FILES, READ, STEP, WRITE, format_lines
+
+from spectrace.core.manual.pages import read
 
 ABOUT_OTHER_THINGS = [
     r"cache|one thread was used|fewer threads",  # speed
@@ -103,7 +105,7 @@ def test_a_strict_pass_has_no_warning(
 
 
 def test_every_command_with_the_flag_is_tried() -> None:
-    sections = (REPO / "docs/reference/flags.md").read_text("utf-8").split("\n## spectrace ")[1:]
+    sections = read("flags")[1].split("\n## spectrace ")[1:]
     strict = {section.split()[0] for section in sections if "`--strict`" in section}
     tried = {command.split()[0] for command in WHOLE_COMMANDS}
     # These share their accounts with `sweep` and `validate`.

@@ -36,11 +36,6 @@ def read_blocks(page: Path, language: str | None = None) -> list[Block]:
     return blocks
 
 
-def read_prose(page: Path) -> str:
-    """Returns the text of a page without its code blocks."""
-    return FENCE.sub("", page.read_text(encoding="utf-8"))
-
-
 def apply_diff(text: str, diff: str) -> str:
     """Applies the hunks of a diff, which are separated by `…`. Comments in `text` are ignored."""
     lines = text.splitlines()

@@ -6,13 +6,14 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from spectrace.core.base import arguments, spec_files
+from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
 from spectrace.core.report.document import TextDocument, document_from_lines
 
 # Folders that group the pages without being part of their names.
-GROUPS = ("docs", "how-to", "reference", "internals")
+GROUPS = ("docs", "how-to", "reference")
+GENERATED = ("flags", "functions")  # the pages whose files have only an introduction
 CODE_BLOCK_OR_HEADING = re.compile(r"^```.*?^```$|^(#+) ([^\n]+)$", flags=re.M | re.S)
 
 
@@ -39,8 +40,14 @@ def read(page: str) -> tuple[Path, str]:
     if name not in files:
         hint = suggest_name(name, files) or "`spectrace docs` lists the pages"
         raise UsageError(f"there is no page called `{page}`", hint)
-    text = files[name].read_text(encoding="utf-8")
+    text = read_page(files[name])
     return files[name], _extract_section(text, section, page) if section else text
+
+
+def read_page(file: Path) -> str:
+    """Returns the text of a file, with the generated list that belongs to it."""
+    text = file.read_text(encoding="utf-8")
+    return f"{text}\n{hooks.generate_reference(file.stem)}" if file.stem in GENERATED else text
 
 
 def _extract_section(text: str, wanted: str, page: str) -> str:
