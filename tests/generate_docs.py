@@ -1,7 +1,6 @@
 """Writes the generated parts of the docs: `python tests/generate_docs.py`.
 
 - docs/reference/expressions.md: operators, from the operator table
-- docs/reference/errors.md: the error codes
 - docs/reference/json.md: the keys that are documented attributes of a result
 - docs/protocols.md: the gallery, from the shipped specs (generate_gallery.py)
 - docs/how-to/tlc.md: the flags of TLC, from their table
@@ -22,7 +21,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from spectrace import check
-from spectrace.core.base.errors import CODES
 from spectrace.core.engines.results import Result
 from spectrace.core.spec.typed.operators import (
     OperatorRow,
@@ -49,16 +47,6 @@ OPERATOR_GROUPS = {
     "Records, tuples and optional values": products,
     "Maps, sequences and bags": collections,
 }
-ERROR_GROUPS = {
-    "E1": "Syntax",
-    "E2": "Names",
-    "E3": "Types",
-    "E4": "Processes and messages",
-    "E5": "Instances",
-    "E7": "Modules and refinement",
-    "E8": "TLA+ and PlusCal",
-    "W6": "Warnings",
-}
 
 
 # ── expressions.md ──
@@ -76,17 +64,6 @@ def operators() -> str:
         rows = [describe_operator(row) for row in module.ROWS if row.example]
         parts += [f"### {title}", format_table(("operator", "meaning", "example"), rows)]
     return "\n\n".join(parts) + "\n"
-
-
-# ── errors.md ──
-
-
-def error_codes() -> str:
-    groups: dict[str, list[tuple[str, ...]]] = {}
-    for code, meaning in CODES.items():
-        groups.setdefault(ERROR_GROUPS[code[:2]], []).append((f"`{code}`", meaning))
-    head = ("code", "meaning")
-    return "\n".join(f"## {name}\n\n{format_table(head, rows)}\n" for name, rows in groups.items())
 
 
 # ── json.md ──
@@ -155,7 +132,6 @@ def draw_readme_example() -> str:
 
 PAGES: dict[str, list[Callable[[], str]]] = {
     "reference/expressions.md": [operators],
-    "reference/errors.md": [error_codes],
     "reference/json.md": [
         partial(json_keys, "check", Result),
         partial(json_keys, "drive", DriveResult, ConcurrentResult),

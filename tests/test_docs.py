@@ -38,8 +38,7 @@ PAGES = [
 ]
 
 
-GENERATED = ["protocols.md", "how-to/tlc.md"]
-GENERATED += [f"reference/{name}.md" for name in ("errors", "expressions", "json")]
+GENERATED = ["protocols.md", "how-to/tlc.md", "reference/expressions.md", "reference/json.md"]
 
 
 @pytest.mark.parametrize("page", GENERATED)

@@ -1,6 +1,6 @@
-"""The manual's lists of flags and functions, which are made from `--help` and the docstrings.
+"""The manual's lists of flags, functions and error codes, which are made from the source.
 
-The files of these two pages have only an introduction. `spectrace docs` and the site append the
+The files of these pages have only an introduction. `spectrace docs` and the site append the
 lists, so they are never out of date.
 """
 
@@ -17,6 +17,7 @@ from typing import Any
 import typer
 
 from spectrace.cli import COMMANDS, app
+from spectrace.core.base.errors import CODES
 
 PUBLIC_MODULES = ("spectrace", "spectrace.testing", "spectrace.testing.concurrent")
 MIN_SHARING = 3  # A flag that so many commands describe in the same words is described once.
@@ -28,11 +29,21 @@ COMMON_EXITS = re.compile(
     r"|13 liveness violated|15 not inductive|75 evaluation error|130 interrupted"
 )
 ESCAPES = {"<": "&lt;", "[": "\\[", "*": "\\*"}
+ERROR_GROUPS = {
+    "E1": "Syntax",
+    "E2": "Names",
+    "E3": "Types",
+    "E4": "Processes and messages",
+    "E5": "Instances",
+    "E7": "Modules and refinement",
+    "E8": "TLA+ and PlusCal",
+    "W6": "Warnings",
+}
 
 
 def generate_reference(page: str) -> str:
-    """Returns the list that belongs to the page `flags` or `functions`, in Markdown."""
-    return _list_flags() if page == "flags" else _list_functions()
+    """Returns the list that belongs to a page, in Markdown."""
+    return {"errors": _list_error_codes, "flags": _list_flags, "functions": _list_functions}[page]()
 
 
 def _escape(text: str) -> str:
@@ -132,3 +143,11 @@ def _list_functions() -> str:
                 text = OTHER_KEYWORDS.sub("", member.__doc__ or "")
                 parts += _format_docstring(text, "python")
     return "\n\n".join(parts) + "\n"
+
+
+def _list_error_codes() -> str:
+    groups: dict[str, list[tuple[str, ...]]] = {}
+    for code, meaning in CODES.items():
+        groups.setdefault(ERROR_GROUPS[code[:2]], []).append((f"`{code}`", meaning))
+    head = ("code", "meaning")
+    return "\n".join(f"## {name}\n\n{format_table(head, rows)}\n" for name, rows in groups.items())

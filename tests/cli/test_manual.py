@@ -34,9 +34,13 @@ def test_a_page_by_name_or_link(cli: Command, name: str) -> None:
 
 @pytest.mark.parametrize(
     ("name", "row"),
-    [("flags#spectrace-check", "| `--max-states N` |"), ("functions#watch", "| `on_reject` |")],
+    [
+        ("errors#names", "| `E203` |"),
+        ("flags#spectrace-check", "| `--max-states N` |"),
+        ("functions#watch", "| `on_reject` |"),
+    ],
 )
-def test_the_lists_of_flags_and_functions_are_generated(cli: Command, name: str, row: str) -> None:
+def test_a_page_gets_its_generated_list(cli: Command, name: str, row: str) -> None:
     found = cli("docs", name, "--json").json
     assert row in found["text"]
     assert row not in Path(found["file"]).read_text(encoding="utf-8")

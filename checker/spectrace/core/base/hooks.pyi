@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from spectrace.logs.api.new_binding import draft_binding as draft_binding
     from spectrace.drivers.outline import write_outline as write_outline
 
-    # docs flags, docs functions
+    # docs errors, docs flags, docs functions
     from spectrace.reference import generate_reference as generate_reference
 
     # validate --history

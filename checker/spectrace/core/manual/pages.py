@@ -13,7 +13,7 @@ from spectrace.core.report.document import TextDocument, document_from_lines
 
 # Folders that group the pages without being part of their names.
 GROUPS = ("docs", "how-to", "reference")
-GENERATED = ("flags", "functions")  # the pages whose files have only an introduction
+GENERATED = ("errors", "flags", "functions")  # their files have only an introduction
 CODE_BLOCK_OR_HEADING = re.compile(r"^```.*?^```$|^(#+) ([^\n]+)$", flags=re.M | re.S)
 
 
