@@ -86,7 +86,7 @@ class Checker:
         declared = None if sizes else choose_loader(spec, loading).read_expectation()
         expect = declared or Expect("holds")
         wrong = find_mismatches(expect, result)
-        if wrong or result.internal_errors or result.fails_strictly:
+        if wrong or result.internal_errors or result.blocking:
             pytest.fail("\n".join([*wrong, str(result)]))
         # A caveat says that the verdict is for less than the user may think, such as only for a
         # stale translation of a PlusCal algorithm.
@@ -262,19 +262,14 @@ class _Results:
         object.__setattr__(result, "__class__", type(own.__name__, (own,), members))
 
     def judge(self) -> None:
-        """Fails a passing test that is strict and has an unread or incomplete result.
-
-        A test that is not strict only gets a warning about an unread failure.
-        """
+        """Fails a passing test that has an unread failure, or that is strict and has a remark."""
         for result in list(self.unread.values()):
             text = "this result is no pass, and the test has not read it"
             text += f"; assert its `exit`, or call the fixture `spectrace`\n{result}"
-            if self.is_strict or result.strict:
-                pytest.fail(text, pytrace=False)
-            warnings.warn(text, stacklevel=1)
+            pytest.fail(text, pytrace=False)
         for result, is_strict in self.all:
             result.strict |= is_strict
-            if is_strict and result.fails_strictly:
+            if is_strict and result.blocking and not result.gaps:  # the test has seen those
                 pytest.fail(str(result), pytrace=False)
 
 

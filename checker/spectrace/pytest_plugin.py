@@ -75,6 +75,8 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Fil
     is_spec = spec_files.is_named_spec(file_path) and spec_files.is_spec(file_path)
     if is_spec or spec_files.is_tla_model(file_path):
         return SpecFile.from_parent(parent, path=file_path)
+    if spec_files.is_unmatched_config(file_path):
+        return UnmatchedConfig.from_parent(parent, path=file_path)
     return None
 
 
@@ -99,6 +101,19 @@ class SpecFile(pytest.File):
             yield item
 
 
+class UnmatchedConfig(pytest.File):
+    """A configuration of TLC without its module. It fails, since nothing checks it."""
+
+    def collect(self) -> Iterator[pytest.Item]:
+        from spectrace.core.checking.test_results import describe_unmatched
+
+        case = describe_unmatched(str(self.path))
+        item = SpecTest.from_parent(self, name=self.path.name, line=1, run=lambda: case)
+        if case.status == "skipped":
+            item.add_marker(pytest.mark.skip(reason="declared as not checked"))
+        yield item
+
+
 class UnexpectedResult(Exception):
     """An instance is not as the spec expects."""
 
@@ -117,6 +132,7 @@ class SpecTest(pytest.Item):
         self.add_marker("spectrace")
 
     def runtest(self) -> None:
+        from spectrace.core.base.not_checked import format_groups, list_blocking
         from spectrace.core.checking.test_results import Tests
 
         case = self._run()
@@ -124,6 +140,8 @@ class SpecTest(pytest.Item):
             raise KeyboardInterrupt
         if case.caveat and not self.config.getoption("spectrace_pluscal"):
             warnings.warn(f"{case.title}: {case.found}: {case.caveat}", stacklevel=1)
+        if case.status == "unknown":
+            case.problems += format_groups(list_blocking(case.not_checked))
         if case.status != "ok":
             raise UnexpectedResult(case)
         for observe in RESULT_OBSERVERS[-1:]:

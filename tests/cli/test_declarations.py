@@ -15,8 +15,8 @@ from spectrace.core.base.not_checked import (
     NotChecked,
     Unchecked,
     demand_check,
+    format_declarations,
     format_not_checked,
-    format_strict_failure,
     leave_to_check,
     mark_intended,
     split_declarations,
@@ -53,7 +53,7 @@ def test_any_subject_can_be_declared_as_offered(where: DeclaredIn) -> None:
     for _ in range(300):
         subjects = ["".join(draw.choices("ab ,'\"\\()[*é\n", k=5)) + "z" for _ in range(3)]
         entries = [NotChecked(Unchecked.RULE, subject, "", "") for subject in subjects]
-        _, *lines = format_strict_failure(mark_intended(entries, [], where))
+        _, *lines = format_declarations(mark_intended(entries, [], where))
         declarations = [name for line in lines for name in READERS[where](line)]
         assert all(entry.intended for entry in mark_intended(entries, declarations)), lines
 
@@ -73,7 +73,10 @@ def test_intended_entries_are_counted() -> None:
 
 def test_an_offered_list_keeps_the_present_declarations() -> None:
     entries = mark_intended(ACTIONS[:2], ["Retry0"], DeclaredIn.DRIVER)
-    assert format_strict_failure(entries)[-1] == '  not_checked = ["Retry0", "action Retry1"]'
+    assert (
+        format_declarations([x for x in entries if not x.intended])[-1]
+        == '  not_checked = ["Retry0", "action Retry1"]'
+    )
 
 
 def test_a_spec_without_an_instance_is_offered_one(tmp_path: Path) -> None:

@@ -112,9 +112,10 @@ def test_a_temporal_property_within_a_constraint(
         f"Spec == x = 0 /\\ [][Tick]_x /\\ {fairness}\nLow == x < {bound}\nLive == <>[](x < 3)\n===="
     )
     Path("M.cfg").write_text("SPECIFICATION Spec PROPERTY Live CONSTRAINT Low")
+    assert spectrace.check("M.tla").exit == code and spectrace.tlc(["M"]).exit == 0
     for result in (spectrace.check("M.tla", strict=True), spectrace.tlc(["M"], strict=True)):
         assert [name for kind, name, _ in summarise(result) if kind == "property"] == properties
-        assert (result.verdict, result.exit) == ("holds", code)
+        assert (result.verdict, result.exit) == ("unknown" if code else "holds", code)
 
 
 @pytest.mark.parametrize(

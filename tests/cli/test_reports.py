@@ -87,7 +87,7 @@ def test_a_folder_without_specs(tree: Path) -> None:
     (tree / "sub" / "commented.spec").write_text("a = 1")
     with pytest.raises(UsageError, match="no specs in it") as why:
         spec_files.specs_to_test(["sub"])
-    assert "commented.spec does not begin with `protocol`" in str(why.value.hint)
+    assert "commented.spec has no line `protocol`" in str(why.value.hint)
 
 
 def test_a_broken_file_stops_nothing(cli, tree: Path) -> None:

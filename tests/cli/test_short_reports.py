@@ -151,8 +151,8 @@ def test_a_hang_is_the_verdict_unless_it_is_declared_and_then_it_is_named(tmp_pa
 @pytest.mark.verdict
 def test_a_verdict_about_no_property_says_so_and_fails_strictly(tmp_path):
     spec = write_spec(tmp_path, CLOCK.split("invariant")[0] + "liveness Zero: eventually hand == 0")
-    proof = spectrace.prove(spec, unbounded=True, jobs=1, strict=True, audit=False)
-    assert proof.exit == 20 and "no invariant to prove" in proof.lines()[1]
+    proof = spectrace.prove(spec, unbounded=True, jobs=1, audit=False)
+    assert proof.exit == 20 and "no invariant to prove" in proof.lines()[2]
     assert spectrace.simulate(spec, traces=1, deadlock=False, strict=True).exit == 20
     assert spectrace.simulate(spec, traces=1, strict=True).exit == 0
 

@@ -494,7 +494,8 @@ def make_driver(forgets_second_release: bool = False) -> type[Driver]:
 
 def test_correct_code_takes_every_transition() -> None:
     result = spectrace.drive(make_driver(), steps=50, saved=False)
-    assert (result.verdict, result.exhaustive, result.never_taken) == ("accept", True, [])
+    assert (result.failure, result.exhaustive, result.never_taken) == (None, True, [])
+    assert (result.verdict, result.exit) == ("violated", 12)  # the configuration is careless
     assert json.dumps(result.data()) and result.html()
 
 
@@ -605,8 +606,11 @@ def test_a_configuration_of_no_module_is_named(tmp_path):
     folder = tmp_path / "unmatched"
     folder.mkdir()
     (folder / "MC.tla").write_text("---- MODULE MC ----\nASSUME TRUE\n====")
-    for name in ("MC.cfg", "Small.cfg", "setup.cfg"):
-        (folder / name).write_text("")
+    for name, text in {"MC": "", "Small": "INIT Init", "setup": "[a]\nINIT = 1"}.items():
+        (folder / f"{name}.cfg").write_text(text)
     tests = spectrace.test(folder)
+    assert (tests.verdict, tests.exit) == ("unknown", 20)
     assert tests.data()["unmatched"] == [str(folder / "Small.cfg")]
     assert "not tested; " in str(tests)
+    (folder / "Small.cfg").write_text("INIT Init\n\\* not_checked: configuration")
+    assert spectrace.test(folder).exit == 0

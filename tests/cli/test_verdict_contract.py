@@ -79,7 +79,7 @@ COMMANDS = [
     "run {}_run.spec --simulate --duration 1s",
     "sweep {}_sweep.toml --jobs 1",
 ]
-KEYS = {"kind", "subject", "reason", "remedy", "place", "intended"}
+KEYS = {"kind", "subject", "reason", "remedy", "place", "intended", "gap"}
 
 
 @pytest.mark.mostly_slow(every=8)
@@ -99,10 +99,12 @@ def test_the_account(
 
     lenient = cli(name, "--json", *partial)
     entries = lenient.json["not_checked"]
-    assert lenient.code == 0 and not all(entry["intended"] for entry in entries)
+    has_gap = any(entry["gap"] for entry in entries)
+    assert lenient.code == 20 * has_gap and not all(entry["intended"] for entry in entries)
+    assert has_gap == (lenient.json["verdict"] in ("unknown", "inconclusive"))
     assert all(entry.keys() == KEYS and Unchecked(entry["kind"]) for entry in entries)
     text = cli(name, "--strict", *partial)
-    assert text.code == 20 and "not checked" in text.out and "--strict" in text.out, text.out
+    assert text.code == 20 and "not checked" in text.out and "exit code 20" in text.out, text.out
     assert all(entry["subject"] in text.out for entry in entries if not entry["intended"])
 
     flags = paste_declarations(text.out, is_last=name != "tlc")

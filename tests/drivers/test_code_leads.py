@@ -290,7 +290,7 @@ def test_a_late_timer_fires_once_after_its_guard_has_become_false(lead):
         Relay.Make(self)
 
     members = {"Make": make, "observe": lambda self: {"got": self.got, "is_open": not self.got}}
-    assert lead(members, text=text).exit == 0
+    assert lead(members, text=text).provisional == "accept"
     assert lead({**members, "late_timers": ["Make"]}, text=text).exit == 14
 
 

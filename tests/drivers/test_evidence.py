@@ -208,7 +208,8 @@ def test_some_calls_that_never_finish(drive_shelf):
         if self.counts == [1, 1]:
             await wait_for_ever(self, i)
 
-    assert "of `Put` never finished" in only_warning(drive_shelf({"after_put": sometimes}))
+    result = drive_shelf({"after_put": sometimes})
+    assert "of `Put` never finished" in only_warning(result, "inconclusive")
 
     async def one_argument(self, i):
         if i:

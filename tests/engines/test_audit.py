@@ -178,7 +178,8 @@ def test_an_expensive_state_ends_the_audit_and_not_the_check(write):
     assert any(line.startswith("  not audited") for line in result.lines())
 
 
-def test_a_view_that_hides_a_violation_gets_a_warning(write):
+@pytest.mark.parametrize("engine", ["compiled", "python"])
+def test_a_violation_that_a_view_hides_is_reported(write, engine):
     spec = write("""
         protocol blurred
         var x: 0..3 = 0
@@ -188,9 +189,9 @@ def test_a_view_that_hides_a_violation_gets_a_warning(write):
         instance i:
             view x > 0
         """)
-    result = spectrace.check(spec)
-    assert (result.verdict, result.exhaustive) == ("holds", False)
-    assert "the view hides a violation: without it, Low is false" in result.warnings
+    result = spectrace.check(spec, engine=engine)
+    assert (result.verdict, result.property, result.exit) == ("violated", "Low", 12)
+    assert [state["x"] for state in result.trace.states] == [0, 1, 2, 3]
 
 
 @pytest.mark.slow(drafts=True)

@@ -92,7 +92,7 @@ def test_a_ghost_changes_no_verdict_about_deadlocks(options, fault, tmp_path):
         tmp_path, POLL.format(effect="alive += {p}", terminal="alive == Peer", fault=fault)
     )
     result = spectrace.check(spec, strict=True, **options)
-    assert any(x.kind == "deadlock" and not x.intended for x in result.not_checked) == bool(fault)
+    assert result.verdict == ("deadlock" if fault else "holds")
 
 
 def test_a_ghost_that_terminal_reads_is_progress(tmp_path):

@@ -65,7 +65,7 @@ def test_no_search_of_endless_closing_passes_if_it_gives_up(cause, short_searche
         return replace(conclusions[-1], result=copy(conclusions[-1].result))
 
     monkeypatch.setattr(endless_closing, "run_search", record)
-    assert check(KNOCKS + SHUTS + OPENS, audit=False).verdict == "holds"
+    assert check(KNOCKS + SHUTS + OPENS, audit=False).verdict_exit == 0
     assert len(conclusions) == 6  # plain, renumbered, confined, blocked, forgetting, and larger
     for number in range(1, len(conclusions)):
         replies = [replace(x, result=copy(x.result)) for x in conclusions]
@@ -280,8 +280,8 @@ def test_a_proof_says_that_the_instance_exceeds_its_capacity():
 
 def test_a_proof_says_that_the_instance_gets_stuck():
     text = SPARE.replace("MOST", "1").partition("terminal")[0] + "invariant Few: sent_jobs <= 2\n"
-    (entry,) = (x for x in spectrace.prove(text, unbounded=True).not_checked if "stuck" in x.reason)
-    assert entry.kind == "deadlock"
+    assert spectrace.prove(text, unbounded=True).exit == 11
+    assert spectrace.prove(text, unbounded=True, deadlock=False).exit == 0
 
 
 def test_a_capacity_that_cuts_nothing_excuses_no_fault(monkeypatch):

@@ -61,7 +61,7 @@ def test_a_handler_of_forgeries_may_end_with_an_empty_branch(network):
 
 def test_walks_do_not_exclude_a_deadlock_that_old_messages_hide(monkeypatch):
     instance = spectrace.bind(ECHO)
-    assert idle_states.list_idle_states(instance, None) == []
+    assert idle_states.find_idle_states(instance, None).entries == []
     monkeypatch.setattr(idle_states, "SEARCH_WORK", 1)
     monkeypatch.setattr(idle_states, "WALK_WORK", 1000)
-    assert idle_states.list_idle_states(instance, None) == [MAY_BE_IDLE]
+    assert idle_states.find_idle_states(instance, None).entries == [MAY_BE_IDLE]

@@ -189,8 +189,9 @@ def test_a_refinement_says_what_it_has_left_out(engine: str, tmp_path: Path) -> 
         (tmp_path / "climb.spec").write_text(CLIMB)
         (tmp_path / "ladder.spec").write_text(LADDER.format(fair=fair, height=height) + more)
         result = check(tmp_path / "ladder.spec", engine=engine)
-        assert result.verdict is Verdict.HOLDS
-        return {entry.subject for entry in result.not_checked if not entry.intended}
+        subjects = {entry.subject for entry in result.not_checked if not entry.intended}
+        assert result.verdict is (Verdict.UNKNOWN if subjects else Verdict.HOLDS)
+        return subjects
 
     assert list_omitted("", "rung") == {"fairness of climb"}
     assert list_omitted("", "rung // 9") == {"fairness of climb", "climb"}

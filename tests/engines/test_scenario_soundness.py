@@ -148,7 +148,7 @@ def test_a_scenario_that_reads_a_hidden_ghost(tmp_path: Path) -> None:
         "instance i: hide fills\n"
     )
     path = write(tmp_path, TANK + text)
-    assert spectrace.check(path).verdict == "holds"
+    assert [entry.title for entry in spectrace.check(path).gaps] == ["property twice"]
     assert spectrace.scenario(path).verdict == "impossible"
 
 

@@ -195,10 +195,8 @@ def test_a_witness_has_a_shortest_trace():
 
 
 def test_a_nested_formula_is_listed():
-    result = check(
-        desk(more="liveness Freed: (eventually is_free) or (always is_free)"), strict=True
-    )
-    assert (result.verdict, result.exit) == ("holds", 20)
+    result = check(desk(more="liveness Freed: (eventually is_free) or (always is_free)"))
+    assert (result.verdict, result.exit) == ("unknown", 20)
     assert [(x.subject, x.place) for x in result.not_checked] == [("Freed", "<text>:31")]
 
 

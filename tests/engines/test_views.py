@@ -97,10 +97,10 @@ def test_a_counterexample_is_a_real_trace(engine: str) -> None:
 @pytest.mark.parametrize("engine", ENGINES)
 def test_properties_that_a_view_leaves_open_are_unknown(engine: str) -> None:
     text = COUNTED + (
-        "invariant I: laps < 5 and q == []\nliveness L: eventually laps == 9\ninstance i: view x\n"
+        "invariant I: laps >= 0 and q == []\nliveness L: eventually laps == 9\ninstance i: view x\n"
     )
     result = check(text, engine=engine)
-    assert (result.verdict, result.exhaustive, result.distinct_states) == ("holds", False, 3)
+    assert (result.verdict, result.exhaustive, result.distinct_states) == ("unknown", False, 3)
     shown = "\n".join(result.verbose())
     assert "behaviours may be missing" in shown and "property L" in shown
     result = check(text + "reachable Far: laps == 5\n", engine=engine)

@@ -209,12 +209,12 @@ class Comparison:
             spec = spectrace.validate(self.model, path, binding)
             tla = spectrace.validate(self.module, path)
             reports = "\n".join([self.model.source.text, *spec.lines(), *tla.lines()])
-            assert (spec.verdict, spec.place) == (tla.verdict, tla.place), reports
+            assert (spec.provisional, spec.place) == (tla.provisional, tla.place), reports
             # A trace spec cannot name the receiver, which an exported handler chooses itself.
             if not any(line.arguments for line in log if line.action.origin.receive):
-                assert tla.verdict == ("accept" if explained == len(log) else "reject"), reports
+                assert tla.provisional == ("accept" if explained == len(log) else "reject"), reports
                 assert explained == len(log) or tla.place == f"{path}:{explained + 1}", reports
-            verdicts.append(tla.verdict)
+            verdicts.append(tla.provisional)
         return verdicts
 
 

@@ -224,7 +224,7 @@ def explore_all(
         result = spectrace.explore(
             instance, symmetry=False, deadlock=DEADLOCK not in failures, engine=engine
         )
-        if result.verdict == "holds":
+        if result.verdict_exit == 0:
             return (result.distinct_states, result.transitions, result.depth), failures
         assert result.trace is not None
         if result.verdict == "spec_fault":

@@ -32,7 +32,7 @@ def check(tmp_path):
 
 
 def list_gaps(result):
-    assert result.verdict == "accept"
+    assert result.provisional == "accept"
     return [entry.subject for entry in result.not_checked if not entry.intended]
 
 
@@ -137,7 +137,8 @@ def test_updates_before_a_failed_final_read_are_listed(outcome, check):
         failed = f"{start}; invoke {read} nil; {outcome} {read} nil"
         assert list_gaps(check(failed)) == ["unobserved"]
         assert list_gaps(check(f"{failed}; invoke {read} nil; ok {read} {rest}")) == []
-    assert list_gaps(check(queue, "total_queue")) == ["unobserved"]
+    assert list_gaps(result := check(queue, "total_queue")) == ["unobserved"]
+    assert (result.verdict, result.exit) == ("inconclusive", 20)
 
 
 def test_a_number_that_comes_back_as_text_is_listed(check):

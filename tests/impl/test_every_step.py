@@ -175,7 +175,7 @@ def test_the_work_for_paxos_is_linear(simulate: Any) -> None:
     assert rates[1] < 1.2 * rates[0]
 
 
-@pytest.mark.parametrize(("limit", "verdict"), [(3, "violated"), (10**6, "nothing_found")])
+@pytest.mark.parametrize(("limit", "verdict"), [(3, "violated"), (10**6, "unknown")])
 def test_a_step_property_over_stored_records_is_checked_until_it_is_costly(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, limit: int, verdict: str
 ) -> None:
@@ -194,4 +194,4 @@ step Early: forall n: Number. (latest'.number == n) == (latest'.number == n and 
 """)
     run = spectrace.run(spec, duration=1, timers={"Draw": 0.01}, explore=0)
     assert run.verdict == verdict
-    assert run.failed_at == 4 if run.exit else "checked in only some states" in str(run)
+    assert run.failed_at == 4 if run.exit == 12 else "checked in only some states" in str(run)

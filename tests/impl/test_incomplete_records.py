@@ -192,7 +192,7 @@ def test_damage_is_named_with_its_line(simulated, tmp_path):
         spectrace.validate(spec, file)
     file.write_bytes(b"".join([*lines[:5], lines[5][:30]]))
     result = spectrace.validate(spec, file)
-    assert "ACCEPT: 5 of 6 lines are explained" in str(result)
+    assert (result.verdict, result.data()["explained"]) == ("inconclusive", 4)
     assert "held in the recorded steps" in str(result)
     assert f"{file}:6 is cut off" in list_reasons(result)["missing lines"]
     assert f"{len(lines) - 5} lines should follow {file}:5" in list_reasons(result)["missing lines"]

@@ -68,7 +68,7 @@ def test_a_clock_that_is_behind_after_a_restart(spec, folder, monkeypatch):
     assert call(folder, "read", "a") == 1
     (folder / "merged").write_bytes(b"".join(merge_records([folder / "Primary.ndjson"])))
     for name in ("Primary.ndjson", "merged"):
-        assert spectrace.validate(spec, folder / name).verdict == "accept"
+        assert spectrace.validate(spec, folder / name).provisional == "accept"
 
 
 def test_the_history_needs_the_records_of_all_nodes(spec, folder):

@@ -58,10 +58,10 @@ def test_a_fault_of_a_property_is_reported_with_its_location(property: str, faul
 def test_a_property_that_overflows_is_named_as_not_checked() -> None:
     file = spec(f"invariant I: R((1 - x) * {HUGE}).v >= 0")
     answer = spectrace.validate(file, "log", BINDING)
-    assert answer.verdict == "accept" and "not checked: property I" in str(answer)
+    assert answer.exit == 20 and "not checked: property I" in str(answer)
     assert "I was not checked in every state" in answer.warnings()[0]
     run = spectrace.run(file, duration=1, record="record", explore=0)
-    assert (run.verdict, run.unchecked) == ("nothing_found", ["I"])
+    assert (run.verdict, run.unchecked) == ("unknown", ["I"])
     assert spectrace.validate(file, "record").data()["unchecked"] == ["I"]
 
 

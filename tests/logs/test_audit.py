@@ -91,7 +91,7 @@ def uses(*amounts):
 
 def assert_stopped(finding, *arguments, **options):
     unaudited = validate(*arguments, **options, audit=False)
-    assert (unaudited.verdict, unaudited.audit) == ("accept", None)
+    assert (unaudited.provisional, unaudited.audit) == ("accept", None)
     with pytest.raises(AuditError, match=finding) as raised:
         validate(*arguments, **options)
     assert raised.value.exit == 71
@@ -135,7 +135,7 @@ BUGS = {
 def test_a_reverted_fix_is_stopped(bug, plant):
     binding = 'event = [{ do = "Step" }]'
     Path("fixed.spec").write_text(f"protocol fixed{SPECS[bug]}")
-    assert validate("fixed.spec", [{}], binding).verdict == "reject"
+    assert validate("fixed.spec", [{}], binding).provisional == "reject"
     plant(*BUGS[bug])
     Path("reverted.spec").write_text(f"protocol reverted{SPECS[bug]}")
     assert_stopped("P is false.* at log:1", "reverted.spec", [{}], binding)
@@ -204,7 +204,7 @@ message.Ring.when = "true"
 event = [{ when = "has(sent)", do = "Press" }]
 """
     lines = [{"sent": [{"id": 1}]}, {"id": 1}, {"id": 1}]
-    assert validate("bell.spec", lines, binding).verdict == "reject"
+    assert validate("bell.spec", lines, binding).provisional == "reject"
     monkeypatch.setattr(Delivery, "gone", lambda *_: direct.MISSING)
     assert_stopped("not in the network at log:3", "bell.spec", lines, binding)
 

@@ -5,7 +5,6 @@ import json
 import pytest
 
 import spectrace
-from spectrace.logs.spec import lemmas
 
 BINDING = """sizes = { Node = ["a", "b", "c"], max_term = { max = "term" } }
 names = { n = "Node = node", t = "Term = term", c = "Node = candidate" }
@@ -82,12 +81,8 @@ event = [{{ when = "ev == 'Grant'", do = "{do}" }}, {{ when = "true", do = "Time
     assert "1 event took no step (first: " in report and "log:4)" in report
 
 
-@pytest.mark.parametrize(("lemma", "verdict"), [("true", "accept"), ("term[n] < 40", "reject")])
-def test_a_costly_lemma_is_sampled_and_checked_at_the_end(
-    validate, tmp_path, monkeypatch, lemma, verdict
-):
-    monkeypatch.setattr(lemmas, "FREE_ROWS", 0)
-    monkeypatch.setattr(lemmas, "ROWS_PER_STEP", 1)
+@pytest.mark.parametrize(("lemma", "verdict"), [("true", "accept"), ("term[n] != 33", "reject")])
+def test_a_costly_lemma_is_checked_after_every_step(validate, tmp_path, lemma, verdict):
     spec = tmp_path / "costly.spec"
     spec.write_text(f"""protocol costly
 sort Node
@@ -102,5 +97,4 @@ lemma Costly: forall n: Node, t: Term. t == term[n] implies {lemma}
 """)
     result = validate([stand("a", term) for term in range(1, 41)], spec=spec)
     assert result.verdict == verdict
-    if verdict == "accept":
-        assert "property Costly" in [x.title for x in result.not_checked if x.intended]
+    assert "Costly" not in [entry.subject for entry in result.not_checked]

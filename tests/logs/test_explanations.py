@@ -152,8 +152,8 @@ def test_an_extracted_log_needs_no_declaration_and_shows_its_lines(spec):
 )
 def test_a_first_instance_that_differs_is_named(items, code):
     Path("loans.spec").write_text(f"{SPEC}instance short: Book = 1, {items}\n")
-    result = validate("loans.spec", LINES[:2], LEND, strict=True)
-    assert (result.verdict, result.exit) == ("accept", code)
+    result = validate("loans.spec", LINES[:2], LEND)
+    assert (result.verdict, result.exit) == ("inconclusive" if code else "accept", code)
     assert "`-i short` would use" in str(result) and "instance: most = 9" in str(result)
     assert validate("loans.spec", LINES[:2], LEND, strict=True, sizes={"most": 9}).exit == 0
     chosen = validate("loans.spec", LINES[:2], LEND, instance="short", strict=True)

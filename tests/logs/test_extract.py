@@ -72,6 +72,7 @@ def events(folder: Path, *logs: str) -> list[dict[str, Any]]:
 def test_events_of_two_logs(folder: Path) -> None:
     first, *rest = events(folder, "b.log.gz", "a.log")
     assert list(first.pop("not_extracted")) == ["without to", "unreadable"]
+    assert first.pop("no_losses") == ["without to"]
     assert first.pop("tied_logs") == [["a.log"], ["b.log.gz"]]
     assert first == {"i": 1, "ev": "meta", "impl": "toy", "nodes": ["a", "b"]}
     summaries = [
@@ -89,11 +90,11 @@ def test_events_of_two_logs(folder: Path) -> None:
 
 def test_the_command(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     args = ["extract", str(folder / "rules.toml"), str(folder / "a.log")]
-    assert run(args) == 0
+    assert run(args) == 20  # for the unreadable line
     lines = [json.loads(x) for x in capsys.readouterr().out.splitlines()]
     assert lines == events(folder, "a.log")
     out = folder / "out.ndjson.gz"
-    assert run([*args, "-o", str(out), "--json"]) == 0
+    assert run([*args, "-o", str(out), "--json"]) == 20
     assert json.loads(capsys.readouterr().out)["events"] == len(lines) - 1
     assert [json.loads(x) for x in gzip.decompress(out.read_bytes()).splitlines()] == lines
 
@@ -124,7 +125,7 @@ def test_errors(folder: Path, old: str, new: str, expected: str) -> None:
 
 def test_a_date_in_the_header(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (folder / "rules.toml").write_text(RULES.replace('impl = "toy"', "day = 2026-03-04"))
-    assert run(["extract", str(folder / "rules.toml"), str(folder / "a.log")]) == 0
+    assert run(["extract", str(folder / "rules.toml"), str(folder / "a.log")]) == 20
     assert json.loads(capsys.readouterr().out.splitlines()[0])["day"] == "2026-03-04"
 
 

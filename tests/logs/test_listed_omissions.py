@@ -40,5 +40,5 @@ Next == Divide
     (tmp_path / "Dial.cfg").write_text("INIT Init NEXT Next")
     (tmp_path / "log.ndjson").write_text('{"ev": "Divide"}\n')
     result = spectrace.validate(tmp_path / "Dial.tla", tmp_path / "log.ndjson")
-    assert result.verdict == "accept"
-    assert "states errors" in [entry.title for entry in result.not_checked]
+    assert result.verdict == "inconclusive"
+    assert [entry.title for entry in result.gaps] == ["states errors"]

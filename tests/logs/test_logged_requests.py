@@ -156,7 +156,7 @@ def test_the_history_is_checked_against_the_object(validate):
 def test_what_a_binding_leaves_out_is_listed(validate):
     def list_subjects(log, binding):
         result = validate(log, binding)
-        assert result.verdict == "accept"
+        assert result.provisional == "accept"
         return {entry.subject for entry in result.not_checked}
 
     assert list_subjects("stored", HEAD + EVENTS) >= {"request write", "request get"}

@@ -151,7 +151,7 @@ def validate(spec, logs, binding):
         result = spectrace.validate(spec, logs, None if binding is None else "b.toml")
     except UsageError:
         return "error", []
-    return result.verdict, [entry.subject for entry in result.not_checked]
+    return result.provisional, [entry.subject for entry in result.not_checked]
 
 
 def break_one_thing(rng, lines, layout):

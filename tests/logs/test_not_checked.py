@@ -184,7 +184,7 @@ def test_the_lines_of_one_file_must_agree_with_their_clocks(per):
         {"room": "x", "node": "a", "vc": {"a": 1, "b": 1}},
         {"room": "y", "node": "b", "vc": {"b": 1}},
     ]
-    assert validate(lines[::-1], SPEC_RULES, "lamps.spec", per=per).verdict == "accept"
+    assert validate(lines[::-1], SPEC_RULES, "lamps.spec", per=per).provisional == "accept"
     assert validate(lines, SPEC_RULES, "lamps.spec", per=per).place == "log:2"
     result = validate(lines, SPEC_RULES + 'order.by = "file"', "lamps.spec", per=per)
     assert "clock:vc" in listed(result)

@@ -303,7 +303,8 @@ def test_what_extract_leaves_out_reaches_validate(cli, last, subject):
     Path("text").write_text(f"x rests\n{last}\n")
     Path("b.toml").write_text("""ignore = ["ev == 'meta'"]\nnot_checked = ["i", "at", "rule"]""")
     command = "extract", "r.toml", "text", "-o", "log"
-    assert cli(*command).code == 0
+    code = 20 if subject == "unreadable" else 0  # an unused rule has lost no line
+    assert cli(*command).code == spectrace.validate("Desk.tla", "log", "b.toml").exit == code
     assert list_open(spectrace.validate("Desk.tla", "log", "b.toml")) == [f"event {subject}"]
     failed = cli(*command, "--strict")
     assert failed.code == 20

@@ -488,7 +488,7 @@ def compare(seeds, folder, monkeypatch, draw=Case):
         for lines in [*walks, *map(case.spoil, walks * 2)]:
             result = case.validate(lines)
             expected = "accept" if case.allows(lines) else "reject"
-            assert result.verdict == expected, f"seed {seed}\n{case.text}\n{lines}\n{result}"
+            assert result.provisional == expected, f"seed {seed}\n{case.text}\n{lines}\n{result}"
             assert str(result)
             is_missed = expected == "accept" and is_missed_leniently(result.result)
             assert not is_missed, f"seed {seed}\n{case.text}\n{lines}"

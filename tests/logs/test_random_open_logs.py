@@ -146,19 +146,19 @@ def compare(spec, log, binding, searches, seen):
     parsed = parse_binding("".join(f"{k} = {format_toml(v)}\n" for k, v in binding.items()))
     with listing_all():
         expected = spectrace.validate(spec, log, parsed, strict=True)
-    for search in [racing, *searches] if expected.verdict != "inconclusive" else ():
+    for search in [racing, *searches] if expected.provisional != "inconclusive" else ():
         with search():
             found = spectrace.validate(spec, log, parsed, strict=True)
-        assert found.verdict == expected.verdict, f"{binding}\n{found}\n{expected}"
-        assert found.exit == expected.exit, f"{binding}\n{found}\n{expected}"
+        assert found.provisional == expected.provisional, f"{binding}\n{found}\n{expected}"
+        assert found.verdict_exit == expected.verdict_exit, f"{binding}\n{found}\n{expected}"
         # Of two concurrent lines that contradict each other, either may be named.
         assert binding.get("order") or found.place == expected.place, f"{binding}\n{found}"
         postponing = found.result.search.postponing
-        seen[found.verdict, search.__name__] += 1
-        seen[found.verdict, "refuted" if search is refuting_suspects else "solved"] += (
+        seen[found.provisional, search.__name__] += 1
+        seen[found.provisional, "refuted" if search is refuting_suspects else "solved"] += (
             found.result.is_solved
         )
-        seen[found.verdict, "postponed"] += bool(postponing and postponing.postponed)
+        seen[found.provisional, "postponed"] += bool(postponing and postponing.postponed)
 
 
 @pytest.mark.parametrize(

@@ -160,10 +160,10 @@ def compare(seeds, tmp_path):
             with search():
                 found = spectrace.validate(spec, log, parsed, strict=True)
             case = f"seed {seed}, {search.__name__}: {found}"
-            assert found.verdict == ("reject" if places else "accept"), case
+            assert found.provisional == ("reject" if places else "accept"), case
             assert found.place in (places or [None]), case
-            codes.add(found.exit)
+            codes.add(found.verdict_exit)
             assert len(codes) == 1, case
-            seen[found.exit, found.result.is_solved] += 1
+            seen[found.verdict_exit, found.result.is_solved] += 1
     print(seen)
     return seen

@@ -85,7 +85,7 @@ def validate(spec, binding, lines):
     Path("s.spec").write_text(spec)
     Path("b.toml").write_text(binding)
     Path("log").write_text("".join(json.dumps(line) + "\n" for line in lines))
-    return spectrace.validate("s.spec", "log", "b.toml").verdict
+    return spectrace.validate("s.spec", "log", "b.toml").provisional
 
 
 def event(node, name, **fields):

@@ -57,7 +57,7 @@ def validate(spec, lines, head=NAMED, guard="1 < 2", **plans):
 
 
 def list_gaps(result):
-    assert result.verdict == "accept"
+    assert result.provisional == "accept"
     return {entry.subject: entry for entry in result.not_checked if not entry.intended}
 
 
@@ -79,7 +79,7 @@ def test_unused_arguments_and_absent_fields_are_counted(count):
     watcher.did("Enter", "a")
     for line in lines[1:]:
         watcher.did("Pay", line["g"], fee=line["fee"])
-    assert f"in {unused} step" in list_gaps(watcher)["Pay.fee"].reason
+    assert f"in {unused} step" in list_gaps(watcher.seen)["Pay.fee"].reason
 
 
 @BOTH

@@ -72,7 +72,7 @@ def test_a_step_that_was_only_tried_does_not_count(shop):
 
 def test_the_page_marks_the_source(shop, tmp_path, capsys):
     page = tmp_path / "coverage.html"
-    assert run(["validate", *shop({"n": 1}), "--coverage", "--coverage-html", str(page)]) == 0
+    assert run(["validate", *shop({"n": 1}), "--coverage", "--coverage-html", str(page)]) == 20
     assert "coverage of the spec: 1 of 2 actions, 2 of 5 branches" in capsys.readouterr().out
     lines = [line for line in page.read_text().split("\n") if line.startswith('<div class="line')]
     assert [n for n, line in enumerate(lines, 1) if "missed" in line] == [7, 9, 16, 17]

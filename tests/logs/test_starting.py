@@ -164,7 +164,7 @@ def test_a_binding_that_checks_nothing_gets_a_warning(tmp_path: Path, capsys: An
     binding = tmp_path / "binding.toml"
     log.write_text("".join(json.dumps(x) + "\n" for x in TWO_PHASE))
     binding.write_text("[sizes]\nRM = ['a']\n[[event]]\nwhen = 'true'\n")
-    assert run(["validate", "two_phase_commit", str(log), "--binding", str(binding)]) == 0
+    assert run(["validate", "two_phase_commit", str(log), "--binding", str(binding)]) == 20
     assert "nothing was checked against the spec" in capsys.readouterr().out
 
 

@@ -107,7 +107,7 @@ def test_a_claim_is_proved_and_its_false_variant_is_not(text, claim, true, false
             f"sort Node\nparam most: int\n{text}{claim.format(part)}\n"
             "instance i: Node = 2, most = 2\n"
         )
-        return spectrace.prove(path, unbounded=True, jobs=1).verdict
+        return spectrace.prove(path, unbounded=True, jobs=1, deadlock=False).verdict
 
     assert verdict(true) == "holds"
     assert verdict(false) in ("violated", "spec_fault")

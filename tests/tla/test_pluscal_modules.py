@@ -179,12 +179,14 @@ def test_modules_without_an_algorithm_do_not_import_the_translator() -> None:
 # ── stale translations ──
 
 
-def test_a_stale_translation_is_no_plain_holds(stale: Path) -> None:
+@pytest.mark.verdict
+def test_a_stale_translation_does_not_stand_in_for_its_algorithm(stale: Path) -> None:
     result = spectrace.check(stale)
-    assert result.lines()[1].startswith(f"holds: {STALE}: all 9") and result.exit == 0
+    assert result.exit == 12 and states_of(result) == [("stale", "algorithm")]
     assert "Count.tla:3: the translation is stale" in result.warnings[0]
     assert "they differ in start" in result.warnings[0]
-    assert states_of(result) == [("stale", "translation")] and result.data()["caveat"] == STALE
+    assert spectrace.simulate(stale, traces=1, engine="python").exit == 20
+    assert spectrace.tlc([stale]).exit == 0
 
 
 def test_either_can_be_chosen(stale: Path) -> None:
@@ -198,12 +200,12 @@ def test_either_can_be_chosen(stale: Path) -> None:
 @pytest.mark.slow
 def test_other_commands_do_not_hide_it(stale: Path) -> None:
     walks = spectrace.simulate(stale, traces=1, engine="python")
-    tests = spectrace.test(stale)
+    tests = spectrace.test(stale, pluscal="translation")
+    assert spectrace.test(stale).verdict == "unexpected"
     scenario = spectrace.scenario(stale, "start(1)")
-    for result in (walks, tests, scenario):
-        assert "the translation is stale" in str(result) and STALE in json.dumps(result.data())
-    reports = (tests.junit(), tests.sarif(), tests.github())
-    assert all("the translation is stale" in report for report in reports)
+    for result in (walks, scenario):
+        assert "the translation is stale" in str(result) and result.exit == 20
+    assert all(STALE in json.dumps(result.data()) for result in (walks, tests, scenario))
     assert "Warning: Count.tla:3: the translation is stale" in str(spectrace.tlc([stale]))
     assert spectrace.tlc(["--pluscal", "algorithm", stale]).exit == 12
     assert spectrace.test(stale, pluscal="algorithm").verdict == "unexpected"
@@ -229,7 +231,7 @@ def test_other_commands_do_not_hide_it(stale: Path) -> None:
 def test_what_makes_a_translation_stale(module: Path, old: str, new: str, state: str) -> None:
     assert run_translator([str(module)]) == 0
     edit(module, old, new)
-    result = spectrace.check(module)
+    result = spectrace.check(module, pluscal="translation")
     assert result.verdict == "holds" and states_of(result)[0][0] == state
 
 

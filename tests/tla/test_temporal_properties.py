@@ -76,7 +76,7 @@ def counter(step: int = 0) -> str:
 )
 def test_verdicts(tmp_path, engine, fairness, claim, holds):
     result = check(tmp_path, LOCK, fairness, claim, LOCK_CONSTANTS, engine=engine)
-    assert result.exit == (0 if holds else 13)
+    assert result.verdict_exit == (0 if holds else 13)
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -105,9 +105,10 @@ def test_a_constraint_can_make_a_property_vacuous(tmp_path, engine):
     result = check(
         tmp_path, counter(1), "WF_vars(Next)", "<>(x = 9)", "CONSTRAINT Few", engine=engine
     )
-    assert result.exit == 0
-    assert str(result).count("never leave the constraints") == 1
-    assert "never leave the constraints" in result.data()["warnings"][-1]
+    assert (result.verdict, result.exit) == ("unknown", 20)
+    assert [x.reason for x in result.gaps] == [
+        "holds vacuously: no behaviour within the constraints is fair"
+    ]
 
 
 @pytest.mark.parametrize("engine", ENGINES)

@@ -208,9 +208,9 @@ Rests == <>[](n = 0)"""
 )
 def test_a_search_with_chance_says_so(definitions: str, tmp_path: Path) -> None:
     path = write(tmp_path, f"VARIABLE n\nInit == n = 0\n{definitions}", "INIT Init NEXT Next")
-    result = spectrace.check(path, strict=True)
+    result = spectrace.check(path)
     assert [entry.subject for entry in result.not_checked] == ["RandomElement"]
-    assert (result.verdict, result.exhaustive, result.exit) == ("holds", False, 20)
+    assert (result.verdict, result.exhaustive, result.exit) == ("unknown", False, 20)
 
 
 @pytest.mark.verdict

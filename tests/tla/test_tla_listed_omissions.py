@@ -27,7 +27,7 @@ def list_reasons(folder: Path, config: str, **options: Any) -> str:
     (folder / "Test.tla").write_text(module_text(DIAL))
     (folder / "Test.cfg").write_text(f"CONSTANT Unread = 1 {config}")
     result = spectrace.check(folder / "Test.tla", engine="python", **options)
-    assert result.verdict == "holds"
+    assert result.verdict_exit == 0
     return "\n".join(entry.reason for entry in result.not_checked)
 
 

@@ -42,5 +42,5 @@ def test_a_search_that_draws_is_not_exhaustive(engine, tmp_path):
     module.write_text(module_text("VARIABLE x Init == x = 0 Next == x' = RandomElement(0..9)"))
     module.with_suffix(".cfg").write_text("INIT Init NEXT Next")
     result = spectrace.check(module, engine=engine)
-    assert result.verdict == "holds" and not result.exhaustive
+    assert result.verdict == "unknown" and not result.exhaustive
     assert "not exhaustive" in str(result) and "only the values that were drawn" in str(result)

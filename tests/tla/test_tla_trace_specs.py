@@ -278,7 +278,7 @@ def test_an_interval_is_shown_by_its_bounds(engine: str, tmp_path: Path) -> None
 
 def test_the_claims_about_apalaches_operators_hold(tmp_path: Path) -> None:
     claims = (Path(__file__).parent / "claims" / "ApalacheOperators.tla").read_text()
-    assert spectrace.check(write(tmp_path, claims, "")).verdict == "holds"
+    assert spectrace.check(write(tmp_path, claims, r"\* not_checked: states")).verdict == "holds"
 
 
 @pytest.mark.parametrize("engine", ["python", pytest.param("compiled", marks=pytest.mark.slow)])

@@ -52,7 +52,8 @@ def check(tmp_path, monkeypatch):
 
 def list_entries(result):
     """Their subjects; those that are intended in parentheses."""
-    assert result.verdict.value == "holds"
+    is_unfair = any("no behaviour" in entry.reason for entry in result.not_checked)
+    assert result.verdict.value == ("unknown" if is_unfair else "holds")
     entries = [each for each in result.not_checked if each.kind not in ("states", "deadlock")]
     return [f"({each.subject})" if each.intended else each.subject for each in entries]
 

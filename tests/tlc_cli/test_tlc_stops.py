@@ -57,7 +57,7 @@ def test_walks_that_the_spec_ends() -> None:
 
 def test_a_temporal_property_that_chance_leaves_undecided() -> None:
     result = run("Drawn PROPERTY Low")
-    assert (result.verdict, result.exit) == ("unknown", 0)
+    assert (result.verdict, result.exit) == ("unknown", 20)
     assert "cut short" not in str(result)
 
 

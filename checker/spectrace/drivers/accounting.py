@@ -23,19 +23,12 @@ user has asked for the omission, as by the driver's `skip`.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import replace
 
 from spectrace.core.interface.machine import (
-    Key,
-    ModelError,
-    Property,
-    StepTable,
     list_other_requests,
 )
 from spectrace.core.interface.reports import Account, NotChecked, Unchecked, leave_to_check
-from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
 from spectrace.drivers.assertions import list_used_names
 from spectrace.drivers.driver import MARKS, Driver
 from spectrace.drivers.graph import InputGraph
@@ -45,9 +38,6 @@ from spectrace.drivers.models.recorded import DrivenRecord
 from spectrace.drivers.player import Player
 from spectrace.drivers.result import DriveResult
 
-PROPERTY_UNITS = 200_000  # the work of evaluating all properties: a fraction of a second
-UNITS_PER_STEP = 20  # of that work, for listing a transition that the code has taken
-
 
 def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[NotChecked]:
     """Returns the entries for all that the spec and the driver have, and the run has not used."""
@@ -56,7 +46,8 @@ def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[
     if result.reproduced is None:  # a replay is meant to take only its own steps
         _enter_steps(account, result, graph, "schedules" if has_threads else "steps")
         _enter_refusals(account, result, player, has_threads)
-        _enter_properties(account, graph)
+        for name, place in graph.spec.machine.liveness.items():
+            account.supply(leave_to_check(Unchecked.PROPERTY, name, place))
         for entry in graph.spec.list_omissions():
             account.supply(entry)
     if isinstance(graph.spec, DrivenRecord):
@@ -175,7 +166,7 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
 
     def supply(kind: Unchecked, name: str, how: str, is_ignored: bool = False) -> None:
         intended = is_ignored or bool(methods.driver.checks_itself)
-        account.supply(NotChecked(kind, name, "never compared", how, intended=intended))
+        account.supply(NotChecked(kind, name, "never compared", how, intended=intended, gap=False))
 
     for name, variable in graph.spec.variables.items():
         if not (variable.is_hidden or variable.is_ghost):
@@ -195,59 +186,3 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
     # These methods have returned a value, but the spec has nothing to compare it with.
     for name in sorted(player.runtime.steps_with_values - {s.name for s in methods.returning}):
         supply(Unchecked.RESULT, name, "give its action a parameter `result`")
-
-
-def _enter_properties(account: Account, graph: InputGraph) -> None:
-    """Supplies the properties that fail, or were not evaluated, on the run's transitions.
-
-    Code that follows a wrong spec is accepted, so the report has to say that the spec is wrong.
-    The work is limited by a `Meter`, and liveness properties are never evaluated.
-    """
-    machine = graph.spec.machine
-    remedy = "use `spectrace check`"
-    safety = [p for p in (*machine.properties, *machine.refinements) if p.kind != "reachable"]
-    meter = Meter(PROPERTY_UNITS)
-    evaluated = 0
-    with suppress(WorkLimitExceeded), meter.running(), machine.session():
-        meter.spend(UNITS_PER_STEP * graph.taken)
-        steps = list(_list_steps(graph)) if safety else []
-        for prop in safety:
-            if not _holds(prop, steps, graph.spec.table):
-                reason = "it does not hold where the code has followed the spec"
-                hint = "`spectrace check` shows why"
-                account.supply(NotChecked(Unchecked.PROPERTY, prop.name, reason, hint, prop.place))
-            evaluated += 1
-    for prop in safety[evaluated:]:
-        reason = "too costly to evaluate in every state of this run"
-        account.supply(NotChecked(Unchecked.PROPERTY, prop.name, reason, remedy, prop.place))
-    for name, place in machine.liveness.items():
-        account.supply(leave_to_check(Unchecked.PROPERTY, name, place))
-
-
-def _list_steps(graph: InputGraph) -> Iterator[tuple[Key | None, Key]]:
-    """Yields the transitions that the code has taken, as pairs of states.
-
-    Each initial state that the run has met comes first, with None as its source. Transitions that
-    leave the instance's state constraint (`is_beyond`) are left out.
-    """
-    yield from ((None, key) for key in graph.starts if key in graph.nodes)
-    for key, node in graph.nodes.items():
-        taken = {label.number for label in node.taken if not label.is_beyond}
-        edges = graph.spec.table.expand(key) if taken else ()
-        yield from ((key, target) for number, target in edges if number in taken)
-
-
-def _holds(prop: Property, steps: list[tuple[Key | None, Key]], table: StepTable) -> bool:
-    """Does a property hold on these steps? An evaluation error counts as a violation."""
-    # A property of single states is evaluated once for each state, however many steps lead to it.
-    if prop.kind in ("invariant", "lemma"):
-        steps = list(dict.fromkeys((None, key) for _, key in steps))
-    states = {key: table.state(key) for _, key in steps}
-    try:
-        return all(
-            prop.holds(states.get(before), states[key], table.levels.get(key, 1))
-            for before, key in steps
-            if prop.kind == "refinement" or prop.is_required(before is None)
-        )
-    except ModelError:
-        return False

@@ -31,9 +31,9 @@ from typing import Any
 
 from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import StopCause, UsageError, arguments, require_posix
-from spectrace.core.interface.reports import CommandResult, DeclaredIn, NotChecked, Unchecked
+from spectrace.core.interface.reports import DeclaredIn, JudgedResult, NotChecked, Unchecked
 from spectrace.core.interface.runtime import limit_loading, perf_counter
-from spectrace.core.interface.search import Trace
+from spectrace.core.interface.search import Result, Trace
 from spectrace.drivers.accounting import list_unused
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.driver import Driver
@@ -45,6 +45,7 @@ from spectrace.drivers.models.opening import open_driven, open_origin
 from spectrace.drivers.player import Player
 from spectrace.drivers.process.loading import names_python_file
 from spectrace.drivers.process.opening import open_driver
+from spectrace.drivers.properties import judge_properties
 from spectrace.drivers.replay import open_recorded, read_script
 from spectrace.drivers.result import DriveResult
 from spectrace.drivers.runner import DriveOptions, Runner
@@ -70,7 +71,7 @@ def drive(
     step_timeout: float | None = 10.0,
     shrink: bool = True,
     saved: bool | str | Path = True,
-    replay: CommandResult | Trace | str | Path | Sequence[str] | None = None,
+    replay: Result | JudgedResult | Trace | str | Path | Sequence[str] | None = None,
     fixtures: Mapping[str, object] | None = None,
     echo: Callable[[str], None] | None = None,
     threads: int | None = None,
@@ -188,8 +189,15 @@ def drive(
         result.add_not_checked(
             *_list_idle_options({"max_transitions": max_transitions}, "code_leads")
         )
-    elif result.verdict in ("accept", "inconclusive") and result.stopped_by != StopCause.INTERRUPT:
+    elif (
+        result.provisional in ("accept", "inconclusive")
+        and result.stopped_by != StopCause.INTERRUPT
+    ):
         result.add_not_checked(*list_unused(result, player, bool(threads)))
+        if not script:
+            judge_properties(
+                result, graph, None if time_limit is None else perf_counter() + time_limit
+            )
     result.declare_intended([*graph.methods.intended, *spec.machine.intended])
     return result
 

@@ -28,9 +28,9 @@ UNTESTED = "so the code after the `await` was not tested"
 TIMEOUT_HINT = "let a step call `self.advance()` if it waits for a timeout (`asyncio.wait_for`)"
 
 
-def describe_unfinished(name: str, reason: str, remedy: str) -> NotChecked:
+def describe_unfinished(name: str, reason: str, remedy: str, gap: bool) -> NotChecked:
     """The entry has a name of its own, so that to declare the step's result does not excuse it."""
-    return NotChecked(Unchecked.DEADLOCK, f"unfinished {name}", reason, remedy)
+    return NotChecked(Unchecked.DEADLOCK, f"unfinished {name}", reason, remedy, gap=gap)
 
 
 @dataclass(slots=True)
@@ -126,7 +126,9 @@ class Calls:
             hint = "start what is meant to wait for ever with `self.spawn(...)`"
             if name in self._with_timers:
                 hint = f"{TIMEOUT_HINT}, or else {hint}"
-            yield describe_unfinished(name, f"{text}, {UNTESTED}", hint)
+            # A call may rightly wait, but not once the spec has finished it.
+            is_lost = bool(self._lost[name]) and name not in self._may_end_late
+            yield describe_unfinished(name, f"{text}, {UNTESTED}", hint, gap=is_lost)
         for name in sorted(self.cancelled_at_once):
             reason = f"a call of `{name}` is cancelled in its own step, {UNTESTED}"
             hint = "catch `asyncio.CancelledError` in the method if that is intended"

@@ -68,9 +68,11 @@ class Judge:
         self.player = player
         self.graph = player.graph
 
-    def warn(self, kind: Unchecked, subject: str, reason: str, remedy: str) -> None:
+    def warn(
+        self, kind: Unchecked, subject: str, reason: str, remedy: str, gap: bool = False
+    ) -> None:
         """Lists `subject` in the result as not checked, with a warning."""
-        self.result.add_not_checked(NotChecked(kind, subject, reason, remedy), warns=True)
+        self.result.add_not_checked(NotChecked(kind, subject, reason, remedy, gap=gap), warns=True)
 
     def judge_search(self) -> None:
         """Notes what a search has left untested. Raises DriverError if nothing was compared."""
@@ -86,14 +88,14 @@ class Judge:
         """Notes what a replay has left untested. Raises DriverError if nothing was compared."""
         if self.result.steps or self.result.output_count:
             self._judge_steps()
-        elif self.result.verdict == "accept":
+        elif self.result.provisional == "accept":
             reason = "the trace has no step, so at most the initial state was compared"
-            self.warn(Unchecked.STATES, "states", reason, "replay a longer one")
+            self.warn(Unchecked.STATES, "states", reason, "replay a longer one", gap=True)
 
     def doubt(self, reason: str) -> None:
         """Makes the verdict inconclusive. The first reason is the one that is reported."""
-        if self.result.verdict != "inconclusive":
-            self.result.verdict = "inconclusive"
+        if self.result.provisional != "inconclusive":
+            self.result.provisional = "inconclusive"
             self.result.reason = reason
 
     def _judge_extent(self) -> None:
@@ -135,7 +137,7 @@ class Judge:
         self.result.add_not_checked(*player.calls.list_unfinished(), warns=True)
         for name in player.runtime.background.list_endless():
             reason = f"no thread or job that `{name}` starts has ended, so it may yet fail"
-            entry = describe_unfinished(name, reason, "end it in `teardown`")
+            entry = describe_unfinished(name, reason, "end it in `teardown`", gap=False)
             self.result.add_not_checked(entry, warns=True)
         # These are exceptions in the background that may not be the fault of the code.
         self.result.add_not_checked(*player.runtime.background.list_doubts())
@@ -144,7 +146,7 @@ class Judge:
         """Warns of what `judge_calls` finds, and of too few comparisons."""
         player = self.player
         self.judge_calls()
-        if self.result.verdict != "inconclusive":
+        if self.result.provisional != "inconclusive":
             self._judge_comparisons()
         for name, (actual, expected) in player.evidence.ignored_results.items():
             self.warn(

@@ -24,8 +24,8 @@ from typing import Any
 from spectrace.core.interface.errors import VERDICTS, Exit, StopCause, UsageError
 from spectrace.core.interface.machine import Coverage, ShownTrace
 from spectrace.core.interface.reports import (
-    CommandResult,
     DeclaredIn,
+    JudgedResult,
     NotChecked,
     Text,
     format_count,
@@ -132,11 +132,11 @@ def _format_traceback(error: BaseException, is_shown: Callable[[str], bool]) -> 
 
 
 @dataclass(repr=False)
-class DriveResult(CommandResult):
+class DriveResult(JudgedResult):
     """The outcome of driving code with a spec."""
 
-    verdict: str
-    """"accept", "reject" or "inconclusive"; "violated" if the code has the bug of a replay."""
+    provisional: str
+    """"accept", "reject" or "inconclusive"; "violated" if the code has a bug of the spec."""
     title: str
     """The spec and its instance."""
     driver: str
@@ -190,7 +190,7 @@ class DriveResult(CommandResult):
     reproduced: bool | None = None
     """With `replay`: has the code followed the trace to its end?"""
     violation: str | None = None
-    """With `replay`: the property that the trace violates, or "deadlock"."""
+    """The property that the trace violates, or "deadlock"."""
     violation_exit: int = Exit.VIOLATED
     """The exit code for the verdict "violated"."""
     warnings: list[str] = field(default_factory=list)
@@ -207,9 +207,9 @@ class DriveResult(CommandResult):
 
     @property
     def verdict_exit(self) -> int:
-        if self.stopped_by == StopCause.INTERRUPT and self.verdict == "inconclusive":
+        if self.stopped_by == StopCause.INTERRUPT and self.provisional == "inconclusive":
             return Exit.INTERRUPTED
-        return self.violation_exit if self.verdict == "violated" else VERDICTS[self.verdict]
+        return self.violation_exit if self.provisional == "violated" else VERDICTS[self.provisional]
 
     @cached_property
     def trace(self) -> Trace | None:
@@ -265,18 +265,26 @@ class DriveResult(CommandResult):
         length = len(self.report.labels) if self.report else 0
         # A refused input is a step of the test, but is not in the spec's trace.
         length += sum(step.endswith(REFUSED_SUFFIX) for step in self.inputs)
-        if self.verdict == "reject":
+        if self.provisional == "reject":
             where = f"after {format_count(length, 'step')}" if length else "from the start"
             if self.failure and isinstance(self.failure.error, NotImplementedError):
                 return f"REJECT: {self.driver} runs code that is not implemented yet"
             return f"REJECT: {self.driver} differs from the spec {where}"
-        if self.verdict == "violated":
+        if self.provisional == "violated" and self.reproduced is None:
+            what = f"violates {self.violation} after {format_count(length, 'step')}"
+            return f"violated: {self.driver} follows the spec, and {what}"
+        if self.provisional == "violated":
             what = "deadlocks" if self.violation == "deadlock" else f"violates {self.violation}"
             return f"violated: {self.driver} follows the counterexample, so it {what} too"
-        if self.verdict == "inconclusive":
+        if self.provisional == "inconclusive":
             reason = self.reason or "leaves the trace, in a way that the spec allows"
             return f"INCONCLUSIVE: {self.driver} {reason}"
         return f"ACCEPT: {self.driver} agrees with the spec in {format_count(self.steps, 'step')}"
+
+    def _format_headline(self) -> str:
+        claim = self._format_claim()
+        is_withheld = claim.startswith("ACCEPT") and self.gaps
+        return f"INCONCLUSIVE: {self.driver}: {self.describe_gaps()}" if is_withheld else claim
 
     def _list_details(self, verbose: bool) -> Iterator[str]:
         """The lines below the verdict."""
@@ -362,7 +370,7 @@ class DriveResult(CommandResult):
         return self._format(verbose=True)
 
     def _format(self, verbose: bool) -> list[str]:
-        word, _, claim = self._format_claim().partition(" ")
+        word, _, claim = self._format_headline().partition(" ")
         colour = COLOURS.get(word.lower().rstrip(":"), text.BAD)
         verdict = Text.assemble((word, colour), " ", claim)
         heading: text.Lines = [Text(self.title), verdict]
@@ -432,9 +440,9 @@ class DriveResult(CommandResult):
         why = self.failure.lines() if self.failure else []
         if self.failure and self.failure.traceback:
             why += self.failure.traceback.splitlines()
-        if self.verdict == "violated":
+        if self.provisional == "violated":
             why = [self._format_claim()]
         diagram = self.report.diagram(
-            title=self.title, claim=self._format_claim(), why=why, wrong=bool(why)
+            title=self.title, claim=self._format_headline(), why=why, wrong=bool(why)
         )
         return render_diagram(diagram, form)

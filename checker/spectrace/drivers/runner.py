@@ -88,7 +88,7 @@ def stopping_at_interrupt(result: DriveResult) -> Iterator[None]:
             raise
         result.stopped_by = StopCause.INTERRUPT
         if not result.found_by:
-            result.verdict = "inconclusive"
+            result.provisional = "inconclusive"
             result.reason = "was interrupted before it found a failure"
 
 
@@ -324,7 +324,7 @@ class Runner:
         result.report = spec.presenter.show(trace)
         result.scenario = spec.format_scenario(trace)
         if behaviour.error is not None:
-            result.verdict = "reject"
+            result.provisional = "reject"
             steps = [input.signature for input in behaviour.plan.inputs if input.label]
             method = self.graph.methods.locate(steps[-1] if steps else None)
             result.failure = describe_failure(behaviour.error, method)
@@ -353,9 +353,9 @@ class Runner:
         if behaviour.error is not None:
             return result
         if not result.reproduced:
-            result.verdict = "inconclusive"
+            result.provisional = "inconclusive"
         elif script.violation:
-            result.verdict = "violated"
+            result.provisional = "violated"
             result.violation_exit = script.exit
         self._probe_timers()
         Judge(result, self.player).judge_replay()

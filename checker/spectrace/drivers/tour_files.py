@@ -282,7 +282,7 @@ def write_files(
         result.files.append(folder / f"tour_{result.behaviours:06}.itf.json")
         spec_files.write(result.files[-1], encoder.encode(path), verbatim=True)
         if stopwatch.has_run_out():
-            result.verdict, result.stopped_by = "inconclusive", StopCause.TIME
+            result.provisional, result.stopped_by = "inconclusive", StopCause.TIME
             break
     for key, number in written:
         spec.record(key, number)

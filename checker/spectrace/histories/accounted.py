@@ -4,7 +4,7 @@ A history is a log of clients' calls and replies, in a format that is largely gu
 mislead if, say, the field with the replies had never been read. So each result carries an
 *account*: a list of `NotChecked` entries for whatever the log contains and the verdict does not
 cover. The user can declare an entry as *intended* (`--not-checked field:node`, or in the log's
-header), and `--strict` fails on the others.
+header).
 
 This module gathers the entries, most of which come from objects/account.py and objects/caveats.py.
 """
@@ -79,17 +79,17 @@ class AccountedResult(ReportedResult):
         doubts: further entries from the subclass.
         """
         history = self.history
-        entries = [*history.omissions, *list_unread_fields(history, self.verdict)]
+        entries = [*history.omissions, *list_unread_fields(history, self.provisional)]
         entries += [*initial.list_unused(keys), *doubts, *list_assumed(history)]
         entries += list_doubtful_keys(keys)
-        if self.verdict != "reject":
+        if self.provisional != "reject":
             entries += list_dropped_replies(history)
             entries += list_changed_types(history)
         self.warnings = [entry.warning for entry in entries if entry.warning]
         # `list_unused` has a generic entry for all that was not read. An `Account` keeps what is
         # supplied and not used, so a specific entry with the same subject replaces the generic one.
         account = Account()
-        for entry in list_unused(history) if self.verdict != "reject" else ():
+        for entry in list_unused(history) if self.provisional != "reject" else ():
             account.supply(entry)
         for entry in entries:
             account.use(entry.kind, entry.subject)
@@ -107,13 +107,14 @@ class AccountedResult(ReportedResult):
         if audit := self.audit:
             answered = format_count(audit.total_steps, "answered operation")
             details = [*details, f"audited: {audit.steps:,} of {answered} replayed"]
-        if self.verdict == "accept":
+        if self.provisional == "accept":
             totals = self._count_totals()
             operations = format_count(totals["operations"], "operation")
             dropped = f"{totals['dropped']:,} of {operations} dropped"
             details = [*details, "; ".join([dropped, *self.history.guesses])]
         # A warning that belongs to an entry is printed with that entry, and not a second time.
         repeated = {entry.warning for entry in self._entries}
+        claim = self.describe_gaps() or claim
         warnings = [warning for warning in self.warnings if warning not in repeated]
         report = Report(spec, self.history.name, self.verdict, claim, details, warnings)
         report.not_checked = self.format_not_checked(verbose)

@@ -125,6 +125,8 @@ def linearizable(
     if order == PROCESS:
         skew = 0.0  # a client's own clock orders its session
     module = find_tla_options(object, LoadOptions(instance, **tla))
+    if isinstance(object, str) and object in spec_files.shipped_specs():
+        spec_files.find(object)  # refuses a name that also means a file of the user's
     if level and (object or instance):
         raise UsageError("--isolation takes neither --object nor --instance")
     if object == TOTAL_QUEUE and (instance or first_values.values or any_initial):
@@ -192,7 +194,7 @@ def linearizable(
         result = check(recorded)
         if result.reason != INTERRUPTED and (own_results := _find_own_results(result)):
             return check(read(replace(meanings, own_results=own_results)))
-        if not recorded.questions or result.verdict == "inconclusive":
+        if not recorded.questions or result.provisional == "inconclusive":
             return result
         second = None
         with suppress(UsageError, NoReplyError):  # without a second verdict, nothing is accepted
@@ -202,15 +204,15 @@ def linearizable(
         return _reconcile(result, second)
 
     result = _judge_absent_replies(judge, set(map(str, null_reply)))
-    if result.verdict == "accept" and budget:
+    if result.provisional == "accept" and budget:
         try:
             result.audit = audit_history(result, budget, deadline)
         except KeyboardInterrupt:
-            result.verdict = "inconclusive"
+            result.provisional = "inconclusive"
             result.reason = INTERRUPTED
-    if result.verdict == "reject" and budget:
+    if result.provisional == "reject" and budget:
         audit_rejection(result)
-    if result.verdict == "accept":
+    if result.provisional == "accept":
         result.explanation = result.list_order() if explain else None
         if output is not None:
             spec_files.write(Path(output), json_text(_encode_order(result)) + "\n")
@@ -251,20 +253,20 @@ def _judge_absent_replies(
     The second reading only adds constraints. So if it is accepted, the choice does not matter.
     """
     result = judge(ReplyMeanings(null_reply))
-    subjects = find_absent_replies(result.history) if result.verdict == "accept" else {}
+    subjects = find_absent_replies(result.history) if result.provisional == "accept" else {}
     undeclared = {entry.subject for entry in result.not_checked if not entry.intended}
     replies = [reply for reply, subject in subjects.items() if subject in undeclared]
     if not replies:
         return result
     with suppress(UsageError, NoReplyError):  # without a second verdict, the replies stay listed
         second = judge(ReplyMeanings(null_reply.union(replies)))
-        if second.verdict == "accept" or second.reason == INTERRUPTED:
+        if second.provisional == "accept" or second.reason == INTERRUPTED:
             return second
         # A broker may find nothing although it has items, so such replies only stay listed.
         replies = [reply for reply in replies if not says_empty(reply)]
-        if second.verdict == "reject" and replies:
+        if second.provisional == "reject" and replies:
             reply = shlex.quote(replies[0])
-            result.verdict = "inconclusive"
+            result.provisional = "inconclusive"
             result.reason = (
                 "the history is ambiguous: it is rejected if a reply means null "
                 f"(--null-reply {reply}), and accepted if it means an unknown outcome "
@@ -278,12 +280,12 @@ def _reconcile(first: HistoryResult, second: HistoryResult | None) -> HistoryRes
     if second is not None and second.reason == INTERRUPTED:
         return second
     questions = first.history.questions
-    accepted = [x for x in (first, second) if x is not None and x.verdict == "accept"]
+    accepted = [x for x in (first, second) if x is not None and x.provisional == "accept"]
     result = accepted[0] if accepted else first
     if len(accepted) == 1:
-        result.verdict = "inconclusive"
+        result.provisional = "inconclusive"
         result.reason = f"the history is ambiguous: {'; '.join(questions)}"
-    elif second is not None and second.verdict == "inconclusive":
+    elif second is not None and second.provisional == "inconclusive":
         result.warnings += questions
     if second is not None:
         result.seconds = second.seconds

@@ -22,12 +22,14 @@ unchecked is added to `history.omissions`, for the report.
 
 from __future__ import annotations
 
+import os
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 from pathlib import Path
 
 from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.loading import TlaOptions, load, locating_errors, model_of
 from spectrace.core.interface.machine import normalize
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
@@ -76,13 +78,18 @@ MAX_EXPLAINED = 100
 NAMED_LOCKS = "named_locks"  # a `mutex` for each argument
 
 
+def _load_shipped(name: str) -> Model:
+    """Loads an object by its path, since the user's folder may have a spec of that name."""
+    return load(spec_files.shipped_specs()[name])
+
+
 def _list_objects_with(names: Collection[str]) -> Iterator[str]:
     """The shipped objects that have all these operations."""
     # `push` and `pop` are also synonyms of a queue's actions. If no other names occur, only the
     # stack is offered, and `_choose_container` decides. Otherwise the stack is left out.
     is_stack = bool(names) and STACK_OPERATIONS.issuperset(map(action_key, names))
     candidates = (n for n in OBJECTS if (n == STACK) == is_stack)
-    return (n for n in candidates if all(has_operation(load(n), f) for f in names))
+    return (n for n in candidates if all(has_operation(_load_shipped(n), f) for f in names))
 
 
 def _apply_conventions(history: History, spec: str | Path | Model | None, whole: bool) -> None:
@@ -247,7 +254,9 @@ def _omit_properties(history: History, places: dict[str, str], intended: Sequenc
     """Reports the properties of the user's object, by name and place, as not checked."""
     reason = "only the actions of the object are used"
     remedy = "use `spectrace check`"
-    entries = (NotChecked(Unchecked.PROPERTY, x, reason, remedy, places[x]) for x in places)
+    entries = (
+        NotChecked(Unchecked.PROPERTY, x, reason, remedy, places[x], gap=False) for x in places
+    )
     history.omissions += mark_intended(entries, intended)
 
 
@@ -268,10 +277,11 @@ def _load_object(
     instance: str | None,
     initial: InitialValues,
 ) -> TypedObject:
-    model = model_of(spec)
+    is_shipped = isinstance(spec, str) and spec in OBJECTS and not os.path.isfile(spec)
+    model = _load_shipped(str(spec)) if is_shipped else model_of(spec)
     with locating_errors(model, given=True):
         obj = TypedObject(model, operations, instance, initial.values)
-        if model.sorts and not (isinstance(spec, str) and spec in OBJECTS):
+        if model.sorts and not is_shipped:
             # Unlike the shipped objects, it may count the members of a sort, or choose among them.
             members = obj.find_members(operations, initial.values)
             obj = TypedObject(model, operations, instance, initial.values, members)
@@ -280,7 +290,7 @@ def _load_object(
         if (
             instance is None
             and has_operation(model, "push")
-            and model.actions == load(name).actions
+            and model.actions == _load_shipped(name).actions
         ):
             obj.container = container
     return obj
@@ -295,7 +305,7 @@ def _find_object_by_names(operations: list[ClientOperation]) -> str:
     if name := next(_list_objects_with(names), None):
         return name
     unsupported = (
-        op for op in operations if not any(has_operation(load(n), op.f) for n in OBJECTS)
+        op for op in operations if not any(has_operation(_load_shipped(n), op.f) for n in OBJECTS)
     )
     culprit = next(unsupported, operations[0])
     listed = ", ".join(f"`{name}`" for name in (names if culprit is operations[0] else [culprit.f]))

@@ -117,7 +117,7 @@ class IsolationResult(AccountedResult):
     execution: Execution  # of an accepted history
 
     def __init__(self, history: History, transactions: list[Transaction], isolation: str) -> None:
-        self.verdict = "accept"
+        self.provisional = "accept"
         self.history = history
         self.isolation = isolation
         self.transactions = transactions
@@ -293,23 +293,23 @@ def check_isolation(
     if not any(access.kind == "r" for t in transactions for access in t.accesses):
         result.reason = "no committed transaction reads anything"
     if result.anomaly:
-        result.verdict = "reject"
+        result.provisional = "reject"
     elif result.reason:
-        result.verdict = "inconclusive"
+        result.provisional = "inconclusive"
     keys = [access.key for t in transactions for access in t.accesses]
     # A doubt is an entry for the list of what the verdict does not cover, which `_settle`
     # completes.
     doubts = [doubt(Unchecked.ASSUMPTION, "initial", x) for x in assumptions]
     # Without real time, a reader may be ordered before all writers. A history that
     # reads only initial values is therefore accepted even if the store loses every write.
-    if result.verdict == "accept" and not has_observed_write(transactions):
+    if result.provisional == "accept" and not has_observed_write(transactions):
         reason = "no transaction reads a value that another one wrote"
         remedy = "let the clients read what they write"
-        doubts.append(NotChecked(Unchecked.EVENT, "unobserved", reason, remedy))
-    if result.verdict == "accept" and is_unordered:
+        doubts.append(NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, gap=False))
+    if result.provisional == "accept" and is_unordered:
         reason = "no transaction follows another in time or within a session, as the level asks"
         doubts.append(doubt(Unchecked.ORDER, "order", reason))
-    if result.verdict == "accept" and order == REALTIME and (tied := find_tie(transactions)):
+    if result.provisional == "accept" and order == REALTIME and (tied := find_tie(transactions)):
         reason = "this transaction begins as its client's last one ends, so the two are concurrent"
         remedy = "log finer times, or check strong-session- as well"
         doubts.append(doubt(Unchecked.ORDER, "ties", reason, remedy, tied.place))

@@ -168,13 +168,13 @@ class HistoryResult(AccountedResult):
         self.max_states = max_states
         self.initial = initial or InitialValues()
         verdicts = {f.verdict for f in result.values()}
-        self.verdict = next((v for v in ("reject", "inconclusive") if v in verdicts), "accept")
-        deciding = [k for k, f in result.items() if f.verdict == self.verdict]
+        self.provisional = next((v for v in ("reject", "inconclusive") if v in verdicts), "accept")
+        deciding = [k for k, f in result.items() if f.verdict == self.provisional]
         anomalies: dict[str, Anomaly] = {
             k: x.anomaly for k, x in (accepted or {}).items() if x.anomaly
         }
         deciding.sort(key=lambda k: find_end(anomalies[k]) if k in anomalies else 0)
-        self.bad = [] if self.verdict == "accept" else deciding
+        self.bad = [] if self.provisional == "accept" else deciding
         if anomaly := anomalies.get(deciding[0]) if self.bad else None:
             counts = (x.counts or Counter([x.name]) for x in anomalies.values())
             anomaly.counts = sum(counts, Counter[str]())
@@ -183,14 +183,14 @@ class HistoryResult(AccountedResult):
         objects: dict[str, Any] = {key: part.object or obj for key, part in self.all_parts.items()}
         self.object: SpecObject | StoreObject = objects[self.bad[0]] if self.bad else obj
         self.names = ", ".join(dict.fromkeys(x.name for x in objects.values())) or obj.name
-        self.witness = self._witness(self.bad[0]) if self.verdict == "reject" else None
+        self.witness = self._witness(self.bad[0]) if self.provisional == "reject" else None
         # A history that would pass with any results is not accepted.
-        self.reason = caveats.why_vacuous(history) if self.verdict == "accept" else None
+        self.reason = caveats.why_vacuous(history) if self.provisional == "accept" else None
         if self.reason:
-            self.verdict = "inconclusive"
-        elif interrupted and self.verdict == "inconclusive":
+            self.provisional = "inconclusive"
+        elif interrupted and self.provisional == "inconclusive":
             self.reason = INTERRUPTED
-        elif self.verdict == "inconclusive" and any(f.lacks_memory for f in result.values()):
+        elif self.provisional == "inconclusive" and any(f.lacks_memory for f in result.values()):
             self.reason = "the search needs more memory than there is"
         # `_settle` computes `warnings` and the list of what was not checked. It needs all keys of
         # the history, also those inside transactions (`spellings`), to notice unused initial
@@ -199,7 +199,7 @@ class HistoryResult(AccountedResult):
         keys = [op.key for op in history.operations]
         keys += obj.spellings if isinstance(obj, StoreObject) else []
         doubts: list[NotChecked] = []
-        if self.verdict == "accept":
+        if self.provisional == "accept":
             doubts += caveats.list_doubts(history)
             unobserved = [
                 *caveats.list_unobserved([x.operations for x in self.all_parts.values()]),
@@ -209,7 +209,7 @@ class HistoryResult(AccountedResult):
             specs = [x for x in objects.values() if isinstance(x, SpecObject)]
             doubts += caveats.list_unchosen_results({a for x in specs for a in x.without_result})
         self._settle(keys, self.initial, doubts)
-        if self.verdict == "reject":
+        if self.provisional == "reject":
             self.warnings += caveats.list_hints(history.operations)
 
     @property
@@ -388,7 +388,7 @@ class HistoryResult(AccountedResult):
 
     def _find_furthest(self) -> dict[str, Any] | None:
         """Where the search of the first undecided key stood when it was stopped."""
-        if self.verdict != "inconclusive" or not self.bad or self.bad[0] not in self.parts:
+        if self.provisional != "inconclusive" or not self.bad or self.bad[0] not in self.parts:
             return None
         part, level = self.parts[self.bad[0]], self.found[self.bad[0]].level
         if not part.levels:
@@ -438,7 +438,7 @@ class HistoryResult(AccountedResult):
         from spectrace.core.interface.diagrams import Diagram, render_diagram, render_timeline
 
         report = self.report()
-        if self.witness is None and not (self.verdict == "accept" and form in ("html", "svg")):
+        if self.witness is None and not (self.provisional == "accept" and form in ("html", "svg")):
             return render_diagram(
                 Diagram(report.files, report.headline.plain, False, report.facts), form
             )
@@ -453,7 +453,7 @@ class HistoryResult(AccountedResult):
         from spectrace.core.interface.diagrams import Timeline
 
         claim = report.headline.plain
-        if self.verdict == "accept":
+        if self.provisional == "accept":
             key = max(self.all_parts, key=lambda k: len(self.all_parts[k].operations))
             part = self.all_parts[key]
             order = list(enumerate(self.find_order(key), 1))[-MAX_DRAWN_ACCEPTED:]
@@ -606,9 +606,9 @@ class HistoryResult(AccountedResult):
             if self.anomaly and not witness.prefix:
                 operation += f": {self.anomaly.description} ({self.anomaly.name})"
             return f"cannot linearize {operation}"
-        if self.verdict == "accept" and self.names == TOTAL_QUEUE:
+        if self.provisional == "accept" and self.names == TOTAL_QUEUE:
             return "no item is known to be lost or invented"
-        if self.verdict == "accept" or self.reason:
+        if self.provisional == "accept" or self.reason:
             return self.reason or "the history is linearizable"
         where = format_key(self._key(self.parts[self.bad[0]]))
         if self.max_states is None:

@@ -227,7 +227,7 @@ def prove_and_audit(
                 result.audit = _audit(result, requested, budget, faults)
         except KeyboardInterrupt:
             result.mark_interrupted()
-    if isinstance(result, Inductive | Bounded) and result.verdict is Verdict.HOLDS:
+    if isinstance(result, Inductive | Bounded) and result.provisional is Verdict.HOLDS:
         from spectrace.core.interface.search import list_cut_faults
         from spectrace.proofs import shares
         from spectrace.proofs.walks import WORK
@@ -236,6 +236,7 @@ def prove_and_audit(
             if not (result.is_general or has_large_start(requested)):
                 end = shares.WALKS.end_before(options.end)
                 result.cut_faults.extend(list_cut_faults(requested, WORK, end))
+            _look_for_idle_deadlock(result, requested)
         except KeyboardInterrupt:
             result.mark_interrupted()
     if isinstance(result, Inductive):
@@ -413,10 +414,25 @@ def _refusing_as(too_large: Exception) -> Iterator[None]:
         raise UnsupportedError(text, error.hint or "`spectrace check` explores it") from error
 
 
+def _look_for_idle_deadlock(result: Inductive | Bounded, requested: Instance) -> None:
+    """Old messages hide it from the solver. `_check_finite` has looked for it already."""
+    from spectrace.core.interface.search import find_idle_states
+
+    if isinstance(result, Bounded) or not result.options.deadlock:
+        return
+    proof = result.proof
+    if not (proof.plan.deadlock or (requested.model.terminal and not has_large_start(requested))):
+        return
+    idle = find_idle_states(requested, result.options.end)
+    proof.idle_states = idle.entries
+    if idle.deadlock:
+        result.add_failure(idle.deadlock.explain())
+
+
 def _check_finite(
     options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
 ) -> Bounded:
-    from spectrace.core.interface.search import list_idle_states
+    from spectrace.core.interface.search import find_idle_states
     from spectrace.proofs.smt.bmc import check
 
     check_estimate(instance)
@@ -434,7 +450,11 @@ def _check_finite(
 
     instance, result = explore_with_widening(instance, Limits(time_limit=seconds), run)
     if options.deadlock and result.verdict is Verdict.HOLDS:
-        result.omissions += list_idle_states(instance, options.end)
+        idle = find_idle_states(instance, options.end)
+        if idle.deadlock:
+            idle.deadlock.result.seconds = result.seconds
+            return Bounded(options, idle.deadlock.explain())
+        result.omissions += idle.entries
     return Bounded(options, SpecReport(instance, result, options.deadlock).explain())
 
 
@@ -445,10 +465,14 @@ def _prove_despite_forgeries(
     from spectrace.proofs.induction import EncodingTimeout
 
     result = _prove_instance(options, instance, progress)
-    if result.verdict is Verdict.NOT_INDUCTIVE and options.deadlock and instance.marks_forgeries:
+    if (
+        result.provisional is Verdict.NOT_INDUCTIVE
+        and options.deadlock
+        and instance.marks_forgeries
+    ):
         with suppress(EncodingTimeout, TimeLimitExceeded):
             rest = _prove_instance(replace(options, deadlock=False), instance, progress)
-            if rest.verdict is Verdict.HOLDS:
+            if rest.provisional is Verdict.HOLDS:
                 return replace(rest, options=options)
     return result
 
@@ -526,7 +550,7 @@ def _prove_finite(
         instance = wider
     if (
         not capacities_confirmed
-        and (result.verdict is Verdict.HOLDS or result.proof.is_part_proved)
+        and (result.provisional is Verdict.HOLDS or result.proof.is_part_proved)
         and not induction.capacities_suffice(result.proof)
     ):
         capacities = capacities_of(instance)
@@ -548,7 +572,7 @@ def _prove_any_size(
         result = Inductive(options, prove_any(lowered, settings_of(options)))
     if lowered is not instance:
         confirm_on_tcp(result.proof, result.lemma_search, instance, settings_of(options))
-    if result.verdict is Verdict.HOLDS:
+    if result.provisional is Verdict.HOLDS:
         # The proof leaves out expressions that it cannot encode. If one of them can have an error,
         # this explores the instance, and may add a counterexample to the proof.
         search_unencoded(result.proof)
@@ -654,7 +678,7 @@ def _audit(
             settings = replace(settings_of(options), deadlock=deadlock)
             if failure := find_unclaimed_failure(claim, budget, settings):
                 result.add_failure(failure)
-        if isinstance(result, Inductive) and result.verdict is Verdict.HOLDS:
+        if isinstance(result, Inductive) and result.provisional is Verdict.HOLDS:
             proof = result.proof
             if requested.temporal and not (proof.instance_failure or has_large_start(requested)):
                 try:
@@ -695,7 +719,7 @@ def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
     """
     from spectrace.proofs.audit import Claim
 
-    if result.verdict is not Verdict.HOLDS or result.proof.interrupted:
+    if result.provisional is not Verdict.HOLDS or result.proof.interrupted:
         return None
     queries = len(result.proof.answered)
     if result.lemma_search:

@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass
 from itertools import pairwise
 from typing import Any
 
-from spectrace.core.interface.reports import CommandResult, Text, text, to_lines
+from spectrace.core.interface.reports import JudgedResult, Text, text, to_lines
 from spectrace.core.interface.spec import Instance
 from spectrace.proofs.smt.unbounded.encoding import Encoding
 from spectrace.proofs.smt.unbounded.epr import CHANGES, Edge, find_cycles, find_edges
@@ -22,7 +22,7 @@ SortPair = tuple[str, str]
 
 
 @dataclass
-class EprReport(CommandResult):
+class EprReport(JudgedResult):
     """The graph of one spec. Without cycles and arithmetic, its queries are decidable."""
 
     instance: Instance
@@ -30,7 +30,7 @@ class EprReport(CommandResult):
     arithmetic: bool
     """Whether the spec computes with integers."""
 
-    verdict = "done"
+    provisional = "done"
     trace = None
     is_prose = True
 

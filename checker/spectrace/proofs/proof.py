@@ -14,7 +14,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
-from functools import cached_property
 from typing import Any
 
 from spectrace.core.interface.reports import NotChecked
@@ -116,6 +115,8 @@ class Proof:
     """A hang, a deadlock or a full network of the instance, which the proof says nothing about."""
     is_hang_open: bool = False
     """Whether a limit ended the search for a hang."""
+    idle_states: list[NotChecked] = field(default_factory=list, kw_only=True)
+    """What the proof of "no deadlock" leaves open, as old messages keep a handler enabled."""
     assumed: list[str] = field(default_factory=list)
     """Inferred capacities that are only assumed to suffice."""
     encoding: Any = field(default=None, repr=False, compare=False)
@@ -155,13 +156,6 @@ class Proof:
         """Returns the queries to ask, other than the IMPLIED ones."""
         only = self.settings.only
         return [x for x in self.plan.rest(self.implied) if not only or x.target in only]
-
-    @cached_property
-    def idle_states(self) -> list[NotChecked]:
-        """What the proof of "no deadlock" leaves open, as old messages keep a handler enabled."""
-        from spectrace.core.interface.search import list_idle_states
-
-        return list_idle_states(self.instance, None)
 
     @property
     def is_part_proved(self) -> bool:

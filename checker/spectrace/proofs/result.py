@@ -16,8 +16,9 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import VERDICTS, Exit, StopCause, format_bugs
 from spectrace.core.interface.reports import (
-    CommandResult,
+    JudgedResult,
     NotChecked,
+    Text,
     TraceNamer,
     format_count,
     format_seconds,
@@ -37,7 +38,15 @@ if TYPE_CHECKING:
     from spectrace.proofs.proof import Proof
 
 
-class ProofResult(CommandResult):
+def withhold_pass(result: JudgedResult, lines: text.Lines) -> text.Lines:
+    """Puts `unknown` above the verdict of a report, if a gap rules out its pass."""
+    if not (gaps := result.describe_gaps()):
+        return lines
+    headline = Text.assemble(("unknown:", text.DOUBT), f" {gaps}")
+    return [lines[0], headline, Text(f"  otherwise it {lines[1].plain}"), *lines[2:]]
+
+
+class ProofResult(JudgedResult):
     """What the results of all methods share."""
 
     options: ProveArguments
@@ -88,10 +97,10 @@ class ProofResult(CommandResult):
         return self.trace is not None
 
     def lines(self) -> list[str]:
-        return to_lines(self._format(verbose=False))
+        return to_lines(withhold_pass(self, self._format(verbose=False)))
 
     def verbose(self) -> list[str]:
-        return to_lines(self._format(verbose=True))
+        return to_lines(withhold_pass(self, self._format(verbose=True)))
 
     def _format(self, verbose: bool) -> text.Lines:
         raise NotImplementedError
@@ -140,7 +149,7 @@ class Bounded(ProofResult):
     """Whether the instance was so large that only invariants, steps and errors were checked."""
 
     @property
-    def verdict(self) -> Verdict:  # type: ignore[override]
+    def provisional(self) -> Verdict:  # type: ignore[override]
         return self.report.result.verdict
 
     @property
@@ -157,7 +166,7 @@ class Bounded(ProofResult):
             x.name for x in instance.properties if x.kind != "reachable" or not self.is_general
         ]
         yield from account.list_unproved(instance, searched, self.options.deadlock, self.is_general)
-        is_open = self.options.deadlock and self.verdict is not Verdict.DEADLOCK
+        is_open = self.options.deadlock and self.provisional is not Verdict.DEADLOCK
         if self.is_general and is_open and instance.may_deadlock:
             yield account.describe_deadlock(account.TOO_LARGE)
         yield from bmc_report.list_idle_entries(self.report)
@@ -181,7 +190,7 @@ class Bounded(ProofResult):
 
     @property
     def verdict_exit(self) -> int:
-        return Exit.BUG if self.internal_errors else self.report.exit
+        return Exit.BUG if self.internal_errors else self.report.verdict_exit
 
     def draw(self, form: str = "html") -> str:
         return _draw(self, self.report, form)
@@ -200,6 +209,7 @@ class Bounded(ProofResult):
             **self._common_data(self.report.instance, self.report.deadlock),
             **bmc_report.to_json(self.report, self.total),
             "warnings": list(self.options.warnings),
+            "verdict": str(self.verdict),
         }
 
 
@@ -226,7 +236,7 @@ class Inductive(ProofResult):
         return super().internal_errors | of_lemmas
 
     @property
-    def verdict(self) -> Verdict:  # type: ignore[override]
+    def provisional(self) -> Verdict:  # type: ignore[override]
         """A hang of the instance outweighs a proof of safety."""
         return self._hang.result.verdict if self._hang else self.proof.verdict
 
@@ -248,14 +258,9 @@ class Inductive(ProofResult):
 
     @property
     def _hang(self) -> SpecReport | None:
-        """A deadlock or a violation of liveness beside the proof, unless the user expects it."""
+        """A deadlock or a violation of liveness that was found beside the proof."""
         failure = self.proof.instance_failure
-        model = self._instance.model
-        may_finish = not (model.terminal or model.temporal)  # then a deadlock is only listed
-        if not failure or failure.result.error_kind or may_finish:
-            return None
-        (entry,) = mark_intended([account.describe_hang(failure)], self._instance.intended)
-        return None if entry.intended else failure
+        return None if not failure or failure.result.error_kind else failure
 
     def _list_unproved(self) -> Iterator[NotChecked]:
         plan = self.proof.plan
@@ -269,7 +274,7 @@ class Inductive(ProofResult):
             yield account.describe_deadlock(
                 account.NOT_FOR_ANY_SIZE if self.options.unbounded else reason
             )
-        if plan.deadlock and self.verdict is Verdict.HOLDS:
+        if plan.deadlock and self.provisional is Verdict.HOLDS:
             yield from self.proof.idle_states
         yield from account.list_omissions(self.proof, self.audit)
         yield from self.confirmation.list_gaps() if self.confirmation else ()
@@ -281,7 +286,7 @@ class Inductive(ProofResult):
         if self._hang:
             return self._hang.verdict_exit
         is_cut_short = self.proof.interrupted and not self.proof.counterexample
-        return Exit.INTERRUPTED if is_cut_short else VERDICTS[self.verdict]
+        return Exit.INTERRUPTED if is_cut_short else VERDICTS[self.provisional]
 
     @property
     def is_proved(self) -> bool:
@@ -344,13 +349,14 @@ class Inductive(ProofResult):
         return {
             **self._common_data(self._instance, self.proof.plan.deadlock),
             **report.to_json(self.proof, self.total, self.not_checked, hang),
+            "verdict": str(self.verdict),
             "hang": hang and {"property": hang.result.property, "trace": hang.data()["trace"]},
             "cvc5": self.confirmation and asdict(self.confirmation),
             **(lemma_report.to_json(self.lemma_search) if self.lemma_search else {}),
         }
 
 
-def _draw(result: CommandResult, report: SpecReport | None, form: str, **fields: Any) -> str:
+def _draw(result: JudgedResult, report: SpecReport | None, form: str, **fields: Any) -> str:
     """Draws the counterexample of `report`, or only the verdict if there is none."""
     from spectrace.core.interface.diagrams import Diagram, diagram_from_trace, render_diagram
 

@@ -251,12 +251,24 @@ def refuse_adapter_error(error: BaseException | None) -> None:
         error = error.__cause__ or error.__context__
 
 
+def list_leaves(error: BaseException) -> list[BaseException]:
+    """The exceptions in a group, as a task group raises it; or else the error itself."""
+    if isinstance(error, BaseExceptionGroup):
+        return [leaf for inner in error.exceptions for leaf in list_leaves(inner)]
+    return [error]
+
+
 def is_caused_by(error: BaseException | None, kinds: tuple[type[BaseException], ...]) -> bool:
-    """Is the error, or one in its chain of `__cause__`, of one of these kinds?"""
+    """Is the error, or one in its chain of `__cause__`, of one of these kinds?
+
+    A group is if all of its exceptions are.
+    """
     seen = []
     while error is not None and error not in seen and not isinstance(error, DriverError):
         if isinstance(error, kinds):
             return True
+        if isinstance(error, BaseExceptionGroup):
+            return all(is_caused_by(leaf, kinds) for leaf in list_leaves(error))
         if isinstance(error, AssertionError):  # the driver objects to the abort
             return False
         seen.append(error)

@@ -289,12 +289,12 @@ class ConcurrentResult(DriveResult):
     field `reason` explains (searching.py). `lanes` has its schedule."""
 
     def _format_claim(self) -> str:
-        if self.verdict == "accept":
+        if self.provisional == "accept":
             work = (
                 f"{format_count(self.schedules, 'schedule')} with {_count_switches(self.switches)}"
             )
             return f"ACCEPT: {self.driver} agrees with the spec in {work}"
-        if self.verdict == "reject" and self.inputs:
+        if self.provisional == "reject" and self.inputs:
             calls = format_count(len(self.inputs), "call")
             size = f"{calls} and {_count_switches(self.failure_switches)}"
             return f"REJECT: {self.driver} differs from the spec after {size}"

@@ -275,7 +275,7 @@ class ConcurrentRunner:
     def _report(self, run: Run) -> None:
         result = self.result
         calls = list(run.calls.values())
-        result.verdict = "reject"
+        result.provisional = "reject"
         result.inputs = [call.input.text for call in calls]
         result.lanes = describe_events(run.schedule.events)
         result.observes_start = run.scenario.observes_start
@@ -331,7 +331,7 @@ class ConcurrentRunner:
             result.switched_at.setdefault(kind, []).append(where)
         self._judge_jobs()
         if findings.limits:
-            result.verdict = "inconclusive"
+            result.provisional = "inconclusive"
             result.reason = next(iter(findings.limits.values()))
             result.warnings += findings.limits
             # This is the first failure that a limit may have caused. It is shown all the same.
@@ -341,7 +341,7 @@ class ConcurrentRunner:
                 write_logs(run.schedule)
             return
         if result.stopped_by and result.overlapping < FEW_SCHEDULES:
-            result.verdict = "inconclusive"
+            result.provisional = "inconclusive"
             result.reason = f"has run out of time before calls overlapped in {FEW_SCHEDULES} runs"
             return
         # These are the modules in `switch_in` of which no call has run a line.
@@ -360,10 +360,10 @@ class ConcurrentRunner:
             remedy = "if those are not what you test, name your modules in `switch_in`"
             self._omit(Unchecked.SWITCH, "own_code", reason, remedy)
         for name in sorted(self._begun - self._returned):
-            result.verdict = "inconclusive"
+            result.provisional = "inconclusive"
             result.reason = f"never finishes a call of `{name}`"
         for name in sorted(searcher.not_waiting):
-            result.verdict = "inconclusive"
+            result.provisional = "inconclusive"
             result.reason = "differs from the spec where a call may have broken a precondition"
             result.warnings.append(
                 f"`{name}` does not wait where the spec disables it. If it has to, list it in "
@@ -379,8 +379,10 @@ class ConcurrentRunner:
                 NotChecked(Unchecked.SWITCH, name, reason, remedy, warning=reason)
             )
 
-    def _omit(self, kind: Unchecked, subject: str, reason: str, remedy: str) -> None:
-        self.result.add_not_checked(NotChecked(kind, subject, reason, remedy), warns=True)
+    def _omit(
+        self, kind: Unchecked, subject: str, reason: str, remedy: str, gap: bool = False
+    ) -> None:
+        self.result.add_not_checked(NotChecked(kind, subject, reason, remedy, gap=gap), warns=True)
 
     def _list_missing_lines(self) -> list[NotChecked]:
         """Returns an entry for each module that calls have run, but that is not in `switch_in`.

@@ -19,7 +19,7 @@ from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.errors import Error, UsageError
 from spectrace.core.base.exits import Exit, StopCause, describe_error
 from spectrace.core.base.fast_dataclass import dataclass, field
-from spectrace.core.base.not_checked import NotChecked
+from spectrace.core.base.not_checked import NotChecked, list_blocking
 from spectrace.core.base.version import __version__
 from spectrace.tlc_cli.flags import Settings, parse_arguments
 from spectrace.tlc_cli.messages import Code, MessageWriter, format_duration, format_now
@@ -50,6 +50,12 @@ class TlcResult(CommandResult):
     @property
     def verdict_exit(self) -> int:
         return int(self.status)
+
+    @property
+    def blocking(self) -> list[NotChecked]:
+        """TLC has the same gaps and exits with 0, unless it can check a property that we cannot."""
+        is_undecided = self.result and self.result.stopped_by == StopCause.EFFECTS
+        return super().blocking if self.strict or is_undecided else []
 
     def lines(self) -> list[str]:
         return [line for text in self.output for line in text.split("\n")]
@@ -179,7 +185,9 @@ def _run(
     run.verdict = session.verdict
     run.result = session.result
     run.omissions = session.list_omissions()
-    session.write_omissions(run.omissions, run.fails_strictly)
+    if run.verdict == "holds" and list_blocking(run.omissions):
+        run.verdict = "unknown"
+    session.write_omissions(run.omissions, run.blocking)
     for code, entry in session.list_escalated():
         what = f"{entry.title} ({entry.place})" if entry.place else entry.title
         writer.write_error(code, f"Warning {code} is an error: {what}: {entry.reason}")

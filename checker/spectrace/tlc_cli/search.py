@@ -88,6 +88,7 @@ class Search:
             disk_parent=settings.metadir,
             audit=Budget(),
             tries_interpreter=True,
+            checks_algorithms=False,
             early_liveness=settings.early_liveness,
             progress=self._report_progress,
             on_actions=self._coverage.update if self._coverage else None,

@@ -32,8 +32,8 @@ from spectrace.core.base.not_checked import (
     DeclaredIn,
     NotChecked,
     Unchecked,
+    format_declarations,
     format_not_checked,
-    format_strict_failure,
     mark_intended,
 )
 from spectrace.core.checking.options import find_end
@@ -307,11 +307,12 @@ class Session(TlaLoader):
         entries = [x for x in entries if not x.intended]
         return [(code, x) for x in entries for code in x.codes if code in self.settings.escalated]
 
-    def write_omissions(self, entries: list[NotChecked], fails: bool) -> None:
+    def write_omissions(self, entries: list[NotChecked], blocking: list[NotChecked]) -> None:
         """Warns of the omissions that are not intended, unless that has been done after loading.
 
-        fails: do they make the run fail, because it is strict?
+        blocking: those that make the run fail.
         """
+        fails = bool(blocking)
         written = self.opened.model.warnings if self.opened and not fails else ()
         new = [entry for entry in entries if not (entry.intended or entry.warning in written)]
         if self.opened and self.opened.model.lost_updates.list_lost():
@@ -327,7 +328,7 @@ class Session(TlaLoader):
         for line in format_not_checked(new, verbose=True):
             self.writer.write_warning(line, is_urgent)
         if fails:
-            self.writer.write_warning("\n".join(format_strict_failure(new)), is_urgent)
+            self.writer.write_warning("\n".join(format_declarations(blocking)), is_urgent)
 
     def check_postconditions(self, found: Failure | None, has_counts: bool = True) -> int:
         """Evaluates the postconditions after a violation, a limit or a simulation, unlike `check`.

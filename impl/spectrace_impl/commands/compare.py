@@ -66,8 +66,8 @@ def command(
 
     Metrics are means over seeds. Only statistically significant differences are reported.
 
-    Exit codes: 0 every run has a row, whatever its verdict; 1 usage; 2 error in a spec;
-    10 assumption fails; 20 --strict fails; 130 interrupted.
+    Exit codes: 0 every run passes, or fails as its instance expects; 1 usage; 2 error in a spec;
+    10 assumption fails; 130 interrupted; otherwise that of the first other run, such as 12 or 20.
     """
     plan = plan_comparison(
         protocols, instance, nodes, seed, condition, sizes or {}, detector or (), network

@@ -19,13 +19,18 @@ from spectrace.core.interface.commands import (
 )
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.loading import model_of
-from spectrace.core.interface.reports import DeclaredIn, format_not_checked, mark_intended
+from spectrace.core.interface.reports import (
+    DeclaredIn,
+    JudgedResult,
+    NotChecked,
+    mark_intended,
+)
 from spectrace_impl.runtime.detector import check_used, takes_detector
 from spectrace_impl.runtime.protocol import parse_time
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
 if TYPE_CHECKING:
-    from spectrace_impl.runtime.cluster import ClusterOptions
+    from spectrace_impl.runtime.cluster import ClusterOptions, ClusterSummary
     from spectrace_impl.runtime.plan import ClusterPlan
 
 RECORD_SIZE = "100M"
@@ -219,18 +224,44 @@ def command(
     idle = list_idle((f"--{n}", keywords.get(n, x) != x, "--simulate") for n, x in defaults.items())
     idle += list_idle((key, True, "--simulate") for key in plan.protocol.network_keys)
     entries = [] if summary.exit else summary.check.not_checked + idle
-    # With --no-check, all that was not checked counts as intended.
-    declared = keywords.get("not_checked", ()) if options.check else [x.title for x in entries]
+    # A user who runs only some nodes, or switches the check off, has not asked for a verdict.
+    is_checked = options.check and options.max_record_bytes and not options.only
+    declared = keywords.get("not_checked", ()) if is_checked else [x.title for x in entries]
     entries = mark_intended(entries, declared, DeclaredIn.FLAG)
-    fails_strictly = keywords["strict"] and not all(entry.intended for entry in entries)
-    code = int(Exit.UNKNOWN if fails_strictly else summary.exit)
+    result = _ClusterResult(summary, entries)
+    result.strict = keywords["strict"]
     if printer.json:
-        print_json({**summary.to_json(), "exit": code, "not_checked": [x.data() for x in entries]})
+        print_json(result.data())
     else:
-        print_lines(
-            [*summary.lines(), *format_not_checked(entries, fails_strictly, printer.verbose)], aside
-        )
-    return code
+        print_lines(result.verbose() if printer.verbose else result.lines(), aside)
+    return int(result.exit)
+
+
+class _ClusterResult(JudgedResult):
+    """The summary of a real run, with what the check of its records has left out."""
+
+    def __init__(self, summary: ClusterSummary, entries: list[NotChecked]) -> None:
+        self.provisional = summary.verdict
+        self._summary = summary
+        self._entries = entries
+
+    @property
+    def verdict_exit(self) -> int:
+        return self._summary.exit
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return self._entries
+
+    def lines(self) -> list[str]:
+        return [*self._summary.lines(), *self.format_not_checked()]
+
+    def verbose(self) -> list[str]:
+        return [*self._summary.lines(), *self.format_not_checked(verbose=True)]
+
+    def data(self) -> dict[str, Any]:
+        judged = {"verdict": self.verdict, "exit": int(self.exit)}
+        return {**self._summary.to_json(), **judged, "not_checked": self.not_checked_data()}
 
 
 def _parse_addresses(text: str) -> dict[str, str]:

@@ -16,8 +16,9 @@ A run is long, and has practically unbounded sizes. So three things differ from 
 - A property is evaluated after every step that can change it, and only where it can have changed:
   by `PropertyChecker` if it quantifies only over small types and indices, and otherwise by
   incremental.py, which counts its work. Once that outgrows the run, the property is *sampled*:
-  checked only as often as its share of the work allows, and at the end. One that ranges over too
-  many values is skipped. The result of the run lists the sampled and the skipped ones.
+  checked only as often as its share of the work allows, and at the end. A record is sampled only
+  for a property that is declared as not checked. One that ranges over too many values is skipped.
+  The result of the run lists the sampled and the skipped ones.
 
 `take` and `check` run in each simulated step, so they have plain loops: before Python 3.12, a
 comprehension costs a call.
@@ -39,6 +40,7 @@ from typing import Any, NamedTuple, Self
 
 from spectrace.core.interface.machine import Action
 from spectrace.core.interface.machine import Step as MachineStep
+from spectrace.core.interface.reports import find_declared
 from spectrace.core.interface.runtime import Same, dataclass, replace
 from spectrace.core.interface.search import Step, Trace
 from spectrace.core.interface.spec import (
@@ -283,6 +285,7 @@ class Follower:
         self.step_properties = [prop for prop in counted if prop.property.kind == "step"]
         self.work: Counter[str] = Counter()  # by property
         self.sampled: dict[str, int] = {}  # property → the first step after which it was left out
+        self.unsampled: set[str] = set()  # the properties that are checked whatever that costs
         self.too_large: set[str] = set()  # the properties of which an evaluation was given up
         self.checked_state: State | None = None  # the last one in which the properties have held
         self.started: set[Value] = set()  # the names of the nodes that have started
@@ -294,6 +297,11 @@ class Follower:
         self.step_counts: Counter[int] = Counter()  # by the id of the action
         self.taken = 0  # steps so far, including starts of processes
         self.recent: deque[TakenStep] = deque(maxlen=REPORTED_STEPS)
+
+    def check_every_step(self) -> None:
+        """Samples no safety property, unless the instance declares it as not checked."""
+        names = {x.name for x in self.instance.properties if x.kind != "reachable"}
+        self.unsampled = names - find_declared(names, self.instance.intended)
 
     def keep_messages(self) -> None:
         """Keeps messages of all kinds, even those that no property reads.
@@ -725,7 +733,9 @@ class Follower:
     def _can_afford(self, prop: CountedProperty) -> bool:
         """Has a property some of its work left? If not, it counts as sampled from now on."""
         name = prop.property.name
-        has_work = self.work[name] <= FREE_WORK + WORK_PER_STEP * self.taken
+        has_work = (
+            name in self.unsampled or self.work[name] <= FREE_WORK + WORK_PER_STEP * self.taken
+        )
         if not has_work and prop.property.kind != "reachable":
             self.sampled.setdefault(name, self.step_number)
         return has_work

@@ -30,6 +30,8 @@ from spectrace_impl.records.lines import describe_damage, read_record
 
 # The subjects of the entries in `not_checked`, with their remedies.
 EARLIER, MISSING = "earlier lines", "missing lines"
+OPEN_END = "the node was killed, or still runs, after"
+CUT_OFF = "is cut off"
 REMEDIES = {
     EARLIER: "keep more of it with --record-size, and give `validate` any `.old` files too",
     MISSING: "give the whole records of all nodes, after they have stopped",
@@ -101,7 +103,7 @@ class Piece:
         if self.lacking:
             return f"{format_count(self.lacking, 'line')} should follow {self.last.place}"
         if self.is_open:
-            return f"the node was killed, or still runs, after {self.last.place}"
+            return f"{OPEN_END} {self.last.place}"
         if self.header.data.get("continued"):
             return f"another file should follow {self.last.place}"
         return None
@@ -172,7 +174,7 @@ class Pieces:
             self.missing.append((EARLIER, f"the record{whose} does not begin with the run"))
         for piece in chain:
             self.unread += len(piece.torn)
-            self.missing += [(MISSING, f"{piece.log.name}:{n} is cut off") for n in piece.torn]
+            self.missing += [(MISSING, f"{piece.log.name}:{n} {CUT_OFF}") for n in piece.torn]
             for clock, line in piece.cuts:
                 self._gaps.setdefault(min(piece.nodes), []).append(clock)
                 self.missing.append((MISSING, f"steps may have been lost after {line.place}"))
@@ -212,4 +214,7 @@ class Pieces:
         for subject, reason in dict.fromkeys(self.missing):
             reasons.setdefault(subject if subject in REMEDIES else MISSING, []).append(reason)
         for subject, texts in reasons.items():
-            yield NotChecked(Unchecked.EVENT, subject, ", and ".join(texts), REMEDIES[subject])
+            # A node's last line may be torn or unwritten, and then no recorded step is left out.
+            gap = not all(x.startswith(OPEN_END) or x.endswith(CUT_OFF) for x in texts)
+            reason = ", and ".join(texts)
+            yield NotChecked(Unchecked.EVENT, subject, reason, REMEDIES[subject], gap=gap)

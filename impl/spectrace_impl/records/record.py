@@ -237,7 +237,9 @@ def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Itera
         yield NotChecked(Unchecked.RESULT, "answers", *PARTIAL)
     elif result.counts["return"] and not result.served:
         reason = "nothing says where the requests of clients were executed"
-        yield NotChecked(Unchecked.RESULT, "answers", reason, "use `spectrace linearizable`")
+        yield NotChecked(
+            Unchecked.RESULT, "answers", reason, "use `spectrace linearizable`", gap=True
+        )
 
 
 def _find_reply(

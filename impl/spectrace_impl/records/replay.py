@@ -120,6 +120,7 @@ class Replay(LineChecks):
             nodes = {name: (x.process, x.identity) for name, x in self.nodes.items()}
             connections = Connections(self.instance, nodes, self.simulated) if is_tcp else None
             self.follower = Follower(self.instance, len(nodes), connections=connections)
+            self.follower.check_every_step()
         except DomainTooLarge as why:
             raise UsageError(f"{self.instance.model.place(why.node)}: {why}") from None
         self.display = Display(self.instance)
@@ -563,6 +564,7 @@ class Replay(LineChecks):
             self.clients.partial = True
             self.instance, self.unknown = without_history(self.instance)
             self.follower = Follower(self.instance, len(self.nodes))
+            self.follower.check_every_step()
             self.follower.started = set(old.started)
             self.follower.taken = old.taken
             self._index_steps()

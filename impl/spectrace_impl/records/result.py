@@ -90,7 +90,7 @@ class RecordAnswer(Validated):
         self.found = result
         result.not_checked = mark_intended(result.not_checked, (), DeclaredIn.FLAG)
         self.seconds = seconds
-        self.verdict = result.verdict
+        self.provisional = result.verdict
         self.logs = logs
         self.instance = _describe_run(result)
         self.audit = None if result.rejected else result.audit
@@ -185,7 +185,7 @@ class RecordAnswer(Validated):
         counts.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
         omitted = {x.subject for x in self.not_checked}
         safety = [x.name for x in recorded.instance.properties if x.kind != "reachable"]
-        if self.verdict == "accept" and (held := [x for x in safety if x not in omitted]):
+        if self.provisional == "accept" and (held := [x for x in safety if x not in omitted]):
             is_whole = all(x.kind is not Unchecked.EVENT for x in self.not_checked)
             scope = "this run" if is_whole else "the recorded steps"
             shown.insert(0, f"properties that held in {scope}: {', '.join(held)}")
@@ -195,6 +195,7 @@ class RecordAnswer(Validated):
         spec = recorded.instance.model.name
         files = ", ".join(self.traces)
         body += self._explain()
+        claim = self.describe_gaps() or claim
         report = Report(spec, files, self.verdict, claim, details, (), body, self.place)
         report.not_checked = self.format_not_checked(verbose)
         report.truncates_details = False

@@ -174,7 +174,7 @@ class History:
                 if is_made and (surplus := _describe_surplus(request, spec)):
                     return f"{violation} ({surplus}: {KEY_HINT})", []
             return violation, []
-        if result.verdict != "accept":
+        if result.provisional != "accept":
             reason = result.reason or "the search reached its limit"
             return None, [omit(reason, "use fewer clients or faults, or a shorter run")]
         # Report the arguments and results that the checker has ignored. A reply without a value

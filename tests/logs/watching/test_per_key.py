@@ -87,7 +87,7 @@ def damage(lines: list[Line], r: random.Random) -> None:
 def compare(model: spectrace.Model, log: Path, binding: str, sort: str) -> Any:
     whole = spectrace.validate(model, log, parse_binding(binding))
     per_key = spectrace.validate(model, log, parse_binding(binding), per=sort)
-    assert (per_key.verdict, per_key.place) == (whole.verdict, whole.place), log.read_text()
+    assert (per_key.provisional, per_key.place) == (whole.provisional, whole.place), log.read_text()
     return per_key
 
 
@@ -157,7 +157,7 @@ def test_messages_with_ids(tmp_path: Path, jobs: spectrace.Model) -> None:
         lines = job_lines(jobs, r)
         damage(lines, r)
         log = write_log(tmp_path / "log.ndjson", lines)
-        verdicts.add(compare(jobs, log, JOBS_BINDING, "Job").verdict)
+        verdicts.add(compare(jobs, log, JOBS_BINDING, "Job").provisional)
     assert verdicts == {"accept", "reject"}
 
 
@@ -173,7 +173,7 @@ def test_orders_that_nodes_allow_are_searched_for_all_keys(
     def verdict(nodes: str) -> str:
         lines = order_lines("Pay a", "Pay b", "Hold b", "Hold a")
         timed = [{**line, "node": node, "ts": 1} for line, node in zip(lines, nodes, strict=True)]
-        return compare(orders, write_log(tmp_path / "log", timed), binding, "Order").verdict
+        return compare(orders, write_log(tmp_path / "log", timed), binding, "Order").provisional
 
     assert verdict("xxyy") == "accept"
     assert verdict("xyxy") == "reject"  # each key has an order, but the two form a cycle
@@ -239,5 +239,5 @@ def test_a_limit_is_no_rejection(tmp_path: Path, jobs: spectrace.Model) -> None:
     verdicts = set()
     for worker in ("Worker1", "Worker2"):
         log = write_log(tmp_path / "log", [{"job": "a"}, {"job": "a", "w": worker}])
-        verdicts.add(spectrace.validate(jobs, log, parse_binding(text), per="Job").verdict)
+        verdicts.add(spectrace.validate(jobs, log, parse_binding(text), per="Job").provisional)
     assert verdicts == {"accept", "inconclusive"}

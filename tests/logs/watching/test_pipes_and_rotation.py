@@ -58,7 +58,7 @@ def test_a_rejection_does_not_wait_for_the_end_of_a_pipe(
 ) -> None:
     pipe.write(text_of("Hold a", "Hold b", "Pay a", "Expire a").encode())
     result = spectrace.validate(orders, "-", binding, time_limit=60, **options)
-    assert (result.exit, result.place) == (14, "<stdin>:4")
+    assert (result.verdict_exit, result.place) == (14, "<stdin>:4")
 
 
 @pytest.mark.parametrize("per", [None, "Order"])
@@ -71,7 +71,7 @@ def test_the_end_of_a_pipe_is_the_end_of_the_log(
     pipe.write(text.encode(encoding))
     pipe.close()
     result = spectrace.validate(orders, "-", BINDING, per=per, follow=True)
-    assert (result.exit, result.data()["explained"]) == (0, 4)
+    assert (result.verdict_exit, result.data()["explained"]) == (0, 4)
 
 
 def test_a_rejection_is_reported_although_new_keys_keep_coming(
@@ -133,7 +133,7 @@ def test_a_writer_that_keeps_the_old_file_for_a_while(
         lambda: append(log, text_of("Pay b")),
     )
     result = spectrace.validate(orders, log, BINDING, per="Order", follow=True)
-    assert (result.exit, result.data()["explained"]) == (130, 3)
+    assert (result.verdict_exit, result.data()["explained"]) == (130, 3)
 
 
 @pytest.mark.parametrize("zeros", [0, 500])
@@ -144,7 +144,7 @@ def test_a_truncation_without_a_copy_is_a_warning(
     log.write_text(text_of("Hold a", "Hold b"))
     while_idle(monkeypatch, lambda: log.write_text("\0" * zeros + text_of("Pay a")))
     result = spectrace.validate(orders, log, BINDING, per="Order", follow=True)
-    assert (result.exit, result.data()["explained"]) == (130, 3)
+    assert (result.verdict_exit, result.data()["explained"]) == (130, 3)
     assert "lines may be missing" in str(result)
 
 

@@ -268,10 +268,11 @@ def test_events_with_a_key_that_are_no_steps_are_counted(model: spectrace.Model)
     processor(None, "info", {"event": "order.held", **A})
     watcher.logging("order.id").handle(logging.makeLogRecord({"msg": "order.held", **A}))
     assert watcher.seen.data()["ignored"] == {"order.paid": 1, "order.held": 2}
-    assert watcher.verdict == "accept" and watcher.seen.ignored.total() == 3
+    assert watcher.verdict == "inconclusive" and watcher.seen.ignored.total() == 3
+    assert watcher.seen.provisional == "accept"
     assert "not checked: events order.paid, order.held" in str(watcher.seen)
     processor(None, "info", "order.hold order.id=a")
-    assert watcher.verdict == "inconclusive"
+    assert watcher.seen.provisional == "inconclusive"
 
 
 # OTLP JSON

@@ -4,8 +4,8 @@ The command line only prints such a result and exits with its code, so it shows 
 library. A subclass gives the `verdict`, the text (`lines`) and the JSON (`data`).
 
 A result also lists what its verdict does not cover, such as an action that never happened
-(not_checked.py). With `--strict`, such an entry turns a pass into the exit code of `unknown`,
-unless the user has declared it as intended.
+(not_checked.py). `exit` and `JudgedResult.verdict` apply one rule to every command: a failure that
+was seen stands, and a pass with a gap is none. `--strict` also fails a pass with a remark.
 """
 
 from __future__ import annotations
@@ -16,7 +16,13 @@ from typing import TYPE_CHECKING, Any, ClassVar
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import printable
 from spectrace.core.base.exits import VERDICTS, Exit
-from spectrace.core.base.not_checked import NotChecked, format_not_checked, format_strict_failure
+from spectrace.core.base.not_checked import (
+    NotChecked,
+    describe_gaps,
+    format_declarations,
+    format_not_checked,
+    list_blocking,
+)
 from spectrace.core.base.thread_stack import deepen_methods
 
 if TYPE_CHECKING:
@@ -67,11 +73,11 @@ class CommandResult:
     @property
     def exit(self) -> int:
         """The exit code of the command."""
-        return Exit.UNKNOWN if self.fails_strictly else self.verdict_exit
+        return Exit.UNKNOWN if self.blocking else self.verdict_exit
 
     @property
     def verdict_exit(self) -> int:
-        """The exit code without `strict`."""
+        """The exit code before `not_checked` is counted."""
         return VERDICTS[self.verdict]
 
     @property
@@ -80,11 +86,14 @@ class CommandResult:
         return []
 
     @property
-    def fails_strictly(self) -> bool:
-        """Does `strict` turn a pass into a failure, for an unintended entry of `not_checked`?"""
-        if not self.strict or self.verdict_exit != Exit.OK:
-            return False
-        return not all(entry.intended for entry in self.not_checked)
+    def blocking(self) -> list[NotChecked]:
+        """The entries of `not_checked` that have turned the exit code 0 into 20."""
+        return list_blocking(self.not_checked, self.strict) if self.verdict_exit == Exit.OK else []
+
+    @property
+    def gaps(self) -> list[NotChecked]:
+        """Those of them that do so even without `strict`."""
+        return list_blocking(self.blocking)
 
     @property
     def is_clean_pass(self) -> bool:
@@ -96,11 +105,15 @@ class CommandResult:
         entries = self.not_checked
         if not verbose and self.verdict_exit not in (Exit.OK, Exit.UNKNOWN, Exit.INTERRUPTED):
             entries = [entry for entry in entries if not entry.intended]
-        return format_not_checked(entries, self.fails_strictly, verbose)
+        return format_not_checked(entries, self.blocking, verbose)
 
-    def format_strict_failure(self) -> list[str]:
+    def format_declarations(self) -> list[str]:
         """The last lines of `format_not_checked`, for a report that has other text in between."""
-        return format_strict_failure(self.not_checked) if self.fails_strictly else []
+        return format_declarations(self.blocking)
+
+    def describe_gaps(self) -> str:
+        """What follows the verdict in place of the claim of a pass; empty if there is no gap."""
+        return describe_gaps(gaps) if (gaps := self.gaps) else ""
 
     def not_checked_data(self) -> list[dict[str, Any]]:
         """`not_checked` as JSON."""
@@ -146,6 +159,24 @@ class CommandResult:
 
     def __str__(self) -> str:
         return printable("\n".join(self.lines()))
+
+
+class JudgedResult(CommandResult):
+    """A result whose verdict can be a pass. A subclass gives `provisional`, not `verdict`."""
+
+    provisional: str
+    """The verdict before `not_checked` is counted."""
+
+    @property
+    def verdict(self) -> str:  # type: ignore[override]
+        """What the command has shown. With a gap, a pass becomes "unknown" or "inconclusive"."""
+        if not self.gaps:
+            return self.provisional
+        return "inconclusive" if self.provisional == "accept" else "unknown"
+
+    @property
+    def verdict_exit(self) -> int:
+        return VERDICTS[self.provisional]
 
 
 def fit_to_page(lines: Sequence[str]) -> list[str]:

@@ -1,13 +1,16 @@
 """Lists what a user has supplied and a verdict does not cover, so that no pass claims too much.
 
 Examples are an action that never happens, and a field of a log that no rule reads. Each becomes a
-`NotChecked` *entry* of the result, and a line "not checked: …" of its report. With `--strict`, such
-an entry makes a pass fail.
+`NotChecked` *entry* of the result, and a line "not checked: …" of its report.
+
+An entry is a *gap* if a stated property was not evaluated on the whole input, and then there is no
+pass. Any other is a *remark* about coverage, which fails only `--strict`. `list_blocking` is that
+rule.
 
 A command enters everything that it was given in an `Account`, and marks what it has demonstrably
 used. The rest is the result's `not_checked`. So code that forgets an item reports it.
 
-An entry is *intended*, and passes `--strict`, if its user has nothing to act on: a flag has asked
+An entry is *intended*, and blocks no pass, if its user has nothing to act on: a flag has asked
 for it, the command can never check it (`leave_to_check`), or a *declaration* such as
 `not_checked "action Reset"` accepts it. A report explains each other entry, and counts the intended
 ones in one line. A bare kind (`"action"`) or a wildcard (`"action Re*"`) also covers entries that
@@ -41,6 +44,7 @@ UNCOUNTED = {
     "states": "some states",
     "switch": "some thread switches",
 }
+UNNAMED_GAPS = ("deadlock", "event", "states")  # a verdict has these words for them too
 # These subjects are no names of the user's, so their titles would be misread.
 PLAIN_TITLES = {
     "property vacuity": "whether a property is trivially true",
@@ -76,6 +80,10 @@ class Unchecked(StrEnum):
     VARIABLE = "variable"
 
 
+# An entry of these kinds is a gap unless it says otherwise, so that forgetting is never a pass.
+GAP_KINDS = frozenset({"algorithm", "comparison", "deadlock", "event", "property", "states"})
+
+
 class DeclaredIn(StrEnum):
     """The places for declarations, each of which has its own syntax."""
 
@@ -103,15 +111,17 @@ class NotChecked:
     reason: str
     """Why it was not checked, such as "read by no rule". It fits one subject as well as many."""
     remedy: str
-    """How to have it checked. Only `--strict` says how to declare it instead."""
+    """How to have it checked."""
     place: str | None = None
     """Where it is, as `file:line` or `file`."""
     intended: bool = False
-    """Does it pass `--strict`, since the user has asked for it or can do nothing about it?"""
+    """Is it excused, since the user has asked for it or can do nothing about it?"""
     warning: str = field(default="", repr=False, compare=False)
     """Its text in the result's `warnings`, if programs look for it there."""
     codes: tuple[int, ...] = field(default=(), repr=False, compare=False, kw_only=True)
     """The numbers of the warnings that TLC or SANY gives for the same cause."""
+    gap: bool | None = field(default=None, repr=False, compare=False, kw_only=True)
+    """Is it a gap, and not only a remark? None leaves that to its kind."""
     covered_by: str | None = field(default=None, repr=False, compare=False)
     """The bare kind or wildcard that has made it intended, if no declaration names it."""
     declare_as: tuple[str, ...] | None = field(default=None, repr=False, compare=False)
@@ -135,6 +145,11 @@ class NotChecked:
         """The entry's kind and subject, as a declaration names them."""
         return self.subject if self.subject == self.kind else f"{self.kind} {self.subject}"
 
+    @property
+    def is_gap(self) -> bool:
+        """Does it rule out a pass, even without `--strict`?"""
+        return not self.intended and (self.kind in GAP_KINDS if self.gap is None else self.gap)
+
     def matches(self, declaration: str) -> bool:
         """Does a declaration name this entry, by its kind, its subject or both?
 
@@ -154,7 +169,13 @@ class NotChecked:
         keys = ["subject", "reason", "remedy", "place", "intended"]
         if self.covered_by:
             keys.append("covered_by")
-        return {"kind": self.kind.value, **{key: getattr(self, key) for key in keys}}
+        values = {key: getattr(self, key) for key in keys}
+        return {"kind": self.kind.value, **values, "gap": self.is_gap}
+
+
+def list_blocking(entries: Iterable[NotChecked], strict: bool = False) -> list[NotChecked]:
+    """Returns the entries that turn the exit code 0 into 20."""
+    return [entry for entry in entries if entry.is_gap or (strict and not entry.intended)]
 
 
 class Account:
@@ -249,12 +270,21 @@ def find_declared(properties: Iterable[str], declarations: Sequence[str]) -> set
     return {entry.subject for entry in mark_intended(entries, declarations) if entry.intended}
 
 
+def describe_gaps(gaps: list[NotChecked]) -> str:
+    """The claim of a verdict that these gaps have kept from being a pass."""
+    names = [
+        _count_group(group) if group[0].kind in UNNAMED_GAPS else _format_names(group, MAX_SUBJECTS)
+        for group in _group_by_kind(gaps)
+    ]
+    return one_line(f"no failure was found, but the check leaves out {' and '.join(names)}")
+
+
 def format_not_checked(
-    entries: Iterable[NotChecked], strict: bool = False, verbose: bool = False
+    entries: Iterable[NotChecked], blocking: Sequence[NotChecked] = (), verbose: bool = False
 ) -> list[str]:
     """The lines of a report about these entries; none without entries.
 
-    strict: whether these entries have changed the exit code.
+    blocking: those that have changed the exit code.
     verbose: give every name, and the reasons for the intended entries too.
     """
     entries = list(entries)
@@ -264,7 +294,7 @@ def format_not_checked(
     else:
         lines = format_groups(x for x in entries if not x.intended)
         lines += [_summarise_intended(intended)] if intended else []
-    return lines + format_strict_failure(entries) if strict else lines
+    return lines + format_declarations(blocking)
 
 
 def format_groups(entries: Iterable[NotChecked], limit: int | None = MAX_SUBJECTS) -> list[str]:
@@ -361,25 +391,25 @@ def _count_covered(entries: list[NotChecked]) -> list[str]:
     return [one_line(f'"{pattern}" covers {count:,}') for pattern, count in counts.items()]
 
 
-def format_strict_failure(entries: Iterable[NotChecked], owner: str = "") -> list[str]:
-    """The end of a report that fails `--strict`: the declarations that would make it pass.
+def format_declarations(blocking: Iterable[NotChecked], owner: str = "") -> list[str]:
+    """The end of a report whose pass these entries block: the declarations that would excuse them.
 
     owner: the name of the instance or configuration, if the report is about several.
     """
     places: dict[DeclaredIn | None, list[NotChecked]] = {}
-    for entry in entries:
-        if not entry.intended:
-            places.setdefault(entry._declare_in, []).append(entry)
+    for entry in blocking:
+        places.setdefault(entry._declare_in, []).append(entry)
     lines = []
     for where, group in places.items():
         titles = list(
             dict.fromkeys(x for entry in group for x in entry.declare_as or [entry.title])
         )
+        code = f"{'' if all(entry.is_gap for entry in group) else '--strict: '}exit code 20"
         if where is None:
-            lines.append(f"--strict: exit code 20, until these are checked: {', '.join(titles)}")
+            lines.append(f"{code}, until these are checked: {', '.join(titles)}")
             continue
         place = f"{where} {owner}".rstrip()
-        lines.append(f"--strict: exit code 20, unless you declare in {place}:")
+        lines.append(f"{code}, unless you declare in {place}:")
         lines += [f"  {line}" for line in _write_declarations(titles, where, group[0]._declared)]
     return [one_line(line) for line in lines]
 

@@ -5,9 +5,9 @@ protocol that is shipped with spectrace. The shipped file `specs/PROTOCOL/NAME.s
 PROTOCOL if both names are the same, else PROTOCOL/NAME.
 
 Specs end in `.spec` or `.spectrace`. Files of PyInstaller and RPM end in `.spec`, too, so in a
-folder only those that begin with `protocol` are specs. A TLA+ module owns the `.cfg` files beside
-it whose names begin with its own. A *lemma file*, `NAME.lemmas`, has the extra invariants for the
-proof of the spec beside it.
+folder only those with a line such as `protocol NAME` are specs. A TLA+ module owns the `.cfg` files
+beside it whose names begin with its own. A *lemma file*, `NAME.lemmas`, has the extra invariants
+for the proof of the spec beside it.
 
 `check --follow` checks again whenever an input changes, so each file that is read or looked for is
 reported to it.
@@ -44,6 +44,11 @@ EXPORT_MARK = b": written by spectrace"  # near the beginning of an exported mod
 # Python code such as `protocol = 4`.
 SPEC_BEGINNING = compile_on_use(
     r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])"
+)
+# Declarations may come in any order, and a spec that lacks its first line must fail its test.
+SPEC_LINE = compile_on_use(r"^(protocol +\w+ *(#.*)?\r?$|(instance|invariant) +\w+:)", re.M)
+CONFIG_LINE = compile_on_use(
+    r"^\s*(SPECIFICATION|INIT|NEXT|INVARIANTS?|PROPERT(Y|IES)|CONSTANTS?)\b(?! *[=:])", re.M
 )
 MODULES = "modules"  # the folder of shipped specs that others import
 RUN_FILE = ".run.toml"  # the ending of the file beside a spec that says how to run it
@@ -134,9 +139,14 @@ def find_configs(module: Path) -> list[Path]:
     return [config for config in configs if find_configured_module(config) == module]
 
 
+def has_own_config(module: Path) -> bool:
+    """Does the file of a module have a section `---- CONFIG NAME ----` with its name?"""
+    return bool(re.search(rf"^-{{4,}}\s*CONFIG\s+{re.escape(module.stem)}\b", peek(module), re.M))
+
+
 def is_tla_model(path: Path) -> bool:
     """Is this a TLA+ module with a configuration, which was not exported from another spec?"""
-    if path.suffix != ".tla" or not find_configs(path):
+    if path.suffix != ".tla" or not (find_configs(path) or has_own_config(path)):
         return False
     try:
         return not any(EXPORT_MARK in line for line in path.read_bytes().split(b"\n", 2)[:2])
@@ -161,6 +171,10 @@ def find(spec: str) -> Path:
         raise UsageError(text) from not_a_file(spec)
     shipped = shipped_specs()
     if shipped_file := shipped.get(spec) or shipped_modules().get(spec):
+        for ending in (*ENDINGS, ".tla"):
+            own = Path(spec + ending)
+            if os.path.isfile(own) and (is_tla_model(own) if is_tla(own) else is_spec(own)):
+                _refuse_ambiguous(spec, own, shipped_file)
         return shipped_file
     if path.is_dir():
         inside = specs_in(path)
@@ -168,6 +182,12 @@ def find(spec: str) -> Path:
         raise UsageError(f"{spec} is a directory", hint) from not_a_file(spec)
     text = f"no file and no shipped protocol is called `{spec}`"
     raise UsageError(text, _suggest_spec(spec, path, shipped)) from not_a_file(spec)
+
+
+def _refuse_ambiguous(name: str, own: Path, shipped: Path) -> None:
+    if not os.path.samefile(own, shipped):
+        hint = f"write {os.curdir}{os.sep}{own} for yours, or {shipped} for the shipped one"
+        raise UsageError(f"`{name}` means both a shipped protocol and {own} in this folder", hint)
 
 
 def is_text(spec: object) -> bool:
@@ -237,17 +257,23 @@ class SpecSelection:
     specs: list[str] = field(default_factory=list)
     others: list[str] = field(default_factory=list)
     unmatched: list[str] = field(default_factory=list)
-    """The `.cfg` files beside TLA+ modules whose names begin with that of no module."""
+    """The configurations of TLC whose names begin with that of no module beside them."""
 
 
 def specs_to_test(specs: list[str]) -> SpecSelection:
-    """The given specs and those below given folders, each once; without any, the shipped ones.
+    """The given specs and those below given folders, each once; by default the current folder.
 
     Raises UsageError.
     """
     selection = SpecSelection()
     shipped = shipped_specs()
-    for spec in specs:
+    for spec in specs or [os.curdir]:
+        if (
+            spec in shipped
+            and os.path.isdir(spec)
+            and any(map(is_spec, _find_specs_below(Path(spec))))
+        ):
+            _refuse_ambiguous(spec, Path(spec), shipped[spec].parent)
         # unlike Path.is_dir, this never raises
         if os.path.isdir(spec or os.curdir) and spec not in shipped:
             os.scandir(spec or os.curdir).close()  # raises if it cannot be read
@@ -257,8 +283,9 @@ def specs_to_test(specs: list[str]) -> SpecSelection:
             ours = [path for path in inside if is_spec(path)]
             others = [str(path) for path in inside if path not in ours]
             if not ours:
-                hint = f"{others[0]} does not begin with `protocol`" if others else None
-                raise UsageError(f"{spec} has no specs in it", hint)
+                hint = f"{others[0]} has no line `protocol`" if others else None
+                name = spec if specs else "the current folder"
+                raise UsageError(f"{name} has no specs in it", hint)
             selection.specs += map(str, ours)
             selection.others += others
         else:
@@ -266,11 +293,9 @@ def specs_to_test(specs: list[str]) -> SpecSelection:
                 find(spec)
             selection.specs.append(spec)
     by_file: dict[str, str] = {}
-    for spec in selection.specs or shipped:
+    for spec in selection.specs:
         by_file.setdefault(_identity(spec, shipped), spec)
     selection.specs = list(by_file.values())
-    if not selection.specs:
-        raise UsageError("no specs are shipped with this installation", "name the specs to test")
     return selection
 
 
@@ -296,14 +321,23 @@ def _find_specs_below(folder: Path) -> Iterator[Path]:
         if is_dir(path):
             if not path.is_symlink() and not _is_environment(path):
                 yield from _find_specs_below(path)
-        elif is_named_spec(path) or is_tla_model(path) or _is_unmatched_config(path):
+        elif is_named_spec(path) or is_tla_model(path) or is_unmatched_config(path):
             yield path
 
 
-def _is_unmatched_config(path: Path) -> bool:
-    if path.suffix != ".cfg" or path.name == "setup.cfg":
+def is_unmatched_config(path: Path) -> bool:
+    """Is this a configuration of TLC that belongs to no module beside it?"""
+    if path.suffix != ".cfg" or find_configured_module(path):
         return False
-    return find_configured_module(path) is None and any(path.parent.glob("*.tla"))
+    return CONFIG_LINE.search(peek(path)) is not None
+
+
+def peek(path: Path) -> str:
+    """The text of a file that may belong to another program; empty if it cannot be read."""
+    try:
+        return decode_text(path.read_bytes(), errors="replace") if is_file(path) else ""
+    except OSError:
+        return ""
 
 
 def _is_environment(folder: Path) -> bool:
@@ -313,13 +347,14 @@ def _is_environment(folder: Path) -> bool:
 def is_spec(path: Path) -> bool:
     """Is a file that is named like a spec really one?
 
-    A `.spec` file must begin with `protocol`, after comments and blank lines. An unreadable file
-    counts as a spec, so that the error is reported.
+    An unreadable file counts as a spec, so that the error is reported.
     """
     if path.suffix.lower() != ENDINGS[0] or not is_file(path):
         return path.is_file() or path.is_symlink()
     try:
-        return SPEC_BEGINNING.match(decode_text(path.read_bytes(), errors="replace")) is not None
+        text = decode_text(path.read_bytes(), errors="replace")
+        is_rpm = "\n%description" in text  # which is followed by free text
+        return bool(SPEC_BEGINNING.match(text) or (SPEC_LINE.search(text) and not is_rpm))
     except OSError:
         return True
 

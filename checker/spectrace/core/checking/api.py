@@ -143,6 +143,7 @@ def _load_and_check(loader: ModelLoader, options: SearchOptions, started: float)
 
         add_reproducer(error, ["check", *model.flags(), *options.flags()])
         raise
+    result = result.weigh_gaps()
     result.total = perf_counter() - started
     return result
 
@@ -210,4 +211,4 @@ def explore(
     )
     options = _choose_start(options)
     model = choose_loader(instance, LoadOptions()).load_for_search(options)
-    return check_model(model, options, find_end(options.limits))
+    return check_model(model, options, find_end(options.limits)).weigh_gaps()

@@ -126,6 +126,10 @@ class CheckedModel(ABC, Generic[C]):
         """The model to check instead, if the failure may be that of whole_logs.py."""
         return None
 
+    def with_algorithms(self, options: SearchOptions) -> CheckedModel[C] | None:
+        """The model to check as well, if this one has a stale translation of PlusCal."""
+        return None
+
     @abstractmethod
     def drop_failure(self, conclusion: C) -> CheckedModel[C]:
         """The model without the property that has failed."""

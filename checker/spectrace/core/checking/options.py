@@ -75,6 +75,9 @@ class SearchOptions:
     disk_parent: Path | None = None
     """The folder that takes the place of the cache if `disk` is True."""
 
+    checks_algorithms: bool = True
+    """Check a PlusCal algorithm too if its translation is stale, which TLC does not."""
+
     purpose: str = ""
     """What tells a further search of one check from the first, such as the properties it lacks."""
 

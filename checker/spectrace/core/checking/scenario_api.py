@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Unpack
 
 from spectrace.core.base import arguments
-from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.command_result import JudgedResult, to_lines
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit, StopCause
 from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 NUMBERED = re.compile(r"\s*\d+  +(?=[^\W\d])(.*)")
 
 
-class Scenarios(CommandResult):
+class Scenarios(JudgedResult):
     """Which scenarios are possible.
 
     verdict: for a single scenario "possible", "impossible" or "unknown"; for several
@@ -66,7 +66,7 @@ class Scenarios(CommandResult):
         return None if trace is None else self.presenters[0].show(trace).trace()
 
     @property
-    def verdict(self) -> str:  # type: ignore[override]
+    def provisional(self) -> str:  # type: ignore[override]
         if len(self.found) == 1:
             return self.found[0].status
         if any(outcome.status == "unknown" for outcome in self.found):
@@ -118,7 +118,7 @@ class Scenarios(CommandResult):
             expected = sum(outcome.expected for outcome in self.found)
             summary = f"{expected} of {len(self.found)} scenarios as declared"
             lines += [Text(""), Text(summary, report.BAD if self.exit else report.GOOD)]
-        return to_lines(lines) + self.format_strict_failure()
+        return to_lines(lines) + self.format_declarations()
 
     def data(self) -> dict[str, Any]:
         pairs = zip(self.presenters, self.found, strict=True)

@@ -5,7 +5,8 @@ gives a share of the time to random walks, which find deep violations of safety,
 liveness on the first states. Either can end the search early, and its counterexample then becomes
 the result. The search of a `.spec` adds its rivals to the same scheduler.
 
-With `--all`, the search is repeated without each property that has failed.
+With `--all`, the search is repeated without each property that has failed. If the stale translation
+of a PlusCal algorithm holds, it is repeated with a new one.
 
 Each long phase handles Ctrl-C itself. If it comes between two, the engine's latest conclusion is
 reported (`KeptWork`).
@@ -34,6 +35,11 @@ def check_model(model: CheckedModel[C], options: SearchOptions, end: float | Non
     `end` is the time limit, as a time of `perf_counter`. Raises UsageError, AuditError.
     """
     first = _check_once(model, options, end)
+    holds = first.verdict is Verdict.HOLDS
+    if holds and options.checks_algorithms and (translated := model.with_algorithms(options)):
+        from spectrace.core.checking.saving import prepare_further_search
+
+        return _check_once(translated, prepare_further_search(options, "algorithm"), end)
     if not (whole := model.with_whole_logs(first)):
         return first
     if was_terminated():  # and the first result is no verdict yet

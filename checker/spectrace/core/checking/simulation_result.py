@@ -14,7 +14,7 @@ from typing import Any, overload
 import msgspec
 
 from spectrace.core.base import arguments
-from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.command_result import JudgedResult, to_lines
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.spec_files import write
@@ -83,7 +83,7 @@ class Walks(Sequence[Trace]):
 
 
 @dataclass
-class Simulation(CommandResult):
+class Simulation(JudgedResult):
     """The result of random walks.
 
     result: has the trace of the failing walk, or else the verdict "unknown". Its text, data and
@@ -115,7 +115,7 @@ class Simulation(CommandResult):
         return self.result.transitions
 
     @property
-    def verdict(self) -> str:  # type: ignore[override]
+    def provisional(self) -> str:  # type: ignore[override]
         """The verdict of the failing walk, or "nothing_found"."""
         return self.result.verdict.value if self.wrong else "nothing_found"
 
@@ -154,6 +154,8 @@ class Simulation(CommandResult):
             details = [summary, *coverage]
         else:
             headline = Text.assemble(("no violation", report.DOUBT), f" in {summary} (not a proof)")
+            if gaps := self.describe_gaps():
+                headline = Text.assemble(("unknown:", report.DOUBT), f" {gaps}, in {summary}")
             details = [*self.report.describe_walks(verbose), *coverage]
             if result.stopped_by:
                 cause = name_stop_cause(result.stopped_by)

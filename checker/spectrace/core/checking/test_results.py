@@ -12,14 +12,17 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.base import arguments, spec_files
-from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.command_result import JudgedResult, to_lines
 from spectrace.core.base.escaping import one_line
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import (
+    DeclaredIn,
     NotChecked,
     Unchecked,
+    format_declarations,
     format_not_checked,
-    format_strict_failure,
+    list_blocking,
+    mark_intended,
 )
 from spectrace.core.base.styled_text import Text
 from spectrace.core.checking import ci_reports
@@ -33,10 +36,10 @@ from spectrace.core.system.clocks import perf_counter
 COLOURS = {"ok": GOOD, "FAIL": BAD, "unknown": DOUBT}
 
 
-class Tests(CommandResult):
+class Tests(JudgedResult):
     """The expected and the actual result of each instance.
 
-    verdict: "as_expected", "unexpected", "unknown" (a limit was hit) or "interrupted".
+    verdict: "as_expected", "unexpected", "unknown" (a limit or a gap) or "interrupted".
     others: the files in the given folders that end in `.spec` but belong to other programs.
     unmatched: the configurations there that were not tested, as they are named after no module.
     """
@@ -59,7 +62,7 @@ class Tests(CommandResult):
         return sum(c.status == status for c in self.cases)
 
     @property
-    def verdict(self) -> str:  # type: ignore[override]
+    def provisional(self) -> str:  # type: ignore[override]
         if any(c.interrupted for c in self.cases):
             return "interrupted"
         if self._count("FAIL"):
@@ -73,7 +76,7 @@ class Tests(CommandResult):
         if any(case.has_crashed for case in self.cases):
             return Exit.BUG
         codes = {"interrupted": Exit.INTERRUPTED, "unexpected": Exit.USAGE, "unknown": Exit.UNKNOWN}
-        return codes.get(self.verdict, Exit.OK)
+        return codes.get(self.provisional, Exit.OK)
 
     @property
     def not_checked(self) -> list[NotChecked]:
@@ -86,8 +89,7 @@ class Tests(CommandResult):
         return [*entries, *slow, *self._list_unmatched()]
 
     def _list_unmatched(self) -> list[NotChecked]:
-        reason, remedy = "not tested", "its name must begin with that of its module"
-        return [NotChecked(Unchecked.CONFIGURATION, x, reason, remedy, x) for x in self.unmatched]
+        return [entry for file in self.unmatched for entry in describe_unmatched(file).not_checked]
 
     def lines(self) -> list[str]:
         return self._format(verbose=False)
@@ -111,13 +113,14 @@ class Tests(CommandResult):
             verb = "does" if len(self.others) == 1 else "do"
             example = one_line(self.others[0])
             lines.append(
-                Text(f"left out: {files} that {verb} not begin with `protocol`, such as {example}")
+                Text(f"left out: {files} that {verb} not have a line `protocol`, such as {example}")
             )
         lines += map(Text, format_not_checked(self._list_unmatched(), verbose=True))
         lines.append(Text(", ").join([*counts, Text(f"{self.total:.1f} s")]))
-        if self.fails_strictly:
-            for case in self._list_reported():
-                lines += map(Text, format_strict_failure(case.not_checked, case.title))
+        for case in self._list_reported() if self.exit == Exit.UNKNOWN else ():
+            if not case.problems or list_blocking(case.not_checked):
+                blocking = list_blocking(case.not_checked, self.strict)
+                lines += map(Text, format_declarations(blocking, case.title))
         return lines
 
     def data(self) -> dict[str, Any]:
@@ -133,11 +136,7 @@ class Tests(CommandResult):
 
     def _list_reported(self) -> list[Case]:
         """The cases, and one for each configuration that has no module."""
-        unmatched = [
-            Case(entry.subject, "", "skipped", file=entry.subject, not_checked=[entry])
-            for entry in self._list_unmatched()
-        ]
-        return [*self.cases, *unmatched]
+        return [*self.cases, *map(describe_unmatched, self.unmatched)]
 
     def junit(self) -> str:
         """The text of a JUnit report."""
@@ -150,6 +149,20 @@ class Tests(CommandResult):
     def github(self) -> str:
         """The annotations for GitHub, which a workflow prints."""
         return ci_reports.github(self._list_reported(), self.strict)
+
+
+def describe_unmatched(config: str) -> Case:
+    """The case of a configuration of TLC that is named after no module beside it."""
+    from spectrace.core.tla.language.config import list_declared
+
+    remedy = "put it beside its module, with a name that begins with the module's"
+    entry = NotChecked(Unchecked.CONFIGURATION, config, "not tested", remedy, config, gap=True)
+    declared = list_declared(spec_files.peek(Path(config)))
+    entries = mark_intended([entry], declared, DeclaredIn.CONFIGURATION)
+    if entries[0].intended:
+        return Case(config, "", "skipped", file=config, not_checked=entries)
+    problems = [f"{entry.reason}; {remedy}"]
+    return Case(config, "", "unknown", problems=problems, file=config, not_checked=entries)
 
 
 @arguments.validate_arguments
@@ -171,7 +184,7 @@ def test(
         tests = spectrace.test("two_phase_commit")
         assert tests.verdict == "as_expected", tests
 
-    - specs: Files, folders and names of shipped protocols; by default all shipped protocols.
+    - specs: Files, folders and names of shipped protocols; by default the current folder.
     - max_memory, time_limit: Limits for each instance, in bytes and seconds.
     - ray: The address of a Ray cluster that checks several instances at a time, or "local".
     - progress: As for `check`.

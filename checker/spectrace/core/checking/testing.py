@@ -221,6 +221,18 @@ def run_case(
     return case
 
 
+def expects_failure(spec: str, instance: str | None, verdict: str, name: str | None) -> bool:
+    """Does an instance expect this verdict of some command, for the property of this name?"""
+    expect = choose_loader(spec, LoadOptions(instance)).read_expectation()
+    if not expect or expect.verdict == "holds":
+        return False
+    # A proof by induction may show a violation only as a step that breaks some lemma.
+    found = verdict_of(Result(Verdict(verdict), name))
+    return (
+        verdict == "not_inductive" or found == f"{expect.verdict} {expect.property or ''}".strip()
+    )
+
+
 def _describe_count(name: str, case: Case) -> NotChecked:
     """Returns the entry for a count, such as `orbits`, that is expected but was not measured."""
     reason = "expected, but this result has no such count"
@@ -306,6 +318,9 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
         _explain(case, checked)
         case.problems += format_bugs(result.internal_errors)
         case.has_crashed |= bool(result.internal_errors)
+    elif gaps := checked.describe_gaps():
+        case.status = case.found = "unknown"
+        case.problems = [gaps]
 
 
 def _explain(case: Case, checked: SearchReport) -> None:

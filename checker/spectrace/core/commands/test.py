@@ -19,7 +19,7 @@ from spectrace.core.report.text import ProgressLine
 FLAGS: list[Flag | str] = [
     Flag(
         "[SPEC]...",
-        "Specs, and folders of specs. Default: every shipped protocol.",
+        "Specs, and folders of specs. Default: the current folder.",
         "specs",
         list[str],
     ),
@@ -46,7 +46,7 @@ def command(
     Folders are searched recursively. The limits apply to each instance separately.
 
     Exit codes: 0 all as expected, 1 not as expected or an error in a spec, 20 a limit was hit
-    before a verdict or --strict fails, 130 interrupted.
+    or something was not checked, 130 interrupted.
     """
     json = printer.json
     aside = is_stdout(junit, json) or is_stdout(sarif, json)

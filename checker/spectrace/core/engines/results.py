@@ -231,6 +231,15 @@ class SwarmSummary:
     """What has limited the walks; in `check`, how to resume the search."""
 
 
+class HiddenFailure(NamedTuple):
+    """A failure among the states that a view or a SYMMETRY has merged away."""
+
+    states: tuple[Any, ...]
+    """Those of its behaviour, as the reference interpreter has them."""
+    failure: Result
+    """What is wrong at its end."""
+
+
 @dataclass
 class Result(LazilyReported):
     """The outcome of exploring an instance."""
@@ -347,6 +356,23 @@ class Result(LazilyReported):
     """While backlogs are compared, the combinations of values that the spec's variables have."""
     is_from_rival: bool = field(default=False, repr=False, kw_only=True)
     """Has another method finished before the search that was asked for? Then the counts are its."""
+
+    hidden: HiddenFailure | None = field(default=None, repr=False, compare=False, kw_only=True)
+    """What the audit of a `holds` has found, until that becomes the verdict."""
+    is_withheld: bool = field(default=False, repr=False, kw_only=True)
+    """Is the verdict `unknown` only because `not_checked` has a gap?"""
+
+    @cached_property
+    def _report(self) -> CommandResult:
+        if self.is_withheld:  # the report applies the rule itself
+            return self.with_(verdict=Verdict.HOLDS, is_withheld=False)._report
+        return super()._report
+
+    def weigh_gaps(self) -> Result:
+        """Returns the result as the library gives it, in which `holds` has no gap."""
+        if self.verdict is Verdict.HOLDS and self.gaps:
+            return self.with_(verdict=Verdict.UNKNOWN, is_withheld=True)
+        return self
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)

@@ -19,12 +19,14 @@ NO_PROPERTY = NotChecked(
     "property",
     "there is none, and deadlocks are allowed, so only an evaluation error could fail this check",
     "add a property, or check for deadlocks",
+    gap=False,
 )
 UNFINISHED = NotChecked(
     Unchecked.PROPERTY,
     "vacuity",
     "a limit has ended the search for vacuous properties and for branches that never happen",
     "allow more time or memory",
+    gap=False,
 )
 NOT_WITH_REDUCTION = NotChecked(
     Unchecked.PROPERTY,
@@ -75,7 +77,7 @@ def describe_vacuous(
     remedy = f"correct it, or choose sizes that {'fill it' if is_set else 'make it true'}"
     if is_initial:
         remedy = "write `[]` or `~>` if it is meant for all states"
-    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place)
+    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, gap=False)
 
 
 def describe_reached(
@@ -86,7 +88,7 @@ def describe_reached(
     finding = f"{goal} is already true {when} {'' if is_initial else describe_scope(result)}"
     reason = f"holds vacuously{'' if is_whole else ' in part'}: {finding.strip()}"
     remedy = "correct it, so that it demands progress"
-    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place)
+    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, gap=False)
 
 
 def describe_constant(name: str, place: str | None) -> NotChecked:
@@ -98,6 +100,7 @@ def describe_constant(name: str, place: str | None) -> NotChecked:
         "complete it, or make it an assumption",
         place,
         codes=(2149,),
+        gap=False,
     )
 
 
@@ -105,7 +108,9 @@ def describe_idle_refinement(name: str, result: Result) -> NotChecked:
     step = f"step {describe_scope(result)}".rstrip()
     reason = f"holds vacuously: no {step} changes the abstract state"
     warning = f"refinement {name} {reason}"
-    return NotChecked(Unchecked.PROPERTY, name, reason, "correct its mapping", warning=warning)
+    return NotChecked(
+        Unchecked.PROPERTY, name, reason, "correct its mapping", warning=warning, gap=False
+    )
 
 
 def describe_scope(result: Result) -> str:

@@ -1,6 +1,6 @@
 """Results as text and JSON.
 
-A library function returns a `CommandResult`. It enters what the user has supplied in an `Account`,
+A library function returns a `JudgedResult`. It enters what the user has supplied in an `Account`,
 whose remainder is the result's `not_checked`.
 """
 
@@ -9,7 +9,11 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
-    from spectrace.core.base.command_result import CommandResult, fit_to_page, to_lines
+    from spectrace.core.base.command_result import (
+        JudgedResult,
+        fit_to_page,
+        to_lines,
+    )
     from spectrace.core.base.escaping import escape_controls, one_line, printable, write_stderr
     from spectrace.core.base.not_checked import (
         Account,

@@ -75,7 +75,9 @@ def list_spec_omissions(
         unreached = text.unreached_properties(instance, result)
         gaps = dict.fromkeys(unreached, ("not reached", WALK_MORE))
         checked.update(result.witnesses)
-        yield from list_omitted_properties(instance, checked, gaps, checks_more=deadlock)
+        # Walks claim no proof, and have evaluated these properties in every state.
+        for entry in list_omitted_properties(instance, checked, gaps, checks_more=deadlock):
+            yield replace(entry, gap=False) if entry.subject in gaps else entry
     else:
         yield from (
             x for x in list_omitted_properties(instance) if result.cut or x.reason != MAY_SKIP

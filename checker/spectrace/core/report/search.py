@@ -16,7 +16,7 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.command_result import JudgedResult, to_lines
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import asdict
 from spectrace.core.base.not_checked import (
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from spectrace.core.report.diagrams.diagram import Diagram
 
 
-class SearchReport(CommandResult, ABC):
+class SearchReport(JudgedResult, ABC):
     """What `spectrace check` prints. A subclass describes the model of one language."""
 
     result: Result
@@ -215,6 +215,10 @@ class SearchReport(CommandResult, ABC):
     # ── text ──
 
     @property
+    def provisional(self) -> Verdict:  # type: ignore[override]
+        return self.result.verdict
+
+    @property
     def has_failed(self) -> bool:
         return self.result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN)
 
@@ -243,7 +247,7 @@ class SearchReport(CommandResult, ABC):
             lines = verdicts.fit_pass(lines)
         lines += self.format_warnings()
         lines += [Text("  also ") + report.headline() for report in reports]
-        return lines + body + [Text(f"  {line}") for line in self.format_strict_failure()]
+        return lines + body + [Text(f"  {line}") for line in self.format_declarations()]
 
     def _list_shown_entries(self, verbose: bool) -> list[NotChecked]:
         if self.has_failed and not verbose:  # intended entries only qualify a pass
@@ -264,6 +268,8 @@ class SearchReport(CommandResult, ABC):
 
     def headline(self) -> Text:
         """The verdict's line, such as `violated: Consistent (shortest counterexample: 3 steps)`."""
+        if gaps := self.describe_gaps():
+            return verdicts.with_verdict(Result(Verdict.UNKNOWN), gaps)
         claim = self.format_claim()
         if self.caveat and self.result.verdict is Verdict.HOLDS:
             claim = f"{self.caveat}: {claim}"
@@ -307,6 +313,8 @@ class SearchReport(CommandResult, ABC):
         result = self.result
         if result.verdict is Verdict.HOLDS:
             yield f"checked: {self.format_checked(verbose)}"
+            if self.gaps:
+                yield f"otherwise it holds: {self.format_claim()}"
         if result.verdict is Verdict.UNKNOWN and result.engine == "symbolic":
             if verdicts.is_diagram_unfinished(result):
                 yield "the decision diagram is unfinished, so no property was checked"
@@ -363,7 +371,7 @@ class SearchReport(CommandResult, ABC):
             "spec": spec,
             "instance": instance,
             "sizes": self.sizes_data(),
-            "verdict": result.verdict.value,
+            "verdict": str(self.verdict),
             "property": result.property,
             "message": result.message,
             "place": result.place,

@@ -264,8 +264,10 @@ class Monitor:
                 remedy = "observe more, or take more steps"
                 # A lemma serves the proof about the spec's own steps.
                 is_intended = prop.name in self._skip or prop.kind == "lemma"
+                # One that was evaluated whenever it could have changed only lacks coverage.
+                gap = prop.name in self._gaps.keys() | self._doubted
                 yield NotChecked(
-                    Unchecked.PROPERTY, prop.name, reason, remedy, prop.place, is_intended
+                    Unchecked.PROPERTY, prop.name, reason, remedy, prop.place, is_intended, gap=gap
                 )
         for name, place in machine.liveness.items():
             yield leave_to_check(Unchecked.PROPERTY, name, place)

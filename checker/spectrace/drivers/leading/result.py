@@ -59,13 +59,13 @@ class SimulationResult(DriveResult):
         return [entry.subject for entry in self.not_checked if entry.kind is Unchecked.ACTION]
 
     def _format_claim(self) -> str:
-        if self.verdict == "reject":
+        if self.provisional == "reject":
             what = f"violates {self.violation}" if self.violation else "fails"
             return f"REJECT: {self.driver} {what} after {format_count(len(self.inputs), 'step')}"
         if self._is_stalled:
             steps = format_count(len(self.inputs), "step")
             return f"STALLED: {self.driver} does not recover without faults, after {steps}"
-        if self.verdict == "accept":
+        if self.provisional == "accept":
             steps = format_count(self.steps, "step")
             return f"ACCEPT: {self.driver} violates no tested property in {steps}"
         return super()._format_claim()
@@ -92,7 +92,7 @@ class SimulationResult(DriveResult):
         if self.report or form != "html":
             return super().draw(form)
         facts = [*self._list_details(verbose=False), *self.format_not_checked(False)]
-        return render_diagram(Diagram(self.title, self._format_claim(), facts=facts), form)
+        return render_diagram(Diagram(self.title, self._format_headline(), facts=facts), form)
 
 
 class ObservedTrace:

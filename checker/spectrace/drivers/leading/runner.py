@@ -60,7 +60,7 @@ class SimulationRunner(Runner):
         yield "walks", self._end_at_stall(play_walks(self.player, rng, steps, options.depth))
 
     def _end_at_stall(self, walks: Iterator[Behaviour]) -> Iterator[Behaviour]:
-        """A stall fails only a strict run. Any other goes on, since a violation would fail it."""
+        """A stall rules out a pass. The run goes on, since a violation would say more."""
         for walk in walks:
             yield walk
             if self.player.stalled and not self._is_stall_intended():
@@ -138,7 +138,7 @@ class SimulationRunner(Runner):
         error = behaviour.error
         model = behaviour.model or self.player.monitor.base
         result.report = trace = ObservedTrace(behaviour, model, self.player.observer.compared)
-        result.verdict = "reject"
+        result.provisional = "reject"
         result.inputs = trace.labels
         failure = describe_failure(error, None, _is_shown)
         if isinstance(error, PropertyViolation):

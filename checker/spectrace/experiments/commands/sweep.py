@@ -54,8 +54,8 @@ def command(
     Finished runs are stored, so an interrupted sweep resumes, and after a change to FILE only new
     runs are executed.
 
-    Exit codes: 0 every run has a row, whatever its verdict; 1 usage, or errors in FILE;
-    20 --strict fails; 130 interrupted.
+    Exit codes: 0 every run passes, or fails as its instance expects; 1 usage, or errors in FILE;
+    130 interrupted; otherwise that of the first other run, such as 12 or 20.
     """
     plan = read_plan(file)
     # If a table is written to stdout, the report must not be mixed into it.

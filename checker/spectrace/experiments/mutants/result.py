@@ -133,7 +133,7 @@ class Weakening(CommandResult):
             changes = report.format_count(undecided, "undecided change")
             reason = f"{changes} with too many states, or too large ones"
             remedy = "add an invariant that bounds what grows, or raise --max-states"
-            entries.append(NotChecked(Unchecked.STATES, "states", reason, remedy))
+            entries.append(NotChecked(Unchecked.STATES, "states", reason, remedy, gap=False))
         if not self.changes:
             reason, remedy = "the spec has no place for such a change", "try other kinds"
             entries.append(NotChecked(Unchecked.CONFIGURATION, "--kinds", reason, remedy))
@@ -228,7 +228,7 @@ class Weakening(CommandResult):
             lines += self._format_section(heading, trials, None if verbose else most)
         if counts := list(self._format_properties()):
             lines += ["", title, *counts]
-        return to_lines([*lines, *self.format_strict_failure()])
+        return to_lines([*lines, *self.format_declarations()])
 
     def _format_title(self, defaults: bool) -> Text:
         if self.instances:

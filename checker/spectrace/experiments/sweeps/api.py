@@ -22,6 +22,7 @@ from spectrace.core.interface.errors import Exit, arguments
 from spectrace.core.interface.loading import RELEASES
 from spectrace.core.interface.reports import DeclaredIn, NotChecked, Unchecked, mark_intended
 from spectrace.core.interface.runtime import count_cores, perf_counter
+from spectrace.core.interface.search import expects_failure
 from spectrace.experiments.sweeps.kind import OMISSIONS, SAMPLES, Row, SweepRun, format_value
 from spectrace.experiments.sweeps.plan import SweepPlan, hash_spec, key_of, name_outputs, read_plan
 from spectrace.experiments.sweeps.registry import kind_of
@@ -115,6 +116,9 @@ def run_plan(
     result.released = sum(not run.source.startswith(row["source"]) for run, row in pairs)
     result.samples = {key: stored[key][SAMPLES] for key in row_keys if stored[key][SAMPLES]}
     result.omissions = {key: _read_omissions(stored[key]) for key in row_keys}
+    result.exits = {
+        x["key"]: x["exit"] for run, x in pairs if x["exit"] and not _is_expected(run, x)
+    }
     result.biased = {key for key in row_keys if is_biased(stored[key])}
     for key in result.biased:
         result.omissions[key].append(BIASED)
@@ -143,12 +147,20 @@ def _locate_files(run: SweepRun) -> SweepRun:
     return replace(run, settings=settings, folder="")
 
 
+def _is_expected(run: SweepRun, row: Row) -> bool:
+    """Does the instance of a run expect its failure?"""
+    if row["verdict"] not in ("violated", "deadlock", "spec_fault", "not_inductive"):
+        return False
+    return expects_failure(run.spec, run.instance, row["verdict"], row["property"])
+
+
 def _read_omissions(row: Row) -> list[NotChecked]:
     """Returns what a stored run has reported as not checked."""
     if row[OMISSIONS] is None and row["exit"] == Exit.OK:
         reason = "an earlier release has stored it without what it left out"
         return [NotChecked(Unchecked.RESULT, row["spec"], reason, "name a new --store")]
-    entries = [NotChecked(**{**x, "kind": Unchecked(x["kind"])}) for x in row[OMISSIONS] or ()]
+    stored = ({"gap": False, **x, "kind": Unchecked(x["kind"])} for x in row[OMISSIONS] or ())
+    entries = [NotChecked(**fields) for fields in stored]
     # `repeated_by` is the command line that repeats the run, and so has the spec's file name.
     is_tla = ".tla" in row["repeated_by"]
     return mark_intended(entries, (), DeclaredIn.CONFIGURATION if is_tla else DeclaredIn.INSTANCE)

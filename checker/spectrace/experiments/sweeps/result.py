@@ -21,7 +21,7 @@ import msgspec
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.files import exists, is_file, spec_files
 from spectrace.core.interface.reports import (
-    CommandResult,
+    JudgedResult,
     NotChecked,
     format_count,
     format_not_checked,
@@ -40,7 +40,7 @@ FORMATS = (*TABLE_FORMATS, ".html", *IMAGE_FORMATS)
 
 
 @dataclass
-class Sweep(CommandResult):
+class Sweep(JudgedResult):
     """The results of a sweep, one row for each run, in the order of the file.
 
     `pandas.DataFrame(sweep.rows)` and `polars.DataFrame(sweep.columns)` are tables of them."""
@@ -60,7 +60,25 @@ class Sweep(CommandResult):
     biased: set[str] = field(default_factory=set, repr=False)
     """The keys of the stored runs that `retry` would repeat for their figures."""
 
-    verdict = "done"
+    exits: dict[str, int] = field(default_factory=dict, repr=False)
+    """The exit code of each run that neither passes nor fails as its instance expects."""
+
+    @property
+    def provisional(self) -> str:  # type: ignore[override]
+        """That of the first run that has failed or has no verdict, or else "done"."""
+        return str(self._deciding["verdict"]) if self._deciding else "done"
+
+    @property
+    def verdict_exit(self) -> int:
+        return self.exits[self._deciding["key"]] if self._deciding else Exit.OK
+
+    @property
+    def _deciding(self) -> Row | None:
+        # The gaps of a run are in `not_checked`, which has the reasons.
+        explained = {key for key, entries in self.omissions.items() for x in entries if x.is_gap}
+        codes = {k: x for k, x in self.exits.items() if x != Exit.UNKNOWN or k not in explained}
+        rows = (row for row in self.rows if row["key"] in codes)
+        return min(rows, key=lambda x: codes[x["key"]] in (Exit.USAGE, Exit.UNKNOWN), default=None)
 
     def _find_cells(self) -> list[Cell]:
         return find_cells(self.plan, self.rows, self.samples)
@@ -116,14 +134,17 @@ class Sweep(CommandResult):
         for row in find_distinct_failures(row for row in self.rows if row["verdict"] in FAILED):
             lines += ["", f"{row['verdict']}: {row['message']}", f"  {row['repeated_by']}"]
         for row in self.rows:
-            if row["verdict"] not in FAILED and row.get("exit") == Exit.BUG:
+            if row["verdict"] not in FAILED and self.exits.get(row["key"]) == Exit.BUG:
                 problem = "a bug in spectrace has left this result without its audit or a hint"
                 lines += ["", f"{row['verdict']}: {problem}", f"  {row['repeated_by']}"]
         return lines + self._format_ending(verbose)
 
     def _format_ending(self, verbose: bool) -> list[str]:
         lines = ["", *format_not_checked(self.not_checked, verbose=verbose), self._format_totals()]
-        return lines + self.format_strict_failure()
+        if row := self._deciding:
+            failure = f"{row['verdict']} {row.get('property') or ''}".rstrip()
+            lines.append(f"exit code {self.verdict_exit}: {failure} in `{row['repeated_by']}`")
+        return lines + self.format_declarations()
 
     def _format_totals(self) -> str:
         totals = format_count(len(self.rows), "run")

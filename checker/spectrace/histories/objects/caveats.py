@@ -96,7 +96,9 @@ def list_unobserved(parts: list[list[ClientOperation]]) -> Iterator[NotChecked]:
         remedy = "let the clients read what they write"
         place = unobserved[0][0].at.place
         is_intended = len(unobserved) < len(updated)
-        yield NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, place, is_intended)
+        yield NotChecked(
+            Unchecked.EVENT, "unobserved", reason, remedy, place, is_intended, gap=False
+        )
 
 
 def list_unread_updates(history: History, needs_drain: bool) -> Iterator[NotChecked]:
@@ -134,7 +136,8 @@ def list_unread_updates(history: History, needs_drain: bool) -> Iterator[NotChec
         remedy = "repeat it until it succeeds"
         timeouts = [x for x in select_named(operations, _shows_contents) if not x.known]
         drains = {identity_name(x.key): x.call for x in attempts if x.known and is_drain(x.title)}
-        if timeouts and all(x.ret < drains.get(identity_name(x.key), -1) for x in unread):
+        is_drained = all(x.ret < drains.get(identity_name(x.key), -1) for x in unread)
+        if timeouts and is_drained:
             places = ", ".join(x.at.place for x in timeouts[:3]) + (", …" if timeouts[3:] else "")
             reason = (
                 f"the drain did not return {format_count(len(unread), 'item')} ({calls}), "
@@ -144,7 +147,9 @@ def list_unread_updates(history: History, needs_drain: bool) -> Iterator[NotChec
         # Tests of registers have no final read, and most of their writes are never read.
         is_intended = all(kind(op.f) == "w" for op in unread)
         place = unread[0].at.place
-        yield NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, place, is_intended)
+        # That no item is lost is a part of what the object states, and only a drain can show it.
+        gap = needs_drain or is_drained
+        yield NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, place, is_intended, gap=gap)
 
 
 def _shows_contents(f: str) -> bool:
@@ -203,7 +208,7 @@ def list_doubts(history: History) -> Iterator[NotChecked]:
     is_empty = all(_finds_nothing(op) for op in operations if op.known)
     if is_empty and not all(is_query(x) or only_reads(x) for x in (*operations, *history.aborted)):
         reason = "no update is known to have succeeded, and every read is empty or zero"
-        yield NotChecked(Unchecked.EVENT, "updates", reason, "let some succeed")
+        yield NotChecked(Unchecked.EVENT, "updates", reason, "let some succeed", gap=False)
     if are_all_concurrent(operations):
         reason = "all operations overlap in time, so their order was not checked"
         yield doubt(Unchecked.ORDER, "order", reason)

@@ -34,11 +34,10 @@ NEVER = 1 << 62  # the time of a response that does not come
 def doubt(
     kind: Unchecked, subject: str, reason: str, remedy: str = "", place: str | None = None
 ) -> NotChecked:
-    """An entry of `not_checked` that is also among the result's `warnings`."""
+    """A remark for `not_checked` that is also among the result's `warnings`."""
     warning = (f"{place}: " if place else "") + reason + (f"; {remedy}" if remedy else "")
-    return NotChecked(
-        kind, subject, reason, remedy or "make sure that this is right", place, warning=warning
-    )
+    remedy = remedy or "make sure that this is right"
+    return NotChecked(kind, subject, reason, remedy, place, warning=warning, gap=False)
 
 
 @dataclass(slots=True)

@@ -93,4 +93,6 @@ def extract(
     )
     extracted.strict = strict
     extracted.summary = [*report.summary(), *extracted.format_not_checked(verbose=True)]
+    if extracted.gaps:
+        extracted.verdict = "unknown"
     return extracted

@@ -44,7 +44,7 @@ HEADER = (
 class Scores(ReportedResult):
     """How many changes of the logs were noticed, by kind, event and field."""
 
-    verdict = "done"
+    provisional = "done"
 
     spec: str
     traces: list[str]
@@ -58,7 +58,7 @@ class Scores(ReportedResult):
 
     def __post_init__(self) -> None:
         if self.untried:
-            self.verdict = "inconclusive"
+            self.provisional = "inconclusive"
 
     @property
     def verdict_exit(self) -> int:

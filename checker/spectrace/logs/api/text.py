@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from textwrap import wrap
 
-from spectrace.core.interface.reports import CommandResult, Text, text, to_lines, truncate
+from spectrace.core.interface.reports import JudgedResult, Text, text, to_lines, truncate
 
 MAX_WIDTH = 200  # characters of a line
 COLUMNS = 80  # of the terminal on which a shortened report fits
@@ -78,7 +78,7 @@ def _count_rows(line: str) -> int:
     return len(wrap(line, COLUMNS, subsequent_indent=" " * 8, break_on_hyphens=False)) or 1
 
 
-class ReportedResult(CommandResult):
+class ReportedResult(JudgedResult):
     """A result whose text is a `Report`."""
 
     is_prose = True

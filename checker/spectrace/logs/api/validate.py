@@ -432,14 +432,14 @@ def _validate_per_key(
             options.progress.rejection = make_report
         report = make_report(diagnose)
         order = search.search.order
-        if search.is_order_open and (report.verdict != "accept" or order.misordered):
+        if search.is_order_open and (report.provisional != "accept" or order.misordered):
             # The order of each node links the keys, so other orders are searched for all together.
             return _validate_whole(whole_binding(search), logs, options)
-        if binding.at_end and report.verdict == "accept":  # it may be about all keys together
+        if binding.at_end and report.provisional == "accept":  # it may be about all keys together
             return _validate_whole(whole_binding(search), logs, options)
         if options.explains:  # one trace needs one instance, with all keys
             whole = _validate_whole(whole_binding(search), logs, options)
-            if (whole.verdict, whole.place) == (report.verdict, report.place):
+            if (whole.provisional, whole.place) == (report.provisional, report.place):
                 report.explanation = whole.explanation
             else:
                 report.result.warnings.append("no explanation: it needs the verdict without --per")
@@ -477,10 +477,10 @@ def _run_with_growing_sizes(
         outcome: LogReport | UsageError
         try:
             outcome = run(validation)
-            if log.interrupted and outcome.verdict == "accept":
+            if log.interrupted and outcome.provisional == "accept":
                 return outcome
             # A failure is identified by the number of events before it, or by its message.
-            failed_at = None if outcome.verdict == "accept" else str(outcome.result.explained)
+            failed_at = None if outcome.provisional == "accept" else str(outcome.result.explained)
         except UsageError as error:  # perhaps a name that was not known yet
             outcome = error
             failed_at = error.text

@@ -66,7 +66,7 @@ MAX_LINES = 40  # of the report of a rejection, unless it is verbose
 class Validated(ReportedResult):
     """The result of a validation.
 
-    verdict: "accept", "reject", or "inconclusive" (a limit was reached).
+    verdict: "accept", "reject", or "inconclusive" (a limit was reached, or there is a gap).
     instance: the sizes, parameters, network and faults that were used.
     audit: how much of an accepted log the reference interpreter has replayed, or None.
     explanation: with `explain`, the steps up to the end or the rejected line; otherwise None.
@@ -210,7 +210,7 @@ class LogReport(Validated):
         return coverage
 
     @property
-    def verdict(self) -> str:  # type: ignore[override]
+    def provisional(self) -> str:  # type: ignore[override]
         return self.result.verdict
 
     @property
@@ -325,7 +325,7 @@ class LogReport(Validated):
         report = Report(
             spec, files, self.verdict, self._claim(), details, warnings, body, self.place, account
         )
-        report.truncates_details = verbose or self.verdict != "accept"  # or their parts are
+        report.truncates_details = verbose or self.provisional != "accept"  # or their parts are
         # The scope takes room. `shorten` makes up for it, first by removing these two sections.
         if not verbose and self.result.validation.list_scope():
             report.shorten(MAX_LINES - 1, ["possible instead, for example:", "before it:"])
@@ -342,6 +342,8 @@ class LogReport(Validated):
             return f"{result.validation.name} does not allow event {result.explained + 1:,}"
         if result.verdict != "accept":
             return f"{result.why}, after {format_count(result.explained, 'event')}"
+        if gaps := self.describe_gaps():
+            return gaps
         explained = f"{all_of(result.events, 'event')} explained"
         return f"interrupted; {explained} so far" if result.interrupted else explained
 
@@ -483,7 +485,7 @@ def _explain(diagnosis: Diagnosis) -> list[str]:
 class Unfinished(Validated):
     """The result when a limit of time or memory, or Ctrl-C, comes before a verdict."""
 
-    verdict = "inconclusive"
+    provisional = "inconclusive"
 
     spec: str
     traces: list[str]

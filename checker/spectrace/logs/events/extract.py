@@ -66,7 +66,7 @@ from spectrace.logs.files.encodings import (
     LineCleaner,
     open_clean,
 )
-from spectrace.logs.files.lines import GIVEN, NOT_EXTRACTED, TIED_LOGS, Log, json_text
+from spectrace.logs.files.lines import GIVEN, NO_LOSSES, NOT_EXTRACTED, TIED_LOGS, Log, json_text
 from spectrace.logs.files.times import DAY, FIRST_DATE, MAX_JITTER, ZONE_NAME, tiebreak
 
 CAUSAL = ("vc", "mid")  # vector clock and message id: the fields that order events without times
@@ -141,6 +141,8 @@ def extract_events(
         file = Path(rules.name).name  # the output must not depend on the folder
         # `validate` repeats these in its report.
         header[NOT_EXTRACTED] = {x.subject: x.reason.replace(rules.name, file) for x in lost}
+        if remarks := {x.subject for x in lost} - {x.subject for x in lost if x.is_gap}:
+            header[NO_LOSSES] = sorted(remarks)
     if len(logs) > 1 and "ts" not in given:
         _keep_times_apart([event for event in all_events if event.written_time is not None])
         times = [{x.moment for x in log if x.written_time is not None} for log in logs]

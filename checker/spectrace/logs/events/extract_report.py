@@ -2,7 +2,7 @@
 
 `spectrace extract` turns lines into events by the user's rules. If a program rewords a message, its
 rule stops matching, and the remaining events may still be accepted. So each possible loss becomes a
-`NotChecked` entry, which fails `--strict` unless the rules declare it as intended in `not_checked`.
+`NotChecked` entry, which the rules can declare as intended in `not_checked`.
 A rule makes events if it has a `give`, and only stores values for later lines if it has a `learn`.
 """
 
@@ -29,6 +29,13 @@ REMEDIES = {
     "sorted": "set `sort` in the rules",
 }
 REMEDIES |= dict.fromkeys(("zeros", "null", "joined", "truncated", "dropped"), "correct the log")
+# These problems lose no event, and neither does a field without a value ("without NAME").
+REMARKS = ("autumn", "earlier", "midnight", "order", "own at", "pair", "sorted")
+CUT_OFF = "last lines that are cut off, and match no rule"
+
+
+def _is_loss(subject: str, problem: str) -> bool:
+    return not (subject in REMARKS or subject.startswith("without ") or problem.startswith(CUT_OFF))
 
 
 @dataclass
@@ -49,7 +56,7 @@ class ExtractionReport:
         if is_used:
             self.open_lines.add(place)
         else:
-            self.note("truncated", "last lines that are cut off, and match no rule", place)
+            self.note("truncated", CUT_OFF, place)
 
     def note(self, subject: str, problem: str, place: str) -> None:
         """Counts a problem. `subject` is the name by which `not_checked` can declare it."""
@@ -64,7 +71,14 @@ class ExtractionReport:
         warnings = [(name, f"{name} has no events") for name in self.empty_logs]
         warnings += [(x, f"{problem}: {tally}") for (x, problem), tally in self.problems.items()]
         entries = [
-            NotChecked(Unchecked.EVENT, x, text, REMEDIES.get(x, remedy), warning=text)
+            NotChecked(
+                Unchecked.EVENT,
+                x,
+                text,
+                REMEDIES.get(x, remedy),
+                warning=text,
+                gap=_is_loss(x, text),
+            )
             for x, text in warnings
         ]
         for index, rule in enumerate(self.rules.events):
@@ -74,7 +88,9 @@ class ExtractionReport:
                 entries.append(NotChecked(Unchecked.RULE, rule.title, reason, remedy, place))
             elif not (rule.give or rule.learn):
                 reason = "this rule has no `give` of its own, so its lines are left out"
-                entries.append(NotChecked(Unchecked.EVENT, rule.title, reason, remedy, place))
+                entries.append(
+                    NotChecked(Unchecked.EVENT, rule.title, reason, remedy, place, gap=False)
+                )
             else:
                 reason = "a rule captures this group, and no expression reads it"
                 for name in rule.unread_groups:

@@ -57,6 +57,7 @@ MAX_FIRST_LINE = 1 << 22  # bytes in which the end of a long first line is looke
 START_BYTES = 4096  # that tell the layout of a file
 PREFIX = "prefix"  # the field for the text before the JSON of a line
 NOT_EXTRACTED = "not_extracted"  # the field in which `extract` says what it has left out
+NO_LOSSES = "no_losses"  # and that with the subjects for which it has lost no event
 ADDED_FIELDS = frozenset(["i", "ts", "at"])  # by `extract`
 GIVEN = "given"  # the field of its header that lists those of them which its rules give instead
 TIED_LOGS = "tied_logs"  # and the one with the files of each log, if two logs share a time
@@ -130,6 +131,7 @@ class Log(metaclass=_LogType):
         self.gaps = Counter[str]()  # what the spans and log records of OTLP lack
         self.warnings: dict[str, str] = {}  # about what was not compared: cause → its first report
         self.not_extracted: dict[str, Any] = {}  # from the headers of `extract`: subject → reason
+        self.no_losses: list[Any] = []
         self.added_fields = frozenset[str]()  # those that `extract` has added to each line
         self.name = "<stdin>" if name == "-" else name
         self.path = self._locate(name)
@@ -155,7 +157,8 @@ class Log(metaclass=_LogType):
         """
         remedy = "correct its rules"
         for subject, reason in self.not_extracted.items():
-            yield NotChecked(Unchecked.EVENT, subject, f"in `extract`, {reason}", remedy, self.name)
+            text, gap = f"in `extract`, {reason}", subject not in self.no_losses
+            yield NotChecked(Unchecked.EVENT, subject, text, remedy, self.name, gap=gap)
 
     def _locate(self, name: str) -> Path:
         """The file with the content. A pipe is copied, as it can be read only once."""
@@ -306,6 +309,8 @@ class Log(metaclass=_LogType):
                 self.warn_of_repeated_fields(raw, data, number)
             if NOT_EXTRACTED in data and type(data[NOT_EXTRACTED]) is dict:
                 self.not_extracted |= data.pop(NOT_EXTRACTED)
+                if type(data.get(NO_LOSSES)) is list:
+                    self.no_losses += data.pop(NO_LOSSES)
             if prefix:
                 name = f"_{PREFIX}" if PREFIX in data else PREFIX
                 data[name] = prefix.decode(errors="replace")

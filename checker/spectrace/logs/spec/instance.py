@@ -120,7 +120,9 @@ def compare_with_first(model: Model, used: Instance, binding: Binding) -> Iterat
         remedy = "choose an instance, or give parameters with -D"
         subject = f"instance {first.name}"
         is_harmless = not any(differences.values())
-        yield NotChecked(Unchecked.CONFIGURATION, subject, reason, remedy, intended=is_harmless)
+        yield NotChecked(
+            Unchecked.CONFIGURATION, subject, reason, remedy, intended=is_harmless, gap=True
+        )
 
 
 def _list_differences(

@@ -156,7 +156,6 @@ class SpecSearch(LogSearch):
         """Checks them on the way to a configuration, and from now on, as in a diagnosis."""
         assert end.trail
         self.check_lemmas(end.trail.unwind(to_checkpoint=True))
-        self.lemmas.check_end(end.state)
         checker = PropertyChecker(self.machine.valuations, self.binding.skip)
         checker.overflowed = self.machine.checker.overflowed
         self.machine.checker = self.direct.properties = checker

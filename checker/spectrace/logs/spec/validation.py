@@ -494,7 +494,6 @@ class SpecValidation(Validation):
         covered = {*self.list_held(), *self.binding.skip}
         whole = replace(instance, unhidden=self._whole)
         yield from list_omitted_properties(whole, covered, is_run=True)
-        yield from search.lemmas.list_omissions()
         yield from self._other_instance
         if not self.compares_states:  # a file of states has no place for requests
             followed = [section.name for section in self.binding.request]

@@ -179,12 +179,16 @@ def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
         yield NotChecked(Unchecked.CONFIGURATION, "spec", reason, remedy, binding.file)
 
 
+def _list_present(result: LogResult) -> set[str]:
+    return set(list_keys([decoded.event.data for decoded, _, _ in result.survey.samples]))
+
+
 def _list_lines(result: LogResult) -> Iterator[NotChecked]:
     """Yields the gaps from reading the logs: lines that were ignored, cut off or lost, and values
     or an order of files that had to be guessed."""
     rules = result.rules
     logs = rules.reader.logs
-    present = set(list_keys([decoded.event.data for decoded, _, _ in result.survey.samples]))
+    present = _list_present(result)
     for condition, count in rules.ignored.items():
         reason = f"{format_count(count, 'line')} ignored"
         # Ignoring lines is intended, unless the condition reads a field that may be misspelt: one
@@ -207,7 +211,9 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
             place = f"{log.name}:{log.truncated_line}"
             reason = "this last line is cut off, and left out"
             warning = f"{place}: {reason}"
-            yield NotChecked(Unchecked.EVENT, place, reason, "remove it", warning=warning)
+            yield NotChecked(
+                Unchecked.EVENT, place, reason, "remove it", warning=warning, gap=False
+            )
         for cause, warning in log.warnings.items():
             entry = (Unchecked.EVENT, cause) if cause == "zeros" else (Unchecked.FIELD, log.name)
             yield NotChecked(*entry, warning, "correct it", warning=warning)
@@ -428,6 +434,7 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
     has_receipts = any(decoded.received for decoded, _, _ in result.survey.samples)
     comparisons = [x for kind in result.rules.kinds for x in (*kind.before, *kind.after)]
     compared = {(x.text, x.field) for x in comparisons if x.seen}
+    kinds = result.rules.kinds
     account = Account()
 
     def supply(
@@ -437,10 +444,11 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
         warning: str = "",
         kind: Unchecked = Unchecked.COMPARISON,
         intended: bool = False,
+        gap: bool | None = None,
     ) -> None:
         place = f"{binding.file}:{line}" if line else binding.file or None
         remedy = "correct it"
-        account.supply(NotChecked(kind, subject, reason, remedy, place, intended, warning))
+        account.supply(NotChecked(kind, subject, reason, remedy, place, intended, warning, gap=gap))
 
     for kind in result.rules.kinds:
         # A rule that is not in `binding.event` is the implicit one for received messages.
@@ -465,19 +473,30 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
         for comparison in (*kind.before, *kind.after) if kind.seen else ():
             subject = " = ".join(filter(None, [comparison.text, comparison.field]))
             reason = "never compared: the field was never there"
-            supply(subject, reason, kind.rule.at, f"`{subject}` was {reason}")
+            # A top-level one is missed only if the log has a step that may change its value.
+            is_general = _is_general(result, comparison)
+            is_due = not comparison.seen and (
+                not is_general
+                or any(x.seen and result.validation.may_change(x, comparison.expr) for x in kinds)
+            )
+            supply(subject, reason, kind.rule.at, f"`{subject}` was {reason}", gap=is_due)
             if comparison.seen:
                 account.use(Unchecked.COMPARISON, subject)
             if (comparison.text, comparison.field) in compared and _lacks(result, kind, comparison):
                 reason = "no line of this rule has the field"
                 # A top-level one need not be logged by the steps that leave its value alone.
                 may_change = result.validation.may_change(kind, comparison.expr)
-                is_spare = _is_general(result, comparison) and not may_change
-                supply(f"{subject} of {kind.short_title}", reason, kind.rule.at, intended=is_spare)
+                is_spare = is_general and not may_change
+                subject = f"{subject} of {kind.short_title}"
+                supply(subject, reason, kind.rule.at, intended=is_spare, gap=not is_general)
     # An [[agree]] demands that lines with the same value of `of` have the same `field`.
     for n, rule in enumerate(binding.agree):
         if n not in result.search.order.agreement.applied:
-            supply(rule.field, f"no two lines with it have the same `{rule.of}`", rule.at)
+            fields = {
+                x for text in (rule.field, rule.of) for x in result.rules.reader.list_fields(text)
+            }
+            reason = f"no two lines with it have the same `{rule.of}`"
+            supply(rule.field, reason, rule.at, gap=not fields <= _list_present(result))
     # An event checks nothing if its rule has no steps (`plans`), and it has no comparison, no
     # request or reply of a client (`calls`), and no part of the initial state (`sets`).
     for decoded, _, _ in result.survey.samples:

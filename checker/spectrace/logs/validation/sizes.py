@@ -106,7 +106,13 @@ def describe_shrunk(
     if is_number:
         reason = f"it is {found} by the log but {declared} in {instance}, and {step} depends on it"
         remedy = "give its real value in [sizes]"
-    return NotChecked(Unchecked.CONFIGURATION, f"size of {sort}", reason, remedy)
+    return NotChecked(
+        Unchecked.CONFIGURATION,
+        f"size of {sort}",
+        reason,
+        remedy,
+        gap=is_number or found < declared,
+    )
 
 
 def suggest_size(name: str, value: str) -> str:

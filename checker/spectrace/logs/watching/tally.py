@@ -14,8 +14,8 @@ from typing import Any
 
 from spectrace.core.interface.machine import Coverage
 from spectrace.core.interface.reports import (
-    CommandResult,
     DeclaredIn,
+    JudgedResult,
     NotChecked,
     Unchecked,
     format_count,
@@ -37,7 +37,7 @@ NEVER_USED = {
 }
 
 
-class Seen(CommandResult):
+class Seen(JudgedResult):
     """Counts of the reported steps, and the coverage of the spec. They grow as steps arrive."""
 
     def __init__(
@@ -100,7 +100,7 @@ class Seen(CommandResult):
                 NotChecked(Unchecked.STATES, "steps", reason, "see `spectrace docs watch`")
             )
         if not self.steps:
-            entries.append(_describe_silence(self._handlers))
+            entries.append(_describe_silence(self._handlers, self.is_block))
         for (kind, name), is_used in self.is_used.copy().items():
             if not is_used:
                 entries.append(NotChecked(kind, name, *NEVER_USED[kind]))
@@ -125,13 +125,10 @@ class Seen(CommandResult):
         )
 
     @property
-    def verdict(self) -> str:  # type: ignore[override]
+    def provisional(self) -> str:  # type: ignore[override]
         if self.rejected:
             return "reject"
-        is_empty = self.is_block and not self.steps
-        if is_empty:
-            is_empty = any(x.subject == "steps" and not x.intended for x in self.not_checked)
-        return "inconclusive" if self.unchecked or is_empty else "accept"
+        return "inconclusive" if self.unchecked else "accept"
 
     @property
     def audit(self) -> LogAudit | None:
@@ -200,7 +197,7 @@ class Seen(CommandResult):
         return self.coverage_html() if form == "html" else super().draw(form)
 
 
-def _describe_silence(handlers: Sequence[logging.Handler]) -> NotChecked:
+def _describe_silence(handlers: Sequence[logging.Handler], is_gap: bool) -> NotChecked:
     reason, remedy = "none was reported", "call `did`"
     for logger in [logging.root, *logging.root.manager.loggerDict.values()]:
         if isinstance(logger, logging.Logger) and set(handlers) & set(logger.handlers):
@@ -209,7 +206,7 @@ def _describe_silence(handlers: Sequence[logging.Handler]) -> NotChecked:
                 reason += f"; the logger `{logger.name}` drops what is below "
                 reason += logging.getLevelName(level)
                 remedy = "lower its level with `setLevel`"
-    return NotChecked(Unchecked.STATES, "steps", reason, remedy)
+    return NotChecked(Unchecked.STATES, "steps", reason, remedy, gap=is_gap)
 
 
 def _add_bounded(counts: Counter[str], name: str, count: int) -> str:

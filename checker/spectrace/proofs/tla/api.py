@@ -25,7 +25,7 @@ sets, such as `Quorum`. TOP is the greatest number in the finite instances that 
 
 A `result` is a `TlaProof`, which most methods here change in place. `result.translated` is the
 prover's own result about the translation: `Inductive`, with a `Proof`, or `Bounded`, from bounded
-model checking. `result.verdict` is decided by the first of these that is set: `counterexample` (a
+model checking. The verdict is decided by the first of these that is set: `counterexample` (a
 real violation), `cti`, `doubt`, and the verdict of `translated`. So setting a doubt withdraws a
 `holds`. `result.omissions` are the report's "not checked" entries.
 """
@@ -337,7 +337,7 @@ class Attempt:
             values = leaves((*trace.states, *(step.choices for step in trace.steps)))
             self.bridge.choices = {0, *(x for x in values if type(x) is int)}
             self.bridge.collections = Decoder(self.bridge, report.instance).read_choices(trace)
-        is_from_start = translated.verdict is not Verdict.NOT_INDUCTIVE
+        is_from_start = translated.provisional is not Verdict.NOT_INDUCTIVE
         result.cti = None
         try:
             if is_from_start:
@@ -451,7 +451,7 @@ class Attempt:
         `budget` limits the audit, and None switches it off. Raises AuditError.
         """
         translated = result.translated
-        if isinstance(translated, Inductive) and result.verdict is Verdict.HOLDS:
+        if isinstance(translated, Inductive) and result.provisional is Verdict.HOLDS:
             needed = self._find_needed_guesses(translated.proof)
             result.missing_assumptions = [guess.text for guess in needed if not guess.condition]
             spare = [guess.text for guess in self.guesses if guess not in needed]
@@ -471,7 +471,7 @@ class Attempt:
             where = " within the constraint" * bool(self.theorem.constraints)
             # `where` is empty if the theorem has no constraint. The 1 is the level of an initial
             # state.
-            if result.verdict is Verdict.HOLDS and not any(
+            if result.provisional is Verdict.HOLDS and not any(
                 not where or inspector.allows_state(x, 1) for x in opened.evaluator.initial_states()
             ):
                 result.doubt = (
@@ -479,7 +479,7 @@ class Attempt:
                 )
         # A proof or a bounded check claims that there is no violation, so its translation is
         # audited. After a failed proof for any size, a real violation is sought instead.
-        is_claim = translated.verdict is Verdict.HOLDS or isinstance(translated, Bounded)
+        is_claim = translated.provisional is Verdict.HOLDS or isinstance(translated, Bounded)
         if result.counterexample or result.exit == Exit.INTERRUPTED:
             return
         options = self.request.options
@@ -491,7 +491,7 @@ class Attempt:
                 )
                 result.translation_audit = audit
             elif options.unbounded and isinstance(translated, Inductive) and not is_claim:
-                is_thorough = options.find_lemmas or translated.verdict is Verdict.UNKNOWN
+                is_thorough = options.find_lemmas or translated.provisional is Verdict.UNKNOWN
                 settings = replace(
                     translated.proof.settings, end=options.end, max_states=options.max_states
                 )
@@ -542,7 +542,7 @@ class Attempt:
         prover's own, of the translation and its encoding for the solver
         (`result.translated.audit`).
         """
-        if result.verdict is not Verdict.HOLDS:
+        if result.provisional is not Verdict.HOLDS:
             return []
         if budget is None:
             return [account.AUDIT_OFF]
@@ -670,7 +670,7 @@ class Attempt:
         if proof.stopped and proof.verdict is Verdict.UNKNOWN:
             raise TimeLimitExceeded
         # The second line of a report is its verdict with the reason.
-        return "" if again.verdict is Verdict.HOLDS else again.lines()[1]
+        return "" if again.provisional is Verdict.HOLDS else again.lines()[1]
 
     def word_queries(self, missing: Sequence[str] = ()) -> Wording:
         """Returns the title and names with which queries are written for another solver.
@@ -786,7 +786,7 @@ def _prove_with_guesses(attempt: Attempt, prover: Prover) -> tuple[Attempt, TlaP
 
 def _is_silent(result: TlaProof) -> bool:
     """Did a limit end the proof before it had shown anything, even for the configured size?"""
-    if result.verdict is not Verdict.UNKNOWN or isinstance(result.translated, Bounded):
+    if result.provisional is not Verdict.UNKNOWN or isinstance(result.translated, Bounded):
         return False
     proof = result.translated.proof
     return proof.stopped and not (proof.interrupted or proof.is_inductive_as_configured)
@@ -837,7 +837,7 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
     if request.options.unbounded and isinstance(translated, Inductive):
         # The configured constants may give a real CTI if the prover's was rejected, or if queries
         # are undecided and it has searched with other quorums than the configured ones.
-        is_open = result.verdict is Verdict.UNKNOWN and translated.proof.status("unknown")
+        is_open = result.provisional is Verdict.UNKNOWN and translated.proof.status("unknown")
         if result.doubt or (is_open and not has_only_majorities(attempt.bridge)):
             attempt.retry_as_configured(result, translated.proof)
     attempt.complete(result, budget)
@@ -868,10 +868,10 @@ def export_module(
         raise _refuse(request, error) from None
     assert isinstance(result.translated, Inductive)
     missing = [guess.text for guess in attempt.guesses if not guess.condition]
-    if result.verdict is Verdict.HOLDS:
+    if result.provisional is Verdict.HOLDS:
         attempt.complete(result, None)
         missing = result.missing_assumptions
-    if result.verdict is not Verdict.HOLDS and not result.missing_assumptions:
+    if result.provisional is not Verdict.HOLDS and not result.missing_assumptions:
         warnings.append("the queries may be no proof, as `prove` did not end with `holds`")
     warnings += [f"the queries assume {text}, which the module does not" for text in missing]
     warnings += [

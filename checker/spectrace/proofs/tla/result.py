@@ -31,8 +31,8 @@ from typing import Any
 
 from spectrace.core.interface.errors import VERDICTS, Exit, StopCause, format_bugs
 from spectrace.core.interface.reports import (
-    CommandResult,
     DeclaredIn,
+    JudgedResult,
     NotChecked,
     Text,
     demand_check,
@@ -49,7 +49,7 @@ from spectrace.core.interface.tla import ShownBehaviour, TlaReport, with_wide_in
 from spectrace.proofs import report as typed_report
 from spectrace.proofs.lemmas.report import format_candidates
 from spectrace.proofs.lemmas.result import VIOLATED, FoundLemmas
-from spectrace.proofs.result import Bounded, Inductive
+from spectrace.proofs.result import Bounded, Inductive, withhold_pass
 from spectrace.proofs.smt.plan import PRESERVED, STEP
 from spectrace.proofs.tla.audit import TranslationAudit
 from spectrace.proofs.tla.instances import Counterexample
@@ -80,7 +80,7 @@ def make_report(counterexample: Counterexample) -> TlaReport:
 
 
 @dataclass
-class TlaProof(CommandResult):
+class TlaProof(JudgedResult):
     """The result of a proof, or of bounded model checking, of a TLA+ module."""
 
     configured: TlaReport
@@ -132,12 +132,12 @@ class TlaProof(CommandResult):
         return mark_intended(entries, self.configured.intended, DeclaredIn.CONFIGURATION)
 
     @property
-    def verdict(self) -> Verdict:  # type: ignore[override]
+    def provisional(self) -> Verdict:  # type: ignore[override]
         if self.counterexample:
             return self.counterexample.result.verdict
         if self.cti:
             return Verdict.NOT_INDUCTIVE
-        return Verdict.UNKNOWN if self.doubt else self.translated.verdict
+        return Verdict.UNKNOWN if self.doubt else self.translated.provisional
 
     @property
     def verdict_exit(self) -> int:
@@ -145,7 +145,7 @@ class TlaProof(CommandResult):
             return self.translated.exit
         if self.not_written:
             return Exit.UNKNOWN
-        return self.counterexample.exit if self.counterexample else VERDICTS[self.verdict]
+        return self.counterexample.exit if self.counterexample else VERDICTS[self.provisional]
 
     @property
     def trace(self) -> Trace | None:
@@ -208,9 +208,9 @@ class TlaProof(CommandResult):
         if isinstance(self.translated, Bounded):
             scope = "in all behaviours" + " within the constraint" * bool(self.theorem.constraints)
             return self.translated.claim().replace("in all behaviours", scope)
-        if self.verdict is Verdict.NOT_INDUCTIVE:
+        if self.provisional is Verdict.NOT_INDUCTIVE:
             return ", ".join(self._list_refuted())
-        if self.verdict is not Verdict.HOLDS:
+        if self.provisional is not Verdict.HOLDS:
             return self.restore_names(typed_report.format_claim(self.translated.proof))
         scope = "within the constraint" if self.theorem.constraints else "of this configuration"
         if set(self.theorem.arbitrary.values()) - {"not used"}:
@@ -226,20 +226,20 @@ class TlaProof(CommandResult):
         return f"in all reachable states {scope}, by {method}"
 
     def _with_verdict(self, claim: str) -> Text:
-        word = self.verdict.value.replace("_", " ")
-        return Text.assemble((f"{word}:", text.COLOURS.get(self.verdict, text.BAD)), " ", claim)
+        word = self.provisional.value.replace("_", " ")
+        return Text.assemble((f"{word}:", text.COLOURS.get(self.provisional, text.BAD)), " ", claim)
 
     def _list_scope(self, verbose: bool = True) -> Iterator[str]:
         deadlock = self.translated.options.deadlock and not self.translated.is_general
-        verb = "proved" if self.verdict is Verdict.HOLDS else "to prove"
+        verb = "proved" if self.provisional is Verdict.HOLDS else "to prove"
         yield f"{verb}: {', '.join(self.theorem.properties)}{'; no deadlock' * deadlock}"
         conditions = list(self.theorem.list_scope(verbose))
         if self.lemma_file:
             conditions.append(f"with the lemmas in {self.lemma_file}")
-        yield from text.join_lines(conditions, verbose or self.verdict is not Verdict.HOLDS)
+        yield from text.join_lines(conditions, verbose or self.provisional is not Verdict.HOLDS)
         if self.exit == Exit.INTERRUPTED:
             yield f"stopped by {text.name_stop_cause(StopCause.INTERRUPT)}"
-        if self.verdict is Verdict.UNKNOWN and isinstance(self.translated, Inductive):
+        if self.provisional is Verdict.UNKNOWN and isinstance(self.translated, Inductive):
             yield from typed_report.list_undecided_facts(self.translated.proof, self.limits_numbers)
         if self.not_written:
             yield f"nothing is written, as the lemmas' text gives no proof: {self.not_written}"
@@ -266,19 +266,22 @@ class TlaProof(CommandResult):
         yield from self.format_not_checked(verbose)
 
     def lines(self) -> list[str]:
-        return to_lines(self._format(verbose=False))
+        return to_lines(withhold_pass(self, self._format(verbose=False)))
 
     def verbose(self) -> list[str]:
-        return to_lines(self._format(verbose=True))
+        return to_lines(withhold_pass(self, self._format(verbose=True)))
 
     @with_wide_integers
     def _format(self, verbose: bool) -> text.Lines:
         claim = self._format_claim()
         # A caveat says, for example, that the verdict is for a stale translation of PlusCal.
-        if self.configured.caveat and self.verdict is Verdict.HOLDS:
+        if self.configured.caveat and self.provisional is Verdict.HOLDS:
             claim = f"{self.configured.caveat}: {claim}"
         lines = [text.make_title(*self.configured.names, ""), self._with_verdict(claim)]
-        if isinstance(self.translated, Inductive) and self.verdict is self.translated.verdict:
+        if (
+            isinstance(self.translated, Inductive)
+            and self.provisional is self.translated.provisional
+        ):
             causes = typed_report.list_causes(self.translated.proof, "ASSUME")
             lines += [Text(f"  {self.restore_names(line)}") for line in causes]
         details = *self._list_scope(verbose), *self._list_cost(verbose)
@@ -377,7 +380,7 @@ class TlaProof(CommandResult):
             **{key: module.get(key) for key in ("spec", "file", "instance", "config", "sizes")},
             **self._shared,
             "seconds": self._shared["seconds"] | {"total": self.total},
-            "verdict": self.verdict.value,
+            "verdict": str(self.verdict),
             "caveat": self.configured.caveat,
             "property": failure.get("property", next(iter(self._list_refuted()), None)),
             "message": failure.get("message", self.doubt),

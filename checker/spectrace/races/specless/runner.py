@@ -193,7 +193,7 @@ class RaceRunner(ConcurrentRunner):
             reason = f"native code at {shorten_path(place.file)}:{place.line} gets a value "
             reason += "with too many parts to find all its conflicts"
             self._omit(Unchecked.SWITCH, "large_values", reason, "test with less data")
-        if self.result.preemption_bound is None and self.result.verdict == "accept":
+        if self.result.preemption_bound is None and self.result.provisional == "accept":
             remedy = "raise `time_limit`" if self.result.stopped_by else "raise `schedules`"
             remedy += ", or make the calls shorter"
             if not self._is_repeatable:
@@ -201,7 +201,7 @@ class RaceRunner(ConcurrentRunner):
                     "the calls vary between equal schedules, so let `setup` reset what they use"
                 )
             reason = f"only {self.result.describe_bound()} were tried"
-            self._omit(Unchecked.ORDER, "schedules", reason, remedy)
+            self._omit(Unchecked.ORDER, "schedules", reason, remedy, gap=True)
 
     def _judge_changes(self) -> None:
         """Notes if `observe` always gives the same state, so that checking it shows little."""
@@ -224,7 +224,7 @@ class RaceRunner(ConcurrentRunner):
                 self._omit(Unchecked.RESULT, "error_status", reason, remedy)
                 break
         for name in sorted(set(subject.names) - subject.returned):
-            result.verdict = "inconclusive"
+            result.provisional = "inconclusive"
             result.reason = f"has never seen `{name}` return"
         for name in sorted(subject.varying):
             reason = "`==` ignores it, and it differs between equal runs"

@@ -148,6 +148,6 @@ def run(
         return phases.report(setup, phases.play(setup, itf))
 
     result = simulate({})
-    if check and result.outcome.exploration.runs and result.verdict == "nothing_found":
+    if check and result.outcome.exploration.runs and result.provisional == "nothing_found":
         return look_beyond(result, simulate, not_checked)
     return result

@@ -31,16 +31,17 @@ def look_beyond(
         with suppress(BindError):  # an assumption may exclude these sizes
             larger, result = simulate(raised), replace(result, raised=raised)
             # A fixed range may be too small for the nodes, and hide a flaw.
-            if larger.verdict != "spec_fault" or larger.unplayed:
+            if larger.provisional != "spec_fault" or larger.unplayed:
                 break
     if not bounds or not (reason := _describe_doubt(result, larger)):
         return result
     subject = f"beyond {' and '.join(bounds)}"
     remedy = f"repeat the command with that -D, or accept it with --not-checked '{subject}'"
-    entry = NotChecked(Unchecked.STATES, subject, reason, remedy)
+    is_gap = bool(larger and larger.exit)
+    entry = NotChecked(Unchecked.STATES, subject, reason, remedy, gap=is_gap)
     patterns = [*declared, *result.plan.nodes.instance.intended]
     (entry,) = mark_intended([entry], patterns, DeclaredIn.FLAG)
-    is_shown = larger and larger.verdict != "nothing_found" and not entry.intended
+    is_shown = larger and larger.provisional != "nothing_found" and not entry.intended
     return replace(
         result, beyond=larger if is_shown else None, omissions=[*result.omissions, entry]
     )
@@ -51,7 +52,7 @@ def _describe_doubt(result: Run, larger: Run | None) -> str | None:
     if larger is None:
         return "the spec's assumptions do not allow raising them together"
     where = f"with {result.format_raised()}, which the instance does not allow"
-    if larger.verdict != "nothing_found":
+    if larger.provisional != "nothing_found":
         return f"{f'{larger.property} is violated' if larger.property else 'the run fails'} {where}"
     known = {entry.subject for entry in result.omissions if not entry.intended}
     safety = {x.name for x in larger.plan.nodes.instance.properties if x.kind != "reachable"}

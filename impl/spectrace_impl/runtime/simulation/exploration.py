@@ -30,7 +30,7 @@ from spectrace.core.interface.runtime import (
     TimeLimitExceeded,
     perf_counter,
 )
-from spectrace.core.interface.search import CountedSwarm, Result, Trace, Verdict, list_idle_states
+from spectrace.core.interface.search import CountedSwarm, Result, Trace, Verdict, find_idle_states
 from spectrace.core.interface.spec import (
     Fairness,
     FaultDecl,
@@ -142,9 +142,9 @@ class Explorer:
         self.summary.counts += outcome.counts
         return cluster if outcome.has_failed else None
 
-    def _omit(self, reason: str, is_intended: bool) -> None:
+    def _omit(self, reason: str, is_intended: bool, gap: bool = False) -> None:
         entry = NotChecked(
-            Unchecked.CONFIGURATION, "--explore", reason, USE_CHECK, None, is_intended
+            Unchecked.CONFIGURATION, "--explore", reason, USE_CHECK, None, is_intended, gap=gap
         )
         if entry not in self.summary.omissions:
             self.summary.omissions.append(entry)
@@ -266,8 +266,9 @@ class Explorer:
             raise TimeLimitExceeded
         has_idled = any(x.kind == Unchecked.DEADLOCK for x in result.omissions)
         if is_own and instance.model.terminal and has_idled and not failed:
-            idle = list_idle_states(swarm.instance, self._end, is_known=True)
-            summary.omissions += [x for x in idle if x not in summary.omissions]
+            idle = find_idle_states(swarm.instance, self._end, is_known=True)
+            summary.omissions += [x for x in idle.entries if x not in summary.omissions]
+            summary.unplayed = summary.unplayed or (idle.deadlock and idle.deadlock.explain())
         if swarm.skips_choices:
             self._omit("the walks try only some choices of an action that has thousands", True)
         return failed or self._replay_samples(swarm)
@@ -335,8 +336,7 @@ class Explorer:
                     reason = self.hangs.judge(instance, hang, trace, exact, real)
             elif trace is walked:  # such as an error in `terminal`, which no node evaluates
                 reason = f"the checker has a counterexample ({name}) that nodes do not show"
-                self._omit(reason, False)
-                self.summary.unshown = "--explore"
+                self._omit(reason, False, gap=True)
                 own_faults = set(read_budgets(self._plan.nodes.instance))
                 has_own_faults = own_faults.issuperset(read_budgets(instance))
                 is_declared = instance.sizes == self._declared_sizes and has_own_faults

@@ -35,7 +35,6 @@ class Exploration:
     traced_steps: int | None = None  # those of `--replay`, if walks have gone on after them
     claimed: str | None = None  # the property that the trace of `--replay` violates, or "deadlock"
     has_other_trace: bool = False  # the failure of `--replay` remains, but not after its steps
-    unshown: str | None = None  # the flag whose entry names a counterexample that nodes do not show
     unplayed: SpecReport | None = None  # such a counterexample, if the instance allows it
     reached: set[str] = field(default_factory=set)  # `reachable` properties, within the instance
     reached_outside: set[str] = field(default_factory=set)

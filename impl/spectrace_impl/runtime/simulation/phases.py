@@ -332,7 +332,7 @@ def _list_unreached(plan: ClusterPlan, outcome: RunOutcome) -> Iterator[NotCheck
             is_seen = prop.name in {*explored.reached_outside, *outcome.witnesses}
             reason = "reached only outside the instance" if is_seen else "not reached"
             yield NotChecked(
-                Unchecked.PROPERTY, prop.name, reason, USE_CHECK, local.model.place(prop)
+                Unchecked.PROPERTY, prop.name, reason, USE_CHECK, local.model.place(prop), gap=False
             )
     for scenario in local.model.scenarios:
         if local.name in scenario.instances or not scenario.instances:

@@ -116,7 +116,7 @@ class Player:
 
         # Faults that were added to read the file have no real budgets.
         has_faults = read_budgets(instance) == read_budgets(local)
-        reason = None
+        reason, is_gap = None, False
         walk = partial(continue_to_failure, instance, self.seed, ": deadlock" in claim, has_faults)
         is_other = False
         try:
@@ -132,10 +132,10 @@ class Player:
                 cluster.outcome.exploration.has_other_trace = is_other
             elif found:
                 reason = f"the checker has a later failure ({found[1]}) that nodes do not show"
-                cluster.outcome.exploration.unshown = "--replay"
+                is_gap = True
             cluster.outcome.exploration.traced_steps = len(trace)
         if reason:
-            entry = NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK)
+            entry = NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK, gap=is_gap)
             cluster.outcome.omissions.append(entry)
         return cluster
 

@@ -13,8 +13,8 @@ from typing import Any
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import BindError, Exit
 from spectrace.core.interface.reports import (
-    CommandResult,
     DeclaredIn,
+    JudgedResult,
     NotChecked,
     Text,
     TraceNamer,
@@ -59,7 +59,7 @@ from spectrace_impl.runtime.simulation.traces import has_fault
 MAX_LINE = 400  # characters of a line that shows a step
 BY_TIMERS = "the stated timers rule it out"
 NOTHING_CHECKED = NotChecked(
-    Unchecked.PROPERTY, "any", "the run has evaluated none", "give it one to check"
+    Unchecked.PROPERTY, "any", "the run has evaluated none", "give it one to check", gap=False
 )
 MAX_STALLS = 5  # that are shown without --verbose
 VERDICTS = {  # kind of a finding → verdict
@@ -80,12 +80,12 @@ EVENTS = {  # event in a record → its name in the text, for one and for severa
 
 
 @dataclass
-class Run(CommandResult):
+class Run(JudgedResult):
     """The result of a simulated run."""
 
     # "nothing_found", "violated", "deadlock", "spec_fault", "diverged": a node did what the spec
     # does not allow, or "reject": a step of `replay` is not possible.
-    verdict: str
+    provisional: str
     # The violated property.
     property: str | None
     message: str | None
@@ -142,16 +142,8 @@ class Run(CommandResult):
     def verdict_exit(self) -> int:
         if self.unplayed:
             return self.unplayed.verdict_exit
-        is_hang = self.verdict == "violated" and not self.outcome.has_failed
+        is_hang = self.provisional == "violated" and not self.outcome.has_failed
         return Exit.NEVER if is_hang else super().verdict_exit
-
-    @builtins.property
-    def exit(self) -> int:
-        """A counterexample that the run only shows, without a verdict, is still no pass."""
-        unshown = self.outcome.exploration.unshown
-        is_named = any(x.subject == unshown and not x.intended for x in self.omissions)
-        has_counterexample = self.beyond or self._get_hang() or is_named
-        return super().exit or (Exit.UNKNOWN if has_counterexample else Exit.OK)
 
     def verbose(self) -> list[str]:
         return self.lines(verbose=True)
@@ -165,7 +157,7 @@ class Run(CommandResult):
             origin = f"  found by the checker; the nodes cannot replay it; {self._format_seed()}"
             steps = [Text(), *found.behaviour(), *found.why(), *found.format_footer()]
             return to_lines([title, report.format_walk_failure(found.result), origin, *steps])
-        is_pass = self.verdict == "nothing_found" and not self._is_stalled()
+        is_pass = self.provisional == "nothing_found" and not self._is_stalled()
         details = self._describe_pass(verbose) if is_pass else self._describe_failure(verbose)
         lines: list[str | Text] = [
             title,
@@ -193,10 +185,10 @@ class Run(CommandResult):
             verdict = beyond._format_verdict(beyond.count_steps())
             lines += [Text(), Text.assemble(f"with {self.format_raised()}, ", *verdict.parts)]
             lines += [*(f"  {caveat}" for caveat in beyond.caveats), *beyond._format_failure()]
-        if self.verdict == "nothing_found":
+        if self.provisional == "nothing_found":
             lines += [Text()] if hang or beyond else []
             entries = [x for x in self.not_checked if verbose or self._is_shown(x, is_pass)]
-            lines += [f"  {x}" for x in format_not_checked(entries, self.fails_strictly, verbose)]
+            lines += [f"  {x}" for x in format_not_checked(entries, self.blocking, verbose)]
         if self.recorded and not is_pass:
             lines.append(f"  {'these steps are ' * bool(hang)}recorded in {self.recorded}")
         return to_lines([*lines, *([] if hang else self._format_failure()), *self._format_footer()])
@@ -335,7 +327,7 @@ class Run(CommandResult):
         """Does the instance allow the failure or hang? None without one, or if that is unknown."""
         if self.unplayed:
             return True
-        if self.verdict == "diverged" or not (self.outcome.has_failed or self._is_stalled()):
+        if self.provisional == "diverged" or not (self.outcome.has_failed or self._is_stalled()):
             return None
         return False if self.departure else (self.is_followed and not self.bug) or None
 
@@ -365,7 +357,9 @@ class Run(CommandResult):
 
     def _repeats_headline(self, stall: Stall) -> bool:
         """A stall may add the identities for which the property fails."""
-        return self.verdict == "deadlock" or stall.problem.rstrip("`").endswith(str(self.property))
+        return self.provisional == "deadlock" or stall.problem.rstrip("`").endswith(
+            str(self.property)
+        )
 
     def _describe_evidence(self, seconds: str) -> str:
         """What a pass rests on. The duration of a run that was mostly idle would overstate it."""
@@ -387,10 +381,10 @@ class Run(CommandResult):
         when = f"at step {step:,}" if self.trace else f"after {format_count(step, 'step')}"
         if not (self.outcome.exploration.has_failed or self.replayed):
             when += f", in {seconds}"
-        match self.verdict:
+        match self.provisional:
             case _ if self._is_stalled():
                 words = {"violated": f"{self.property} is violated:", "deadlock": "deadlock:"}
-                verdict = words.get(self.verdict, "stalled:")
+                verdict = words.get(self.provisional, "stalled:")
                 detail = f" the cluster does not recover without faults, after {seconds}"
                 if hang := self._get_hang():
                     steps = format_count(len(hang.result.trace or ()), "step")
@@ -402,6 +396,8 @@ class Run(CommandResult):
             case "nothing_found":
                 scope = f" in {self._describe_evidence(seconds)} (not a proof)"
                 scope += f", but a failure with {self.format_raised()}" if self.beyond else ""
+                if self.gaps and not self.beyond:
+                    return Text.assemble(("unknown:", report.DOUBT), f" {self.describe_gaps()}")
                 return Text.assemble(("no violation", report.DOUBT), scope)
             case "violated":
                 verdict = f"{self.property} is violated"
@@ -438,7 +434,7 @@ class Run(CommandResult):
                 instance, self.trace, title=title, claim=claim, wrong=True, facts=facts[:1]
             )
         else:
-            diagram = Diagram(title, claim, self.verdict != "nothing_found", facts)
+            diagram = Diagram(title, claim, self.provisional != "nothing_found", facts)
         return render_diagram(diagram, form)
 
     def data(self) -> dict[str, Any]:
@@ -702,11 +698,11 @@ def result_of(
 def adopt_unplayed(run: Run) -> Run:
     """Makes a counterexample that no node can show the verdict, unless the nodes have failed."""
     found = run.outcome.exploration.unplayed
-    if not found or run.verdict != "nothing_found":
+    if not found or run.provisional != "nothing_found":
         return run
     result = found.result
     trace = TraceNamer(found.instance).trace(result.trace)
-    run = replace(run, verdict=result.verdict.value, property=result.property, trace=trace)
+    run = replace(run, provisional=result.verdict.value, property=result.property, trace=trace)
     return replace(
         run, message=result.message or None, place=result.place, omissions=[], unplayed=found
     )

@@ -8,11 +8,11 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.errors import Exit, arguments
-from spectrace.core.interface.reports import CommandResult
+from spectrace.core.interface.reports import JudgedResult
 
 
 @dataclass
-class Reply(CommandResult):
+class Reply(JudgedResult):
     """The answer of the store, or the reply to a spec's own request.
 
     result: the value for `get` (None if the key is absent), the token for `lock`, a list of answers
@@ -26,12 +26,12 @@ class Reply(CommandResult):
     is_of_store: bool = field(default=True, repr=False)
 
     @property
-    def verdict(self) -> str:  # type: ignore[override]
+    def provisional(self) -> str:  # type: ignore[override]
         return "refused" if self.is_of_store and self.result is False else "done"
 
     @property
     def verdict_exit(self) -> int:
-        return Exit.USAGE if self.verdict == "refused" else Exit.OK
+        return Exit.USAGE if self.provisional == "refused" else Exit.OK
 
     def lines(self) -> list[str]:
         return self.text.splitlines() or [""]

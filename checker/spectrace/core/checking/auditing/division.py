@@ -34,7 +34,7 @@ from spectrace.core.checking.auditing.search import (
 )
 from spectrace.core.engines.native.searching.memory import is_paging
 from spectrace.core.engines.native.searching.search import MemorySearch
-from spectrace.core.engines.results import AuditSummary, Result
+from spectrace.core.engines.results import AuditSummary, HiddenFailure, Result
 from spectrace.core.system import IS_LINUX
 from spectrace.core.system.cores import count_cores
 
@@ -60,7 +60,7 @@ class Coverage(NamedTuple):
 
     summary: AuditSummary
     states: set[int]  # their hashes
-    warnings: list[str]
+    hidden: HiddenFailure | None
 
 
 class DividedAudit(SearchAudit):
@@ -117,12 +117,12 @@ class DividedAudit(SearchAudit):
         if summary is None:
             raise KeyboardInterrupt
         self._stopped_by = summary.stopped_by
-        return Coverage(summary, set(map(hash, part.checked)), part.warnings)
+        return Coverage(summary, set(map(hash, part.checked)), part.hidden)
 
     def _add(self, coverage: Coverage) -> None:
         summary = coverage.summary
         self.checked |= coverage.states
-        self.warnings += coverage.warnings
+        self.hidden = self.hidden or coverage.hidden
         self.depth = max(self.depth, summary.depth)
         self._walks += summary.walks
         self._sampled += summary.sampled

@@ -26,10 +26,16 @@ if TYPE_CHECKING:
 
 
 class Refuted(Exception):
-    """The reference interpreter contradicts an engine."""
+    """The reference interpreter contradicts an engine.
 
-    def __init__(self, finding: str, trace: Path | Trace | None = None) -> None:
+    cause: the name of a false property, or an evaluation error.
+    """
+
+    def __init__(
+        self, finding: str, trace: Path | Trace | None = None, cause: str | ModelError | None = None
+    ) -> None:
         super().__init__(finding)
+        self.cause = cause
         self.finding = finding
         self.trace = trace
 

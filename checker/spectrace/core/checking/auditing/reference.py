@@ -111,7 +111,7 @@ class ReferenceSearch:
         is_step = path.previous or path.from_start
         for prop in self._properties["step" if path.previous else "initial"] if is_step else ():
             if not self._holds(prop, path):
-                raise Refuted(f"{prop.name} is false of the {_name_end(path)}", path)
+                raise Refuted(f"{prop.name} is false of the {_name_end(path)}", path, prop.name)
         for bound in machine.bounds:
             if not self._holds(bound, path):
                 if machine.checks_beyond_bound:
@@ -119,7 +119,9 @@ class ReferenceSearch:
                 return False
         for claim in machine.refinements if is_step else ():
             if not self._holds(claim, path):
-                raise Refuted(f"{claim.name} does not allow the {_name_end(path)}", path)
+                raise Refuted(
+                    f"{claim.name} does not allow the {_name_end(path)}", path, claim.name
+                )
         return True
 
     def check_state(self, path: Path) -> bool:
@@ -142,7 +144,7 @@ class ReferenceSearch:
         for prop in self._properties["state"]:
             holds = self._holds(prop, path)
             if not holds and prop.kind in ("invariant", "lemma"):
-                raise Refuted(f"{prop.name} is false", path)
+                raise Refuted(f"{prop.name} is false", path, prop.name)
             if holds and prop.kind == "reachable":
                 self.witnessed.add(prop.name)
 
@@ -160,7 +162,7 @@ class ReferenceSearch:
         if error.is_limit and self.model.has_lower_limits:
             return WorkLimitExceeded()
         where = f" ({error.where})" if error.where else ""
-        return Refuted(f"{name} has an evaluation error: {error.message}{where}", path)
+        return Refuted(f"{name} has an evaluation error: {error.message}{where}", path, error)
 
     def _list_steps(self, path: Path, actions: Sequence[Action | None]) -> Iterator[list[Path]]:
         """Yields the steps of each action in turn, and then checks for a deadlock.

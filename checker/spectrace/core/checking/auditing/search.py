@@ -54,13 +54,13 @@ from spectrace.core.base.deadline import (
 )
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.auditing.budget import FINISHING_FACTOR, Budget, deadline
 from spectrace.core.checking.auditing.disagreement import report_refutation
+from spectrace.core.checking.auditing.hidden import MIN_WALK_STEPS, describe_hidden, explore_plainly
 from spectrace.core.checking.auditing.interface import AuditedModel, Engine, Refuted
 from spectrace.core.checking.auditing.reference import ReferenceSearch
 from spectrace.core.engines.native.searching.worker import Rows
-from spectrace.core.engines.results import AuditSummary, Result, Verdict
+from spectrace.core.engines.results import AuditSummary, HiddenFailure, Result, Verdict
 from spectrace.core.models.search import Path
 
 BREADTH_FIRST_SHARE = 0.2  # of the budget; the weights in `_list_checks` divide the rest
@@ -78,7 +78,6 @@ STATES_PER_EXPANSION = 16
 MAX_SAMPLE = 1 << 20
 FIRST_CHUNK = 16  # states that are rechecked at once; the number doubles
 MAX_CHUNK = 1 << 16
-MIN_WALK_STEPS = 20
 SEED = 0
 
 T = TypeVar("T")
@@ -105,7 +104,7 @@ class SearchAudit(ReferenceSearch):
         self.store = engine.search
         self.result = result
         self.units = meter.limit
-        self.warnings: list[str] = []
+        self.hidden: HiddenFailure | None = None
         self._random = Random(SEED)
         # The `reachable` properties for which the search has found no witness.
         self._unreached = [name for name in engine.goals if name not in result.witnesses]
@@ -144,11 +143,7 @@ class SearchAudit(ReferenceSearch):
             spliced=self._spliced,
             rechecked=self._rechecked,
         )
-        result = result.with_(audit=summary)
-        for reason in self.warnings:
-            remedy = "check without it"
-            result.omit(NotChecked(Unchecked.STATES, "states", reason, remedy, warning=reason))
-        return result
+        return result.with_(audit=summary, hidden=self.hidden)
 
     def _check_within(self, end: float | None, max_memory: int | None) -> None:
         """Runs all phases but the final comparison. A time or memory limit only ends them early."""
@@ -392,24 +387,19 @@ class SearchAudit(ReferenceSearch):
             if self.meter.spent >= until:
                 return
 
-    def _walk_until(self, until: float, search: ReferenceSearch | None = None) -> None:
-        """Takes random walks with this audit's own checks, or with those of another `search`."""
+    def _walk_until(self, until: float) -> None:
+        """Takes random walks with this audit's own checks."""
         max_steps = max(MIN_WALK_STEPS, 2 * self.result.depth)
         while self.meter.spent < until:
             self._walks += 1
             self.meter.spend(1)
-            (search or self).walk(self._random, max_steps)
+            self.walk(self._random, max_steps)
 
     def _look_for_hidden(self, until: float) -> None:
-        """Searches without the view or SYMMETRY, for a violation in the states that it has lost.
-
-        Those may be lost by design, so such a violation is only a warning.
-        """
+        """Searches without the view or SYMMETRY, for a failure in the states that it has lost."""
         plain = ReferenceSearch(self.model, self.meter)
         try:
-            plain.search(pause_at=(self.meter.spent + until) / 2)
-            if not plain.complete:
-                self._walk_until(until, plain)
+            self._walks += explore_plainly(plain, until, self.result.depth, self._random)
         except Refuted as refuted:
             if not isinstance(path := refuted.trace, Path):
                 raise
@@ -421,8 +411,7 @@ class SearchAudit(ReferenceSearch):
                 if row is not None and self._is_stored_itself(row):
                     plain.check_state(end)
                     plain.list_successors(end)
-            hider = self.engine.hider
-            self.warnings.append(f"{hider} hides a violation: without it, {refuted.finding}")
+            self.hidden = describe_hidden(refuted)
 
     # At the end
 

@@ -2,7 +2,7 @@
 
 It delivers an old message again and again. So a leader with an unguarded `on Vote` always has a
 step, even if it waits for a vote that never comes. A state is *idle* if the protocol's steps there
-change nothing. That is no deadlock, but it is a gap if the spec's `terminal` is false there.
+change nothing. That is a deadlock if the spec declares `terminal`, and it is false there.
 
 Searches and walks note whether they have met such a state, and this module finds the steps to one.
 It also looks for one after a reduced search or a proof, which cannot tell.
@@ -11,6 +11,7 @@ It also looks for one after a reduced search or a proof, which cannot tell.
 from __future__ import annotations
 
 from contextlib import suppress
+from typing import NamedTuple
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.errors import BindError, UnsupportedError
@@ -18,36 +19,57 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.checking.options import shorten_limits
+from spectrace.core.checking.spec.conclusion import SpecConclusion, copy_failure
 from spectrace.core.engines.python.explore import ReferenceSearch
 from spectrace.core.engines.replay import can_list_initial_values
-from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.engines.vacuity import IDLE, MAY_BE_IDLE
-from spectrace.core.report.display import Display
-from spectrace.core.report.units import format_count
+from spectrace.core.report.spec import SpecReport
 from spectrace.core.sizing.widening import rebind, with_unlimited_capacities
 from spectrace.core.spec.typed.instance import Instance
 
 SEARCH_WORK = 200_000  # of the interpreter: about a tenth of a second
 WALK_WORK = 300_000  # about microseconds
-SHOWN_STEPS = 12
 GIVING_UP = (BindError, UnsupportedError, TimeLimitExceeded, MemoryLimitExceeded)
 
 
-def add_idle_states(instance: Instance, result: Result, limits: Limits, end: float | None) -> None:
-    """Completes the omissions of a search that holds, and that has looked for deadlocks."""
-    if result.reduced:
-        entries = list_idle_states(instance, end)
-    elif IDLE in result.omissions and instance.model.terminal:
-        entries = list_idle_states(instance, end, True, shorten_limits(limits, end))
+IDLE_DEADLOCK = "only old messages can be received, which changes nothing"
+
+
+class IdleStates(NamedTuple):
+    """What is known of the idle states of an instance."""
+
+    entries: list[NotChecked]
+    deadlock: SpecReport | None = None
+
+
+def add_idle_states(
+    conclusion: SpecConclusion, limits: Limits | None, end: float | None
+) -> SpecConclusion:
+    """Completes a search or walks that have looked for deadlocks, and have found no failure.
+
+    limits: those of the search; None after walks.
+    """
+    instance, result = conclusion.instance, conclusion.result
+    is_known = IDLE in result.omissions
+    if limits and result.reduced:
+        idle = find_idle_states(instance, end)
+    elif instance.model.terminal and (is_known or (not limits and result.engine == "python")):
+        idle = find_idle_states(instance, end, is_known, limits and shorten_limits(limits, end))
     else:
-        return
-    result.omissions = [x for x in result.omissions if x != IDLE] + entries
+        return conclusion
+    result.omissions = [x for x in result.omissions if x != IDLE] + idle.entries
+    if not idle.deadlock:
+        return conclusion
+    failure = idle.deadlock.result
+    result = copy_failure(result, failure).with_(audit=None, is_from_walk=failure.is_from_walk)
+    return replace(conclusion, result=result, shown=idle.deadlock.instance)
 
 
-def list_idle_states(
+def find_idle_states(
     instance: Instance, end: float | None, is_known: bool = False, limits: Limits | None = None
-) -> list[NotChecked]:
-    """Returns the entry for an idle state, or for not knowing of one, or none.
+) -> IdleStates:
+    """Returns the deadlock, or the entry for an idle state, or for not knowing of one.
 
     is_known: a search or walks have noted such a state.
     limits: those of a search for its trace; without them, walks look for one.
@@ -55,17 +77,20 @@ def list_idle_states(
     from spectrace.core.engines.reduction.deadlocks import excludes_idle_states
 
     if not instance.may_idle or excludes_idle_states(with_unlimited_capacities(instance)):
-        return []
+        return IdleStates([])
     with suppress(*GIVING_UP):
         bare = replace(instance, properties=(), temporal=(), refinements=(), scenarios=())
         bare = replace(bare, model=replace(bare.model, is_idle_stuck=True))
         strict = rebind(bare, instance.model.capacities)
         result = _search_briefly(strict) or _search(strict, limits, end)
-        if result.verdict is Verdict.DEADLOCK and result.trace is not None:
-            return [_describe(instance, result.trace)]
+        if result.verdict is Verdict.DEADLOCK and not instance.model.terminal:
+            return IdleStates([IDLE])
+        if result.verdict is Verdict.DEADLOCK:
+            result = result.with_(message=IDLE_DEADLOCK, is_from_walk=bool(result.swarm))
+            return IdleStates([], SpecReport(with_unlimited_capacities(strict), result))
         if result.verdict is Verdict.HOLDS and not result.swarm:
-            return []
-    return [_describe(instance, None) if is_known else MAY_BE_IDLE]
+            return IdleStates([])
+    return IdleStates([_describe(instance) if is_known else MAY_BE_IDLE])
 
 
 def _search_briefly(strict: Instance) -> Result | None:
@@ -86,15 +111,11 @@ def _search(strict: Instance, limits: Limits | None, end: float | None) -> Resul
         return result
 
 
-def _describe(instance: Instance, trace: Trace | None) -> NotChecked:
+def _describe(instance: Instance) -> NotChecked:
+    """The entry for an idle state that was met, but to which no trace was found."""
     if not (terminal := instance.model.terminal):
         return IDLE
     reason = "`terminal` is false in a state that can no longer change"
-    if trace:
-        display = Display(with_unlimited_capacities(instance))
-        labels = list(map(display.label, trace.steps, trace.states))
-        steps = "; ".join(labels if len(labels) <= SHOWN_STEPS else ["…", *labels[-SHOWN_STEPS:]])
-        reason += f", after {format_count(len(labels), 'step')} ({steps})"
-    remedy = "correct either; with `network bag`, no old message hides such a deadlock"
+    remedy = "a plain `spectrace check` with higher limits shows the steps"
     place = instance.model.place(terminal)
     return replace(IDLE, reason=reason, remedy=remedy, place=place, intended=False)

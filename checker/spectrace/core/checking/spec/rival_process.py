@@ -119,8 +119,9 @@ def _is_same(instance: Instance, options: SearchOptions, result: Result) -> bool
     if result.verdict is not Verdict.HOLDS:
         return bool(result.safety) or not _may_liveness_fail(instance)
     is_incomplete = SKIPPED_VACUITY in result.omissions or has_doubts(instance, result)
-    if options.deadlock and instance.may_idle and instance.model.terminal:
-        is_incomplete |= not excludes_idle_states(with_unlimited_capacities(instance))
+    may_hide_deadlock = options.deadlock and instance.may_idle and instance.model.terminal
+    if may_hide_deadlock and not excludes_idle_states(with_unlimited_capacities(instance)):
+        return False
     return not (options.strict and is_incomplete)
 
 

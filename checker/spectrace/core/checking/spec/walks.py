@@ -23,7 +23,7 @@ from spectrace.core.checking.spec.conclusion import SpecConclusion
 from spectrace.core.checking.spec.initial_states import draw_initial, sample_initial
 from spectrace.core.checking.walk_options import NO_START, WalkOptions
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
-from spectrace.core.engines.vacuity import IDLE
+from spectrace.core.engines.vacuity import IDLE, MAY_BE_IDLE
 from spectrace.core.models.spec.machine import SpecMachine
 from spectrace.core.report.names import TraceNamer
 from spectrace.core.sizing.exploring import reporting_unsupported
@@ -78,15 +78,14 @@ def _repeat_with_widening(
 
 
 def _note_idle_states(walked: Walked, options: WalkOptions, end: float | None) -> Walked:
-    instance, result = walked[0].instance, walked[0].result
-    is_known = IDLE in result.omissions
-    may_exist = is_known or (result.engine == "python" and instance.may_idle)
-    result.omissions = [x for x in result.omissions if x != IDLE]
-    if may_exist and options.deadlock and result.trace is None and instance.model.terminal:
-        from spectrace.core.checking.spec.idle_states import list_idle_states
+    conclusion, traces = walked
+    if options.deadlock and conclusion.result.trace is None and conclusion.instance.may_idle:
+        from spectrace.core.checking.spec.idle_states import add_idle_states
 
-        result.omit(*(x for x in list_idle_states(instance, end, is_known) if not x.intended))
-    return walked
+        conclusion = add_idle_states(conclusion, None, end)
+    result = conclusion.result
+    result.omissions = [x for x in result.omissions if x not in (IDLE, MAY_BE_IDLE)]
+    return conclusion, traces
 
 
 def _conclude(instance: Instance, result: Result, traces: Sequence[Trace]) -> Walked:

@@ -116,7 +116,8 @@ def check_and_audit_liveness(
     is_audited = False
     # The audit goes first unless the native check has more to report: the states without SYMMETRY,
     # or properties that may hold vacuously.
-    if options.tries_interpreter and not (model.symmetry or list_doubtful_properties(model)):
+    may_be_vacuous = (model.bounds and model.fairness) or list_doubtful_properties(model)
+    if options.tries_interpreter and not (model.symmetry or may_be_vacuous):
         with suppress(AuditError):  # it is violated, and machine code finds a short lasso
             audit(is_alone=True)
             is_audited = True

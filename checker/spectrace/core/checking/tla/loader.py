@@ -20,7 +20,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.not_checked import describe_saved_search
 from spectrace.core.base.source import decode_text
-from spectrace.core.base.spec_files import find_configs, load_bytes
+from spectrace.core.base.spec_files import find_configs, has_own_config, load_bytes
 from spectrace.core.checking.interface import ModelLoader, ModelTest
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.assumptions import check_assumptions
@@ -119,6 +119,8 @@ class TlaLoader(ModelLoader):
     def list_tests(self) -> list[ModelTest]:
         module = self.options.module
         configs = [self.options.config] if self.options.config else find_configs(module)
+        is_inside = not (self.options.config or module.with_suffix(".cfg").exists())
+        configs += [module] if is_inside and has_own_config(module) else []
         return [self._make_test(config) for config in configs or [module.with_suffix(".cfg")]]
 
     def _make_test(self, config: Path) -> ModelTest:

@@ -16,10 +16,13 @@ from before the search, `_pristine`, serves for whatever has to start afresh.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import suppress
 from copy import copy
 from functools import partial
 from typing import TYPE_CHECKING
 
+from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Progress
 from spectrace.core.base.stops import recording_bugs
@@ -117,6 +120,9 @@ class TlaModel(CheckedModel[TlaConclusion]):
     def complete(
         self, conclusion: TlaConclusion, options: SearchOptions, end: float | None
     ) -> TlaConclusion:
+        if conclusion.holds and (self.opened.model.view or self.opened.model.symmetry):
+            with conclusion.catch_limits():
+                self._look_behind_merging(conclusion, options, end)
         if self.opened.model.init is not None:
             complete_search(self.opened.evaluator, conclusion, options.limits, end)
         if conclusion.holds and self.opened.model.symmetry and not options.audit:
@@ -125,6 +131,36 @@ class TlaModel(CheckedModel[TlaConclusion]):
         if conclusion.holds and not conclusion.result.depth:
             self.opened.check_constant_conditions()
         return conclusion
+
+    def _look_behind_merging(
+        self, conclusion: TlaConclusion, options: SearchOptions, end: float | None
+    ) -> None:
+        from spectrace.core.checking.tla import merged_states
+
+        result = conclusion.result
+        if not result.hidden and any(
+            x.subject == "SYMMETRY" and x.is_gap for x in result.omissions
+        ):
+            plain = copy(self.opened)
+            plain.evaluator = self._pristine.copy(quiet=True)
+            plain.model = plain.evaluator.model = replace(
+                self.opened.model, symmetry=None, swaps=(), temporal_properties=()
+            )
+            merged_states.search_without_symmetry(plain, conclusion, options, end)
+        if conclusion.holds:
+            merged_states.adopt_hidden(self._inspector, conclusion, options, end)
+
+    def with_algorithms(self, options: SearchOptions) -> TlaModel | None:
+        is_stale = any(x.translation == "stale" for x in self.opened.model.algorithms)
+        if self.opened.options.pluscal or not is_stale:
+            return None
+        from spectrace.core.checking.tla.loader import TlaLoader
+
+        # If it does not fit the configuration, the entry for the algorithm stays a gap.
+        with suppress(SpecErrors, UsageError):
+            loader = TlaLoader(replace(self.opened.options, pluscal="algorithm"))
+            return loader.load_for_search(replace(options, resume=None))
+        return None
 
     def drop_failure(self, conclusion: TlaConclusion) -> TlaModel:
         """Returns a fresh model without the property that has failed, so that a check can go on.
@@ -179,7 +215,9 @@ class TlaModel(CheckedModel[TlaConclusion]):
         failure = conclusion.failure
         if failure is None:
             if self.has_liveness:
-                result.omit(*EffectRule(model).list_not_checked())
+                # Random walks claim nothing about liveness.
+                is_gap = result.stopped_by == StopCause.EFFECTS
+                result.omit(*(replace(x, gap=is_gap) for x in EffectRule(model).list_not_checked()))
             return result
         result.verdict = Verdict.DEADLOCK if failure.kind == "deadlock" else Verdict.VIOLATED
         result.audit = None

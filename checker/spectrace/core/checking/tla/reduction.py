@@ -107,7 +107,7 @@ class ReducedSearch:
             reason = f"it is used, but not proved: {sets.doubt}"
             remedy = "add --no-symmetry"
             place = model.symmetry.location.place
-            result.omit(NotChecked(Unchecked.STATES, "SYMMETRY", reason, remedy, place))
+            result.omit(NotChecked(Unchecked.STATES, "SYMMETRY", reason, remedy, place, gap=False))
         return conclusion
 
     def _may_refute(self) -> bool:

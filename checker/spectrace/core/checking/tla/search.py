@@ -416,8 +416,11 @@ def complete_search(
         # `unfair` has the temporal properties that no fair behaviour triggers. That is implied, and
         # not said again, for one that is already listed because its premise is never true.
         listed = {entry.subject for entry in result.omissions}
-        result.omit(*(entry for entry in conclusion.unfair if entry.subject not in listed))
-        result.omit(*list_narrowed_properties(model, result))
+        result.omit(*(x for x in conclusion.unfair if x.is_gap or x.subject not in listed))
+        unfair = {entry.subject for entry in conclusion.unfair if entry.is_gap}
+        result.omit(
+            *(x for x in list_narrowed_properties(model, result) if x.subject not in unfair)
+        )
 
 
 def _list_draws(model: Model) -> list[NotChecked]:

@@ -328,15 +328,17 @@ class TemporalCheck:
         # puts FALSE in the place of a property's goal, as in the example above.
         is_exact = not (self.accepted_stops or self.rule.obstacles)
         doubtful = list_doubtful_properties(self.model) if is_exact else []
-        properties = [(each, formula) for each, formula in properties if each in doubtful]
-        if not properties:
+        may_lack_fair = is_exact and self.model.bounds and self.model.fairness
+        if not (doubtful or may_lack_fair):
             return
         is_violated = cache(finder.is_violated)
         names = [each.name for each in self._all_properties]
         try:
             with suppress(UndefinedAtom, FormulaTooLarge), self._within_limits():
+                is_unfair = may_lack_fair and not is_violated(FALSE)
                 for each, formula in properties:
-                    if list(atoms_of(formula)) and not is_violated(drop_goal(formula)):
+                    is_doubtful = each in doubtful and list(atoms_of(formula))
+                    if is_unfair or (is_doubtful and not is_violated(drop_goal(formula))):
                         # The conjuncts of a property share its name. FALSE is violated if the
                         # model has any fair behaviour.
                         is_whole = names.count(each.name) == 1

@@ -182,7 +182,7 @@ def name_failure(result: Result, located: bool = True) -> str:
     located: add the place of an evaluation error.
     """
     if result.verdict is Verdict.DEADLOCK:
-        return DEADLOCK
+        return result.message or DEADLOCK
     if result.verdict is Verdict.SPEC_FAULT:
         return f"{result.message} at {result.place}" if result.place and located else result.message
     return result.property or result.message

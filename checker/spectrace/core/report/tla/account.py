@@ -156,7 +156,7 @@ def list_narrowed_properties(model: Model, result: Result) -> Iterator[NotChecke
             reason = "checked only on fair behaviours that never leave the constraints, if any"
             remedy = "bound the actions with guards"
             warning = f"Temporal properties were {reason}."
-            yield entry(reason, remedy, intended=not model.fairness, warning=warning)
+            yield entry(reason, remedy, intended=not model.fairness, warning=warning, gap=False)
         if result.viewed:
             reason = "checked on one state for each value of the VIEW, which can hide a violation"
             warning = f"Temporal properties were {reason}."

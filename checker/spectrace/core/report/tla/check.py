@@ -261,7 +261,8 @@ class TlaReport(SearchReport):
         model = self.model
         if model.init is None:
             return text.format_count(len(model.assumptions), "assumption")
-        names = list(dict.fromkeys(formula.name for formula in model.properties))
+        gaps = {entry.subject for entry in self.gaps}
+        names = list(dict.fromkeys(x.name for x in model.properties if x.name not in gaps))
         parts = [join_properties(names, verbose), "no deadlock" if model.check_deadlock else ""]
         return "; ".join(filter(None, parts)) or "no property"
 

@@ -324,7 +324,9 @@ class VacuityReport:
                 reason = f"holds vacuously in every step: {finding}"
             remedy = "correct the subscript or the refinement mapping"
             place = part.location.place
-            yield NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, intended=bool(switch))
+            yield NotChecked(
+                Unchecked.PROPERTY, name, reason, remedy, place, intended=bool(switch), gap=False
+            )
 
     def may_record_violation(self, variables: frozenset[Term]) -> bool:
         r"""Might some variables keep their values only because the protocol is correct?
@@ -351,7 +353,7 @@ class VacuityReport:
         reason = f"holds vacuously{'' if is_whole else ' in part'}: {finding}"
         remedy = "correct the invariant, or the action that should change what it reads"
         place = (claim.location or invariant.location).place
-        return NotChecked(Unchecked.PROPERTY, invariant.name, reason, remedy, place)
+        return NotChecked(Unchecked.PROPERTY, invariant.name, reason, remedy, place, gap=False)
 
     def list_misspelt(
         self, name: str, spellings: Spellings, is_used: Mapping[Part, bool]
@@ -366,7 +368,9 @@ class VacuityReport:
         }
         for string, place in places.items():
             reason = f'it looks for the string "{string}", which no action mentions'
-            yield NotChecked(Unchecked.PROPERTY, name, reason, "correct its spelling", place)
+            yield NotChecked(
+                Unchecked.PROPERTY, name, reason, "correct its spelling", place, gap=False
+            )
 
 
 def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Model) -> NotChecked:
@@ -383,9 +387,13 @@ def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Mod
     reason = f"holds vacuously{'' if is_whole else ' in part'}: {cause}"
     places = ", ".join(dict.fromkeys(x.location.place for x in list_doubtful_fairness(model)))
     remedy = f"see that the next-state action has the steps that the fairness at {places} demands"
-    if not places:
+    if not places and model.bounds and not has_fair:
+        remedy = "bound the actions with guards instead"
+    elif not places:
         remedy = "correct its premise, or the fairness that rules it out"
-    return NotChecked(Unchecked.PROPERTY, formula.name, reason, remedy, formula.location.place)
+    return NotChecked(
+        Unchecked.PROPERTY, formula.name, reason, remedy, formula.location.place, gap=not has_fair
+    )
 
 
 def _quote(location: Location) -> str:

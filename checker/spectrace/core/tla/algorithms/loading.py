@@ -118,7 +118,9 @@ class AlgorithmReader:
             place = each.location.place
             entry = NotChecked(Unchecked.ALGORITHM, "PlusCal", reason, CHOICES, place, is_chosen)
             codes = (4803, 4804, 4805) if each.translation == "stale" else ()
-            yield replace(entry, warning=warning, codes=codes)
+            # Only a stale translation stands in for its algorithm. The verdict names the others.
+            is_gap = each.translation == "stale" and not each.is_checked
+            yield replace(entry, warning=warning, codes=codes, gap=is_gap)
 
     def read(self, source: Source, start: int) -> Module:
         if "--algorithm" not in source.text and "--fair" not in source.text:
@@ -135,8 +137,8 @@ def describe_algorithm(algorithm: Algorithm) -> str:
     place = algorithm.location.place
     if algorithm.translation == "missing":
         return f"{place}: the PlusCal algorithm is not checked: the file has no translation"
-    checked = "algorithm" if algorithm.is_checked else "translation"
+    checked = "the algorithm" if algorithm.is_checked else "only the translation"
     return (
         f"{place}: the translation is stale: it does not match the PlusCal algorithm "
-        f"({algorithm.problem}), and only the {checked} is checked"
+        f"({algorithm.problem}), and {checked} is checked"
     )

@@ -94,6 +94,11 @@ def find_embedded_config(source: Source, name: str) -> tuple[int, int] | None:
     return next((section.span(2) for section in sections if section[1] == name), None)
 
 
+def list_declared(text: str) -> list[str]:
+    """What a configuration declares as not checked, without parsing it."""
+    return [name for line in _INTENDED.findall(text) for name in split_declarations(line)]
+
+
 def parse_config(source: Source, part: tuple[int, int] | None = None) -> Config:
     """Parses a TLC configuration, which may be a part of a file. Raises SpecErrors."""
     config = Config(source)

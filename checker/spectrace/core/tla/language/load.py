@@ -599,7 +599,9 @@ class LoadedSpec:
                 )
                 location = spec.subscript.location
                 remedy = "name all variables there"
-                entry = NotChecked(Unchecked.STATES, "states", reason, remedy, location.place)
+                entry = NotChecked(
+                    Unchecked.STATES, "states", reason, remedy, location.place, gap=False
+                )
                 self._loader.omit(replace(entry, warning=f"{location}: {reason}", codes=(2140,)))
         return spec
 

@@ -111,7 +111,9 @@ def list_assumed(model: Model) -> Iterator[NotChecked]:
         reason = "holds vacuously: the SPECIFICATION assumes it"
         remedy = "remove it from one of the two"
         place = formula.location.place
-        yield NotChecked(Unchecked.PROPERTY, formula.name, reason, remedy, place, codes=(2258,))
+        yield NotChecked(
+            Unchecked.PROPERTY, formula.name, reason, remedy, place, codes=(2258,), gap=False
+        )
 
 
 def describe_entry(name: Word, reason: str, remedy: str, warning: str = "") -> NotChecked:

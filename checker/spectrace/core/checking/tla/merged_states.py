@@ -1,0 +1,83 @@
+"""Looks for failures in the states that a VIEW or a SYMMETRY has kept a search from exploring.
+
+TLC trusts both. A failure among those states is still one of the model, so it becomes the verdict.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.checking.auditing.hidden import find_hidden
+from spectrace.core.checking.auditing.interface import AuditedModel
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.checking.tla.search import ModelSearch
+from spectrace.core.engines.results import Verdict
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.tla.machine import TlaMachine
+from spectrace.core.tla.replay import Inspector, ReplayError, is_level, rehearse
+
+# The search without a false SYMMETRY may have so many states for each of the first, or MIN_STATES.
+GROWTH = 30
+MIN_STATES = 1_000_000
+
+
+def adopt_hidden(
+    inspector: Inspector, conclusion: TlaConclusion, options: SearchOptions, end: float | None
+) -> None:
+    """Takes what the audit has found. The evaluator's search has no audit, so this looks."""
+    model, result = inspector.model, conclusion.result
+    machine = TlaMachine(inspector.evaluator)
+    hidden = result.hidden
+    with rehearse(inspector.evaluator):
+        # A walk reaches a state at other levels than TLC does.
+        is_plain = inspector.is_repeatable() and not any(map(is_level, inspector.walk_terms()))
+        if result.engine == "python" and model.view and options.audit and is_plain:
+            audited = AuditedModel(
+                machine, model.check_deadlock, has_lower_limits=True, lists_all_steps=True
+            )
+            hidden = find_hidden(audited, result, options.audit, end)
+        if not hidden:
+            return
+        states = [machine.key(state) for state in hidden.states]
+        # The inspector finds a wrong step from the state before it.
+        for behaviour in (states, states[:-1]):
+            with suppress(ReplayError):
+                conclusion.failure = inspector.find_failure(behaviour)
+                break
+        else:
+            raise Disagreement(f"a failure behind {_name_hider(inspector)} cannot be replayed")
+    result.advice = f"{_name_hider(inspector)} hides this failure from the search, as in TLC"
+    result.is_from_walk = True
+
+
+def _name_hider(inspector: Inspector) -> str:
+    merging = {"the VIEW": inspector.model.view, "the SYMMETRY": inspector.model.symmetry}
+    return " with ".join(name for name in merging if merging[name])
+
+
+def search_without_symmetry(
+    plain: OpenModel, conclusion: TlaConclusion, options: SearchOptions, end: float | None
+) -> None:
+    """Decides whether a SYMMETRY that the audit has found to be false hides a failure.
+
+    plain: the model without it. If this search does not end, the audit's entry stays a gap.
+    """
+    result = conclusion.result
+    most = options.limits.max_states or max(MIN_STATES, GROWTH * result.distinct_states)
+    limits = replace(options.limits, max_states=most)
+    further = SearchOptions(
+        limits, threads=options.threads, engine=options.engine, audit=options.audit
+    )
+    second = ModelSearch(plain, further, end).run()
+    if second.holds and second.result.hidden:
+        result.hidden = second.result.hidden
+    elif second.failure:
+        conclusion.failure = second.failure
+        result.advice = "the SYMMETRY hides this failure from the search, as in TLC"
+    elif second.result.verdict is Verdict.HOLDS:
+        result.omissions = [
+            replace(x, gap=False) if x.subject == "SYMMETRY" else x for x in result.omissions
+        ]
