@@ -228,13 +228,13 @@ def command(
     is_checked = options.check and options.max_record_bytes and not options.only
     declared = keywords.get("not_checked", ()) if is_checked else [x.title for x in entries]
     entries = mark_intended(entries, declared, DeclaredIn.FLAG)
-    result = _ClusterResult(summary, entries)
-    result.strict = keywords["strict"]
+    judged = _ClusterResult(summary, entries)
+    judged.strict = keywords["strict"]
     if printer.json:
-        print_json(result.data())
+        print_json(judged.data())
     else:
-        print_lines(result.verbose() if printer.verbose else result.lines(), aside)
-    return int(result.exit)
+        print_lines(judged.verbose() if printer.verbose else judged.lines(), aside)
+    return int(judged.exit)
 
 
 class _ClusterResult(JudgedResult):

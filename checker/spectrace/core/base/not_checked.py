@@ -27,6 +27,7 @@ from typing import Any
 
 from spectrace.core.base.escaping import one_line
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
+from spectrace.core.base.lazy import compile_on_use
 
 MAX_SUBJECTS = 8  # that one line of text names without --verbose
 MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any length
@@ -54,6 +55,7 @@ PLAIN_TITLES = {
 }
 # This matches one declaration of a list: the text up to a comma outside quotes and brackets.
 DECLARATION = r"""(?:"[^"]*"|'[^']*'|\([^)]*\)|\[[^]]*]|\{[^}]*}|[^,])+"""
+CONFIG_DECLARATION = compile_on_use(r"\\\*\s*not_checked:(.*)")  # a comment, so TLC can read it
 
 
 class Unchecked(StrEnum):

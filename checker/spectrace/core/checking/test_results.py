@@ -16,6 +16,7 @@ from spectrace.core.base.command_result import JudgedResult, to_lines
 from spectrace.core.base.escaping import one_line
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import (
+    CONFIG_DECLARATION,
     DeclaredIn,
     NotChecked,
     Unchecked,
@@ -153,11 +154,9 @@ class Tests(JudgedResult):
 
 def describe_unmatched(config: str) -> Case:
     """The case of a configuration of TLC that is named after no module beside it."""
-    from spectrace.core.tla.language.config import list_declared
-
     remedy = "put it beside its module, with a name that begins with the module's"
     entry = NotChecked(Unchecked.CONFIGURATION, config, "not tested", remedy, config, gap=True)
-    declared = list_declared(spec_files.peek(Path(config)))
+    declared = CONFIG_DECLARATION.findall(spec_files.peek(Path(config)))
     entries = mark_intended([entry], declared, DeclaredIn.CONFIGURATION)
     if entries[0].intended:
         return Case(config, "", "skipped", file=config, not_checked=entries)

@@ -154,12 +154,14 @@ class TlaModel(CheckedModel[TlaConclusion]):
         is_stale = any(x.translation == "stale" for x in self.opened.model.algorithms)
         if self.opened.options.pluscal or not is_stale:
             return None
-        from spectrace.core.checking.tla.loader import TlaLoader
+        from spectrace.core.checking.tla.assumptions import check_assumptions
 
         # If it does not fit the configuration, the entry for the algorithm stays a gap.
         with suppress(SpecErrors, UsageError):
-            loader = TlaLoader(replace(self.opened.options, pluscal="algorithm"))
-            return loader.load_for_search(replace(options, resume=None))
+            translated = replace(self.opened.options, pluscal="algorithm")
+            opened = OpenModel(translated, symmetry=options.symmetry, deadlock=options.deadlock)
+            check_assumptions(opened, options.limits, may_compile=options.engine != "python")
+            return TlaModel(opened, {text: opened.parse(text) for text in options.watch})
         return None
 
     def drop_failure(self, conclusion: TlaConclusion) -> TlaModel:

@@ -18,7 +18,7 @@ from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP
-from spectrace.core.base.not_checked import split_declarations
+from spectrace.core.base.not_checked import CONFIG_DECLARATION, split_declarations
 from spectrace.core.base.source import Source
 from spectrace.core.tla.language import errors
 from spectrace.core.tla.language.text import STRING, locate_offset, parse_number, skip_comment
@@ -48,7 +48,6 @@ _KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), "_POSSIBLE", *_U
 # A comment or its start, a string, `<-`, a word or number, an operator, or any other character.
 _TOKEN = re.compile(rf"\\\*.*|\(\*|{STRING}|<-|-?\w+|\\[a-zA-Z]+|[-+*/^%&|@<>:.#$?~]+|\S")
 _EMBEDDED = compile_on_use(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)
-_INTENDED = re.compile(r"\\\*\s*not_checked:(.*)")  # a comment, so that TLC can read the file
 _FORMULA_HINT = "a formula cannot stand here: define it in the module, and give its name"
 _VALUE_HINT = (
     "a value is a number, a string, TRUE, FALSE, a model value or a set of values; for anything "
@@ -92,11 +91,6 @@ def find_embedded_config(source: Source, name: str) -> tuple[int, int] | None:
     """The start and the end of the section `---- CONFIG name ----` in the file of a module."""
     sections = _EMBEDDED.finditer(source.text)
     return next((section.span(2) for section in sections if section[1] == name), None)
-
-
-def list_declared(text: str) -> list[str]:
-    """What a configuration declares as not checked, without parsing it."""
-    return [name for line in _INTENDED.findall(text) for name in split_declarations(line)]
 
 
 def parse_config(source: Source, part: tuple[int, int] | None = None) -> Config:
@@ -157,7 +151,7 @@ class _Parser:
             position = token.end()
             if token[0] == "(*":
                 position = skip_comment(source, token.start())
-            elif declaration := _INTENDED.match(token[0]):
+            elif declaration := CONFIG_DECLARATION.match(token[0]):
                 config.intended += split_declarations(declaration[1])
             elif not token[0].startswith("\\*"):
                 self.words.append(Word(token[0], locate_offset(source, *token.span())))
