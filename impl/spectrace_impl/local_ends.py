@@ -25,7 +25,7 @@ CLOSED = "closed"
 
 
 def list_readers_of_ended(model: Model) -> list[str]:
-    """The properties that read `ended_connections`, which no variable of a node holds."""
+    """The properties that read the past of connections, which no variable of a node holds."""
     roots: dict[str, list[ir.Node]] = {x.name: [x] for x in model.properties}
     roots |= {x.name: [x, *(domain for _, domain in x.binders)] for x in model.temporal}
     return [
@@ -34,7 +34,7 @@ def list_readers_of_ended(model: Model) -> list[str]:
 
 
 def _is_ended(node: ir.Node) -> bool:
-    return isinstance(node, ir.CurrentConnection) and node.ended
+    return isinstance(node, ir.CurrentConnection) and bool(node.past)
 
 
 class LocalEnds(Ends):

@@ -1,7 +1,8 @@
 """A client and a server with sockets, written without the product's rule in mind.
 
 The client has one socket at a time, and keeps what it writes until its dial has ended. The server
-reads each socket on its own, and pushes over the newest one on which the client has spoken. Both
+reads each socket on its own, and pushes over the newest one on which the client has spoken. It
+may speak first on the very first socket, for which it waits, as the verdicts assume. Both
 record what they see, and `explore` returns all pairs of such histories.
 """
 
@@ -37,8 +38,8 @@ class Socket(NamedTuple):
 
 class World(NamedTuple):
     left: Sizes
-    sockets: tuple = (Socket(is_accepted=True, has_spoken=True),)
-    current: int | None = 0  # the client's socket
+    sockets: tuple = ()
+    current: int | None = None  # the client's socket
     queued: tuple = ()  # while it has none
     is_refused: bool = False
     listens: bool = True
@@ -66,10 +67,14 @@ class World(NamedTuple):
     def tell_server(self, event, socket=None):
         return self._replace(server_saw=(*self.server_saw, (event, socket)))
 
+    def is_fresh(self):
+        """Has the server neither had a socket nor crashed?"""
+        return not self.sockets and (CRASH, None) not in self.server_saw
+
     def dial(self):
         if not self.listens:
             return self._replace(is_refused=bool(self.queued), queued=())
-        sockets = (*self.sockets, Socket(up=self.queued))
+        sockets = (*self.sockets, Socket(up=self.queued, has_spoken=self.is_fresh()))
         return self._replace(sockets=sockets, current=len(self.sockets), queued=())
 
 
@@ -87,7 +92,7 @@ def step_client(w):
             yield after if w.is_refused else after._replace(queued=(*w.queued, request))
     if w.left.client_closes:
         after = w.spend("client_closes").tell_client(HUNG_UP)
-        if w.current is None and w.queued:  # it waits for the dial
+        if w.current is None and (w.queued or w.is_fresh()):  # it waits for the dial
             after = after.dial()
         if after.current is not None:
             after = after.put(after.current, client=False, down=())
@@ -106,11 +111,11 @@ def step_client(w):
 def step_server(w, sizes):
     yield w._replace(listens=True)
     newest = [i for i, k in enumerate(w.sockets) if k.has_spoken][-1:]
-    if w.left.pushes:
+    if w.left.pushes and not w.is_fresh():
         after = w.spend("pushes").tell_server(PUSH)
         chosen = w.kept if sizes.keeps else newest
         yield after.write(*chosen, "down", PUSH) if chosen else after
-    if w.left.server_closes:
+    if w.left.server_closes and not w.is_fresh():
         after = w.spend("server_closes").tell_server(HUNG_UP)
         yield after.put(*newest, server=False, up=()) if newest else after
     for i, k in enumerate(w.sockets):

@@ -137,10 +137,10 @@ instance crashing: fault crash(Feed) <= 1
 def test_every_command_names_the_same_assumptions(command, cli, tmp_path):
     spec = write(tmp_path, FEED)
     expected = [
-        "clients are connected from the start",
+        "a client has dialled before Feed first sends to it",
         "Feed sends on the newest socket, except to reply",
     ]
-    for name, assumptions in ("crashing", expected), ("calm", []):
+    for name, assumptions in ("crashing", expected), ("calm", expected[:1]):
         assert (
             json.loads(cli(*command.split(), spec, "-i", name, "--json").out)["assumptions"]
             == assumptions

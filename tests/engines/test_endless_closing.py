@@ -68,17 +68,17 @@ def test_a_close_that_changes_nothing_else_is_still_a_fair_step():
 
 
 def test_a_goal_may_need_a_larger_backlog():
-    near, far = (IMPATIENT + f"reachable Many: in_flight >= {n}\n" for n in (4, 40))
+    stated = IMPATIENT.replace("dedupes = true", "dedupes = true, backlog 2")
+    near, far = (stated + f"reachable Many: in_flight >= {n}\n" for n in (4, 40))
     assert (check(near, "compiled").verdict, check(far).verdict) == ("holds", "unknown")
 
 
 def test_a_limit_on_the_backlog_must_be_stated():
-    assumed = check(IMPATIENT, strict=True)
-    assert (assumed.verdict, assumed.exit) == ("holds", 20)
-    assert "at most 2 closed connections" in unwrap(assumed) and "`backlog 2`" in unwrap(assumed)
+    assumed = check(IMPATIENT)
+    assert (assumed.verdict, assumed.exit) == ("unknown", 20) and "`backlog 2`" in unwrap(assumed)
     stated = check(IMPATIENT.replace("dedupes = true", "dedupes = true, backlog 1"), strict=True)
     assert stated.exit == 0 and "at most 1 closed connection" in unwrap(stated)
-    assert "exhaustive" not in str(assumed) + str(stated)
+    assert "exhaustive" not in str(stated)
 
 
 def count_closes(limit):
@@ -153,35 +153,16 @@ def test_a_declared_backlog_has_one_verdict(options):
     assert spectrace.check(text, swarm=False, **options).verdict == "holds"
 
 
-def test_values_that_keep_coming_are_no_pass(monkeypatch):
-    monkeypatch.setattr(endless_closing, "MAX_RAISES", 2)
-    monkeypatch.setattr(endless_closing, "FURTHER_PYTHON_STATES", 300)
-    result = check(write_pool("invariant Room: open <= 9"))
-    assert result.verdict == "unknown" and "as `backlog 4`" in unwrap(result)
-    assert check(write_pool("invariant Room: open <= 9", cap=3)).verdict == "holds"
+@pytest.mark.parametrize("engine", ["python", "compiled"])
+def test_a_backlog_that_changes_no_variable_is_no_pass_either(engine):
+    result = check(write_pool("invariant Room: open <= 9", cap=1), engine)
+    assert result.verdict == "unknown" and "add `backlog 2`" in unwrap(result)
 
 
-@pytest.mark.parametrize("count", ["in_flight", "len(sent Use)", "max(0, in_flight)"])
-def test_a_count_of_messages_needs_a_larger_backlog(count, monkeypatch):
+@pytest.mark.parametrize("count", ["in_flight", "len(sent Use)", "open"])
+def test_a_failure_beyond_the_assumed_backlog_is_found(count, monkeypatch):
     monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 1)
-    assert check(write_pool(f"invariant Few: {count} <= 5", cap=1)).verdict == "violated"
-    if "max" not in count:
-        assert check(write_pool(f"invariant Any: {count} == 0 or open <= 1", 1)).verdict == "holds"
-
-
-def test_a_quantifier_over_messages_counts_nothing(monkeypatch):
-    monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 1)
-    monkeypatch.setattr(endless_closing, "MAX_RAISES", 2)
-    claim = "invariant Any: (exists m in sent Use. true) or open <= 1"
-    assert check(write_pool(claim, cap=1)).verdict == "holds"
-
-
-def test_a_liveness_property_that_counts_messages_needs_a_larger_backlog(monkeypatch):
-    monkeypatch.setattr(endless_closing, "MAX_RAISES", 4)
-    monkeypatch.setattr(endless_closing, "FURTHER_PYTHON_STATES", 500)
-    assert (
-        check(write_pool("liveness Short: always eventually in_flight < 4", 1)).verdict != "holds"
-    )
+    assert check(write_pool(f"invariant Few: {count} <= 4")).verdict == "violated"
 
 
 TRANSACTIONS = """
@@ -212,13 +193,14 @@ def test_a_message_that_is_sure_to_be_read_is_never_forgotten():
 
 
 def test_a_hang_may_need_a_larger_backlog(monkeypatch):
-    monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 1)
-    result = check(write_pool("liveness Calm: eventually always open < 3", cap=3), "compiled")
-    assert result.verdict == "violated"
+    monkeypatch.setattr(endless_closing, "FIRST_STATES", 1)
+    claim = "liveness Calm: eventually always open < 3"
+    assert check(write_pool(claim, cap=3), "compiled").verdict == "unknown"
+    assert check(write_pool(claim, cap=3, items="backlog 3"), "compiled").verdict == "violated"
 
 
-def test_a_large_search_is_compared_with_a_smaller_backlog(monkeypatch):
-    monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 1)
-    monkeypatch.setattr(endless_closing, "FURTHER_PYTHON_STATES", 1)
-    assert check(write_pool("invariant Room: open <= 2", cap=1)).verdict == "holds"
-    assert check(write_pool("invariant Room: open <= 2")).verdict == "violated"
+def test_a_hang_beyond_the_assumed_backlog_is_found_if_it_closes_nothing(monkeypatch):
+    monkeypatch.setattr(endless_closing, "FIRST_STATES", 1)
+    text = write_pool("liveness Calm: eventually always open < 4", cap=4)
+    text = text.replace("fair action Query", "action Query").replace("fair on disc", "on disc")
+    assert check(text, "compiled").verdict == "violated"

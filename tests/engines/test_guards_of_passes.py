@@ -45,6 +45,7 @@ terminal: true
 """
 SHUTS = "liveness Shuts: is_open leads_to not is_open\n"
 OPENS = "recoverable Opens: is_open\n"
+STATED = "instance one: backlog 2\n"
 
 
 def check(text, **options):
@@ -54,6 +55,7 @@ def check(text, **options):
 @pytest.fixture
 def short_searches(monkeypatch):
     monkeypatch.setattr(endless_closing, "FIRST_PYTHON_STATES", 3)
+    monkeypatch.setattr(endless_closing, "FURTHER_PYTHON_STATES", 100)
 
 
 @pytest.mark.parametrize("cause", [StopCause.TIME, StopCause.MEMORY])
@@ -65,15 +67,56 @@ def test_no_search_of_endless_closing_passes_if_it_gives_up(cause, short_searche
         return replace(conclusions[-1], result=copy(conclusions[-1].result))
 
     monkeypatch.setattr(endless_closing, "run_search", record)
-    assert check(KNOCKS + SHUTS + OPENS, audit=False).verdict_exit == 0
-    assert len(conclusions) == 6  # plain, renumbered, confined, blocked, forgetting, and larger
+    assert check(KNOCKS + SHUTS + OPENS + STATED, audit=False).verdict_exit == 0
+    assert len(conclusions) == 5  # plain, renumbered, confined, blocked, forgetting
     for number in range(1, len(conclusions)):
         replies = [replace(x, result=copy(x.result)) for x in conclusions]
         stopped = replies[number].result.with_(verdict=Verdict.UNKNOWN, stopped_by=cause)
         replies[number] = replace(replies[number], result=stopped)
         monkeypatch.setattr(endless_closing, "run_search", lambda *_, x=replies: x.pop(0))
-        result = check(KNOCKS + SHUTS + OPENS, audit=False)
+        result = check(KNOCKS + SHUTS + OPENS + STATED, audit=False)
         assert (result.verdict, result.stopped_by) == ("unknown", cause), number
+
+
+def test_a_backlog_that_nobody_has_stated_gives_no_pass(short_searches):
+    result = check(KNOCKS, audit=False)
+    assert (result.verdict, result.exit) == ("unknown", 20) and "add `backlog 2`" in result.message
+    assert "endless closing leaves the verdict open" in str(result)
+    assert check(KNOCKS + STATED, audit=False).verdict == "holds"
+    assert check(KNOCKS + "invariant Few: in_flight <= 4\n").verdict == "violated"
+
+
+@pytest.mark.parametrize("option", ["save", "resume", "ray"])
+def test_a_stored_search_refuses_a_backlog(option, tmp_path):
+    with pytest.raises(spectrace.UsageError, match=f"--{option} cannot be .* the `backlog`"):
+        spectrace.check(KNOCKS + STATED, **{option: "local" if option == "ray" else tmp_path})
+
+
+def test_a_client_that_pauses_for_good_starves_nothing(short_searches):
+    text = """network tcp
+message Lock
+message Unlock
+single process Guest
+    dials Host
+    var is_calm: bool = false
+    action Try
+        require not is_calm
+        send Lock
+        send Unlock
+        close Host
+    fair action Settle
+        is_calm := true
+single process Host
+    var is_open: bool = false
+    fair on Lock
+        require not is_open
+        is_open := true
+    fair on Unlock
+        require is_open
+        is_open := false
+terminal: true
+"""
+    assert check(f"{text}{SHUTS}instance one: backlog 1\n", audit=False).verdict == "holds"
 
 
 def test_a_way_back_may_need_a_larger_backlog(short_searches):

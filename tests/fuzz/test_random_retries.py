@@ -64,6 +64,7 @@ def write_design(seed, closes=None, has_liveness=True):
     claims += [f"liveness Live: {formula}"] * has_liveness
     faults = ["disconnect", "crash(Client)", "crash(Server)", "stop(Server)"]
     items = ["network tcp", *maybe(0.5, f"fault {draw.choice(faults)} <= 1")]
+    items += ["backlog 2"] * (closes is None)
     lines = ["protocol retries", "network tcp", "message Ask", "message Reply"]
     lines += ["single process Client", *indent(client), "single process Server", *indent(server)]
     return "\n".join([*lines, *claims, f"instance drawn: {', '.join(items)}", ""])
@@ -269,12 +270,14 @@ def test_a_busy_server_passes_only_if_it_is_right_at_any_backlog(seeds):
         result = check_natively(text := write_busy_server(seed))
         instance = with_unlimited_capacities(spectrace.bind(text))
         if instance.temporal:
+            assert result.verdict != "holds"
+            result = check_natively(write_busy_server(seed, backlog=2))
             expected = "unknown" if is_starved(instance) else "holds"
         else:  # a search with the real numbers and without a limit, as a bound makes it
             unlimited = spectrace.check(
                 text + "    bound true\n", max_states=200_000, swarm=False, rivals="off"
             )
-            expected = "violated" if unlimited.verdict == "violated" else "holds"
+            expected = "violated" if unlimited.verdict == "violated" else "unknown"
         assert result.verdict == expected
         verdicts[expected] += 1
     assert len(verdicts) > 1
@@ -285,9 +288,11 @@ def test_a_fault_keeps_every_failure(seeds):
     failures = 0
     for seed in seeds:
         fault = random.Random(seed).choice(["disconnect", "crash(Client)", "crash(Server)"])
-        if check_natively(write_busy_server(seed)).verdict != "holds":
-            failures += 1
-            assert check_natively(write_busy_server(seed, fault)).verdict != "holds"
+        for backlog in None, 2:
+            verdict = check_natively(write_busy_server(seed, backlog=backlog)).verdict
+            if verdict != "holds":
+                failures += 1
+                assert check_natively(write_busy_server(seed, fault, backlog)).verdict != "holds"
     assert failures
 
 
@@ -300,6 +305,6 @@ def test_one_design_has_as_many_states_in_both_implementations():
 
 
 def test_one_busy_server_starves_a_request():
-    result = check_natively(text := write_busy_server(6))
+    result = check_natively(text := write_busy_server(6, backlog=2))
     assert is_starved(with_unlimited_capacities(spectrace.bind(text)))
     assert result.verdict == "unknown" and "never pauses" in " ".join(str(result).split())

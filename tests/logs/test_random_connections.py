@@ -16,7 +16,7 @@ from typing import NamedTuple
 import pytest
 from fuzz.tcp_protocols import TcpProtocol
 from oracle import connections, network, transitions, verdicts
-from oracle.expressions import list_actors, list_envelopes
+from oracle.expressions import list_envelopes
 from oracle.values import Map
 from tiers import split_seeds
 
@@ -28,9 +28,6 @@ from spectrace.logs.validation.footprints import RefusedMessage
 
 pytestmark = pytest.mark.verdict
 SENT = "sent by this step"
-DIALLED = "has dialled"
-ACCEPTED = "has a first connection that has delivered"
-MISSED = "has failed during the first dial"
 RUN_NARROWLY = SpecValidation._run_narrowly
 MAX_WALKED_STEPS = 200  # a silent step may be the only one that is left, for ever
 DECLARATIONS = {
@@ -39,10 +36,6 @@ DECLARATIONS = {
     "Push": "action Push",
 }
 send_plainly = network.send
-give_up_plainly = connections.give_up
-receive_plainly = connections.receive
-leave_plainly = connections._leave_client
-close_plainly = connections.close
 
 
 class Labelled(NamedTuple):
@@ -64,56 +57,13 @@ def send_labelled(spec, state, message, to, sender, on=None):
         key = message.name, receiver.identity
         key += (sum(x[:2] == key for x in state.get(SENT, ())),)
         after = send_plainly(spec, state, message, receiver.identity, sender, on)
-        after = state if (MISSED, sender, receiver) in state else after
         envelopes = [
             x if isinstance(x, Labelled) else Labelled(*x, (SENT, *key))
             for x in list_envelopes(after)
         ]
         sent = frozenset([*state.get(SENT, ()), key])
         state = network.store(spec, after, envelopes).updated(SENT, sent)
-        state = note_dial(state, sender, receiver)
     return state
-
-
-def note_dial(state, client, server):
-    is_client = connections.dials(client, server)
-    return state.updated((DIALLED, client, server), True) if is_client else state
-
-
-def receive(state, actor, peer, connection):
-    state = note_dial(receive_plainly(state, actor, peer, connection), actor, peer)
-    state = Map({key: x for key, x in state.items() if key != (MISSED, actor, peer)})
-    return state.updated((ACCEPTED, frozenset([actor, peer])), True)
-
-
-def leave_client(state, server, client, restarts):
-    """A first dial may be in progress. The server has no socket until it delivers something."""
-    yield from leave_plainly(state, server, client, restarts)
-    is_dialling = (DIALLED, client, server) in state
-    is_dialling &= (ACCEPTED, frozenset([client, server])) not in state
-    if is_dialling and connections.get_end(state, server, client).working == 0:
-        after = connections._set_channel(state, server, client, ())
-        after = connections.set_end(after, server, client, is_down=True)
-        yield after.updated((MISSED, server, client), True)
-
-
-def close(env, *named):
-    after = close_plainly(env, *named)
-    missed = [key[1:] for key in env.state if key[:2] == (MISSED, env.actor)]
-    ends = [[connections.get_end(state, *x) for x in missed] for state in (env.state, after)]
-    return after if ends[0] == ends[1] else env.state
-
-
-def list_late_dials(spec, state):
-    """A client that has never used a connection may start after its server has failed."""
-    for kinds in connections.list_connected(spec):
-        for client, server in product(*map(list_actors, kinds)):
-            end = connections.get_end(state, client, server)
-            is_down = connections.get_end(state, server, client).is_down
-            if is_down and end.current < end.working and (DIALLED, client, server) not in state:
-                n = end.working
-                after = connections.set_end(state, client, server, current=n, unnoticed=n)
-                yield connections._set_channel(after, server, client, ())
 
 
 class Protocol(TcpProtocol):
@@ -249,7 +199,7 @@ class Case:
 
     def list_steps(self, spec, state):
         """Each step as its line without ids (None if it has none), the received id and the state."""
-        steps = [(None, None, after) for after in list_late_dials(spec, state)]
+        steps = []
         for event, outcome in transitions.list_steps(spec, state):
             if outcome.state is not None:
                 after = Map({k: x for k, x in outcome.state.items() if k != SENT})
@@ -464,12 +414,8 @@ def is_missed_leniently(result):
     return False
 
 
-def allow_late_dials(monkeypatch):
+def label_messages(monkeypatch):
     monkeypatch.setattr(network, "send", send_labelled)
-    monkeypatch.setattr(connections, "give_up", lambda *x: note_dial(give_up_plainly(*x), *x[1:3]))
-    monkeypatch.setattr(connections, "receive", receive)
-    monkeypatch.setattr(connections, "_leave_client", leave_client)
-    monkeypatch.setattr(connections, "close", close)
 
 
 def skip_narrow_search(monkeypatch, skips):
@@ -479,7 +425,7 @@ def skip_narrow_search(monkeypatch, skips):
 
 
 def compare(seeds, folder, monkeypatch, draw=Case):
-    allow_late_dials(monkeypatch)
+    label_messages(monkeypatch)
     found = Counter()
     for seed in seeds:
         case = draw(seed, folder)

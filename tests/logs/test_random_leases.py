@@ -20,7 +20,7 @@ from spectrace.logs.api import validate
 from spectrace.logs.spec import clients
 from spectrace.logs.spec.clients import FEW_CANDIDATES, ClientSearch
 
-from .test_random_connections import Case, allow_late_dials, skip_narrow_search
+from .test_random_connections import Case, label_messages, skip_narrow_search
 
 pytestmark = pytest.mark.verdict
 SPEC = """protocol leases
@@ -170,7 +170,7 @@ class Leases(Case):
 
 
 def compare(seeds, folder, monkeypatch):
-    allow_late_dials(monkeypatch)
+    label_messages(monkeypatch)
     found = Counter()
     for seed in seeds:
         case = Leases(seed, folder)

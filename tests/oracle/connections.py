@@ -25,6 +25,8 @@ class End(NamedTuple):
     proven: int = 0  # the newest that a receipt has shown to be open, if a peer can fail
     over: frozenset = frozenset()  # the later ones that it has closed or run that handler for
     is_down: bool = False  # may this server refuse the client?
+    has_talked: bool = False  # has this server or its client received anything, if that can matter?
+    is_away: bool = False  # has this server restarted on connection 0, and received nothing since?
 
 
 def dials(client: Actor, server: Actor) -> bool:
@@ -60,12 +62,22 @@ def move_to(state: State, actor: Actor, peer: Actor, connection: int) -> State:
 
 def receive(state: State, actor: Actor, peer: Actor, connection: int) -> State:
     if dials(actor, peer) or dials(peer, actor):
-        return move_to(set_end(state, actor, peer, is_down=False), actor, peer, connection)
+        kinds = [(kind, x.process.name) for kind in ("crash", "stop") for x in (actor, peer)]
+        if any(key in state for key in (*kinds, ("disconnect", None))):
+            ends = (peer, actor) if dials(actor, peer) else (actor, peer)
+            state = set_end(state, *ends, has_talked=True)
+        state = set_end(state, actor, peer, is_down=False, is_away=False)
+        return move_to(state, actor, peer, connection)
     for one, other in (actor, peer), (peer, actor):
         can_fail = any((kind, one.process.name) in state for kind in ("crash", "stop"))
         if can_fail and connection > get_end(state, one, other).proven:
             state = set_end(state, one, other, proven=connection)
     return move_to(state, actor, peer, connection)
+
+
+def has_delivered(state: State, server: Actor, client: Actor, connection: int) -> bool:
+    end = get_end(state, server, client)
+    return end.has_talked and connection <= end.current
 
 
 def choose_connection(state: State, sender: Actor, receiver: Actor) -> int:
@@ -84,6 +96,8 @@ def close(env: Environment, named: Node | None, numbered: Node | None) -> State:
         number = env.evaluate(numbered) if numbered else get_end(state, actor, peer).current
     end = get_end(state, actor, peer)
     if peer == actor or number in end.over or not end.unnoticed <= number <= end.current:
+        return state
+    if end.is_away:
         return state
     state = _drop(state, peer, actor, number)
     if number == end.working:
@@ -221,7 +235,8 @@ def _disconnect(state: State, one: Actor, other: Actor) -> Iterator[State]:
     elif own.current == own.working and not has_stopped(state, one):
         for after in _break(state, one, other):
             yield after
-            if opposite.current < own.working and not _list_waiting(after, one, other, own.working):
+            is_new = not has_delivered(state, other, one, own.working)
+            if is_new and not _list_waiting(after, one, other, own.working):
                 yield mark_over(after, other, one, own.working)
 
 
@@ -251,24 +266,26 @@ def end_process(spec: Spec, state: State, actor: Actor, restarts: bool) -> list[
 
 
 def _leave_client(state: State, server: Actor, client: Actor, _: bool) -> Iterator[State]:
-    end = get_end(state, server, client)
-    n = end.working
+    n = get_end(state, server, client).working
+    can_crash = ("crash", server.process.name) in state
     if get_end(state, client, server).current == n:
         for after in _break(_set_channel(state, client, server, ()), server, client):
-            yield set_end(after, server, client, unnoticed=n + 1, is_down=True)
-    if end.current < n:
+            yield set_end(after, server, client, unnoticed=n + 1, is_down=True, is_away=False)
+    if not has_delivered(state, server, client, n):
         after = _set_channel(state, client, server, _list_waiting(state, client, server, n))
-        yield set_end(after, server, client, unnoticed=n, is_down=True)
+        after = _drop(after, server, client, n)
+        yield set_end(after, server, client, unnoticed=n, is_down=True, is_away=can_crash and not n)
 
 
-def _leave_server(state: State, client: Actor, server: Actor, _: bool) -> Iterator[State]:
+def _leave_server(state: State, client: Actor, server: Actor, restarts: bool) -> Iterator[State]:
     end = get_end(state, client, server)
     n = end.working
-    state = _set_channel(state, server, client, ())
     if end.current == n:
-        for after in _break(state, client, server):
+        for after in _break(_set_channel(state, server, client, ()), client, server):
             yield set_end(after, client, server, current=n + 1, unnoticed=n + 1)
-    if get_end(state, server, client).current < n:
+    if not has_delivered(state, server, client, n):
+        waiting = _list_waiting(state, server, client, n) if restarts else ()
+        state = _set_channel(state, server, client, waiting)
         yield set_end(_drop(state, client, server, n), client, server, current=n, unnoticed=n)
 
 

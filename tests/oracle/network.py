@@ -83,6 +83,7 @@ def send(
         if on is not None:
             known = [x for x in new if on <= connections.get_end(state, sender, x.to).current]
             new = [x._replace(connection=on) for x in known]
+        new = [x for x in new if not connections.get_end(state, sender, x.to).is_away]
         is_lost = partial(connections.has_stopped, state)
         new = [x for x in new if connections.dials(sender, x.to) or not is_lost(x.to)]
         new = [x for x in new if x.connection == connections.get_end(state, sender, x.to).working]

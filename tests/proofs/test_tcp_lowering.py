@@ -92,6 +92,7 @@ def draw_spec(random: Random) -> str:
             f"exists m in sent Order. m.connection == connection({a}, {b})",
             f"len(sent Bill(connection = connection({a}, {b}))) == 1",
             "len({m for m in sent Order}) < 2",
+            *[f"have_talked({a}, {b})"] * (has_client and is_single["Shop"]),
         ]
         lines += [f"lemma Claim{i}{j}: {head}{claim}" for j, claim in enumerate(claims)]
     faults = random.sample(FAULTS, pick([0, 1, 2, 2, 3]))
@@ -139,6 +140,7 @@ class Simulation:
             "connection({}, {})": lambda get: get("used"),
             "len(ended_connections({}, {}))": lambda get: get("noticed"),
             "ended_connections({}, {})": lambda get: get("finished") | {*range(get("noticed"))},
+            "have_talked({}, {})": lambda get: get("talked"),
         }
         for kinds in self.real.model.connected:
             for form, read in forms.items():

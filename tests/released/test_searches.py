@@ -92,7 +92,7 @@ SEARCHES |= {
 SEARCHES |= {"v9_cut_steps": SEARCHES["v8_cut_steps"], "v9_cut_loop": SEARCHES["v8_cut_loop"]}
 # saved by 0.13.0, in which a fault could end a deadlock
 SEARCHES |= {
-    "v13_dialling": (4, {"spec": "dialling.spec"}, ("holds", 732, 1833)),
+    "v13_dialling": (4, {"spec": "dialling.spec"}, ("holds", 870, 2177)),
     "v13_generals": (4, {"spec": "byzantine_generals", "deadlock": False}, ("holds", 576, 1826)),
     "v13_tla_symmetric": (4, {"spec": "Ballots.tla"}, ("holds", 430, 3904)),
 }
@@ -111,6 +111,7 @@ SEARCHES |= {
 }
 SEARCHED_AGAIN = ("v8_cut_loop", "v8_cut_steps", "v9_cut_steps")  # their rows were different
 SEARCHED_AGAIN += ("v13_dialling",)  # its levels may have a deadlock before a fault
+SEARCHED_AGAIN += ("v14_dialling", "v15_dialling")  # connection 0 was open from the start
 
 
 def manifest(folder):

@@ -57,6 +57,7 @@ from spectrace.proofs.proof import Proof, Reachability
 from spectrace.proofs.sizes import format_sizes
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.tcp import FUNCTIONS
 from spectrace.proofs.tcp_failures import find_overtaken
 from spectrace.proofs.undecided import ADVICE, find_obstacle, list_inductive_sizes, suggest_hint
 
@@ -80,7 +81,7 @@ MAX_UNDECIDED = 3  # so many undecided queries are explained without --verbose, 
 OF_METHOD = ("numbers taken as", "any order of messages", "any number of messages in the network")
 NO_ERRORS = "absence of evaluation errors"
 # In the first state of a trace, a variable that tcp.py has added and the failure does not need.
-UNMARKED_CONNECTIONS = re.compile(r" {4}(losses|(len\()?(connection|ended_connections)\(.*?\)+): ")
+UNMARKED_CONNECTIONS = re.compile(rf" {{4}}(losses|(len\()?({FUNCTIONS})\(.*?\)+): ")
 # What a query without a target property establishes.
 GOALS = {p.START: NO_ERRORS, p.FAULT: NO_ERRORS, p.DEADLOCK: "deadlock freedom"}
 

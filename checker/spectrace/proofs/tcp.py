@@ -62,7 +62,10 @@ OWN = ir.Local(NUMBER, CONNECTION)  # that of a handler
 CURRENT = "connection({}, {})"
 ENDED = "ended_connections({}, {})"
 ENDED_COUNT = f"len({ENDED})"
-VARIABLE = re.compile(r"(len\()?\b(connection|ended_connections)\(([\w.]+), ([\w.]+)\)(?(1)\))")
+HAVE_TALKED = "have_talked({}, {})"  # at a server's end
+FUNCTIONS = "connection|ended_connections|have_talked"
+VARIABLE = re.compile(rf"(len\()?\b({FUNCTIONS})\(([\w.]+), ([\w.]+)\)(?(1)\))")
+HAS_RESTARTED = ir.Local(types.BOOL, "#restarted")
 
 Block = tuple[ir.Stmt, ...]
 
@@ -107,9 +110,7 @@ def _refuse_unmatched(model: Model) -> None:
     roots += [x for x in model.actions if x.process]
     roots += [s for x in model.processes.values() for s in x.on_restart]
     for x in walk_with_definitions(model, *roots):
-        if isinstance(x, ir.Sent | ir.InFlight) or (
-            isinstance(x, ir.CurrentConnection) and x.ended
-        ):
+        if isinstance(x, ir.Sent | ir.InFlight) or (isinstance(x, ir.CurrentConnection) and x.past):
             text = "a step property or a ghost that reads the state of a tcp network"
             raise NotEncodable(text, "say it in a lemma or an invariant", x)
 
@@ -234,6 +235,9 @@ class _Lowering:
             cells[ENDED] = NUMBERS, ir.Const(NUMBERS, frozenset())
         else:
             cells[ENDED_COUNT] = NUMBER, zero
+        is_needed = self.faulty & {process, peer, None} or self.model.reads_talked
+        if self.model.dials(peer, process) and is_needed:
+            cells[HAVE_TALKED] = types.BOOL, FALSE
         for form, (t, first) in cells.items():
             first = ir.Fit(t, first)
             for key in reversed(self._make_end(process, peer).keys):
@@ -285,6 +289,16 @@ class _Lowering:
         count = self._get(ENDED_COUNT if self._has(ENDED_COUNT, end) else CURRENT, end, primed)
         return _apply(NUMBERS, "range", ir.Const(types.INT, 0), count)
 
+    def _is_new(self, server: End, number: ir.Expr) -> ir.Expr:
+        """The condition that neither a connection nor a later one has delivered anything."""
+        current = self._get(CURRENT, server)
+        is_later = _test("lt", current, number)
+        if not self._has(HAVE_TALKED, server):
+            return is_later
+        is_first = _test("eq", current, ir.Const(types.INT, 0))
+        is_unused = _all_of([is_first, _test("not", self._get(HAVE_TALKED, server))])
+        return ir.If(types.BOOL, is_later, TRUE, is_unused)
+
     def _is_open(self, end: End, number: ir.Expr) -> ir.Expr:
         """The condition that a process may still receive on a connection, or learn of its end."""
         if self._has(ENDED, end):
@@ -318,9 +332,12 @@ class _Lowering:
                 return count
             case ir.CurrentConnection():
                 end = End(e.process, e.peer, e.me, e.other)
-                read = (
-                    self._get_ended(end, e.primed) if e.ended else self._get(CURRENT, end, e.primed)
-                )
+                if e.type == types.BOOL:
+                    read = self._get(HAVE_TALKED, self._find_server(end), e.primed)
+                elif e.past:
+                    read = self._get_ended(end, e.primed)
+                else:
+                    read = self._get(CURRENT, end, e.primed)
                 return replace(read, span=e.span)
             case ir.Enabled() if e.action in self.model.messages:  # the encoding refuses it
                 return replace(e, args=(*e.args, None))
@@ -343,11 +360,20 @@ class _Lowering:
                 receive = replace(receive, sender=sender if origin.other else None)
                 head.append(ir.Require(self._is_open(origin, OWN)))
                 head += [] if self._dials(origin) else [self._raise_current(origin, OWN)]
+                if self._has(HAVE_TALKED, server := self._find_server(origin)):
+                    head.append(self._set(HAVE_TALKED, server, TRUE))
         body = self._run(action.body, process, origin)
         return replace(action, receive=receive, body=(*head, *body), fair=(), drawn=0)
 
     def _dials(self, end: End) -> bool:
         return self.model.dials(end.process, end.peer)
+
+    def _find_server(self, end: End) -> End:
+        return end.opposite if self._dials(end) else end
+
+    def _may_be_away(self, end: End) -> bool:
+        """Can a server have restarted before the first dial? Then it has no socket to close."""
+        return end.process in self.faulty and self._dials(end.opposite)
 
     def _run(self, body: Block, process: str | None, origin: End | None = None) -> Block:
         """Lowers the statements of a step, which needs a spare number for each `close`."""
@@ -358,7 +384,9 @@ class _Lowering:
             for end, n in ends.items()
             if not self._dials(end.opposite)
         )
-        return (*room, *self._lower_block(body, process, origin))
+        guess = ir.Choose(HAS_RESTARTED.name, types.BOOL, _every(types.BOOL), TRUE)
+        guesses = [guess] if any(map(self._may_be_away, ends)) else []
+        return (*room, *guesses, *self._lower_block(body, process, origin))
 
     def _lower_block(self, body: Block, process: str | None, origin: End | None) -> Block:
         lowered: list[ir.Stmt] = []
@@ -411,6 +439,9 @@ class _Lowering:
             _test("le", number, self._get(CURRENT, end)),
         )
         is_closed = _all_of([self._are_two(end), *exists, self._is_open(end, number)])
+        if self._may_be_away(end):
+            is_away = _all_of([HAS_RESTARTED, self._is_new(end, number)])
+            is_closed = _all_of([is_closed, _test("not", is_away)])
         close = ir.IfStmt(is_closed, tuple(self._finish(end, number)), ())
         # The `let` evaluates the peer even if nothing is closed.
         named = ir.LetStmt(number.name, ir.Let(types.INT, "#peer", self._get(CURRENT, end), wanted))
@@ -455,7 +486,7 @@ class _Lowering:
             yield from move
             return
         # A refused client stays on a connection that has delivered nothing, and now is empty.
-        is_new = _test("lt", self._get(CURRENT, end.opposite), OWN)
+        is_new = self._is_new(end.opposite, OWN)
         is_refused = ir.Local(types.BOOL, fresh_name("refused"))
         yield ir.Choose(is_refused.name, types.BOOL, _every(types.BOOL), TRUE)
         yield ir.IfStmt(
@@ -473,7 +504,7 @@ class _Lowering:
                 name = f"missing on disconnect({peer})"
                 yield Action(name, params, tuple(self._learn(end)), process)
             if self._may_end(end) and self._dials(end.opposite):  # one that has delivered nothing
-                is_new = ir.Require(_test("lt", self._get(CURRENT, end), OWN))
+                is_new = ir.Require(self._is_new(end, OWN))
                 yield Action(
                     f"miss a connection of {peer}", params, (is_new, *self._learn(end)), process
                 )
@@ -488,9 +519,10 @@ class _Lowering:
         body: list[ir.Stmt] = []
         for peer in (peer for kind, peer in self.model.connected if kind == process):
             end = self._make_end(process, peer)
-            t = types.MapOf(end.other.type, NUMBER) if end.other else NUMBER
+            numbers = types.Int(-1, LIMIT) if self._dials(end.opposite) else NUMBER
+            t = types.MapOf(end.other.type, numbers) if end.other else numbers
             chosen = ir.Local(t, fresh_name("next connection"))
-            new = _apply(NUMBER, "index", chosen, end.other) if end.other else chosen
+            new = _apply(numbers, "index", chosen, end.other) if end.other else chosen
             where = self._for_peers(end, _all_of(self._restrict_next(end, new)))
             moves = [] if self._dials(end.opposite) else [self._set(CURRENT, end, new)]
             if self._has(ENDED, end):
@@ -509,10 +541,10 @@ class _Lowering:
     def _restrict_next(self, end: End, new: ir.Expr) -> Iterator[ir.Expr]:
         """Yields what is known of the next connection, or for a server of the last that ends."""
         own, others = self._get(CURRENT, end), self._get(CURRENT, end.opposite)
-        yield _test("le", own, new)
         if self._dials(end.opposite):  # the client's, unless that is still being dialled
+            yield self._is_new(end, _add(new))
             yield from (_test("le", new, others), _test("le", others, _add(new)))
             return
-        yield self._is_empty(end, new)
+        yield from (_test("le", own, new), self._is_empty(end, new))
         if self._dials(end):  # the next, or the same if it has delivered nothing
-            yield from (_test("lt", others, new), _test("le", new, _add(own)))
+            yield from (self._is_new(end.opposite, new), _test("le", new, _add(own)))

@@ -21,7 +21,7 @@ from spectrace_impl.local_ends import list_readers_of_ended
 from spectrace_impl.records.follower import Follower
 
 USE_CHECK = "use `spectrace check`"
-NO_ENDED = "running nodes do not keep `ended_connections`"
+NO_ENDED = "running nodes do not keep `ended_connections` or `have_talked`"
 
 
 def describe_gaps(follower: Follower) -> dict[str, str]:

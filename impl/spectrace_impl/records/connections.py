@@ -56,7 +56,7 @@ class Connections:
         self._down: set[tuple[str, str]] = set()  # the servers that may refuse a client
         self._flushed: set[Channel] = set()  # what the last step has closed after its messages
         self._closed: set[Channel] = set()  # so ever; only a fault loses messages on these
-        self._opened = Counter[frozenset[str]]()  # the newest over which anything was received
+        self._opened = Counter[frozenset[str]]()  # 1 + the newest that has delivered anything
         self._crashed: str | None = None  # whose restart or stop must come next
         self._lost: set[str] = set()  # by that crash
         self._stopped: set[str] = set()
@@ -85,6 +85,10 @@ class Connections:
 
     def _get_finished(self, node: str, peer: str) -> Finished:
         return self._finished.get((node, peer), Finished())
+
+    def _is_away(self, server: str, client: str) -> bool:
+        """Has a server restarted on connection 0, and received nothing since?"""
+        return self._used[server, client] < 0
 
     def with_current(self, state: State, process: str, identity: Value) -> State:
         """The state in which a node's variables have the numbers of its restart or stop."""
@@ -154,7 +158,7 @@ class Connections:
                 raise ForbiddenStep(f"connection {replying} from {origin} has ended before")
             self._move(node, origin, replying)
             pair = frozenset((node, origin))
-            self._opened[pair] = max(self._opened[pair], replying)
+            self._opened[pair] = max(self._opened[pair], replying + 1)
             self.listen(node, origin)
         elif (peer := self.find_peer(action, params)) and params[-1] == REFUSED:
             self._refuse(node, peer)
@@ -211,7 +215,7 @@ class Connections:
             raise ForbiddenStep(f"{server} cannot refuse connection {number} from {client} now")
 
     def _close(self, node: str, peer: str, number: int) -> None:
-        if self._get_finished(node, peer).has(number):
+        if self._get_finished(node, peer).has(number) or self._is_away(node, peer):
             return
         pair = frozenset((node, peer))
         if self.is_exact and number == self._broken[pair] and (peer, node) in self._down:
@@ -242,6 +246,8 @@ class Connections:
     def accepts(self, message: Rec) -> bool:
         """Is a message that is sent now not lost at once?"""
         source, target, number = self._find_channel(message)
+        if self._is_away(source, target):
+            return False
         is_flushed = (source, target, number) in self._flushed
         if not self.is_exact:
             is_open = is_flushed or not self._get_finished(source, target).has(number)
@@ -304,7 +310,8 @@ class Connections:
         numbers = {peer: numbers.get(peer, 0) for peer in self.list_peers(node)}
         for peer, number in numbers.items():
             pair = frozenset((node, peer))
-            oldest = max(self._used[node, peer], self._opened[pair] + 1)
+            are_peers = not (self._dials(node, peer) or self._dials(peer, node))
+            oldest = max(self._used[node, peer], self._opened[pair], are_peers)
             # Unseen, the newest connection that an end has moved to may have broken.
             unseen = max(self._used[node, peer], self._used[peer, node]) + (node != peer)
             newest = (self._broken[pair] if self.is_exact else unseen) + 1

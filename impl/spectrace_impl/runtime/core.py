@@ -607,7 +607,9 @@ class Core:
             return self.state[name][me.party] if me.identity is None else self.state[name]
 
         for process, party, number in list_closed(action.writes, read_row):
-            if not self.finished[peer := self.plan.name_party(process, party)].has(number):
+            peer = self.plan.name_party(process, party)
+            has_socket = self.used[peer] >= 0  # a server may have restarted before the first dial
+            if has_socket and not self.finished[peer].has(number):
                 self._finish(peer, number)
                 yield peer, number
 

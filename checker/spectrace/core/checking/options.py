@@ -124,9 +124,6 @@ class SearchOptions:
     max_closes: int | None = None
     """After so many connections between two processes, the search gives up."""
 
-    lists_valuations: bool = False
-    """A complete search is to set `Result.valuations`."""
-
     single_steps: bool = False
     """`reduce` must join no steps, so that a counterexample is a shortest one."""
 

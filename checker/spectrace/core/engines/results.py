@@ -352,8 +352,6 @@ class Result(LazilyReported):
     """In `safety`, the temporal properties that are known to hold as well."""
     is_renumbered: bool = field(default=False, repr=False, kw_only=True)
     """Has the search reused the numbers of closed connections?"""
-    valuations: frozenset[Any] = field(default=frozenset(), repr=False, compare=False, kw_only=True)
-    """While backlogs are compared, the combinations of values that the spec's variables have."""
     is_from_rival: bool = field(default=False, repr=False, kw_only=True)
     """Has another method finished before the search that was asked for? Then the counts are its."""
 

@@ -39,6 +39,7 @@ class TcpNetwork(SimulatedNetwork):
         self._ends: dict[tuple[Process, Process], list[End]] = {}
         self._current: dict[tuple[Process, Process], int] = {}
         self._down: set[tuple[Process, Process]] = set()  # clients, with servers that may refuse
+        self._away: set[tuple[Process, Process]] = set()  # those that have lost all their sockets
         for one, other in combinations(self.processes if self.methods.takes_messages else (), 2):
             if {one.kind, other.kind} in self.spec.connected:
                 self._find_end(one, other)  # an idle connection can break, too
@@ -94,9 +95,10 @@ class TcpNetwork(SimulatedNetwork):
                 self._find_end(one, other, len(ends))  # the next one may be open already
         for connection in self.connections:
             own = [end for end in connection.ends if end.process == process]
-            was_open = not connection.number or connection.has_delivered or connection.is_broken
-            if spares and len(own) == 1 and not (was_open or is_for_good or own[0].socket):
+            if spares and len(own) == 1 and self._may_be_unopened(own[0], is_for_good):
                 self.shut(own[0].other, lambda x: x.is_notice)
+                if is_for_good:
+                    self.shut(own[0])
                 continue
             for end in own:
                 self.shut(end)
@@ -107,8 +109,18 @@ class TcpNetwork(SimulatedNetwork):
         for one, other in list(self._ends):
             if one == process and self._dials(other, one):
                 self._down.add((other, one))
+                self._away.add((other, one))
             elif one == process:
                 self._move(last := self._ends[one, other][-1], int(not last.is_open))
+
+    def _may_be_unopened(self, end: End, is_for_good: bool) -> bool:
+        """Can a process that crashes or stops have had no socket yet?"""
+        connection, pair = end.connection, (end.process, end.other.process)
+        if end.socket or connection.has_delivered or connection.is_broken:
+            return False
+        if is_for_good:
+            return self._dials(*pair)
+        return connection.number > 0 or not self._are_peers(*pair)
 
     def find_deliveries(self) -> dict[Hashable, Envelope]:
         first = {}
@@ -171,7 +183,8 @@ class TcpNetwork(SimulatedNetwork):
     def _enqueue(self, envelope: Envelope) -> None:
         end = self._find_end(self._require_sender(envelope.sender), envelope.receiver)
         envelope.end, envelope.lanes = end.other, (end.other,)
-        if end.is_open and end.other.is_open and not end.connection.is_broken:
+        has_socket = end.is_open and (end.other.process, end.process) not in self._away
+        if has_socket and end.other.is_open and not end.connection.is_broken:
             self.pending[envelope.key] = envelope
         may_be_refused = (end.process, end.other.process) in self._down
         is_refused = any(x.end is end and x.is_notice for x in self.pending.values())
@@ -188,7 +201,7 @@ class TcpNetwork(SimulatedNetwork):
         for peer in self._find_receivers(to, ""):
             if peer == me or (number or 0) not in range(self._current.get((me, peer), 0) + 1):
                 continue
-            if (end := self._find_end(me, peer, number)).is_open:
+            if (end := self._find_end(me, peer, number)).is_open and (peer, me) not in self._away:
                 self._leave(end)
                 if not end.connection.is_broken:
                     self._notify(end.other, end.other)
@@ -205,6 +218,7 @@ class TcpNetwork(SimulatedNetwork):
             self.shut(self._ends[pair][-1], lambda x: x.content is not REFUSED)
         if not envelope.is_notice:
             self._origin, end.connection.has_delivered = end, True
+            self._away.discard(pair)
             self._move(end, 0)
         elif envelope.content is REFUSED:
             envelope.fields[CONNECTION] = None

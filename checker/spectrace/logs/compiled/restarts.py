@@ -1,9 +1,4 @@
-"""Two changes to the connections of `network tcp`, for an instance that explains a log.
-
-A check takes connection 0 to be open from the start. A real client may begin after its server has
-restarted, and then sees no connection end. So one that has never used a connection can skip the
-broken ones, without its `on disconnect`. Or its first dial is in progress during the crash. Until
-either end has received something, connection 0 may therefore survive, as a later one can.
+"""Splits up the crash of a server with clients, for an instance that explains a log.
 
 A server's crash chooses for each client what it loses, so a hundred clients give it countless
 outcomes. `PostponedCrashes` splits it up. The crash only counts, in PENDING, and a further step for
@@ -22,16 +17,13 @@ from collections.abc import Iterator
 
 from spectrace.core.spec.instantiate.bind import InstanceBuilder
 from spectrace.core.spec.instantiate.connection_faults import ConnectionFaults, list_parameters
-from spectrace.core.spec.instantiate.ends import End, Ends
+from spectrace.core.spec.instantiate.ends import End
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.connections import BROKEN, DOWN, NOTICED, USED
-from spectrace.core.spec.typed.instance import Transition, Var
+from spectrace.core.spec.typed.connections import DOWN
+from spectrace.core.spec.typed.instance import Instance, Transition, Var
 from spectrace.core.spec.typed.model import FaultDecl, Model, NetworkKind
-from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, both, either, number
+from spectrace.core.spec.typed.operators.table import TRUE, apply, either, number
 
-DIALLED = "dialled"  # has the client used any connection to this server?
-ACCEPTED = "accepted"  # at the server's end: has either end received anything?
-AWAY = "away"  # has the server failed, and received nothing from the client since?
 PENDING = "pending"  # the number of the server's crashes that have yet to reach the client
 CONTACTS = "contacts"  # counts the server's sends and closes, so that a search sees them all
 COUNT = types.Int(0, 1 << 30)
@@ -53,76 +45,15 @@ def list_client_kinds(model: Model) -> list[str]:
     ]
 
 
-class LateDials(ConnectionFaults):
-    def list_variables(self, faults: tuple[FaultDecl, ...]) -> Iterator[Var]:
-        yield from super().list_variables(faults)
-        for end in self._list_clients(faults):
-            for name, at in (DIALLED, end), (ACCEPTED, end.opposite), (AWAY, end.opposite):
-                yield self.make_variable(name, at, types.BOOL, False)
-
-    def _list_clients(self, faults: tuple[FaultDecl, ...]) -> list[End]:
-        """The ends that dial a server which can fail."""
-        ends = (self.make_end(*kinds) for kinds in self.model.connected)
-        return [x for x in ends if self.dials(x) and any(f.target == x.peer for f in faults)]
-
-    def list_listening(self, faults: tuple[FaultDecl, ...]) -> Iterator[Transition]:
-        yield from super().list_listening(faults)
-        for end in self._list_clients(faults):
-            working = self.read(BROKEN, end)
-            is_late = both(
-                self.read(DOWN, end.opposite), apply("lt", self.read(USED, end), working)
-            )
-            guard = ir.Require(both(is_late, apply("not", self.read(DIALLED, end))))
-            moves = (self.write(counter, end, working) for counter in (USED, NOTICED))
-            body = guard, *moves, *self.clear_queue(end.opposite)
-            yield InferredStep(
-                f"has yet to dial {end.peer}", list_parameters(end), body, end.process
-            )
-
-    def _set(self, flag: str, end: End, value: ir.Expr = TRUE) -> list[ir.Stmt]:
-        """Does nothing at an end that has no such flag."""
-        return [self.write(flag, end, value)] if self.has(flag, end) else []
-
-    def receive(self, end: End) -> Iterator[ir.Stmt]:
-        yield from (*super().receive(end), *self._set(DIALLED, end), *self._set(AWAY, end, FALSE))
-        yield from (*self._set(ACCEPTED, end), *self._set(ACCEPTED, end.opposite))
-
-    def _move_past(self, end: End, ended: ir.Expr) -> Iterator[ir.Stmt]:
-        yield from (*super()._move_past(end, ended), *self._set(DIALLED, end))
-
-    def _leave(self, end: End, restarts: bool) -> Iterator[ir.Stmt]:
-        yield from (*super()._leave(end, restarts), *self._set(AWAY, end))
-
-    def _find_unopened(self, end: End, opened: ir.Expr) -> ir.Expr:
-        unopened = super()._find_unopened(end, opened)
-        if not self.has(ACCEPTED, end):
-            return unopened
-        is_dialling = both(self.read(DIALLED, end.opposite), apply("not", self.read(ACCEPTED, end)))
-        return apply("sub", unopened, ir.If(types.Int(0, 1), is_dialling, number(1), number(0)))
-
-    def _is_away(self, end: End) -> ir.Expr:
-        """The condition that a server has lost its sockets to a client."""
-        return self.read(AWAY, end) if self.has(AWAY, end) else FALSE
-
-    def _note_contact(self, end: End) -> list[ir.Stmt]:
-        """What follows each `send` or `close`."""
-        return []
-
-    def send(self, s: ir.Send, end: End, connection: ir.Expr) -> ir.Stmt:
-        send = super().send(s, end, connection), *self._set(DIALLED, end)
-        in_vain = self._send_in_vain(Ends.send(self, s, end, connection), end)
-        contact = self._note_contact(end)
-        return ir.IfStmt(self._is_away(end), (*in_vain, *contact), (*send, *contact))
-
-    def close(self, end: End, connection: ir.Expr) -> Iterator[ir.Stmt]:
-        yield ir.IfStmt(self._is_away(end), (), tuple(super().close(end, connection)))
-        yield from self._note_contact(end)
+def has_failing_server(instance: Instance) -> bool:
+    return any(name.startswith(f"{DOWN} ") for name in instance.vars)
 
 
-class PostponedCrashes(LateDials):
+class PostponedCrashes(ConnectionFaults):
     def _list_postponed(self, faults: tuple[FaultDecl, ...]) -> list[End]:
-        kinds = list_client_kinds(self.model)
-        return [end for end in self._list_clients(faults) if end.process in kinds]
+        """The ends of clients whose server can fail."""
+        kinds, failing = list_client_kinds(self.model), {fault.target for fault in faults}
+        return [self.make_end(p, q) for p, q in self.model.connected if p in kinds and q in failing]
 
     def list_variables(self, faults: tuple[FaultDecl, ...]) -> Iterator[Var]:
         yield from super().list_variables(faults)
@@ -161,17 +92,23 @@ class PostponedCrashes(LateDials):
         is_running = super().is_running(end)
         return either(is_running, self._is_pending(end)) if self.has(PENDING, end) else is_running
 
-    def _is_away(self, end: End) -> ir.Expr:
-        is_away = super()._is_away(end)
+    def is_away(self, end: End) -> ir.Expr:
+        is_away = super().is_away(end)
         return either(is_away, self._is_pending(end)) if self.has(PENDING, end) else is_away
+
+    def send(self, s: ir.Send, end: End, connection: ir.Expr) -> ir.Stmt:
+        return ir.IfStmt(TRUE, (super().send(s, end, connection), *self._note_contact(end)), ())
+
+    def close(self, end: End, connection: ir.Expr) -> Iterator[ir.Stmt]:
+        yield from (*super().close(end, connection), *self._note_contact(end))
 
     def _note_contact(self, end: End) -> list[ir.Stmt]:
         return [self._add(CONTACTS, end, 1)] if self.has(CONTACTS, end) else []
 
 
-class LogBuilder(InstanceBuilder):
-    connection_rules: type[ConnectionFaults] = LateDials
-
-
-class PostponingBuilder(LogBuilder):
+class PostponingBuilder(InstanceBuilder):
     connection_rules = PostponedCrashes
+
+
+def choose_builder(postpones_crashes: bool) -> type[InstanceBuilder]:
+    return PostponingBuilder if postpones_crashes else InstanceBuilder

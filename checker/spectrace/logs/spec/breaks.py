@@ -39,7 +39,7 @@ from spectrace.logs.validation.rules import calls_in
 BREAKING = ("disconnect", "crash", "stop")  # kinds of action
 NO_BUDGET = 'no further break is allowed by `faults = ["disconnect <= k"]` or by [[silent]]'
 NOT_REFUSED = (
-    "only a dial after connection 0 can be refused, and only after a crash or stop of the server; "
+    "only a dial that has delivered nothing can be refused, after a crash or stop of the server; "
     "a crash that is logged later needs a [[silent]] rule"
 )
 

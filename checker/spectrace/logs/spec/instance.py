@@ -39,7 +39,7 @@ from spectrace.core.interface.spec import (
     used_sizes,
 )
 from spectrace.logs.compiled.properties import reads_network
-from spectrace.logs.compiled.restarts import LogBuilder
+from spectrace.logs.compiled.restarts import choose_builder
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.files.lines import Log
@@ -58,7 +58,7 @@ def instance_for(
     reader: FieldCompiler,
     name: str | None = None,
     same_variables: bool = False,
-    builder: type[LogBuilder] = LogBuilder,
+    postpones_crashes: bool = False,
 ) -> Instance:
     """The instance that the binding describes. Raises UsageError, BindError.
 
@@ -86,6 +86,8 @@ def instance_for(
         bound=None,
         expect=None,
     )
+
+    builder = choose_builder(postpones_crashes)
 
     def bind_instance() -> Instance:
         unlimited = without_capacity(model, same_variables)

@@ -54,7 +54,7 @@ from spectrace.logs.compiled.clauses import reads_at
 from spectrace.logs.compiled.connections import ConnectedMachine
 from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.compiled.properties import reads_network
-from spectrace.logs.compiled.restarts import DIALLED, PostponingBuilder, list_client_kinds
+from spectrace.logs.compiled.restarts import has_failing_server, list_client_kinds
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.events.binding import INSTANCE_KEYS, Binding, EventSection, SilentSteps
 from spectrace.logs.events.event import LogEvent
@@ -181,7 +181,7 @@ class SpecValidation(Validation):
         if follow and search.reorders:  # a later line may yet explain what was rejected
             return False
         is_hidden = search.breaks and search.breaks.hides_connections()
-        return bool(is_hidden) and any(x.startswith(f"{DIALLED} ") for x in instance.vars)
+        return bool(is_hidden) and has_failing_server(instance)
 
     def _run_by_clients(self, follow: bool) -> LogResult | None:
         """Runs the searches of clients.py. Returns None if they do not apply, or leave a doubt."""
@@ -191,7 +191,7 @@ class SpecValidation(Validation):
             return result
         whole = self.instance
         given = self._whole, self.binding, self.logs, self.reader, self.chosen
-        self.instance = instance_for(*given, builder=PostponingBuilder)
+        self.instance = instance_for(*given, postpones_crashes=True)
         result = self._search_by_clients(follow, keeps_visible=follow)
         if not (result or follow) and any(x.name in self.refusals for x in whole.properties):
             result = self._search_by_clients(follow, keeps_visible=True)

@@ -77,9 +77,10 @@ class SimulatedConnections:
         self._used = Counter[frozenset[str]]()  # the newest to which one of them has moved
         self._unreceived = defaultdict[str, dict[str, Envelope]](dict)  # by receiver and id
         self._down: dict[str, dict[str, int]] = {}  # with the connections of the restart, by peer
-        # Both have pairs of a client and its server.
+        # These have pairs of a client and its server.
         self._refusable: set[tuple[str, str]] = set()  # as the spec sees it
         self._refused: set[tuple[str, str]] = set()  # and the client has yet to learn of it
+        self._away: set[tuple[str, str]] = set()  # it has restarted on 0, and received nothing
         self._flushed: set[tuple[Any, ...]] = set()  # the channels that the last step has closed
 
     # messages
@@ -103,6 +104,7 @@ class SimulatedConnections:
         if ready.received:
             self._unreceived[node].pop(ready.received.id, None)
             self._refusable.discard((ready.received.source, node))
+            self._away.discard((ready.received.source, node))
         elif ready.peer and ready.is_refusal:
             self._refused.discard((node, ready.peer))
             self._lose(self.list_unreceived(node, ready.peer))
@@ -151,6 +153,7 @@ class SimulatedConnections:
     def admit(self, envelope: Envelope) -> bool:
         """Returns whether a connection takes a message. One that is broken loses it."""
         is_open = self._is_working(envelope) or self.plan.find_channel(envelope) in self._flushed
+        is_open &= (envelope.target, envelope.source) not in self._away
         is_dialled = self.plan.dials(envelope.source, envelope.target)
         if is_open and (is_dialled or envelope.target not in self._down):
             self._unreceived[envelope.target][envelope.id] = envelope
@@ -224,6 +227,8 @@ class SimulatedConnections:
             self._refused.discard((node, peer))
             if self.plan.dials(peer, node):
                 self._refusable.add((peer, node))
+                if number == 0:
+                    self._away.add((peer, node))
         lost += [e for e in self._unreceived[node].values() if not self._is_working(e)]
         self.notices = [
             e for e in self.notices if e.target != node or e.fields[-1] >= numbers[e.source]
@@ -239,7 +244,8 @@ class SimulatedConnections:
         working = self._working[pair]
         has_client = self.plan.dials(node, peer) or self.plan.dials(peer, node)
         is_spared = has_client and (self._used[pair] < working or self._is_dialling(node, peer))
-        return self.network.find_traced_connection(node, peer) or working + (not is_spared)
+        traced = self.network.find_traced_connection(node, peer)
+        return working + (not is_spared) if traced is None else traced
 
     def _lose_closed(self, node: str, peer: str) -> list[Envelope]:
         """Draws what a crash loses of the messages that a node has sent before closing."""

@@ -57,7 +57,7 @@ from spectrace_impl.runtime.simulation.result import BY_TIMERS
 from spectrace_impl.runtime.simulation.short_run import BiasedRun, ShortRun
 from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.simulation.timing import Schedule, Timing
-from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end
+from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end, still_fails
 
 # What one round may do:
 WALK_WORK = 10_000  # about microseconds, in the instance itself
@@ -118,7 +118,7 @@ class Explorer:
                 if failed := self._search(instance, COPY_WORK if number else WALK_WORK, may_hang):
                     break
             if not failed and self._bind_byzantine:
-                self._walk_with_forgeries(self._bind_byzantine())
+                self._search_with_forgeries(self._bind_byzantine())
         except (BindError, UnsupportedError) as why:
             self._omit(f"short runs replace the checker's walks: {why.text}", is_intended=True)
         except (TimeLimitExceeded, MemoryLimitExceeded):
@@ -273,25 +273,68 @@ class Explorer:
             self._omit("the walks try only some choices of an action that has thousands", True)
         return failed or self._replay_samples(swarm)
 
-    def _walk_with_forgeries(self, instance: Instance) -> None:
+    def _search_with_forgeries(self, instance: Instance) -> None:
         """No node is Byzantine, so only the checker can show a failure that needs one."""
         summary, model = self.summary, instance.model
-        skipped = find_declared((x.name for x in instance.temporal), self._declared)
-        for name in sorted(skipped | summary.dismissed.keys()):
+        may_hang = self.hangs.would_fail and bool(model.terminal or model.temporal)
+        names = [x.name for x in instance.temporal]
+        for name in sorted(find_declared(names, self._declared)) if may_hang else names:
             instance = instance.without(name)
-        may_hang = self.hangs.would_fail and DEADLOCK not in summary.dismissed
-        may_hang &= bool(model.terminal or model.temporal)  # otherwise it may simply have finished
-        if not may_hang:
-            instance = replace(instance, temporal=())
+        # If timers have ended a cycle, only a hang that nothing ends is sure to last.
+        cycles = (x for x in instance.temporal if x.kind != "recoverable")
+        doubted = tuple(x for x in cycles if x.name in summary.dismissed)
+        rest = tuple(x for x in instance.temporal if x not in doubted)
+        self._walk_with_forgeries(replace(instance, temporal=rest), may_hang)
+        if doubted and not summary.unplayed:
+            self._walk_with_forgeries(replace(instance, temporal=doubted), True, with_obligations)
+
+    def _walk_with_forgeries(
+        self,
+        instance: Instance,
+        may_hang: bool,
+        adapt: Callable[[Instance], Instance] = lambda x: x,
+    ) -> None:
+        """Walks past the counterexamples that have been dismissed without forgeries."""
+        summary = self.summary
         work = WALK_WORK * summary.runs
-        swarm = CountedSwarm(instance, self._player.seed, work, may_hang, self._end)
-        swarm.set_weights(dict.fromkeys(self._timing.list_switched_off(), 0.0))
-        result = swarm.run()
+        swarm = CountedSwarm(instance, self._player.seed, work, may_hang, self._end, adapt)
+        switched_off = dict.fromkeys(self._timing.list_switched_off(), 0.0)
+        swarm.set_weights(switched_off)
+        tries = Counter[str]()
+        while (result := swarm.run()).trace is not None:
+            name = _name_failure(result)
+            if name not in summary.dismissed or self._survives(swarm.instance, result):
+                summary.unplayed = SpecReport(swarm.instance, result).explain()
+                break
+            tries[name] += 1
+            swarm.work -= min(TRY_WORK, swarm.work // 8)
+            if tries[name] >= MAX_DISMISSED:
+                self._omit(f"the walks with forgeries have given up on {name}", False)
+                if result.verdict is Verdict.SPEC_FAULT:
+                    break
+                swarm.ignore(result.property)
+            weight = SELDOM if tries.total() < MAX_DISMISSED // 2 else 0.0
+            swarm.set_weights(dict.fromkeys(self._delayed, weight) | switched_off)
         self._count_walks(swarm, result, is_own=True)
-        if result.trace is not None:
-            summary.unplayed = SpecReport(swarm.instance, result).explain()
-        elif result.stopped_by:
+        if result.stopped_by and not summary.unplayed:
             raise TimeLimitExceeded
+
+    def _survives(self, instance: Instance, result: Result) -> bool:
+        """Does a counterexample stand, although one to the same property has been dismissed?"""
+        assert result.trace is not None
+        name = _name_failure(result)
+        is_error = result.verdict is Verdict.SPEC_FAULT
+        walked = add_failing_step(instance, result.trace) if is_error else result.trace
+        schedule = Schedule(self._timing, instance)
+        trace = schedule.fit(walked)
+        self._delayed |= schedule.delayed
+        if trace is None:
+            self._omit(f"the checker has a counterexample ({name}) that {UNFITTED}", False)
+            return False
+        is_forged = any(step.kind == "byzantine" for step in trace)
+        if not (is_forged or self.summary.dismissed[name] == BY_TIMERS):
+            return False
+        return trace is walked or still_fails(instance, trace, name)
 
     def _count_walks(self, swarm: CountedSwarm, result: Result, is_own: bool) -> None:
         summary = self.summary
@@ -310,7 +353,7 @@ class Explorer:
         """Returns the cluster that a counterexample makes fail. Notes any other outcome."""
         assert result.trace is not None
         is_error = result.verdict is Verdict.SPEC_FAULT
-        name = result.property or ("evaluation error" if is_error else DEADLOCK)
+        name = _name_failure(result)
         walked = add_failing_step(instance, result.trace) if is_error else result.trace
         schedule = Schedule(self._timing, instance)
         trace = schedule.fit(walked)
@@ -398,6 +441,11 @@ class Explorer:
             if shadow.left_bound_at is not None or shadow.may_be_cut(run.outcome.error):
                 return None
         return run if run.outcome.has_failed else None
+
+
+def _name_failure(result: Result) -> str:
+    is_error = result.verdict is Verdict.SPEC_FAULT
+    return result.property or ("evaluation error" if is_error else DEADLOCK)
 
 
 def _is_lifted(size: Value) -> bool:

@@ -23,8 +23,9 @@ from itertools import chain
 from typing import NamedTuple
 
 from spectrace.core.interface.search import Step, Trace, as_step, outcomes
-from spectrace.core.interface.spec import CUT_FLAGS, EvaluationError, Instance, State, Value
+from spectrace.core.interface.spec import CUT_FLAGS, EvaluationError, Instance, State, Value, types
 from spectrace_impl.requests.pending import name_values
+from spectrace_impl.runtime.compiled import MAX_COMBINATIONS
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import NEVER, Delay, Timer
 from spectrace_impl.runtime.simulation.faults import FaultRates
@@ -187,14 +188,25 @@ class Schedule:
         is_timed = step.kind == "action" and not protocol.needs_client(step.action)
         return timer if is_timed and timer.is_stated else None
 
-    def _identify(self, step: Step) -> Hashable:
+    def _identify_timer(self, step: Step) -> Hashable:
         per = self.plan.protocol.timer(step.action).per
         return _find_node(step), step.received or step.action, *map(step.chosen.get, per)
+
+    def _identify(self, step: Step) -> Hashable:
+        """What has a deadline. With `each`, one timer gives one to all values of the parameters."""
+        timer = self._get_timer(step)
+        if not (timer and timer.each):
+            return self._identify_timer(step)
+        params = self.plan.nodes.processes[str(step.process)].spontaneous[step.action].params
+        tries_all = math.prod(types.card(t) for _, t in params) <= MAX_COMBINATIONS
+        values = [step.chosen.get(name) for name, _ in params if tries_all]
+        return self._identify_timer(step), *values
 
     def _list_due(self, todo: list[Step]) -> list[tuple[Step, int, float]]:
         """Returns the steps with a deadline, each with the step and the seconds that give it."""
         enabled = {self._identify(step): step for step in self._list_outcomes()}
-        self._enabled = {key: self._enabled.get(key, len(self._steps)) for key in enabled}
+        keys = *enabled, *map(self._identify_timer, enabled.values())
+        self._enabled = {key: self._enabled.get(key, len(self._steps)) for key in keys}
         awaited = enabled if self.plan.reliable else set(map(self._identify, todo))  # or lost
         next_kinds = {_find_node(step): step.kind for step in reversed(todo)}
         due = []
@@ -227,14 +239,14 @@ class Schedule:
 
     def _find_start(self, step: Step, timer: Timer) -> int:
         """The number of the step that has last started the timer of this one."""
-        key, node = self._identify(step), _find_node(step)
+        key, node = self._identify_timer(step), _find_node(step)
         first = self._enabled.get(key, 0) if timer.per or timer.waits_until_enabled else 0
         is_once = not (timer.each or timer.given or timer.choose)  # at each expiry
         for number in range(len(self._steps), first, -1):
             other = self._steps[number - 1]
             may_start = other.kind == "crash" or other.action in (step.action, *timer.resets)
             if may_start and _find_node(other) == node:
-                has_fired = is_once and self._identify(other) == key
+                has_fired = is_once and self._identify_timer(other) == key
                 if has_fired or other.kind == "crash" or self._resets(number, step, timer):
                     return number
         return first
@@ -274,7 +286,8 @@ class Schedule:
         self._state = step.state
         self._outcomes = []
         self._steps.append(step)
-        self._enabled.pop(self._identify(step), None)
+        for key in self._identify(step), self._identify_timer(step):
+            self._enabled.pop(key, None)
         return None
 
 

@@ -20,6 +20,7 @@ from spectrace.core.interface.search import (
     Verdict,
     as_step,
     confirm_no_way_back,
+    evaluate_property,
     follow_actions,
     is_deadlock,
     outcomes,
@@ -166,6 +167,15 @@ def add_failing_step(instance: Instance, trace: Trace) -> Trace:
             step = as_step(action, replace(outcome, state=last))
             return Trace(trace.initial, (*trace.steps, step))
     return trace
+
+
+def still_fails(instance: Instance, trace: Trace, name: str) -> bool:
+    """Does a trace with added steps violate this property, or else end in an error or a hang?"""
+    if prop := next((x for x in instance.properties if x.name == name), None):
+        views = pairwise(trace.states) if prop.kind == "step" else zip(trace.states)
+        return any(evaluate_property(instance, prop, *states) is not True for states in views)
+    has_error = add_failing_step(instance, trace) is not trace
+    return has_error or judge_end(instance, trace, name) is not None
 
 
 def judge_end(instance: Instance, trace: Trace, suspect: str) -> Result | None:

@@ -9,8 +9,8 @@
    every hang leaves the limit. One search blocks the clients there, and must show that the backlog
    then shrinks. That gives the server a rest. If a handler could need it, another search lets the
    clients go on, and must find no hang. And `recoverable` must hold without the cut steps.
-5. A limit that the instance does not declare must not matter: a larger one must give the spec's
-   variables no new values (valuations.py). If it does, the limit is raised within counted work.
+5. A limit that has cut a step, and that the instance does not declare, gives no pass. A usual
+   search of counted size may still find a failure beyond it.
 
 Each counterexample is replayed with the real numbers. None may exceed a declared backlog.
 """
@@ -27,8 +27,9 @@ from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.stops import STOPS, name_stop
-from spectrace.core.checking.options import KeptWork, SearchOptions
+from spectrace.core.checking.options import KeptWork, SearchOptions, shorten_limits
 from spectrace.core.checking.spec.conclusion import SpecConclusion
+from spectrace.core.checking.spec.first_states import search_first_states
 from spectrace.core.checking.spec.search import run_search
 from spectrace.core.engines.liveness import mark_unfinished
 from spectrace.core.engines.order import nothing_failed
@@ -55,11 +56,9 @@ FIRST_STATES = 30_000  # less than a trial search, so that it is compiled once
 FIRST_PYTHON_STATES = 1000
 PATIENCE = 500  # the states that the interpreter expands in search of a higher number
 WORK = 20_000_000  # of the interpreter: about ten seconds
-FURTHER_STATES = 2_000_000  # for each search with a larger backlog
-FURTHER_PYTHON_STATES = 20_000
-GROWTH = 10  # of the states, roughly, from one backlog to the next
-MAX_RAISES = 16
-FAILURES = Verdict.VIOLATED, Verdict.DEADLOCK, Verdict.SPEC_FAULT
+FURTHER_STATES = 1_000_000  # of the search beyond an assumed backlog
+FURTHER_PYTHON_STATES = 2000
+LASSO_STATES = 100_000  # the first of them, among which a cycle is sought
 STRONG = "strong fairness for each of endless connections is not supported; `fair` may suffice"
 
 
@@ -87,11 +86,10 @@ def search_closing(instance: Instance, options: SearchOptions, end: float | None
     # A goal or an action may need a larger backlog, so what the first search has met stays.
     rest = reduce(Instance.without, first.result.witnesses, plain)
     backlog = plain.model.get_backlog(plain.name)
-    is_assumed = plain.declared_backlog is None
-    result = _search_renumbered(rest, backlog, replace(options, lists_valuations=is_assumed), end)
-    if is_assumed and result.cut and result.verdict is Verdict.HOLDS:
-        result = _confirm_backlog(plain, result, options, end)
-    result.valuations = frozenset()
+    result = _search_renumbered(rest, backlog, options, end)
+    is_open = result.verdict is Verdict.HOLDS or result.stopped_by == StopCause.BOUND
+    if plain.declared_backlog is None and result.cut and is_open:
+        result = _search_beyond(plain, result, options, end)
     result.witnesses |= first.result.witnesses
     result.witness_traces |= first.result.witness_traces
     result.fired = {name: n or first.result.fired.get(name, 0) for name, n in result.fired.items()}
@@ -195,50 +193,36 @@ def _search_renumbered(
     return _give_up(result, f"{why}: its new connections can starve a handler of an old one")
 
 
-def _confirm_backlog(
-    plain: Instance, passed: Result, options: SearchOptions, end: float | None
+def _search_beyond(
+    plain: Instance, within: Result, options: SearchOptions, end: float | None
 ) -> Result:
-    """Returns the pass once a larger backlog adds no values; or a failure, or `unknown`."""
-    further = FURTHER_PYTHON_STATES if options.engine == "python" else FURTHER_STATES
-    few = further // GROWTH
-    options = replace(_drop_extras(options), audit=None)
-    options = _limit_states(options, max(further, GROWTH * passed.distinct_states))
-    measuring = replace(options, lists_valuations=True)
-    claims = replace(plain, properties=tuple(x for x in plain.properties if x.kind != "reachable"))
-    safety = replace(claims, temporal=(), scenarios=())
-
-    def search_unlimited(states: int) -> Result:
-        return run_search(widening.rebind(safety, {}), _limit_states(options, states), end).result
-
-    first = backlog = plain.model.get_backlog(plain.name)
-    values = passed.valuations
-    is_large = passed.distinct_states > few  # then a smaller backlog is compared first
-    if is_large and _search_renumbered(safety, first - 1, measuring, end).valuations == values:
-        return passed
-    for larger in range(first + 1, first + MAX_RAISES + 1):
-        result = _search_renumbered(safety, larger, measuring, end)
-        if result.verdict is not Verdict.HOLDS:
-            break
-        if result.valuations == values or not result.cut:
-            if result.valuations == passed.valuations or not plain.temporal:
-                return passed
-            # The new values may lead to a hang.
-            needed = backlog if result.valuations == values else larger
-            result = _search_renumbered(claims, needed, options, end)
-            return passed if result.verdict is Verdict.HOLDS else result
-        # A search without a limit soon gets deep into the backlog of one client.
-        if backlog == first and (near := search_unlimited(few)).verdict in FAILURES:
-            return near
-        backlog, values = larger, result.valuations
-    if result.verdict is Verdict.HOLDS or result.stopped_by == StopCause.STATES:
-        result = search_unlimited(further)
-    if result.verdict in FAILURES:
-        return result
-    if result.stopped_by in (StopCause.TIME, StopCause.MEMORY, StopCause.INTERRUPT):
-        return mark_unfinished(passed, result.stopped_by)
-    why = "no search has shown that the number of closed connections at a server does not matter"
-    remedy = f"if it is limited, state that in the instance, as `backlog {backlog}`"
-    return mark_unfinished(passed, StopCause.SIZE).with_(message=f"{why}; {remedy}", growing={})
+    """Returns a failure that needs a larger backlog than the assumed one, or else `unknown`."""
+    states = FURTHER_PYTHON_STATES if options.engine == "python" else FURTHER_STATES
+    claims = replace(
+        plain,
+        properties=tuple(x for x in plain.properties if x.kind != "reachable"),
+        temporal=tuple(x for x in plain.temporal if x.kind != "recoverable"),
+        scenarios=(),
+    )
+    options = _limit_states(replace(_drop_extras(options), audit=None), states)
+    claims = widening.rebind(claims, {})
+    beyond = run_search(claims, options, end)
+    if beyond.has_failure:
+        return beyond.result
+    if beyond.result.stopped_by == StopCause.INTERRUPT:
+        return mark_unfinished(within, StopCause.INTERRUPT)
+    if claims.temporal and options.engine != "python":  # a search that stops leaves them unchecked
+        limits = shorten_limits(_limit_states(options, LASSO_STATES).limits, end)
+        try:
+            if lasso := search_first_states(claims, limits, options.symmetry)[1]:
+                return lasso
+        except STOPS as stop:
+            return mark_unfinished(within, name_stop(stop))
+    if within.verdict is not Verdict.HOLDS:
+        return within
+    line = f"backlog {plain.model.get_backlog(plain.name)}"
+    why = "closed connections can pile up at a server, and no search covers them all"
+    return _give_up(within, f"{why}; if their number is limited, add `{line}` to the instance")
 
 
 def _limit_states(options: SearchOptions, states: int) -> SearchOptions:
@@ -247,7 +231,7 @@ def _limit_states(options: SearchOptions, states: int) -> SearchOptions:
 
 
 def _drop_extras(options: SearchOptions) -> SearchOptions:
-    return replace(options, witnesses=(), deepest=False, profile=False, lists_valuations=False)
+    return replace(options, witnesses=(), deepest=False, profile=False)
 
 
 def _has_liveness(instance: Instance) -> bool:

@@ -35,7 +35,6 @@ from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.paging import repeat_with_paging
 from spectrace.core.checking.saving import SPEC_HASH, hash_text, join_settings, open_folders
 from spectrace.core.checking.spec.conclusion import SpecConclusion
-from spectrace.core.engines.order import nothing_failed
 from spectrace.core.engines.results import Limits, Progress, Result, Verdict
 from spectrace.core.engines.vacuity import UNFINISHED
 from spectrace.core.report.text import format_faults
@@ -311,11 +310,6 @@ class PythonSearch:
                 result.omit(UNFINISHED)
             except KeyboardInterrupt:
                 return _interrupt(result)
-        if self.options.lists_valuations and result.cut and nothing_failed(result):
-            from spectrace.core.checking.spec import valuations
-
-            states = (state for _, _, state in explorer.states.values())
-            result.valuations = valuations.list_of_states(instance, states)
         if self.options.deepest and explorer.states and result.trace is None:
             return result.with_(trace=explorer.trace(next(reversed(explorer.states))))
         return result
@@ -583,10 +577,6 @@ class NativeSearch:
 
             with recording_bugs(result.internal_errors, "profile"):
                 result.profile = measure_profile(exploration, result)
-        if options.lists_valuations and result.cut and nothing_failed(result):
-            from spectrace.core.checking.spec import valuations
-
-            result.valuations = valuations.list_of_search(exploration)
         if options.deepest and result.trace is None and result.distinct_states:
             result.trace = exploration.trace(result.distinct_states - 1)
         # Another attempt will follow, and can start from these levels.

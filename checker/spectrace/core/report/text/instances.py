@@ -134,10 +134,10 @@ def list_assumptions(instance: Instance, deadlock: bool) -> list[str]:
         assumptions.append("old messages are delivered again")
     if instance.network != "tcp":
         return assumptions
-    # A real client that first dials after the restart learns nothing of the crash.
-    if any(crashing.intersection(process.dials) for process in model.processes.values()):
-        assumptions.append("clients are connected from the start")
-    servers = model.list_pushing_servers()
+    if any(not (model.dials(p, q) or model.dials(q, p)) for p, q in model.connected):
+        assumptions.append("peers are connected from the start")
+    if servers := model.list_pushing_servers():
+        assumptions.append(f"a client has dialled before {' or '.join(servers)} first sends to it")
     if servers and (faults or model.closing):
         assumptions.append(f"{' or '.join(servers)} sends on the newest socket, except to reply")
     return assumptions

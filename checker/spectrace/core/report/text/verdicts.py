@@ -103,6 +103,8 @@ def format_claim(instance: Instance, result: Result) -> str:
             names.append("the fairness of the refinement")
         cause = "endless closing" if result.is_renumbered else name_bound(instance)
         return f"{cause} leaves {join_properties(names, verbose=False)} undecided"
+    if result.is_renumbered and result.stopped_by == StopCause.BOUND:
+        return "endless closing leaves the verdict open"
     return describe_stop(result)
 
 

@@ -23,6 +23,7 @@ from spectrace.core.spec.instantiate.ends import End
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem
 from spectrace.core.spec.typed.connections import (
+    AWAY,
     BROKEN,
     DOWN,
     FINISHED,
@@ -32,6 +33,7 @@ from spectrace.core.spec.typed.connections import (
     ONE_END,
     OPENED,
     OTHER_END,
+    TALKED,
     USED,
     count_older,
     read_connection,
@@ -101,7 +103,7 @@ class ConnectionFaults(Connections):
 
     def _hide_break(self, end: End, connection: ir.Local) -> Iterator[ir.Stmt]:
         """A server may never learn of a connection that delivers nothing."""
-        is_new = apply("lt", self.read(USED, end.opposite), connection)
+        is_new = apply("le", self._find_unopened(end.opposite), connection)
         is_empty = both(is_new, apply("not", self.has_messages(end, connection)))
         yield _perhaps(is_empty, tuple(self.finish(end.opposite, connection)))
 
@@ -194,25 +196,25 @@ class ConnectionFaults(Connections):
             yield self.write(FINISHED, end, ir.Const(self.read(FINISHED, end).type, frozenset()))
         if self.has(DOWN, end):
             yield self.write(DOWN, end, TRUE)
+        if self.has(AWAY, end):
+            yield self.write(AWAY, end, apply("eq", new, number(0)))
 
     def _list_next_numbers(self, end: End) -> ir.Expr:
         """The connections on which a process can restart."""
         working = self.read(BROKEN, end)
-        if self.has(OPENED, end):
-            oldest, opened, newest = self.read(USED, end), self.read(OPENED, end), working
+        if self.has(OPENED, end):  # peers are connected from the start
+            unopened = apply("add", self.read(OPENED, end), number(1))
+            oldest, newest = build("max2", (self.read(USED, end), unopened)), working
         else:
-            client = end if self.dials(end) else end.opposite
-            oldest, opened, newest = (
-                working,
-                self.read(USED, client.opposite),
-                self.read(USED, client),
-            )
-        oldest = build("max2", (oldest, self._find_unopened(end, opened)))
+            server = end if self.listens(end) else end.opposite
+            oldest = build("max2", (working, self._find_unopened(server)))
+            newest = self.read(USED, server.opposite)
         return apply("span", oldest, apply("add", newest, number(1)))
 
-    def _find_unopened(self, end: End, opened: ir.Expr) -> ir.Expr:
-        """The first connection that may have no socket. Number 0 is open from the start."""
-        return apply("add", opened, number(1))
+    def _find_unopened(self, server: End) -> ir.Expr:
+        """The first connection that has delivered nothing, and so may have no socket."""
+        step = ir.If(types.Int(0, 1), self.read(TALKED, server), number(1), number(0))
+        return apply("add", self.read(USED, server), step)
 
     def _break_until(self, end: End, new: ir.Expr) -> Iterator[ir.Stmt]:
         """Breaks the connections below `new`. The caller sees to the messages from the peer."""

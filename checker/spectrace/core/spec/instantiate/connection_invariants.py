@@ -13,12 +13,14 @@ from spectrace.core.spec.instantiate.ends import End
 from spectrace.core.spec.instantiate.faults import name_variable
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.connections import (
+    AWAY,
     BROKEN,
     DOWN,
     FINISHED,
     NOTICED,
     ONE_END,
     OPENED,
+    TALKED,
     USED,
     read_connection,
 )
@@ -63,6 +65,10 @@ def _list_conditions(connections: Connections, end: End, faults: ir.Expr) -> Ite
         x = fresh_element(read(FINISHED, end), "finished")
         is_between = both(apply("lt", read(NOTICED, end), x), apply("lt", x, reached))
         yield _for_all(x, read(FINISHED, end), is_between)
+    if connections.has(TALKED, end):
+        yield either(read(TALKED, end), apply("eq", read(USED, end), number(0)))
+    if connections.has(AWAY, end):
+        yield apply("not", both(read(AWAY, end), read(TALKED, end)))
     if connections.has(OPENED, end):
         yield apply("le", read(OPENED, end), read(USED, end))
     if queue := connections.read_queue(end):

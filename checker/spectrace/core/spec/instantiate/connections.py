@@ -32,6 +32,7 @@ from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import fit
 from spectrace.core.spec.typed.capacities import FIRST_ELEMENTS, Capacity, get_capacity
 from spectrace.core.spec.typed.connections import (
+    AWAY,
     BROKEN,
     DOWN,
     FINISHED,
@@ -39,6 +40,7 @@ from spectrace.core.spec.typed.connections import (
     NUMBERS,
     OPENED,
     OTHER_END,
+    TALKED,
     USED,
     count_older,
     read_connection,
@@ -100,6 +102,7 @@ class Connections(Ends):
 
     def list_variables(self, faults: tuple[FaultDecl, ...]) -> Iterator[Var]:
         failing = {fault.target for fault in faults}
+        crashing = {fault.target for fault in faults if fault.kind == "crash"}
         for process, peer in self.model.connected:
             end = self.make_end(process, peer)
             cells: dict[str, tuple[types.Type, Value]] = {}
@@ -108,6 +111,10 @@ class Connections(Ends):
                 cells[DOWN] = types.BOOL, False
             elif process in failing and not self.dials(end):
                 cells[OPENED] = self.numbers, 0
+            if self.listens(end) and (failing & {process, peer, None} or self.model.reads_talked):
+                cells[TALKED] = types.BOOL, False
+            if self.listens(end) and process in crashing:
+                cells[AWAY] = types.BOOL, False
             if self.listens(end) or (self.closes(end) and not self.dials(end)):
                 cells[FINISHED] = self.make_set(), frozenset()
             for counter, (t, first) in cells.items():
@@ -128,6 +135,10 @@ class Connections(Ends):
     def is_running(self, end: End) -> ir.Expr:
         guards = self.binder.running_guards(end.process, end.me)
         return guards[0].cond if guards else TRUE
+
+    def is_away(self, end: End) -> ir.Expr:
+        """The condition that a server has no socket for its current connection, which may work."""
+        return self.read(AWAY, end) if self.has(AWAY, end) else FALSE
 
     def limit_numbers(self, end: End, parameter: ir.Local) -> ir.Expr | None:
         """The numbers that a break or its handler can have now; None if all may be listed."""
@@ -223,8 +234,9 @@ class Connections(Ends):
         for each in (end, end.opposite):
             if self.has(OPENED, each):
                 yield self.raise_to(OPENED, each, self.connection)
-        if self.has(DOWN, end):
-            yield self.write(DOWN, end, FALSE)
+            if self.has(TALKED, each):
+                yield self.write(TALKED, each, TRUE)
+        yield from (self.write(flag, end, FALSE) for flag in (DOWN, AWAY) if self.has(flag, end))
 
     def notice(self, end: End) -> Iterator[ir.Stmt]:
         connection = self.connection
@@ -249,6 +261,8 @@ class Connections(Ends):
     def send(self, s: ir.Send, end: End, connection: ir.Expr) -> ir.Stmt:
         send = super().send(s, end, connection)
         works = apply("eq", connection, self.read(BROKEN, end))
+        if (is_away := self.is_away(end)) is not FALSE:
+            works = both(works, apply("not", is_away))
         if not self.dials(end):  # a client's message waits for the refusal
             for is_running in self.binder.running_guards(end.peer, end.other):
                 works = both(works, is_running.cond)
@@ -275,7 +289,10 @@ class Connections(Ends):
             body.append(ir.IfStmt(both(is_working, self.read(DOWN, end.opposite)), unseen, ()))
         body += self.raise_broken(end, apply("add", connection, number(1)))
         body += (*self.finish(end, connection), *super().close(end, connection))
-        yield ir.IfStmt(self.is_unfinished(end, connection), tuple(body), ())
+        has_socket = self.is_unfinished(end, connection)
+        if (is_away := self.is_away(end)) is not FALSE:
+            has_socket = both(has_socket, apply("not", is_away))
+        yield ir.IfStmt(has_socket, tuple(body), ())
 
 
 def list_missing_handlers(model: Model, faults: tuple[FaultDecl, ...]) -> Iterator[Action]:

@@ -17,7 +17,14 @@ from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, fit
 from spectrace.core.spec.typed.capacities import capacity_for_set
-from spectrace.core.spec.typed.connections import FINISHED, NOTICED, OTHER_END, REFUSED, USED
+from spectrace.core.spec.typed.connections import (
+    FINISHED,
+    NOTICED,
+    OTHER_END,
+    REFUSED,
+    TALKED,
+    USED,
+)
 from spectrace.core.spec.typed.model import CONNECTION, Action, Model, Receive
 from spectrace.core.spec.typed.operators.table import TRUE, apply, both, fresh_name, number
 from spectrace.core.spec.typed.subtyping import trim_capacity
@@ -113,11 +120,16 @@ class Ends:
         me = fit(self.binder.expr(e.me, env), end.me.type) if e.me else end.me
         other = fit(self.binder.expr(e.other, env), end.other.type) if e.other else end.other
         end = replace(end, me=me, other=other)
-        return self._read_ended(e, end) if e.ended else self.read(USED, end)
+        return self._read_past(e, end) if e.past else self.read(USED, end)
 
-    def _read_ended(self, e: ir.Expr, end: End) -> ir.Expr:
+    def _read_past(self, e: ir.CurrentConnection, end: End) -> ir.Expr:
         if not self.has(NOTICED, end):
-            raise BindError("a running process does not keep its ended connections", e.span)
+            raise BindError("a running process does not keep the past of its connections", e.span)
+        if e.past == TALKED:
+            if not (self.dials(end) or self.listens(end)):
+                hint = "peers are connected from the start; `dials` makes one of them a client"
+                raise BindError(f"neither {e.process} nor {e.peer} dials the other", e.span, hint)
+            return self.read(TALKED, end if self.listens(end) else end.opposite)
         oldest = apply("range", number(0), self.read(NOTICED, end))
         is_split = self.has(FINISHED, end)
         return apply("union", oldest, self.read(FINISHED, end)) if is_split else oldest

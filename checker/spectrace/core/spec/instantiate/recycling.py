@@ -12,6 +12,7 @@ be confirmed with the real numbers.
 A client that never pauses may *starve* its oldest connection, while ever more pile up behind it. No
 cycle within the backlog shows that. So one search lets the client go on, and forgets the connection
 after the oldest. From then on it cuts the steps that finish the oldest, since only that can hang.
+Only a cycle that keeps forgetting stands for a pile that grows, so fairness excludes the others.
 """
 
 from __future__ import annotations
@@ -26,7 +27,7 @@ from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import elem, fit
 from spectrace.core.spec.typed.connections import BROKEN, FINISHED, NOTICED, POSITION, USED
 from spectrace.core.spec.typed.instance import Instance, Transition, Var, hidden_var
-from spectrace.core.spec.typed.model import Recycling, Temporal
+from spectrace.core.spec.typed.model import Fairness, Recycling, Temporal
 from spectrace.core.spec.typed.operators.table import (
     FALSE,
     TRUE,
@@ -44,6 +45,7 @@ from spectrace.core.spec.typed.values import Map
 TURN = "turn"  # flips at each removal, so that such a step never stutters
 MOVED = "moved"  # 1 + the lowest number that the last removal gave to a busy connection, or 0
 STARVING = "starving"  # 1 once a connection was forgotten, and 2 if the oldest has then finished
+FORGOT = "forgot"  # has a connection been forgotten since the step that clears this?
 TENANT = "tenant#tcp"
 
 Pair = tuple[str, str]  # the kinds of a client and its server
@@ -61,6 +63,8 @@ class Recycler:
         self.pairs = self.model.list_closed_pairs()
 
     def list_variables(self) -> Iterator[Var]:
+        if self.recycling.forgets:
+            yield hidden_var(FORGOT, types.Int(-1, 1), 0, "connection")
         for client, server in self.pairs if self.recycling.has_liveness else ():
             yield hidden_var(f"{TURN} {client} {server}", types.BOOL, False, "connection")
             row = Map((x, 0) for x in types.values(self.connections.get_identities(server)))
@@ -76,6 +80,7 @@ class Recycler:
         actions = tuple(map(self._add_tenant, extended))
         if self.recycling.forgets:
             actions += tuple(filter(None, map(self._copy_for_oldest, extended)))
+            actions += (self._demand_forgetting(),)
         instance = replace(instance, actions=actions, guarantees=(), scenarios=())
         if self.recycling.blocks_above is not None:
             return replace(instance, properties=(), temporal=tuple(map(self._drains, self.pairs)))
@@ -85,6 +90,8 @@ class Recycler:
             bound = both(
                 bound, self._for_all(pair, lambda x: apply("not", self._is_starving(x, 2)))
             )
+        if self.recycling.forgets:
+            bound = both(bound, apply("le", number(0), self._read_forgot()))
         bound = self.binder.expr(bound, {})
         if not self.recycling.is_confined:
             return replace(instance, bound=bound)
@@ -201,11 +208,22 @@ class Recycler:
         for _ in range(self.model.most_closes):
             n = ir.Local(connections.numbers, fresh_name("forgotten"))
             effects = *connections.drop(end, n), *connections.finish(end.opposite, n)
-            effects += (connections.write(STARVING, end, number(1)),)
+            effects += connections.write(STARVING, end, number(1)), self._write_forgot(number(1))
             block.append(
                 ir.IfStmt(is_due, (ir.LetStmt(n.name, apply("minset", spare)), *effects), ())
             )
         return ir.LetStmt(old.name, ir.Read(old.type, name)), _repeat(tuple(block), binders)
+
+    def _read_forgot(self) -> ir.Expr:
+        return ir.Read(self.binder.vars[FORGOT], FORGOT)
+
+    def _write_forgot(self, value: ir.Expr) -> ir.Stmt:
+        return ir.Assign(FORGOT, (), fit(value, self.binder.vars[FORGOT]))
+
+    def _demand_forgetting(self) -> Transition:
+        """A fair step that is always enabled, but cut unless a connection has been forgotten."""
+        lower = self._write_forgot(apply("sub", self._read_forgot(), number(1)))
+        return Transition(FORGOT, (), self.binder.block((lower,), {}), fair=(Fairness(),))
 
     def _copy_for_oldest(self, action: Transition) -> Transition | None:
         """A starving connection keeps its number, so its strong fairness can stay strong."""

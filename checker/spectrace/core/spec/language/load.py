@@ -273,6 +273,7 @@ class Loader:
             dependencies=tuple(self._dependencies(refined)),
             has_channel_ghosts=self.has_channel_ghosts,
             reads_connections=names.reads_connections,
+            reads_talked=names.reads_talked,
             reads_numbers=names.reads_numbers or names.reads_connections,
         )
 

@@ -356,6 +356,7 @@ class Names:
     networks: list[NetworkKind] = field(default_factory=list)  # the spec's, then the instances'
     reads_numbers: bool = False  # does the spec use the number of any connection?
     reads_connections: bool = False  # does an expression ask for a current connection?
+    reads_talked: bool = False  # does one call `have_talked`?
     counter: int = 0  # see `fresh`
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)  # which declaration each use of a name refers to

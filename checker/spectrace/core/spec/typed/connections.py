@@ -26,6 +26,9 @@ NOTICED = "noticed"  # the oldest that it has not closed, and for which it has r
 FINISHED = "finished"  # the set of newer ones for which it has; for servers, and peers that close
 OPENED = "opened"  # the newest over which either end has received anything; for peers that fail
 DOWN = "down"  # may this server refuse the client's dial?
+# A client's first connection begins like a later one, but no number tells how far it has got.
+TALKED = "talked"  # at the server's end: has either end received anything?
+AWAY = "away"  # has this server restarted on connection 0, and received nothing since?
 
 NUMBERS = "connections"  # the name of the capacity for their numbers
 END_COUNTERS = USED, NOTICED, FINISHED

@@ -314,8 +314,8 @@ class CurrentConnection(Expr):
     me: Expr | None
     other: Expr | None
     primed: bool = False
-    ended: bool = False
-    """In its place, the set of the connections that the process is done with."""
+    past: str = ""
+    """What is read in its place: FINISHED for `ended_connections`, or TALKED for `have_talked`."""
 
 
 @dataclass(frozen=True)

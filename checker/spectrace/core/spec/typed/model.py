@@ -468,6 +468,8 @@ class Model:
     """Do losses and duplications leave the channel ghosts alone (proofs/whole_logs.py)?"""
     reads_connections: bool = False
     """Does it ask for the current connection of a process?"""
+    reads_talked: bool = False
+    """Does an expression call `have_talked`?"""
     reads_numbers: bool = False
     """Does it use the number of any connection?"""
     recycling: Recycling | None = None

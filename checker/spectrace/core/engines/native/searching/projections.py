@@ -11,7 +11,7 @@ words, so that for a variable only the words with its bits are hashed again.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 import numpy as np
 
@@ -91,16 +91,6 @@ def count_projections(
                 within.add(own)
                 without.add(others)
     return counters
-
-
-def select_distinct(blocks: Iterable[Rows], mask: Sequence[int]) -> Iterator[Rows]:
-    """Yields one row for each of the values that the rows have within a mask."""
-    seen: Rows = np.empty(0, np.uint64)
-    for block in blocks:
-        hashes = [_hash_word(block.T, word, bits) for word, bits in enumerate(mask)]
-        distinct, firsts = np.unique(sum(hashes[1:], hashes[0]), return_index=True)
-        yield from block[firsts[~np.isin(distinct, seen)]]
-        seen = np.union1d(seen, distinct)
 
 
 def _hash_word(columns: Rows, word: int, bits: int) -> Rows:

@@ -34,7 +34,7 @@ from spectrace.core.spec.language.rules.comprehensions import (
     fold_generators,
     warn_of_duplicates,
 )
-from spectrace.core.spec.language.rules.connections import ENDED, check_current_connection
+from spectrace.core.spec.language.rules.connections import PAST, check_current_connection
 from spectrace.core.spec.language.rules.definitions import call_definition, check_arity
 from spectrace.core.spec.language.rules.lookup import report_message_as_value, report_missing_field
 from spectrace.core.spec.language.rules.options import as_written
@@ -94,7 +94,7 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
         if not check_arity(checker, e, name, ["A(x)"], e.args):
             return checker.placeholder(e.span)
         return check_enabled(checker, e, e.args[0])
-    if name in ("connection", ENDED) and not checker.names.declares(name):
+    if name in ("connection", *PAST) and not checker.names.declares(name):
         return check_current_connection(checker, e)
     if name in checker.names.symbols and checker.names.symbols[name].kind == "record":
         return check_record(checker, e)

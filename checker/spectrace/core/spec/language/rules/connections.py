@@ -14,12 +14,14 @@ from spectrace.core.spec.language.rules.access import report_not_local
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.syntax.trees import nodes
 from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.connections import FINISHED, TALKED
 from spectrace.core.spec.typed.model import CONNECTION
 from spectrace.core.spec.typed.subtyping import same_declaration
-from spectrace.core.spec.typed.types import INT, Int, Option, Set, Type, Unknown
+from spectrace.core.spec.typed.types import BOOL, INT, Int, Option, Set, Type, Unknown
 
 Party = tuple[Process, ir.Expr | None]  # a kind of process, and an identity unless it is single
-ENDED = "ended_connections"
+# The functions that ask for the past of connections, with their `CurrentConnection.past` and type.
+PAST = {"ended_connections": (FINISHED, Set(INT)), "have_talked": (TALKED, BOOL)}
 BROKEN_HINT = "the connection of `on disconnect` has ended, and needs no `close`"
 EXPECTED = "a single process, or the identity of a process"
 
@@ -27,14 +29,16 @@ EXPECTED = "a single process, or the identity of a process"
 def check_current_connection(checker: TypeChecker, e: s.Call) -> ir.Expr:
     """Types `connection(peer)` in a process, and `connection(process, peer)` elsewhere.
 
-    `ended_connections` has the second form only, since no process may act on it.
+    Those in PAST have the second form only, since no process may act on them.
     """
     scope, name = checker.scope, e.name.name
     checker.names.require_tcp(f"`{name}`", e.span)
-    checker.names.reads_connections = True
+    past, t = PAST.get(name, ("", INT))
+    checker.names.reads_connections |= past != TALKED
+    checker.names.reads_talked |= past == TALKED
     scope.footprint.sent = scope.footprint.sent or e.span
     parties = [_check_party(checker, x) for x in e.args]
-    process = scope.process if name != ENDED else None
+    process = None if past else scope.process
     if len(parties) == 1 and process and scope.where != "constant":
         ident = process.ident
         scope.footprint.uses_self |= ident is not None
@@ -47,8 +51,8 @@ def check_current_connection(checker: TypeChecker, e: s.Call) -> ir.Expr:
     own, peer = parties
     if not (own and peer):
         return checker.placeholder(e.span)
-    current = ir.CurrentConnection(INT, own[0].name, peer[0].name, own[1], peer[1], span=e.span)
-    return replace(current, type=Set(INT), ended=True) if name == ENDED else current
+    ends = own[0].name, peer[0].name, own[1], peer[1]
+    return ir.CurrentConnection(t, *ends, past=past, span=e.span)
 
 
 def name_connection(checker: TypeChecker, items: s.Expr, name: s.Ident, users: object) -> s.Expr:
