@@ -10,6 +10,7 @@ from tiers import for_seeds
 import spectrace
 from spectrace_impl.compare import requests
 from spectrace_impl.compare.families import measure_protocol
+from spectrace_impl.runtime.backoff import Backoff
 from spectrace_impl.runtime.network_file import with_network
 from spectrace_impl.runtime.simulation.api import plan_cluster
 
@@ -125,3 +126,26 @@ def test_a_leader_repeats_a_lost_proposal_while_others_are_answered():
     network = 'links = [{ delay = "40ms", loss = 0.1 }]'
     runs = [spectrace.run("multi_paxos", network=network, seed=x, **keywords) for x in range(8)]
     assert fmean(run.outcome.measured.throughput for run in runs) > 6
+
+
+@pytest.mark.parametrize(("is_patient", "repetitions"), [(True, 1), (False, 50)])
+def test_a_timer_learns_of_a_peer_that_answers_just_after_a_repetition(is_patient, repetitions):
+    """Each answer comes one stalled turn late, so no repetition is needed."""
+    backoff = Backoff(10, is_patient)
+    attempts = 0
+    for _ in range(50):
+        attempts += backoff.note_stall()
+        backoff.note_progress()
+    assert attempts == repetitions
+
+
+def test_a_patient_timer_seldom_waits_in_vain_on_a_lossy_link():
+    """Each stall is a loss, and a quick peer answers the repetition."""
+    backoff = Backoff(10, is_patient=True)
+    waited_after = []
+    for losses in range(50):
+        while not backoff.note_stall():
+            waited_after.append(losses)
+        for _ in range(4):
+            backoff.note_progress()
+    assert waited_after == [1, 2, 4, 8, 16, 32, 48]
