@@ -22,6 +22,7 @@ from spectrace.core.base.errors import CODES
 from spectrace.core.base.escaping import printable
 from spectrace.core.base.not_checked import Unchecked, format_groups
 from spectrace.core.base.source import Span
+from spectrace.core.base.spec_files import HERE
 
 if TYPE_CHECKING:
     from spectrace.core.checking.testing import Case
@@ -29,6 +30,9 @@ if TYPE_CHECKING:
 # variables in which GitHub and GitLab name the checkout
 CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")
 MAX_ANNOTATION = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
+# GitHub shows this many results of a SARIF log and steps of each, and rejects one with many more.
+MAX_RESULTS = 5_000
+MAX_STEPS = 1_000
 # A *rule* is SARIF's name for a kind of finding. The other two statuses of a case, "ok" and
 # "skipped", are no findings.
 OUTCOMES = {  # status of a case → the id, level and description of its rule
@@ -109,7 +113,9 @@ def junit(cases: Sequence[Case], strict: bool = False) -> str:
     cases = [_apply_strictness(case) for case in cases] if strict else cases
     for file, spec in dict.fromkeys((c.file, c.spec) for c in cases):
         suite_cases = [c for c in cases if (c.file, c.spec) == (file, spec)]
-        name = printable(spec)
+        # GitLab shows only the first of the tests with one name, so the name has the folder.
+        is_own = file and not Path(os.path.abspath(file)).is_relative_to(HERE / "specs")
+        name = printable(os.path.splitext(relative(file))[0] if is_own else spec)
         counts = {
             "tests": len(suite_cases),
             "failures": sum(c.status == "FAIL" for c in suite_cases),
@@ -167,6 +173,8 @@ def sarif(cases: Sequence[Case], strict: bool = False) -> str:
     import json
 
     all_findings = list(collect_findings(cases, strict))
+    if len(all_findings) > MAX_RESULTS:
+        all_findings = sorted(all_findings, key=lambda x: x.level != "error")[:MAX_RESULTS]
     texts = {rule: text for rule, _, text in OUTCOMES.values()} | OMISSIONS | CODES
     rules = [
         {"id": rule, "shortDescription": _sarif_message(texts[rule])}
@@ -190,13 +198,17 @@ def _sarif_result(finding: CiFinding) -> dict[str, Any]:
     result: dict[str, Any] = {
         "ruleId": finding.rule,
         "level": finding.level,
-        "message": _sarif_message(f"{finding.title}: {finding.text}"),
+        "message": _sarif_message(f"{finding.title}: {_shorten(finding.text)}"),
     }
     if finding.file:
         result["locations"] = [_sarif_location(finding.file, finding.span)]
     if finding.steps and finding.file:
         steps = []
-        for label, line in finding.steps:
+        shown = list(finding.steps)
+        if len(shown) > MAX_STEPS:
+            half = MAX_STEPS // 2 - 1
+            shown[half:-half] = [(f"… {len(shown) - 2 * half:,} steps left out", None)]
+        for label, line in shown:
             span = Span(line, 1, line, 1) if line else None
             location = _sarif_location(finding.file, span)
             steps.append({"location": {**location, "message": _sarif_message(label)}})
@@ -239,11 +251,12 @@ def _annotation(finding: CiFinding) -> str:
     location = {"file": relative(finding.file)} if finding.file else {}
     location |= {"line": str(finding.span.line)} if finding.span else {}
     values = {**location, "title": f"spectrace: {finding.title}"}
-    text = (
-        finding.text if len(finding.text) <= MAX_ANNOTATION else finding.text[:MAX_ANNOTATION] + "…"
-    )
     properties = ",".join(f"{name}={_escape_property(value)}" for name, value in values.items())
-    return f"::{finding.level} {properties}::{_escape_message(text)}"
+    return f"::{finding.level} {properties}::{_escape_message(_shorten(finding.text))}"
+
+
+def _shorten(text: str) -> str:
+    return text if len(text) <= MAX_ANNOTATION else text[:MAX_ANNOTATION] + "…"
 
 
 def _escape_message(text: str) -> str:
