@@ -92,9 +92,9 @@ USAGE_ERRORS = {  # arguments, a part of the message, a part of the hint
     "trace that is no ITF": (["show", "list.json"], "is not an ITF trace", ""),
     "empty file": (["check", "empty.spec"], "empty.spec is empty", "spectrace new"),
     "not UTF-8": (["check", "latin.spec"], "latin.spec is not UTF-8 text (line 2, byte 0xe9)", ""),
-    "folder that is not there": (
-        ["export", "lock.spec", "--to", "itf", "-o", "nowhere/x.json"],
-        "cannot write nowhere/x.json",
+    "file in place of a folder": (
+        ["export", "lock.spec", "--to", "itf", "-o", "lock.spec/x.json"],
+        "cannot write lock.spec/x.json",
         "",
     ),
 }

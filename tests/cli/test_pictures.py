@@ -64,8 +64,8 @@ def test_formats(cli: Command, trace: Path, tmp_path: Path) -> None:
         (("TRACE", "-o", "x.svg"), "-o is for --as"),
         (("lock.spec", "--as", "svg"), "lock.spec is not one"),
         (
-            ("TRACE", "--as", "svg", "-o", "no/such/folder.svg"),
-            "cannot write no/such/folder.svg: no such file or directory",
+            ("TRACE", "--as", "svg", "-o", "lock.spec/x.svg"),
+            "cannot write lock.spec/x.svg: not a directory",
         ),
     ],
 )

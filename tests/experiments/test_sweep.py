@@ -238,7 +238,7 @@ def test_an_invalid_store_is_refused(tmp_path: Path) -> None:
     )
     with sqlite3.connect(tmp_path / "other") as base:
         base.execute("CREATE TABLE mine (x)")
-    for name in ("text", "other", "no/folder"):
-        with pytest.raises(spectrace.UsageError, match="cannot use"):
+    for name in ("text", "other", "text/below"):
+        with pytest.raises(spectrace.UsageError, match=r"cannot (use|write)"):
             spectrace.sweep({"run": PYTHON_RUN}, store=tmp_path / name)
     assert (tmp_path / "text").read_text().startswith("this is not")

@@ -145,11 +145,12 @@ def test_a_folder_of_a_later_version_is_refused_and_not_changed(
 
 
 def test_an_unwritable_record_is_refused_at_the_start(tmp_path: Path, capsys: Any) -> None:
+    (tmp_path / "none").touch()
     for how in (["--simulate"], ["--data", str(tmp_path / "data")]):
         code, output = spectrace(
             capsys, "run", "paxos", *how, "--record", str(tmp_path / "none" / "x.ndjson")
         )
-        assert code == 1 and "no such file or directory" in output and "is up" not in output
+        assert code == 1 and "not a directory" in output and "is up" not in output
     assert not (tmp_path / "data").exists()
 
 

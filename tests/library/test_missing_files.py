@@ -20,6 +20,7 @@ CALLS: dict[str, Callable[[Path], object]] = {
 
 @pytest.mark.parametrize("name", CALLS)
 def test_a_missing_file(name: str, tmp_path: Path) -> None:
+    (tmp_path / "gone").symlink_to("nowhere")  # a missing folder would be created
     with pytest.raises(spectrace.UsageError, match="gone") as raised:
         CALLS[name](tmp_path / "gone" / "file")
     assert isinstance(raised.value, FileNotFoundError) and raised.value.kind == "usage"

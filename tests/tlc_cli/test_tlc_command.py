@@ -303,7 +303,7 @@ def test_libraries_and_files() -> None:
         ("-simulate file=walk A", "needs num="),
         ("-postcondition Done A", "needs Module!Operator"),
         ("-Dtlc2.tool.impl.ModelConfig.nosymmetry=true A", "nosymmetry is not supported"),
-        ("-userFile absent/log A", "-userFile absent/log: no such file"),
+        ("-userFile . A", "-userFile .: is a directory"),
         *((f"{name} A", f"{name} is not") for name, x in FLAGS.items() if x.support == "refused"),
     ],
 )

@@ -117,7 +117,7 @@ def linearizable(
     names = arguments.validate_paths(history=history)
     first_values = InitialValues.of_json(initial, any_initial)
     skew = _parse_uncertainty(uncertainty)
-    validate_output_path(output, names)
+    validate_output_path(output)
     budget = parse_budget(audit)
     level = parse_level(isolation)
     order = split_level(level)[0] if level else REALTIME

@@ -20,6 +20,7 @@ from spectrace.core.base.errors import Error, UsageError
 from spectrace.core.base.exits import Exit, StopCause, describe_error
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.not_checked import NotChecked, list_blocking
+from spectrace.core.base.outputs import guard_outputs
 from spectrace.core.base.version import __version__
 from spectrace.tlc_cli.flags import Settings, parse_arguments
 from spectrace.tlc_cli.messages import Code, MessageWriter, format_duration, format_now
@@ -88,7 +89,8 @@ def tlc(
     - parse: Do what `tla2sany.SANY` does with them.
     - echo: Gets each message as soon as there is one, and the result then has no text.
 
-    As with TLC, a spec may write files, and errors are messages and exit codes, not exceptions.
+    As with TLC, errors are messages and exit codes, not exceptions. A spec may write files below
+    its own folder and the current one, and with `--allow-writes` anywhere.
     """
     started = time.monotonic()
     words = [str(word) for word in arguments]
@@ -114,7 +116,13 @@ def tlc(
         settings = parse_arguments(words)
         run.strict = settings.strict = strict or settings.strict
         writer = MessageWriter(emit, settings.tool, settings.warnings, settings.suppressed)
-        with _open_user_file(settings.user_file) as print_line, _open_class_path(settings):
+        outputs = [settings.user_file, *(path for _, path in settings.trace_files)]
+        files = {"spec": settings.module, "config": settings.config, "output": outputs}
+        with (
+            guard_outputs("tlc", files),
+            _open_user_file(settings.user_file) as print_line,
+            _open_class_path(settings),
+        ):
             _run(run, settings, writer, print_line or emit)
     except UsageError as error:
         text = "\n".join(filter(None, [error.text, error.hint, USAGE]))
@@ -133,6 +141,7 @@ def _open_user_file(path: Path | None) -> Iterator[Callable[[str], None] | None]
         yield None
         return
     try:
+        path.parent.mkdir(parents=True, exist_ok=True)
         file = path.open("w", encoding="utf-8", errors="replace", buffering=1)
     except OSError as error:
         raise UsageError(f"-userFile {path}: {describe_error(error)}") from None

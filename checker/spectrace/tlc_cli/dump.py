@@ -29,6 +29,7 @@ from typing import TypeVar
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import StopCause, describe_error
+from spectrace.core.base.outputs import check_output
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.report.tla.check import TlaReport
 from spectrace.core.tla.replay import Inspector
@@ -58,6 +59,7 @@ def create_dump(dump: Dump, metadir: Path | None) -> Dump:
     """Creates the empty file, to find a wrong path before the search. Raises UsageError."""
     path = Path(str(dump.path).replace("${metadir}", str(metadir or "states")))
     try:
+        check_output(path)
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(b"")
     except OSError as error:

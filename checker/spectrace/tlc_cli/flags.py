@@ -67,6 +67,7 @@ class Settings:
     deadlock: bool = True
     continues: bool = False
     strict: bool = False
+    writes_anywhere: bool = False
     depth_first: bool = False
     pluscal: PlusCalChoice | None = None
     early_liveness: bool = True
@@ -294,6 +295,7 @@ FLAGS = {
     "-dump": stores("dump", _read_dump),
     "-dumpTrace": supported(_read_trace_file),
     "--pluscal": stores("pluscal", _read_choice),
+    "--allow-writes": stores("writes_anywhere", lambda _: True),
     "-strict": stores("strict", lambda _: True),
     "--strict": stores("strict", lambda _: True),
     "-modelcheck": ignored(),

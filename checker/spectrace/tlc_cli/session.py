@@ -107,6 +107,7 @@ class Session(TlaLoader):
             replace(
                 options,
                 allow_writes=True,
+                writes_below=() if settings.writes_anywhere else (Path(), module.parent),
                 pluscal=settings.pluscal,
                 tlc_actions=True,
                 on_print=self._print,

@@ -166,7 +166,7 @@ class _TextFile:
 
     def save(self, emit: Emit) -> None:
         text = self._mark + "".join(self.lines)
-        write(self.path, text.encode(self._encoding, "surrogateescape"))
+        write(self.path, text.encode(self._encoding, "surrogateescape"), rewrites=True)
         emit(f"New file {self.path} written.")
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.outputs import is_same_file
 from spectrace.core.report.document import TextDocument, file_of
 
 
@@ -63,9 +64,9 @@ def fmt(
         if text != source.text:
             changed.append(source.name if spec_files.is_text(name) else name)
         if file:
-            spec_files.write(file, text, verbatim=True)
+            spec_files.write(file, text, verbatim=True, rewrites=is_same_file(file, Path(name)))
         elif write and not output and spec_files.has_file(name) and text != source.text:
-            spec_files.write(spec_files.find(name), text, verbatim=True)
+            spec_files.write(spec_files.find(name), text, verbatim=True, rewrites=True)
     checked = not (write or output)
     verb = "would change" if checked else "changed"
     message: list[str] | None = [f"{verb} {name}" for name in changed]

@@ -32,6 +32,7 @@ from typing import (
 from spectrace.core.base import RESULT_OBSERVERS, STRICT_TESTS
 from spectrace.core.base.exits import UsageError, system_error
 from spectrace.core.base.field_tables import read_fields
+from spectrace.core.base.outputs import guard_outputs
 from spectrace.core.base.parameters import REQUIRED, Parameters, SpelledOut
 from spectrace.core.base.thread_stack import with_deep_stack
 
@@ -72,7 +73,7 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
     InvalidArgumentError. `None` stands for the default, unless that is True or the annotation
     allows None. An OSError becomes an `Error` that is still an OSError, and so does a UsageError
     that was raised in its place or `from` it. The argument `strict` is set on the result here,
-    so that no way of returning can forget it.
+    so that no way of returning can forget it. Likewise, the outputs are guarded here.
 
     Keywords that several functions share are written `**keywords: Unpack[T]`. Each key of `T` is
     then a parameter like any other, also for `inspect.signature`, and its default is None.
@@ -88,10 +89,12 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
         names = [*parameters.positional, *parameters.variadic * len(args)]
         args = tuple(_convert_parameter(parameters, name, x) for name, x in zip(names, args))
         kwargs = {name: _convert_parameter(parameters, name, x) for name, x in kwargs.items()}
-        strict = (dict(zip(names, args)) | kwargs).get("strict")
+        given = dict(zip(names, args)) | kwargs
+        strict = given.get("strict")
         callers_error = sys.exception()
         try:
-            result = function(*args, **kwargs)
+            with guard_outputs(function.__name__, given):
+                result = function(*args, **kwargs)
         except UsageError as error:
             # The cause is the error after `from`, or with `from None` the one that was being
             # handled. An OSError that the caller was already handling before this call does not

@@ -13,7 +13,7 @@ import errno
 import os
 import stat
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import IO, BinaryIO, cast
 
@@ -49,6 +49,12 @@ def is_file(path: str | os.PathLike[str]) -> bool:
 def is_dir(path: str | os.PathLike[str]) -> bool:
     """Is a path a folder? Raises SystemCallError if that is unknown."""
     return stat.S_ISDIR(_read_mode(path))
+
+
+def is_below(path: str | Path, folders: Iterable[str | Path]) -> bool:
+    """Does a path lead into one of the folders, if all links are followed?"""
+    target = Path(os.path.realpath(path))
+    return any(target.is_relative_to(os.path.realpath(folder)) for folder in folders)
 
 
 def _read_mode(path: str | os.PathLike[str]) -> int:

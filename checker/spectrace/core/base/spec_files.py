@@ -9,8 +9,8 @@ folder only those with a line such as `protocol NAME` are specs. A TLA+ module o
 beside it whose names begin with its own. A *lemma file*, `NAME.lemmas`, has the extra invariants
 for the proof of the spec beside it.
 
-`check --follow` checks again whenever an input changes, so each file that is read or looked for is
-reported to it.
+`check --follow` checks again whenever an input changes, and `mcp` limits what may be read. So each
+file that is read or looked for is reported to `note_inputs`.
 """
 
 from __future__ import annotations
@@ -18,7 +18,8 @@ from __future__ import annotations
 import os
 import re
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import TextIO
@@ -28,8 +29,9 @@ from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import describe_error, not_a_file, system_error
 from spectrace.core.base.fast_dataclass import dataclass, field
-from spectrace.core.base.files import exists, is_dir, is_file, replace
+from spectrace.core.base.files import exists, is_below, is_dir, is_file, replace
 from spectrace.core.base.lazy import compile_on_use
+from spectrace.core.base.outputs import check_output, guard_input, is_generated
 from spectrace.core.base.source import LEMMAS_ENDING, Source, decode_text
 from spectrace.core.system.shell import join_words
 
@@ -39,7 +41,6 @@ HERE = PACKAGE if (PACKAGE / "specs").is_dir() else PACKAGE.parent.parent
 ENDINGS = (".spec", ".spectrace")
 TLA_ENDINGS = (".tla", ".cfg")
 TLA_COMMANDS = "`spectrace docs tla` lists the commands that do"
-EXPORT_MARK = b": written by spectrace"  # near the beginning of an exported module
 # This matches the word `protocol`, after white space, invisible characters and comments, but not in
 # Python code such as `protocol = 4`.
 SPEC_BEGINNING = compile_on_use(
@@ -60,15 +61,27 @@ TEXT_FOR_PATH = (
     "this is the text of a spec, but a file is needed here",
     "write the text to a file, and pass its path",
 )
+# `mcp` sets this variable for its commands and their workers: only these folders may be read.
+READABLE_VARIABLE = "_SPECTRACE_READABLE"
+READABLE = list(filter(None, os.environ.get(READABLE_VARIABLE, "").split("\n")))
 INPUT_OBSERVERS: list[Callable[[Path], None]] = []  # see `note_inputs`
 OUTPUT_OBSERVERS: list[Callable[[Path], None]] = []  # see `note_output`
 
 
 def note_inputs(*paths: Path) -> None:
-    """Tells `check --follow` of files that are about to be read, or would be if they existed."""
-    for observe in INPUT_OBSERVERS:
-        for path in paths:
+    """Announces files that are about to be read, or would be if they existed. Raises UsageError."""
+    for path in paths:
+        require_readable(path, READABLE)
+        guard_input(path)
+        for observe in INPUT_OBSERVERS:
             observe(path)
+
+
+def require_readable(path: str | Path, folders: Sequence[str]) -> None:
+    """Raises UsageError if there are `folders`, and a path is in none of them."""
+    if folders and not is_below(path, folders):
+        hint = "its user can allow a folder by starting it with `spectrace mcp --folder FOLDER`"
+        raise UsageError(f"{path} is outside the folders that the server may read", hint)
 
 
 def probe_input(path: str | Path) -> bool:
@@ -146,12 +159,8 @@ def has_own_config(module: Path) -> bool:
 
 def is_tla_model(path: Path) -> bool:
     """Is this a TLA+ module with a configuration, which was not exported from another spec?"""
-    if path.suffix != ".tla" or not (find_configs(path) or has_own_config(path)):
-        return False
-    try:
-        return not any(EXPORT_MARK in line for line in path.read_bytes().split(b"\n", 2)[:2])
-    except OSError:
-        return True  # so that the error is reported
+    is_configured = path.suffix == ".tla" and (find_configs(path) or has_own_config(path))
+    return bool(is_configured) and not is_generated(path)
 
 
 def find(spec: str) -> Path:
@@ -473,14 +482,19 @@ def _decode_spec(data: bytes, name: str, may_be_empty: bool = False) -> str:
     return text
 
 
-def write(path: Path, text: str | bytes, *, verbatim: bool = False) -> None:
+def write(path: Path, text: str | bytes, *, verbatim: bool = False, rewrites: bool = False) -> None:
     """Writes a file, of text or of bytes. Raises UsageError.
 
     verbatim: keep the control characters of a text, since it is the user's own.
+    rewrites: it is the command's job to change this file, so the guard of outputs does not apply.
     """
-    if isinstance(text, str) and not verbatim:
-        text = escape_controls(text)
+    if isinstance(text, str):
+        text = (text if verbatim else escape_controls(text)).encode()
     try:
+        if not rewrites:
+            check_output(path, text)
+        with suppress(FileExistsError):  # writing gives the better reason
+            path.parent.mkdir(parents=True, exist_ok=True)
         replace(path, text)
     except OSError as error:
         name = "to standard output" if str(path) == "-" else path
@@ -499,6 +513,8 @@ def write_all(files: dict[str, str], output: Path) -> list[str]:
         output.mkdir(parents=True, exist_ok=True)
     except OSError as error:
         raise UsageError(f"cannot write into {output}: {describe_error(error)}") from None
+    for name, text in files.items():  # all are written, or none
+        check_output(output / name, text.encode())
     for name, text in files.items():
         write(output / name, text)
     return [str(output / name) for name in files]

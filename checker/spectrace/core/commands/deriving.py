@@ -18,6 +18,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from spectrace.core.base.outputs import guard_outputs
 from spectrace.core.base.parameters import REQUIRED, Parameters
 from spectrace.core.commands.flags import INHERITED, SHARED, Flag, group_flags
 from spectrace.core.commands.printing import Printer
@@ -55,12 +56,13 @@ def derive_flags(
 
         def run(**given: Any) -> int:
             values = {name: _convert(declared[name], value) for name, value in given.items()}
-            if has_printer:
-                values["printer"] = Printer(**{name: values.pop(name) for name in printing})
-                values["printer"].check_streams()
-            # A flag that was not given is left out of `**keywords`, so that the library's default
-            # applies.
-            return command(**{k: x for k, x in values.items() if x is not None or k in named})
+            with guard_outputs(command.__module__.rpartition(".")[2], values):
+                if has_printer:
+                    values["printer"] = Printer(**{name: values.pop(name) for name in printing})
+                    values["printer"].check_streams()
+                # A flag that was not given is left out of `**keywords`, so that the library's
+                # default applies.
+                return command(**{k: x for k, x in values.items() if x is not None or k in named})
 
         run.__doc__ = command.__doc__
         vars(run).update(flags=declared, function=function)

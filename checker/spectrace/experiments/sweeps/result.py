@@ -19,7 +19,7 @@ from typing import Any
 import msgspec
 
 from spectrace.core.interface.errors import Exit, UsageError
-from spectrace.core.interface.files import exists, is_file, spec_files
+from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.reports import (
     JudgedResult,
     NotChecked,
@@ -235,8 +235,6 @@ def validate_output(output: str | Path, plan: SweepPlan, formats: Sequence[str] 
     Raises UsageError.
     """
     path = Path(output)
-    if not exists(path.parent) or is_file(path.parent):
-        raise UsageError(f"cannot write {output}: there is no folder {path.parent}")
     if path.suffix not in formats and str(path) != "-":
         raise UsageError(
             f"{output}: the file extension must name a known format", f"one of {', '.join(formats)}"

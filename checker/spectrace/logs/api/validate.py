@@ -171,7 +171,7 @@ def validate(
     seconds = arguments.validate_seconds(time_limit=time_limit)
     names = arguments.validate_paths(traces=traces)
     budget = parse_budget(audit)
-    validate_output_path(output, names)
+    validate_output_path(output)
     started = perf_counter()
     deadline = None if seconds is None else started + seconds
     Log.latest = None

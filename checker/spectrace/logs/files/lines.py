@@ -33,7 +33,14 @@ from typing import Any, BinaryIO
 import msgspec
 
 from spectrace.core.interface.errors import UsageError, describe_error, not_a_file
-from spectrace.core.interface.files import MAX_NESTING, TOO_DEEP, NestingError, is_file, limit_json
+from spectrace.core.interface.files import (
+    MAX_NESTING,
+    TOO_DEEP,
+    NestingError,
+    is_file,
+    limit_json,
+    spec_files,
+)
 from spectrace.core.interface.machine import WrittenFloat, to_decimal
 from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.core.interface.runtime import open_named_temporary
@@ -164,6 +171,7 @@ class Log(metaclass=_LogType):
         """The file with the content. A pipe is copied, as it can be read only once."""
         if name == "-":
             return self._spool_input(sys.stdin.buffer)
+        spec_files.note_inputs(Path(name))
         if Path(name).is_fifo():
             with open(name, "rb") as pipe:
                 return self._spool_input(pipe)

@@ -7,11 +7,7 @@ from pathlib import Path
 from spectrace.core.interface.errors import UsageError
 
 
-def validate_output_path(output: str | Path | None, logs: list[str]) -> None:
-    """Raises UsageError unless the output is a file other than the logs."""
-    if output is None:
-        return
+def validate_output_path(output: str | Path | None) -> None:
+    """Raises UsageError if the output is no file."""
     if str(output) == "-":
         raise UsageError("--output needs a file", "`--explain --json` prints the steps")
-    if Path(output).resolve() in [Path(log).resolve() for log in logs]:
-        raise UsageError(f"--output would overwrite the log {output}")

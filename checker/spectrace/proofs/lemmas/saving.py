@@ -47,6 +47,6 @@ def append_lemmas(path: Path, lemmas: Sequence[str]) -> None:
     for encoding in ENCODINGS:
         extended = data + codecs.encode(addition, encoding)
         if decode_text(extended, "replace") == text + addition:
-            spec_files.write(path, extended)
+            spec_files.write(path, extended, rewrites=True)
             return
     raise UsageError(f"cannot add to {path}: its encoding is unknown")

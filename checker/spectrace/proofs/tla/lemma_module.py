@@ -86,9 +86,14 @@ def write_lemmas(module: LoadedSpec, lemmas: Mapping[str, str]) -> Path:
     start = re.sub(r"(?m)^\s*EXTENDS\s+", rf"\g<0>{imports}", text[: end.start()], count=1)
     definitions = "".join(f"{name} == {formula}\n" for name, formula in lemmas.items())
     config = read_text(path.with_suffix(".cfg"), module.config_text)
-    spec_files.write(path, f"{start}\n{COMMENT}\n{definitions}{text[end.start() :]}", verbatim=True)
+    spec_files.write(
+        path,
+        f"{start}\n{COMMENT}\n{definitions}{text[end.start() :]}",
+        verbatim=True,
+        rewrites=True,
+    )
     config = f"{config.rstrip()}\nINVARIANT {' '.join(lemmas)}\n"
-    spec_files.write(path.with_suffix(".cfg"), config, verbatim=True)
+    spec_files.write(path.with_suffix(".cfg"), config, verbatim=True, rewrites=True)
     return path
 
 

@@ -87,7 +87,7 @@ def write_check(
     for path in stale:
         path.unlink(missing_ok=True)
     for path, text in files.items():
-        spec_files.write(path, text, verbatim=True)
+        spec_files.write(path, text, verbatim=True, rewrites=True)
     return list(files), writer.enabled
 
 

@@ -68,7 +68,9 @@ class OpenModel:
             omissions=self.module.list_omissions(evaluates_assumptions=True),
         )
         self.printed: list[str] = []  # the first lines of output
-        settings = EvaluatorOptions(self.print_line, options.allow_writes, seed)
+        settings = EvaluatorOptions(
+            self.print_line, options.allow_writes, seed, writes_below=options.writes_below
+        )
         self.evaluator = Evaluator(self.model, settings)
 
     def print_line(self, line: str) -> None:

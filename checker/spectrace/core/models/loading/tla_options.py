@@ -70,6 +70,8 @@ class TlaOptions:
     postconditions: tuple[str, ...] = ()
     """Postconditions besides those of the configuration, each as `Module!Operator`."""
     allow_writes: bool = False
+    writes_below: tuple[Path, ...] = ()
+    """If there are any, the spec may write only below these folders."""
     on_print: Callable[[str], None] | None = None
     """Gets each line of `Print` and `PrintT`."""
     pluscal: PlusCalChoice | None = None

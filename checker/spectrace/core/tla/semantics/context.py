@@ -34,6 +34,8 @@ class EvaluatorOptions:
     """Where a relative path leads if the working directory has no such file."""
     quiet: bool = False
     """Skip printing and writing, because this evaluation repeats an earlier one."""
+    writes_below: tuple[Path, ...] = ()
+    """If there are any, the spec may write only below these folders."""
 
 
 @dataclass

@@ -17,8 +17,9 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.base.data_inputs import FILE, VARIABLE, VARIABLE_NAMES, locate_data, note_data
-from spectrace.core.base.files import exists
+from spectrace.core.base.files import exists, is_below
 from spectrace.core.base.nesting import NestingError, limit_json
+from spectrace.core.base.outputs import HINT, is_source
 from spectrace.core.base.source import decode_text
 from spectrace.core.base.spec_files import note_inputs, note_output
 from spectrace.core.tla.semantics.builtins import ENVIRONMENT_ENTRY
@@ -96,8 +97,13 @@ def write_file(context: Context, path: Value, text: str, append: bool = False) -
         raise UnsupportedOperator(
             f"the spec wants to write the file {file}", "--allow-writes lets it write files"
         )
+    if (folders := context.options.writes_below) and not is_below(file, folders):
+        text = f"the spec wants to write the file {file}, outside its own and the current folder"
+        raise UnsupportedOperator(text, "--allow-writes lets it write there")
     if context.options.quiet:
         return TRUE
+    if is_source(file):
+        raise UnsupportedOperator(f"the spec wants to change {file}", HINT)
     note_output(file)
     try:
         file.parent.mkdir(parents=True, exist_ok=True)
