@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import re
 import sys
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -112,3 +113,75 @@ def test_a_long_trace_loses_whole_steps_and_keeps_its_cycle() -> None:
     assert (first, last) == (before + 1, after - 1) and text.endswith(lines[-1])
     assert shorten_trace(lines[:200]) == lines[:200]
     assert len(shorten_trace(["x"] * 900)) == 401
+
+
+READER = """---- MODULE Reader ----
+EXTENDS Json, TLC
+VARIABLE x
+Init == x = JsonDeserialize("{}")
+Next == x' = x
+Never == x # x
+====
+"""
+READER_CONFIG = "INIT Init NEXT Next INVARIANT Never"
+READING = {  # calls that read something in the folder `private`
+    "spec": ("check", {"spec": "../private/hidden.spec"}),
+    "link": ("parse", {"spec": "link.spec"}),
+    "folder": ("explain", {"spec": "../private"}),
+    "config": ("check", {"spec": READER.format("own.json"), "config": "../private/hidden.cfg"}),
+    "library": ("parse", {"spec": READER.format("own.json"), "library": ["../private"]}),
+    "data": ("explain", {"spec": READER.format("../private/hidden.json"), "config": READER_CONFIG}),
+    "import": ("parse", {"spec": 'protocol p\nimport "../private/hidden.spec" as h\n'}),
+    "log": ("validate", {"spec": "own.spec", "traces": ["../private/hidden.json"]}),
+    "binding": (
+        "validate",
+        {"spec": "own.spec", "traces": ["own.json"], "binding": "../private/hidden.toml"},
+    ),
+}
+
+
+@pytest.fixture
+def private(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """A folder beside the working folder."""
+    texts = {"spec": SPEC + "instance one:\n", "json": '{"ev": "Up"}\n', "cfg": READER_CONFIG}
+    for folder, stem in (("work", "own"), ("private", "hidden")):
+        (tmp_path / folder).mkdir()
+        for ending, text in (texts | {"toml": 'event = [{ do = "Up" }]'}).items():
+            (tmp_path / folder / f"{stem}.{ending}").write_text(text)
+    (tmp_path / "work" / "link.spec").symlink_to("../private/hidden.spec")
+    monkeypatch.chdir(tmp_path / "work")
+    return tmp_path / "private"
+
+
+def make_caller(*readable: Path) -> Any:
+    from spectrace.editors.mcp.server import create_server
+
+    server = create_server(readable=readable)
+    return lambda tool, arguments: asyncio.run(server.call_tool(tool, arguments))
+
+
+@pytest.mark.mostly_slow(every=5)
+@pytest.mark.parametrize("case", READING)
+def test_only_allowed_folders_are_read(case: str, private: Path) -> None:
+    refused = make_caller()(*READING[case])
+    assert refused.is_error and "outside the folders" in refused.content[0].text
+    assert "outside the folders" not in make_caller(private)(*READING[case]).content[0].text
+
+
+@pytest.mark.slow
+def test_an_expression_reads_only_allowed_folders(private: Path) -> None:
+    call = make_caller()
+    found = call("check", {"spec": READER.format("own.json"), "config": READER_CONFIG})
+    question = {"trace": found.structured_content["trace"]}
+    own = call("evaluate", question | {"expression": 'JsonDeserialize("own.json")'})
+    other = call("evaluate", question | {"expression": f'JsonDeserialize("{private}/hidden.json")'})
+    assert not own.is_error and "Up" in own.content[0].text
+    assert other.is_error and "outside the folders" in other.content[0].text
+
+
+def test_an_error_fits_the_schema_of_its_tool() -> None:
+    call = make_caller()
+    arguments = {"spec": "EXTENDS Naturals\nVARIABLE x"}
+    assert "MODULE Name" in call("check", arguments).structured_content["error"]["hint"]
+    failed = call("explain", arguments)  # its schema requires `result`
+    assert failed.structured_content is None and "MODULE Name" in failed.content[0].text

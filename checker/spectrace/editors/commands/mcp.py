@@ -8,17 +8,23 @@ from tempfile import TemporaryDirectory
 from spectrace.core.interface.commands import Flag, derive_flags, parse_duration
 from spectrace.core.interface.errors import UsageError, suggest_install
 
-FLAGS = [Flag("--time-limit TIME", "Time limit for each tool call.")]
+FLAGS = [
+    Flag("--time-limit TIME", "Time limit for each tool call."),
+    Flag("--folder FOLDER", "Also let the tools read below this folder.", kind=list[Path]),
+]
 
 
 @derive_flags(flags=FLAGS)
-def command(time_limit: str = "60s") -> int:
+def command(time_limit: str = "60s", folder: list[Path] | None = None) -> int:
     """Run a Model Context Protocol server for language models on stdin and stdout.
 
-    The tools are parse, check, explain, simulate, scenario, prove, validate, evaluate,
-    why_not_enabled and guide.
+    The tools are parse, check, explain, simulate, scenario, prove, weaken, validate, evaluate,
+    why_not_enabled and guide. They read only below the working folder, and the shipped specs.
     """
     parse_duration(time_limit)
+    for path in folder or ():
+        if not path.is_dir():
+            raise UsageError(f"--folder {path}: no such folder")
     try:
         from spectrace.editors.mcp.server import create_server
     except ImportError as error:
@@ -27,6 +33,6 @@ def command(time_limit: str = "60s") -> int:
         raise UsageError(
             "`spectrace mcp` needs the package mcp", suggest_install("mcp>=2")
         ) from None
-    with TemporaryDirectory(prefix="spectrace-") as folder:
-        create_server(time_limit, Path(folder)).run()
+    with TemporaryDirectory(prefix="spectrace-") as temporary:
+        create_server(time_limit, Path(temporary), folder or ()).run()
     return 0

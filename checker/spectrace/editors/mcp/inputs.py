@@ -24,6 +24,8 @@ class Inputs:
 
     folder: Path
     """The temporary folder for the texts of this call. Its path is removed from the answer."""
+    readable: list[str]
+    """The folders below which the call may read."""
     spec: str = ""
     stdin: bytes = b""
     config: str = ""
@@ -44,6 +46,7 @@ class Inputs:
             self.spec, self.stdin = "-", spec.encode()
         elif spec == "-":
             raise UsageError("`spec` must be a path, a name or a text")
+        self.require_readable(self.spec, *self.library)
         for module in modules:
             beside = Path(self.spec).with_name(self._write_module(module).name)
             if beside.parent != self.folder and beside.exists():
@@ -54,6 +57,14 @@ class Inputs:
         # Several words that name no file are the text of a configuration, such as `INIT Init`.
         if config.strip() and len(config.split()) > 1 and not os.path.isfile(config):
             self.config = self.write(f"{Path(self.spec).stem}.cfg", config)
+        self.require_readable(self.config)
+
+    def require_readable(self, *paths: str) -> None:
+        """The command checks each file that it reads, but might list a folder in a hint first."""
+        for path in paths:
+            if "\0" in path:
+                raise UsageError(f"{path!r} is no path")
+            spec_files.require_readable(path, self.readable)
 
     def _write_module(self, text: str) -> Path:
         name = spec_files.find_module_name(text)
@@ -71,7 +82,9 @@ class Inputs:
     def find_file(self, given: str, name: str) -> str:
         """Returns `given` if it is a path. A text is saved as `name`, and that path returned."""
         is_text = "\n" in given or given.lstrip().startswith(("{", "["))
-        return self.write(name, given) if is_text and not os.path.isfile(given) else given
+        path = self.write(name, given) if is_text and not os.path.isfile(given) else given
+        self.require_readable(path)
+        return path
 
     def list_flags(self) -> list[str]:
         named = {"-i": self.instance, "--faults": self.faults, "--config": self.config}

@@ -24,6 +24,7 @@ from typing import Any, cast
 import anyio
 
 from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
+from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.reports import fit_to_page
 from spectrace.core.interface.runtime import ProcessTree, python_command
 from spectrace.editors.mcp.inputs import Inputs
@@ -65,9 +66,13 @@ class Runner:
 
     folder: where the temporary folder for their texts and counterexamples is made.
     seconds: the time limit of each call.
+    readable: the folders that calls may read, besides the working folder and what is shipped.
     """
 
-    def __init__(self, folder: Path | None, seconds: float) -> None:
+    def __init__(self, folder: Path | None, seconds: float, readable: Sequence[Path] = ()) -> None:
+        shipped = (spec_files.HERE / name for name in ("specs", "traces"))
+        libraries = filter(None, os.environ.get("TLA_PATH", "").split(os.pathsep))
+        self._readable = [os.path.abspath(str(x)) for x in (".", *shipped, *libraries, *readable)]
         self._temporary = TemporaryDirectory(dir=folder, ignore_cleanup_errors=True)
         self._folder = Path(self._temporary.name).resolve()
         self._seconds = seconds
@@ -88,7 +93,13 @@ class Runner:
         self._calls += 1
         folder = self._folder / str(self._calls)
         folder.mkdir()
-        inputs = Inputs(folder, instance=instance, sizes=sizes or {}, faults=faults)
+        inputs = Inputs(
+            folder,
+            [*self._readable, str(folder)],
+            instance=instance,
+            sizes=sizes or {},
+            faults=faults,
+        )
         inputs.library += library or ()
         inputs.add_spec(spec, config, modules or ())
         return inputs
@@ -136,8 +147,9 @@ class Runner:
         self, program: list[str], stdin: bytes, inputs: Inputs
     ) -> tuple[int, str, str]:
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+        environment = os.environ | {spec_files.READABLE_VARIABLE: "\n".join(inputs.readable)}
         # With `is_guarded`, the command also ends if this server is killed.
-        process = ProcessTree(program, is_guarded=True, **pipes)
+        process = ProcessTree(program, is_guarded=True, env=environment, **pipes)
         try:
             with anyio.fail_after(self._seconds + GRACE_SECONDS):
                 wait = partial(process.communicate, stdin)

@@ -8,6 +8,7 @@ its description, and INSTRUCTIONS as that of the server.
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Literal, cast
 
@@ -26,7 +27,7 @@ INSTRUCTIONS = """Checks specs of distributed protocols, in TLA+, PlusCal or spe
 Call `guide` before you write one in the latter: it is neither Python nor TLA+.
 
 - A `spec` is the path of a `.tla` or `.spec` file, the whole text of one, or the name of a shipped
-  protocol.
+  protocol. Paths must stay below the working folder, or one that the user has allowed.
 - For TLA+, `config` is the path or the text of a configuration; by default the `.cfg` beside the
   module. `parse` drafts one. `modules` has the texts of further modules, and `library` folders with
   more. `sizes` overrides constants.
@@ -58,11 +59,14 @@ def shorten_trace(lines: list[str]) -> list[str]:
     return [*lines[:start], *note, *lines[stop:]]
 
 
-def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPServer[Any]:
+def create_server(
+    time_limit: str = "60s", folder: Path | None = None, readable: Sequence[Path] = ()
+) -> MCPServer[Any]:
     """Returns a server with all tools.
 
     time_limit: applies to each call.
     folder: where temporary files go.
+    readable: the folders that calls may read, besides the working folder and what is shipped.
     """
     server = StrictServer(
         "spectrace",
@@ -70,7 +74,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         version=__version__,
         log_level="WARNING",
     )
-    runner = Runner(folder, parse_duration(time_limit))
+    runner = Runner(folder, parse_duration(time_limit), readable)
     limit = ["--time-limit", time_limit]
     brief = [*limit, "--brief"]
 
@@ -127,7 +131,7 @@ def create_server(time_limit: str = "60s", folder: Path | None = None) -> MCPSer
         code, output, errors = await runner.run("check", inputs, limit)
         text = "\n".join(shorten_trace((output + errors).splitlines()))
         if code not in RESULT_CODES or not output:
-            return cast(str, error_result(text, {"result": text}))
+            return cast(str, error_result(text))
         return text
 
     @server.tool(annotations=READ_ONLY)

@@ -28,9 +28,9 @@ class StrictServer(MCPServer[Any]):
     async def call_tool(
         self, name: str, arguments: dict[str, Any], context: Context[Any, Any] | None = None
     ) -> Any:
-        schemas = {tool.name: tool.input_schema for tool in await self.list_tools()}
-        if name in schemas:
-            accepted = schemas[name].get("properties", {})
+        tools = {tool.name: tool for tool in await self.list_tools()}
+        if name in tools:
+            accepted = tools[name].input_schema.get("properties", {})
             for argument in arguments:
                 if argument not in accepted:
                     listed = f"it has {', '.join(accepted) or 'none'}"
@@ -44,7 +44,10 @@ class StrictServer(MCPServer[Any]):
             if not isinstance(cause := error.__cause__, UsageError):
                 raise
             data = {"error": {"kind": "usage", "message": cause.text, "hint": cause.hint}}
-            return error_result("; ".join(filter(None, [cause.text, cause.hint])), data)
+            # Clients validate errors too, and `data` has no `result` for a tool that returns text.
+            fits = not (tools[name].output_schema or {}).get("required")
+            text = "; ".join(filter(None, [cause.text, cause.hint]))
+            return error_result(text, data if fits else None)
         finally:
             if reporter:
                 reporter.cancel()
