@@ -37,7 +37,7 @@ KEYS = (
     *("detector", "peers", "leads", "instead", "may_block"),
     *KEYS_OF_REQUESTS,
     *KEYS_OF_NETWORK,
-    *("accepts", "store"),
+    *("accepts", "store", "replaceable"),
     *("client_count", "operations", "begins", "replaces_leader", "one_machine", "fails"),
     "compared_as",
 )

@@ -235,7 +235,8 @@ def test_a_machine_is_lost_and_replaced(name: str, tmp_path: Path) -> None:
         cluster.process.communicate(timeout=60)
         assert cluster.process.returncode == 1
 
-    with running(name, tmp_path, "--replace", ",".join(lost)) as cluster:
+    force = ["--force"] * (name == "multi_paxos")  # the machine has an acceptor
+    with running(name, tmp_path, "--replace", ",".join(lost), *force) as cluster:
         while not set(lost) <= cluster.pids.keys():
             cluster.until(r"\S+ is up")
         session = Session(tmp_path, 60)

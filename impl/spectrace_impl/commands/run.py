@@ -129,7 +129,7 @@ FLAGS: list[Flag | str] = [
     Flag("--max-data SIZE", "Refuse writes beyond this much data per node (new clusters: 200M)."),
     Flag(
         "--replace NAMES",
-        "Replace these damaged nodes by empty ones, if the others have their data.",
+        "Replace these damaged nodes by empty ones, if that is known to be safe.",
     ),
     Flag("--force", "With --replace: do so even if acknowledged writes may be lost."),
     Flag("--detector FILE", "Allow SPEC.run.toml to use this failure detector.", kind=list[Path]),

@@ -38,7 +38,7 @@ import msgspec
 
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
-from spectrace.core.interface.files import open_replacement
+from spectrace.core.interface.files import is_below, open_replacement
 from spectrace.core.interface.reports import format_count, to_lines
 from spectrace.core.interface.runtime import (
     end_on_signal,
@@ -61,7 +61,7 @@ from spectrace_impl.runtime.folder import (
     require_config,
 )
 from spectrace_impl.runtime.membership import is_copy, is_local, list_homes, write_secret
-from spectrace_impl.runtime.node.recovery import request_replacement
+from spectrace_impl.runtime.node.recovery import FORCE_HINT, request_replacement
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.records.merge import merge_records
@@ -75,6 +75,7 @@ LEADER_PERIOD = 10.0  # seconds
 RESTART_DELAY = 1.0  # seconds until a killed node is started again
 POLL_INTERVAL = 0.2  # seconds
 LARGEST_MAX_DATA = 500 << 20  # one message may hold all data, and SQLite stores 1 GB in a row
+FOLDER_FILES = ("cluster.json", "lock", "secret", "ca.pem", "cert.pem", "key.pem")
 MAX_PROCESSES = 256  # all run on this machine
 
 # The process of a node imports modules from where this process does, never from the working
@@ -129,6 +130,7 @@ class Supervisor:
         self.reports = queue.Queue[NodeEvent]()
         self.last: dict[str, dict[str, Any]] = {}  # node → its last report
         self.listening: set[str] = set()  # nodes that have listened at least once
+        self.up: set[str] = set()  # nodes that listen now, or did until they were stopped
         self.restarts: dict[str, float] = {}  # node → when to start it again
         self.killed: set[str] = set()  # nodes whose first process has ended without a summary
         self.down: dict[str, str] = {}  # node that stays down → the reason
@@ -136,8 +138,13 @@ class Supervisor:
         self.leaders: dict[str, bool] = {}  # node → whether it last said that it leads
         self.leader_changes = 0  # in this period
         self.period_end = time.monotonic() + LEADER_PERIOD
-        self.started = False  # every node has listened
         self.failure: str | None = None  # why the cluster cannot continue
+
+    @property
+    def started(self) -> bool:
+        """Has each node listened or ended?"""
+        waiting = set(self.names) - self.listening - self.killed
+        return all(self.running.get(name) in self.ended for name in waiting)
 
     def start(self) -> None:
         """Starts every node and waits until each listens or has ended."""
@@ -146,7 +153,6 @@ class Supervisor:
         waiting = set(self.names)
         while waiting and not self.failure:
             waiting.discard(self._handle_next_report(None))
-        self.started = not waiting
 
     def _start(self, name: str) -> None:
         process = self.running[name] = spawn_node(self.folder, name)
@@ -206,6 +212,7 @@ class Supervisor:
             self.tell(f"{name} {report['odd']}")
         elif "listening" in report:
             self.listening.add(name)
+            self.up.add(name)
             again = ", again, with what is on its disk" if report["started"] > 1 else ""
             self.tell(f"{name} is up, process {process.pid}{again}")
         return name if "listening" in report else None
@@ -230,6 +237,7 @@ class Supervisor:
             how = f"was killed by signal {-code}" if code < 0 else f"has stopped with code {code}"
             self.tell(f"{name} {how}; it starts again in {RESTART_DELAY:g} s")
             self.killed.add(name)
+            self.up.discard(name)
             self.restarts[name] = time.monotonic() + RESTART_DELAY
 
     def _has_spec_fault(self) -> bool:
@@ -237,7 +245,9 @@ class Supervisor:
 
     def stop(self) -> dict[str, dict[str, Any]]:
         """Stops all nodes and returns the summary of each ({} if none)."""
-        for process in self.running.values():
+        for name, process in self.running.items():
+            if (process.poll() or 0) < 0:  # it was killed just now
+                self.up.discard(name)
             with contextlib.suppress(ProcessLookupError):
                 process.terminate()
         end = time.monotonic() + STOP_TIMEOUT
@@ -399,7 +409,6 @@ def run_cluster(
         raise UsageError(text, "--simulate runs more")
     if options.record:
         refuse_compressed_name(options.record)
-        check_writable(options.record)
     with contextlib.ExitStack() as stack:
         folder = options.data
         if folder is None:
@@ -487,12 +496,25 @@ def _check_storage_options(plan: ClusterPlan, options: ClusterOptions) -> None:
     check_names(options.replace, plan.addresses)
     if options.replace and plan.network == NetworkKind.TCP:
         raise UsageError("--replace does not support `network tcp`", "put back the node's files")
+    unsafe = [
+        x for x in options.replace if plan.addresses[x].process not in plan.protocol.replaceable
+    ]
     if options.force and not options.replace:
         raise UsageError("--force needs --replace")
     if options.replace and not (options.data and read_config(options.data)):
         raise UsageError("--replace needs the folder of an existing cluster", "give --data")
     if options.only and not set(options.replace) <= set(options.only):
         raise UsageError("--replace takes only nodes that start here", "name them in --node too")
+    if unsafe and not options.force:
+        raise UsageError(
+            f"{unsafe[0]} is not replaced: an empty node forgets its votes and promises, and the "
+            "spec's settings do not list its process as `replaceable`",
+            f"put back its files, or restore all nodes from one backup; {FORCE_HINT}",
+        )
+    if options.record and options.data and is_below(options.record, [options.data]):
+        name = options.record.resolve().name
+        if name in FOLDER_FILES or name.partition(".")[0] in plan.addresses:
+            raise UsageError(f"--record {options.record} would replace a file of the cluster")
 
 
 def write_folder(
@@ -519,11 +541,11 @@ def _summarize(
     faulty = _find_fault(reports)
     place = faulty.get("place")
     problems = [*cluster.down.values(), *filter(None, [unrecorded])]
-    # nodes that were up, and have ended without their summary
+    # nodes that were up, and have ended without their summary although they were asked to stop
     silent = [
         name
         for name, report in reports.items()
-        if not report and name in cluster.listening and name not in cluster.down
+        if not report and name in cluster.up and name not in cluster.down
     ]
     if silent:
         problems.append(f"{', '.join(silent)} did not stop properly")
@@ -562,14 +584,3 @@ def _summarize(
         check=check,
         killed=frozenset(cluster.killed),
     )
-
-
-def check_writable(path: Path) -> None:
-    """Raises UsageError if a file cannot be written, so that a long run does not end with that."""
-    if str(path) == "-" or (path.exists() and not path.is_file()):
-        return
-    try:
-        with contextlib.suppress(KeyError), open_replacement(path, sync=False):
-            raise KeyError  # aborts the replacement
-    except OSError as why:
-        raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None

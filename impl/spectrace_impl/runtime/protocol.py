@@ -226,6 +226,8 @@ class Protocol:
     # Timers after which a node tries to replace the leader. Comparisons give all protocols the same
     # bounds.
     replaces_leader: tuple[str, ...] = ()
+    # Processes whose nodes may be replaced by empty ones, once the others have committed a request.
+    replaceable: tuple[str, ...] = ()
     # The action that a node takes when it stops in a comparison, if the spec itself reports
     # failures.
     fails: str | None = None

@@ -115,6 +115,7 @@ class RunFile:
             "clients": settings.name("client_count", [*model.sorts, *model.params], "size"),
             "replaces_leader": settings.names("replaces_leader", self.actions, "action"),
             "one_machine": settings.names("one_machine", model.processes, "process"),
+            "replaceable": settings.names("replaceable", model.processes, "process"),
             "fails": settings.name("fails", self.actions, "action"),
             "compared_as": settings.get("compared_as", str),
             "network_keys": tuple(key for key in KEYS_OF_NETWORK if key in settings.data),

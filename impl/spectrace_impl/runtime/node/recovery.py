@@ -7,7 +7,8 @@ its steps, NAME.ndjson. If the database is behind, the node refuses to start.
 
 `spectrace run --replace NAME` then starts it from the initial state under the old name. No spec has
 such a step. So the node first has the others commit a request without it: a quorum of them then
-holds everything that was acknowledged. The new database gets a higher *origin*, the time of the
+holds everything that was acknowledged. That suffices only for the processes that the spec's
+settings list as `replaceable`. The new database gets a higher *origin*, the time of the
 replacement, by which peers tell it from one that has merely lost data.
 """
 
@@ -15,7 +16,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from contextlib import closing
+from contextlib import closing, nullcontext, suppress
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +28,7 @@ from spectrace_impl.runtime.records.journal import has_later_writes, list_pieces
 
 SUFFIXES = ("db", "db-wal", "db-shm", "witness", "ndjson", "ndjson.old")  # of a node's files
 REPLACE_TIMEOUT = 60.0  # seconds for the others to commit a request
+FORCED_TIMEOUT = 10.0  # the same with --force, after which the node is replaced anyway
 EPOCH = 1_735_689_600  # origins are seconds since 2025, which keeps vector clocks within 63 bits
 FORCE_HINT = "--force replaces it anyway, which is NOT safe: acknowledged writes may be lost"
 
@@ -45,8 +47,8 @@ def open_disk(
         force = request.read_text() == "force"
         request.unlink()
         _require_damage(folder, name, plan)
-        if not force:
-            _commit_without(folder, name, plan)
+        with suppress(DiskError) if force else nullcontext():  # even then, waiting lowers the risk
+            _commit_without(folder, name, plan, FORCED_TIMEOUT if force else REPLACE_TIMEOUT)
         tell({"odd": f"is replaced by an empty node; {_replace(folder, name, plan)} has its files"})
     return _open_checked(folder, name, plan)
 
@@ -86,12 +88,12 @@ def _require_damage(folder: Path, name: str, plan: ClusterPlan) -> None:
         pass
 
 
-def _commit_without(folder: Path, name: str, plan: ClusterPlan) -> None:
+def _commit_without(folder: Path, name: str, plan: ClusterPlan, seconds: float) -> None:
     """Waits until the other nodes have committed a new request. Raises DiskError."""
     from spectrace_impl.runtime.store.client import Session
 
     why = "the spec serves no store, so nothing shows that the others have its data"
-    end = time.monotonic() + REPLACE_TIMEOUT
+    end = time.monotonic() + seconds
     while plan.protocol.service and time.monotonic() < end:
         try:
             with closing(Session(folder, REPLACE_TIMEOUT / 6)) as session:
