@@ -152,7 +152,8 @@ def test_what_never_happened_is_listed_unless_it_is_switched_off(tmp_path):
 @pytest.mark.slow(drafts=True)
 def test_a_flaw_beyond_a_bound_is_no_pass_and_no_verdict(tmp_path):
     spec = write_desk(tmp_path, invariant="served[g] < 3")
-    result = spectrace.run(spec)
+    result = spectrace.run(spec, record=tmp_path / "run.ndjson")
+    assert "run.ndjson has the timed run, which does not have this failure" in str(result)
     assert "but a failure with -D visits=5" in result.lines()[1] and "also with" not in str(result)
     assert (result.exit, result.verdict, result.raised) == (20, "nothing_found", {"visits": 5})
     assert "with -D visits=5, Fair is violated" in str(result)

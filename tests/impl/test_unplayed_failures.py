@@ -34,7 +34,9 @@ instance careful: Witness = 3, needed = 2, fault byzantine(Witness) <= 1
 )
 def test_a_simulation_agrees_with_check_on_forgeries(instance, exit_code, tmp_path):
     spec = write(tmp_path, WITNESSES)
-    checked, run = spectrace.check(spec, instance), spectrace.run(spec, instance, duration=1)
+    checked = spectrace.check(spec, instance)
+    run = spectrace.run(spec, instance, duration=1, record=tmp_path / "run.ndjson")
+    assert ("run.ndjson has the timed run, which does not" in str(run)) == bool(exit_code)
     assert (checked.exit, run.exit, run.property) == (exit_code, exit_code, checked.property)
     assert (
         ("the nodes cannot replay it" in str(run)) == bool(run.data()["trace"]) == bool(exit_code)

@@ -38,7 +38,7 @@ import msgspec
 
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
-from spectrace.core.interface.files import is_below, open_replacement
+from spectrace.core.interface.files import open_replacement
 from spectrace.core.interface.reports import format_count, to_lines
 from spectrace.core.interface.runtime import (
     end_on_signal,
@@ -511,7 +511,11 @@ def _check_storage_options(plan: ClusterPlan, options: ClusterOptions) -> None:
             "spec's settings do not list its process as `replaceable`",
             f"put back its files, or restore all nodes from one backup; {FORCE_HINT}",
         )
-    if options.record and options.data and is_below(options.record, [options.data]):
+    if (
+        options.record
+        and options.data
+        and options.record.resolve().parent == options.data.resolve()
+    ):
         name = options.record.resolve().name
         if name in FOLDER_FILES or name.partition(".")[0] in plan.addresses:
             raise UsageError(f"--record {options.record} would replace a file of the cluster")

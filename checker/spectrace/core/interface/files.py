@@ -17,7 +17,7 @@ if TYPE_CHECKING:
         note_file,
         record_data,
     )
-    from spectrace.core.base.files import exists, is_below, is_file, open_replacement
+    from spectrace.core.base.files import exists, is_file, open_replacement
     from spectrace.core.base.files import replace as replace_file
     from spectrace.core.base.nesting import (
         JSON_TOKEN,

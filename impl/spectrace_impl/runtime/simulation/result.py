@@ -156,7 +156,8 @@ class Run(JudgedResult):
         if found := self.unplayed:
             origin = f"  found by the checker; the nodes cannot replay it; {self._format_seed()}"
             steps = [Text(), *found.behaviour(), *found.why(), *found.format_footer()]
-            return to_lines([title, report.format_walk_failure(found.result), origin, *steps])
+            remarks = [origin, *self._describe_other_record()]
+            return to_lines([title, report.format_walk_failure(found.result), *remarks, *steps])
         is_pass = self.provisional == "nothing_found" and not self._is_stalled()
         details = self._describe_pass(verbose) if is_pass else self._describe_failure(verbose)
         lines: list[str | Text] = [
@@ -184,14 +185,21 @@ class Run(JudgedResult):
         if beyond := self.beyond:
             verdict = beyond._format_verdict(beyond.count_steps())
             lines += [Text(), Text.assemble(f"with {self.format_raised()}, ", *verdict.parts)]
+            lines += self._describe_other_record()
             lines += [*(f"  {caveat}" for caveat in beyond.caveats), *beyond._format_failure()]
         if self.provisional == "nothing_found":
             lines += [Text()] if hang or beyond else []
             entries = [x for x in self.not_checked if verbose or self._is_shown(x, is_pass)]
             lines += [f"  {x}" for x in format_not_checked(entries, self.blocking, verbose)]
         if self.recorded and not is_pass:
-            lines.append(f"  {'these steps are ' * bool(hang)}recorded in {self.recorded}")
+            what = "these steps are " if hang else "the timed run is " * self._is_stalled()
+            lines.append(f"  {what}recorded in {self.recorded}")
         return to_lines([*lines, *([] if hang else self._format_failure()), *self._format_footer()])
+
+    def _describe_other_record(self) -> list[str]:
+        """For a failure that the nodes have not shown at the instance's sizes."""
+        text = f"  {self.recorded} has the timed run, which does not have this failure"
+        return [text] if self.recorded else []
 
     def _is_shown(self, entry: NotChecked, is_pass: bool) -> bool:
         """A replay has no coverage to qualify, and a dismissed counterexample has its own line."""
