@@ -3,7 +3,9 @@
 The user's *driver* maps the actions of a spec to calls of the code under test. A *scenario* says
 which calls each thread makes, and a *schedule* how the threads interleave. Threads can *switch*
 only at certain *sites*: locks, database calls, and the lines of the modules in the driver's
-`switch_in`. Each scenario is drawn from the spec's state graph and played with a few random
+`switch_in` or else the accesses to memory that conflict.
+
+Each scenario is drawn from the spec's state graph and played with a few random
 schedules (searching.py), each of which gives a `Run`. That ends in one of three ways:
 
     passed     `run.order` is a sequence of the spec's steps that explains the calls
@@ -33,6 +35,7 @@ from dataclasses import replace
 
 from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.graph import Plan
@@ -48,13 +51,14 @@ from spectrace.races.logs import write_logs
 from spectrace.races.playing import Run
 from spectrace.races.result import ConcurrentResult, choose_frames, describe_events
 from spectrace.races.scenarios import Scenario
-from spectrace.races.schedules import SWITCHES, Kind
+from spectrace.races.schedules import SWITCHES, Kind, find_site_number
 from spectrace.races.searching import Searcher
 from spectrace.races.shrinking import RANDOM_SCHEDULES, ScheduleShrinker
 from spectrace.races.tasks import FIRST_BACKGROUND
 
 DEFAULT_SCHEDULES = 2_000
 SCHEDULES_PER_SCENARIO = 6
+TRACED_SHARE = 0.25  # of the schedules and of the time limit
 MAX_FRUITLESS_DRAWS = 2_000  # in a row, in which no calls could overlap
 MAX_STORED_EDGES = 1_000_000  # of the spec's graph; with more, its cached steps are dropped
 FEW_SCHEDULES = 20  # with fewer that overlap, a test that runs out of time is inconclusive
@@ -170,6 +174,8 @@ class ConcurrentRunner:
             # Callers are numbered from 1. From FIRST_BACKGROUND on, threads are the code's own.
             if inputs is None or not all(0 < n < FIRST_BACKGROUND for n in schedule.threads):
                 continue
+            if not self.searcher.tracer and any(find_site_number(x) for x, _ in schedule.switches):
+                self.searcher.trace_accesses()
             calls = tuple(zip(schedule.threads, inputs))
             scenario = Scenario(start, saved.seed, calls, schedule.prefix, schedule.observes_start)
             if scenarios.explore(scenario, [self.graph.node(self.graph.starts[start])]).is_valid:
@@ -179,7 +185,21 @@ class ConcurrentRunner:
                 yield from self.searcher.play_random(scenario, random.Random(0), RANDOM_SCHEDULES)
 
     def _play_new(self) -> Iterator[Run]:
-        return self._play_random(self._schedules)
+        """Without `switch_in`, the last schedules also switch at conflicting accesses to memory.
+
+        The first do not, since tracing is slow, and more switches make each one less likely.
+        """
+        traced = 0 if self.searcher.tracer else int(TRACED_SHARE * self._schedules)
+        end, limit = self._stopwatch.end, self.options.time_limit
+        played = 0
+        for played, run in enumerate(self._play_random(self._schedules), 1):
+            yield run
+            is_late = end and limit and perf_counter() > end - TRACED_SHARE * limit
+            if traced and self._has_threads and (is_late or played >= self._schedules - traced):
+                break
+        if traced and self._has_threads:
+            self.searcher.trace_accesses()
+            yield from self._play_random(max(traced, self._schedules - played))
 
     def _play_random(self, remaining: int) -> Iterator[Run]:
         """Yields up to `remaining` runs of new scenarios. A draw that finds none gives None."""
@@ -349,8 +369,8 @@ class ConcurrentRunner:
         if unknown := [name for name in unused if name not in sys.modules]:
             text = f"{result.driver}: `switch_in` has `{unknown[0]}`, which is no imported module"
             raise DriverError(text, "write its name as in `import`")
-        # Only `spectrace.race` can trace all accesses to memory. Calls that need no switch are then
-        # known to be atomic, so it is no gap that they never overlapped.
+        # If all accesses to memory are traced, calls that need no switch are known to be atomic, so
+        # it is no gap that they never overlapped.
         is_all_seen = findings.sees_all_accesses and (self._has_threads or self._has_delays)
         if not (result.overlapping or is_all_seen):
             raise self._describe_no_overlap()

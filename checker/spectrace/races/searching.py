@@ -50,10 +50,11 @@ from spectrace.races.judge import MissingWait
 from spectrace.races.lines import LineTracer
 from spectrace.races.logs import LOGS
 from spectrace.races.loops import LOOPS, shift_timers
+from spectrace.races.memory.tracer import AccessTracer
 from spectrace.races.playing import Run
 from spectrace.races.primitives import PRIMITIVES
 from spectrace.races.scenarios import Scenario, Scenarios
-from spectrace.races.schedules import NO_CALL, Point, Schedule
+from spectrace.races.schedules import LONG_STREAK, NO_CALL, Point, Schedule
 from spectrace.races.sockets import SOCKETS
 from spectrace.races.sqlite import SQLITE
 from spectrace.races.threads import ThreadRun
@@ -175,7 +176,14 @@ class Searcher:
                     hint = "it takes no argument, and returns a context manager"
                     raise self._error(text, hint) from error
             stack.callback(self._release)
+            self._patches = stack
             yield
+
+    def trace_accesses(self) -> None:
+        """Lets threads also switch where their accesses to memory conflict, as in `race`."""
+        self.tracer = AccessTracer(None)
+        self._patches.enter_context(self.tracer.monitoring())
+        self.findings.sees_all_accesses = True
 
     def _release(self) -> None:
         """Sets the timers of older event loops back to real time, and frees the parked threads.
@@ -189,11 +197,30 @@ class Searcher:
     def _play(
         self, scenario: Scenario, schedule: Schedule, grace: float = 0.0, is_ahead: bool = False
     ) -> Run:
-        """Plays a schedule once, without looking into a failure.
+        """Plays a schedule, without looking into a failure.
 
         grace: the real seconds that threads outside the scheduler get to end a wait.
         is_ahead: the date begins where earlier schedules have left it.
         """
+        tracer = self.tracer
+        if not isinstance(tracer, AccessTracer):
+            return self._play_once(scenario, schedule, grace, is_ahead)
+        schedule.max_streak = LONG_STREAK  # the tracer notices most threads that spin
+        # A preempted thread waits for all others, so one preemption lets a whole request pass it.
+        schedule.defers_preempted = True
+        with tracer.watching(schedule.forced):
+            run = self._play_once(scenario, schedule, grace, is_ahead)
+        if run.is_hanging and tracer.is_needed and not run.recording:
+            with tracer.recording_all():  # it may spin at a site that is no switch yet
+                return Searcher._play(self, scenario, Schedule(schedule.taken), grace, is_ahead)
+        # So far the calls were tasks of one loop, which need no tracing. This run has had a thread.
+        if run.has_threads and not tracer.is_needed:
+            tracer.is_needed = tracer.has_new_path = True
+        return run
+
+    def _play_once(
+        self, scenario: Scenario, schedule: Schedule, grace: float, is_ahead: bool
+    ) -> Run:
         findings = self.findings
         actions = [input.signature for _, input in scenario.calls]
         fewest = min(map(self._profiled.__getitem__, actions), default=0)
@@ -276,6 +303,24 @@ class Searcher:
         run.error = run.order = None
 
     def play(self, scenario: Scenario, schedule: Schedule) -> Run:
+        """Plays a schedule, and repeats it with its accesses recorded if it has taken a new path.
+
+        To record is slow, so not every schedule is. But a new path may have conflicts that call for
+        new switches.
+        """
+        run = self._play_and_confirm(scenario, schedule)
+        has_new_path = isinstance(self.tracer, AccessTracer) and self.tracer.has_new_path
+        if run.order and not run.error and has_new_path:
+            again = self.repeat_recorded(run.scenario, run.schedule.taken)
+            return again if again.error else run
+        return run
+
+    def repeat_recorded(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
+        assert isinstance(self.tracer, AccessTracer)
+        with self.tracer.recording_all():
+            return self._play_and_confirm(scenario, Schedule(forced))
+
+    def _play_and_confirm(self, scenario: Scenario, schedule: Schedule) -> Run:
         """Plays a schedule, and clears its error if the code may not be at fault.
 
         A run that has neither an `error` nor an `order` broke a precondition, or met a limit.

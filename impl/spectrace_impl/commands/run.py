@@ -111,7 +111,7 @@ FLAGS: list[Flag | str] = [
     Flag("--no-check", "Do not check the spec's properties."),
     reword(
         "not_checked",
-        "Let this `not checked` entry pass --strict. With 'crash P', --faults also spares "
+        "Accept this `not checked` entry. With 'crash P', --faults also spares "
         "a process P for which the instance has no `fault crash`.",
     ),
     Flag("--no-record", "Real nodes keep no records, so the run is not checked.", "keeps_records"),
@@ -160,7 +160,7 @@ def command(
     Exit codes: 0 no violation was found (which is not a proof), 1 usage, 2 error in the spec,
     10 assumption fails, 11 deadlock, 12 violated, 13 liveness violated, 14 the run diverged from
     the spec or a step of --replay is not possible, 20 a possible hang, a failure at larger sizes,
-    or --strict fails, 75 evaluation error, 130 a simulation was interrupted.
+    or there is a gap, 75 evaluation error, 130 a simulation was interrupted.
     """
     from spectrace_impl.runtime.account import list_idle
     from spectrace_impl.runtime.simulation.faults import parse_rates

@@ -90,7 +90,7 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     and a symbolic search. TLA+ takes all flags but --faults, --witness, --crosscheck and --rivals.
 
     Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock, 12
-    violated, 13 liveness violated, 20 a limit was hit or --strict fails, 71 the audit or
+    violated, 13 liveness violated, 20 a limit was hit or there is a gap, 71 the audit or
     --crosscheck contradicts the search, 75 evaluation error, 130 interrupted.
     """
     keeps_files = any(map(keywords.get, ("save", "resume", "disk", "ray")))

@@ -36,7 +36,7 @@ def command(printer: Printer, **keywords: Any) -> int:
     """Check whether a sequence of steps is possible, and if not, which guard blocks it.
 
     Exit codes: 0 possible (or as the spec expects), 1 usage, 2 error in a step or the spec, 10
-    assumption fails, 12 not possible (or not as the spec expects), 20 a limit was hit or --strict
-    fails.
+    assumption fails, 12 not possible (or not as the spec expects), 20 a limit was hit or there is
+    a gap.
     """
     return printer.run(lambda _: scenario(**keywords))

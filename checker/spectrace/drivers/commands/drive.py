@@ -66,7 +66,7 @@ def command(printer: Printer, **keywords: Any) -> int:
     `spectrace docs test-cases`.
 
     Exit codes: 0 nothing was found, 1 usage, 2 error in the spec, 10 assumption fails, 12 a
-    property is violated, 14 the code differs from the spec, 20 no verdict or --strict fails,
+    property is violated, 14 the code differs from the spec, 20 no verdict,
     75 evaluation error, 130 interrupted.
     """
     # What the code prints must not get into the result.

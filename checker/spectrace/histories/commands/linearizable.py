@@ -93,7 +93,7 @@ def command(printer: Printer, history: str, more: list[str] | None = None, **key
     """Is a history of clients linearizable?
 
     Exit codes: 0 accepted, 1 usage or an unreadable history, 2 error in the spec of --object,
-    14 rejected, 20 inconclusive or --strict fails, 71 the audit contradicts an ACCEPT,
+    14 rejected, 20 inconclusive, 71 the audit contradicts an ACCEPT,
     130 interrupted.
     """
     return printer.print(linearizable([history, *(more or ())], **keywords))

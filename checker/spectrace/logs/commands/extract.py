@@ -21,7 +21,7 @@ def command(rules: str, logs: list[str], output: Path | None, json: bool, strict
     Without -o the events go to standard output, one JSON object per line. The count for each rule
     and what was left out go to standard error.
 
-    Exit codes: 0 done, 1 usage or an error in the rules, 20 --strict fails.
+    Exit codes: 0 done, 1 usage or an error in the rules, 20 lines were left out.
     """
     is_stdout(output, json)  # rejects `-o -` with --json before the work starts
     extracted = extract(rules, logs, output=output, strict=strict)

@@ -34,6 +34,6 @@ def command(printer: Printer, **keywords: Any) -> int:
     A mutant changes a field, drops or duplicates a line, or swaps two adjacent lines.
 
     Exit codes: 0 done, 1 usage error or a log that is not accepted, 2 error in the spec,
-    10 assumption fails, 20 --strict fails.
+    10 assumption fails, 20 something was not checked.
     """
     return printer.print(mutate(**keywords))

@@ -69,8 +69,8 @@ def command(
     With --history, check a history of clients instead, as `linearizable` does.
 
     Exit codes: 0 accepted, 1 usage error or unreadable log or binding, 2 error in the spec, 10
-    assumption fails, 14 rejected (also by an evaluation error), 20 a limit was hit or --strict
-    fails, 71 the audit contradicts an ACCEPT, 130 interrupted (with --follow: all lines so far are
+    assumption fails, 14 rejected (also by an evaluation error), 20 a limit was hit or there is
+    a gap, 71 the audit contradicts an ACCEPT, 130 interrupted (with --follow: all lines so far are
     accepted).
     """
     if coverage_html and is_stdout(coverage_html):

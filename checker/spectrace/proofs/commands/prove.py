@@ -68,7 +68,7 @@ def command(printer: Printer, **keywords: Any) -> int:
 
     Exit codes: 0 holds, 1 usage, 2 error in the spec, 10 assumption fails, 11 deadlock,
     12 violated, 13 liveness violated, 15 not inductive, 20 undecided (also if bmc finds nothing)
-    or --strict fails, 71 the audit or --cvc5 contradicts the proof, 75 evaluation error,
+    or something was not checked, 71 the audit or --cvc5 contradicts the proof, 75 evaluation error,
     130 interrupted.
     """
     return printer.run(lambda progress: prove(**keywords, progress=progress))

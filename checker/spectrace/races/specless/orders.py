@@ -24,7 +24,7 @@ A schedule is played by these methods, each of which calls the next:
 
     play           the base class rules out failures that the scheduler has caused
     _play          plays the orders if they are not known yet, then the schedule, and compares
-    _play_traced   plays once under the tracer; the orders are played by this method too
+    play_order     plays one order, through the `_play` of the base class
 
 The *tracer* (../memory/tracer.py) records accesses to memory. An instruction at which threads
 conflict becomes a *switch*: in later schedules, another thread may take over there.
@@ -35,7 +35,7 @@ from __future__ import annotations
 import math
 import random
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations, islice
 from typing import Any
 
@@ -49,7 +49,7 @@ from spectrace.races.judge import Stall, join_choices
 from spectrace.races.memory.tracer import AccessTracer
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Orders, Scenario, Scenarios
-from spectrace.races.schedules import LONG_STREAK, Kind, Point, Schedule
+from spectrace.races.schedules import Kind, Schedule
 from spectrace.races.searching import Searcher
 from spectrace.races.specless.driver import Outcome, Subject
 from spectrace.races.specless.values import Raised, WithFields
@@ -164,43 +164,7 @@ class OrderSearcher(Searcher):
         return twins
 
     def play_order(self, order: Sequence[int], seed: int = 0) -> Run:
-        return self._play_traced(self.scenarios.make(order, seed, len(order)), Schedule())
-
-    def _play_traced(self, scenario: Scenario, schedule: Schedule, *options: Any) -> Run:
-        """Plays a schedule under the tracer, without comparing its outcome with any order.
-
-        `options` are the `grace` and `is_ahead` of `Searcher._play`.
-        """
-        schedule.max_streak = LONG_STREAK  # the tracer notices most threads that spin
-        # A preempted thread waits for all others, so one preemption lets a whole request pass it.
-        schedule.defers_preempted = True
-        with self.tracer.watching(schedule.forced):
-            run = super()._play(scenario, schedule, *options)
-        if run.is_hanging and self.tracer.is_needed and not run.recording:
-            with self.tracer.recording_all():  # it may spin at a site that is no switch yet
-                return self._play_traced(scenario, Schedule(schedule.taken), *options)
-        # So far the calls were tasks of one loop, which need no tracing. This run has had a thread.
-        if run.has_threads and not self.tracer.is_needed:
-            self.tracer.is_needed = self.tracer.has_new_path = True
-        return run
-
-    def play(self, scenario: Scenario, schedule: Schedule) -> Run:
-        """Plays a schedule, and repeats it with its accesses recorded if it has taken a new path.
-
-        To record is slow, so not every schedule is. But a new path may have conflicts that call for
-        new switches.
-        """
-        run = super().play(scenario, schedule)
-        # `run.order` is the spec's explanation of the calls, and not an `Order`. A run without it
-        # and without an error was excused, since the scheduler may have made it fail.
-        if run.order and not run.error and self.tracer.has_new_path:
-            again = self.repeat_recorded(run.scenario, run.schedule.taken)
-            return again if again.error else run
-        return run
-
-    def repeat_recorded(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
-        with self.tracer.recording_all():
-            return super().play(scenario, Schedule(forced))
+        return super()._play(self.scenarios.make(order, seed, len(order)), Schedule())
 
     def _play(
         self, scenario: Scenario, schedule: Schedule, grace: float = 0.0, is_ahead: bool = False
@@ -213,7 +177,7 @@ class OrderSearcher(Searcher):
             if not self.subject.invariant:
                 # This plays the orders the first time, and is cached afterwards.
                 self._list_outcomes(range(len(self._kinds)))
-            run = self._play_traced(scenario, schedule, grace, is_ahead)
+            run = super()._play(scenario, schedule, grace, is_ahead)
             outcome = self.subject.outcome
             self._show_results(run, outcome)
             if run.error is None and not self.subject.invariant:
@@ -295,7 +259,7 @@ class OrderSearcher(Searcher):
             for order, late in islice(plans, MAX_ORDERS):
                 schedule = Schedule()
                 schedule.latecomers = [position + 1 for position in late]
-                run = self._play_traced(self.scenarios.make(order, seed, len(order)), schedule)
+                run = super()._play(self.scenarios.make(order, seed, len(order)), schedule)
                 # The pause is cut if a late call has begun while a timer or outside work was
                 # pending.
                 if run.error is None and not schedule.is_pause_cut:
