@@ -77,7 +77,7 @@ MAX_INITIAL = 400_000  # values of a variable in all nodes; the walks would list
 LIFTED = 64  # walks keep the instance's size in place of so large a one of the settings
 GROWTH = ((2, 1), (2, 2), (1, 1), (1, 2))  # times and plus, for such a size; the first that binds
 EXTRA_FAULTS = ir.Const(types.INT, 2)  # crashes of a process, or breaks, if the instance has none
-GUARD_SECONDS = 120  # and one more for each round; a stop by the clock fails --strict
+GUARD_SECONDS = 120  # and one more for each round; a stop by the clock is a gap
 
 
 class Explorer:
@@ -142,7 +142,7 @@ class Explorer:
         self.summary.counts += outcome.counts
         return cluster if outcome.has_failed else None
 
-    def _omit(self, reason: str, is_intended: bool, gap: bool = False) -> None:
+    def _omit(self, reason: str, is_intended: bool, gap: bool = True) -> None:
         entry = NotChecked(
             Unchecked.CONFIGURATION, "--explore", reason, USE_CHECK, None, is_intended, gap=gap
         )
@@ -207,7 +207,8 @@ class Explorer:
             with suppress(BindError):  # an assumption may exclude these
                 yield from list_variants(bind_with(settings | larger))
                 return
-        self._omit(f"the spec's assumptions allow no walks with more {', '.join(lifted)}", False)
+        reason = f"the spec's assumptions allow no walks with more {', '.join(lifted)}"
+        self._omit(reason, False, gap=False)
 
     def _search(self, instance: Instance, work: int, may_hang: bool) -> Simulator | None:
         """Walks an instance, and again wherever a dismissed counterexample may hide another."""
@@ -379,7 +380,7 @@ class Explorer:
                     reason = self.hangs.judge(instance, hang, trace, exact, real)
             elif trace is walked:  # such as an error in `terminal`, which no node evaluates
                 reason = f"the checker has a counterexample ({name}) that nodes do not show"
-                self._omit(reason, False, gap=True)
+                self._omit(reason, False)
                 own_faults = set(read_budgets(self._plan.nodes.instance))
                 has_own_faults = own_faults.issuperset(read_budgets(instance))
                 is_declared = instance.sizes == self._declared_sizes and has_own_faults
