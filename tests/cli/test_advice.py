@@ -34,21 +34,20 @@ def read_error(sends: str, spec: str = NEWS) -> str:
     return str(caught.value)
 
 
-def test_the_loop_that_replaces_a_broadcast_has_its_states() -> None:
-    loop, receiver = re.findall(r"`((?:for|to) each.*?)`", read_error("send Issue(2)"))
-    advised = NEWS.replace("SENDS", f"{loop}\n            send Issue(2) {receiver}")
+def test_the_set_that_replaces_a_broadcast_has_its_states() -> None:
+    (receivers,) = re.findall(r"`(to \w+)`", read_error("send Issue(2)"))
     first = NEWS.replace("send Issue(1) to r", "send Issue(1)")
-    looped = advised.replace("send Issue(1) to r", f"{loop}\n            send Issue(1) {receiver}")
+    advised = NEWS.replace("SENDS", f"send Issue(2) {receivers}").replace("to r", receivers)
     counts = [
         spectrace.check(spec, engine="python").distinct_states
-        for spec in (looped, first.replace("SENDS", "send Issue(2)"))
+        for spec in (advised, first.replace("SENDS", "send Issue(2)"))
     ]
     assert counts[0] == counts[1] > 2
 
 
 def test_a_number_is_not_suggested_as_a_receiver() -> None:
-    error = read_error("for n in 1..2\n            send Issue(n) to r")
-    assert "E410" in error and "to n" not in error and "fair action" in error
+    error = read_error("for n in {1, 2}\n            send Issue(n) to r")
+    assert "E410" in error and "to n" not in error and "sorted" in error
     unaddressed = NEWS.replace("send Issue(1) to r", "")
     assert "to x`" in read_error("for x in Reader\n            send Issue(2)", unaddressed)
 

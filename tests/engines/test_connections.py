@@ -386,7 +386,6 @@ scenario Story
         ("fault disconnect", "fault disconnect(Order)", "`disconnect` has no argument"),
         ("disconnect(Server)", "disconnect", "needs the kind of process"),
         ("disconnect(Server)", "disconnect(Sever)", "Server"),
-        ("disconnect(Server)", "disconnect(Server) from s", "is single and has no identity"),
         ("disconnect(Server)", "disconnect(Client)", "no peer of its own kind"),
         ("next < 3", "connection < 3", "only a handler has a `connection`"),
         ("terminal: true", "terminal: enabled disconnect", "cannot test `on disconnect`"),

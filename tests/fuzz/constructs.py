@@ -30,7 +30,7 @@ step_either step_if step_jump step_while steps stops target ternary tuple_type t
 variable view who with_ COMMA_BEFORE_UPDATE
 "!=" "%" "&" "'" "(" ")" "*" "+" "+=" "," "-" "-=" "->" "." ".." "//" ":" ":=" "<" "<=" "=" "==" ">"
 ">=" "?" "Byzantine" "[" "]" "action" "and" "as" "asks" "assume" "await" "bag" "bound"
-"break" "capacity" "choose" "choosing" "continue" "crashes" "def" "discard" "duplicates" "durable"
+BREAK CONTINUE pattern "capacity" "choose" "choosing" "crashes" "def" "discard" "duplicates" "durable"
 "either" "elif" "else" "enum" "exists" "expect" "fair" "false" "fault" "for" "forall"
 "from" "ghost" "good" "hide" "if" "implies" "import" "impossible" "in" "instance" "invariant"
 "jointly" "leads_to" "lemma" "let" "liveness" "loses" "map" "meets" "message" "network" "none" "not"
@@ -49,6 +49,7 @@ CLOSE DIALS close dials listens refused "again" "down" "listens"
 """
 UNDRAWN_SYNTAX = {
     **dict.fromkeys(["local", "lambda_", "LAMBDA"], COMPOSED),
+    **dict.fromkeys(["jump", "RETURN"], "composed/pythonic.py draws it"),
     **dict.fromkeys(CONNECTIONS.split(), "tcp_protocols.py and composed/connections.py draw it"),
     "expectation": ONLY_FOR_TEST,
     "count": ONLY_FOR_TEST,

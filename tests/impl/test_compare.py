@@ -259,7 +259,7 @@ def test_errors_in_the_run_file(guide_spec: Path, tmp_path: Path, text: str, mes
         ("self == 0", "`decided` depends on `self`"),
         ("committed", "b.spec:21: `decided` is neither a sequence nor a bool nor an option"),
         ("[committed]", "no action has a command as its"),
-        ("log[0:committed + 5]", "slice 0:5 of a sequence of length 0"),
+        ("log[0:committed - 5]", "slice 0:-5 of a sequence of length 0"),
     ],
 )
 def test_errors_in_the_definition_of_decided(

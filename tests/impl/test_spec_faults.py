@@ -42,7 +42,7 @@ def spec(property: str = "", initial: str = "= 1", value: str = "0") -> str:
         ("invariant I: 5 // x > 0", "division by zero"),
         ("step I: 5 // x' > 0", "division by zero"),
         ("invariant I: exists k in {x, 1}. 5 // k > 0", "division by zero"),
-        ("invariant I: log[0:1 - x] == log[0:1 - x]", "slice 0:1 of a sequence of length 0"),
+        ("invariant I: log[0:x - 1] == log[0:x - 1]", "slice 0:-1 of a sequence of length 0"),
     ],
 )
 def test_a_fault_of_a_property_is_reported_with_its_location(property: str, fault: str) -> None:

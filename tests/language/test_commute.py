@@ -19,6 +19,7 @@ from spectrace.core.base.source import Source
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.semantics import interpreter
+from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.types import BagOf, MapOf, Set, Type, values
 from spectrace.core.spec.typed.values import Bag, Map
@@ -256,19 +257,18 @@ action Go
     assert outcome.state == {"x": 0, "y": 2, "seen": {0, 1, 2}}
 
 
-def load_nested_sum(term: str) -> None:
+def load_nested_sum(term: str) -> type:
+    """Returns the kind of the outer loop."""
     head = "protocol sums\nvar n: int = 0\naction Add\n"
     loops = f"    for up in 1..2\n        for any in -1..1\n            n += {term}\n"
-    load_model(Source("sums.spec", head + loops))
+    return type(load_model(Source("sums.spec", head + loops)).actions[0].body[0])
 
 
 @pytest.mark.parametrize("term", ["abs(any)", "max(any, 0)", "min(up, 1)", "any % up", "up // 2"])
 def test_nested_loops_may_add_terms_that_are_never_negative(term: str) -> None:
-    load_nested_sum(term)
+    assert load_nested_sum(term) is ir.ForAll
 
 
 @pytest.mark.parametrize("term", ["max(any, -1)", "min(any, 1)", "up % any", "up // any"])
-def test_nested_loops_may_not_add_terms_of_both_signs(term: str) -> None:
-    with pytest.raises(SpecErrors) as raised:
-        load_nested_sum(term)
-    assert [d.code for d in raised.value.diagnostics] == ["E410"]
+def test_nested_loops_that_add_terms_of_both_signs_do_not_commute(term: str) -> None:
+    assert load_nested_sum(term) is ir.Loop

@@ -160,14 +160,13 @@ def test_a_proof_for_any_size_takes_a_key() -> None:
     [
         "any(x == 0 or x == 1 for x in range(3) if x > 1)",
         "all(x == 2 for x in range(3) if x > 1)",
+        "any(2 // x == 1 for x in [2, 0])",
+        "all(2 // (1 - x) == 1 for x in range(2))",
         "any(a + b == c for a, b in {(1, 2)} if a < b for c in range(4))",
     ],
 )
-def test_the_hint_for_any_and_all_means_what_python_does(python: str) -> None:
-    with pytest.raises(SpecErrors) as raised:
-        load(f"invariant I: {python}\n")
-    hint = str(raised.value.diagnostics[0].hint).strip("`")
-    model = load(f"terminal: true\ninvariant I: {hint}\n")
+def test_any_and_all_mean_what_python_does(python: str) -> None:
+    model = load(f"terminal: true\ninvariant I: {python}\n")
     assert spectrace.check(model).verdict == ("holds" if eval(python) else "violated")
 
 

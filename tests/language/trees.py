@@ -93,6 +93,9 @@ def _action(name, e):
     return node(s.Name, st.just(name)) | node(s.Call, node(s.Ident, st.just(name)), some(e))
 
 
+patterns = st.recursive(idents, lambda x: node(s.Unpacking, some(x, 2, 3)), max_leaves=4)
+
+
 def _compound(e):  # type: ignore[no-untyped-def]
     binders = node(s.Binder, some(idents, 1, 2), types, st.none()) | node(
         s.Binder, some(idents, 1, 2), st.none(), e, st.booleans()
@@ -106,7 +109,7 @@ def _compound(e):  # type: ignore[no-untyped-def]
         node(s.Binary, binary, e, e),
         node(s.Ternary, e, e, e),
         node(s.Quantified, st.sampled_from(["forall", "exists"]), some(binders, 1, 2), e),
-        node(s.Local, idents, e, e),
+        node(s.Local, patterns, e, e),
         node(s.Lambda, some(idents, 1, 2), e),
         node(s.With, e, some(updates, 1, 2)),
         node(s.Member, e, idents),
@@ -135,7 +138,9 @@ targets = st.recursive(
 plain = st.one_of(
     node(s.Require, exprs),
     node(s.Assign, targets, st.sampled_from([":=", "+=", "-="]), exprs),
-    node(s.Let, idents, exprs),
+    node(s.Assign, node(s.TupleOf, some(targets, 2, 3)), st.just(":="), exprs),
+    node(s.Let, patterns, exprs),
+    node(s.Jump, st.sampled_from(["return", "break", "continue"])),
     node(s.Choose, some(node(s.Choice, idents, exprs), 1, 2), maybe(exprs)),
     node(s.Pass),
     node(s.Run, node(s.Call, idents, some(exprs, 0, 2))),
@@ -145,7 +150,7 @@ statements = st.recursive(
     plain,
     lambda x: (
         node(s.If, some(st.tuples(exprs, some(x, 1, 2)), 1, 2), maybe(some(x, 1, 2)))
-        | node(s.For, idents, exprs, some(x, 1, 2))
+        | node(s.For, patterns, exprs, some(x, 1, 2))
     ),
     max_leaves=4,
 )

@@ -193,6 +193,7 @@ def _declare_steps(line: Line, counter: m.ProgramCounter, fairness: Fairness | N
             header = header._replace(name=f"Await_{earlier + 1}" if earlier else "Await")
         occurrences[header.name] += 1
         number = occurrences[header.name]
+        number += header.name == "Done"  # that is the end
         label = f"{header.name}_{number}" if number > 1 else header.name
         counter.labels[id(stage)] = label
         condition = header.fairness or fairness
@@ -217,7 +218,7 @@ def _add_lemmas(lines: list[Line], scope: m.Scope) -> None:
                     if (action.header.name, action.header.is_handler) == (name, keyword == "on"):
                         action.body += block
             case ["def", "after_step", *_]:
-                after_step = read_block(line.block)
+                after_step = [("after_step",), *read_block(line.block)]
             case _:
                 _declare_all([line], scope)
     for action in actions:

@@ -53,6 +53,11 @@ class Environment(NamedTuple):
         names = self.names | dict(names)
         return Environment(self.scope, self.state, self.actor, self.after, names, self.calls)
 
+    def unpack(self, pattern: str | list, value) -> Environment:
+        if isinstance(pattern, str):
+            return self.bind({pattern: value})
+        return reduce(lambda env, x: env.unpack(*x), zip(pattern, value, strict=True), self)
+
     def enter(self, scope: m.Scope) -> Environment:
         """The environment of a declaration, which sees none of the names that its user binds."""
         return Environment(
@@ -83,6 +88,8 @@ class Environment(NamedTuple):
             return len(list_envelopes(self.state))
         if name == "connection" and CONNECTION in self.names:
             return self.names[CONNECTION]
+        if name in self.scope.spec.processes:
+            return None  # the identity of a single process
         if name == "bool":
             return frozenset([False, True])
         return Member(name)  # only the values of program counters have no declaration
@@ -141,8 +148,8 @@ class Environment(NamedTuple):
     def _conditional(self, condition: Node, then: Node, otherwise: Node):
         return self.evaluate(then if self.evaluate(condition) else otherwise)
 
-    def _local(self, name: str, value: Node, body: Node):
-        return self.bind({name: self.evaluate(value)}).evaluate(body)
+    def _local(self, pattern: str | list, value: Node, body: Node):
+        return self.unpack(pattern, self.evaluate(value)).evaluate(body)
 
     def _brackets(self, e: Node):
         return self.evaluate(e)
@@ -215,19 +222,26 @@ class Environment(NamedTuple):
         return get_part(self.evaluate(base), name)
 
     def _index(self, base: Node, key: Node):
-        return get_part(self.evaluate(base), self.evaluate(key))
+        whole = self.evaluate(base)
+        return get_part(whole, self.find_key(whole, key))
+
+    def find_key(self, whole, key: Node):
+        """In a sequence or tuple, a negative literal counts from the end."""
+        return self.evaluate(key) + len(whole) if _is_from_end(whole, key) else self.evaluate(key)
 
     def _slice(self, base: Node, low: Node, high: Node | None):
         sequence = self.evaluate(base)
         start = self.evaluate(low)
         end = self.evaluate(high) if high else len(sequence)
-        ensure(0 <= start <= end <= len(sequence))
+        back = [_is_from_end(sequence, e) for e in (low, high)]
+        ensure((back[0] or start >= 0) and (back[1] or end >= 0))
+        ensure(any(back) or min(start, len(sequence)) <= end)
         return sequence[start:end]
 
     def _with(self, base: Node, updates: list[tuple[Node, Node]]):
         value = self.evaluate(base)
         for key, part in updates:
-            value = replace_part(value, [self.evaluate(key)], self.evaluate(part))
+            value = replace_part(value, [self.find_key(value, key)], self.evaluate(part))
         return fit(value, value.declaration, self) if isinstance(value, Record) else value
 
     # Calls
@@ -244,6 +258,8 @@ class Environment(NamedTuple):
                 actor = self.find_actor(own[0]) if own else self.actor
                 _, current, *_ = self.state.get(("end", actor, self.find_actor(peer)), (0, 0))
                 return current
+            case _, ("name", "all" | "any" as name), [("generated", [body], generators)]:
+                return self._search(name == "any", body, generators)
             case _, ("name", "copies"), [e]:
                 return tuple(self.list_sent(e))
             case _, ("name", "byzantine"), [("name", process)]:
@@ -261,6 +277,21 @@ class Environment(NamedTuple):
                 collection = items[0] if len(items) == 1 else ("tuple", items)
                 return self._call_with_key(name, collection, self._make_function(function))
         return FUNCTIONS[callee[1]](*self._tuple(arguments))
+
+    def _search(self, wanted: bool, body: Node, generators: list[Generator]) -> bool:
+        """`any` wants a true body, `all` a false one. In a sequence or range, the first ends it."""
+        if not generators:
+            return self.evaluate(body)
+        (names, domain, condition), *rest = generators
+        results = (
+            env._search(wanted, body, rest)
+            for env in self.bind_each([Generator(names, domain)])
+            if condition is None or env.evaluate(condition)
+        )
+        return (any if wanted else all)(results if self.has_order(domain) else list(results))
+
+    def has_order(self, e: Node) -> bool:
+        return isinstance(self.evaluate(e), tuple) or self._is_range(e)
 
     def find_actor(self, e: Node) -> m.Actor:
         """The process that `close` or `connection` names."""
@@ -370,6 +401,17 @@ class Environment(NamedTuple):
         if self.scope.spec.processes[process].single:
             return bool(actors)
         return frozenset(actor.identity for actor in actors)
+
+
+def _is_from_end(whole, key: Node | None) -> bool:
+    match key:
+        case ("brackets", inner):
+            return _is_from_end(whole, inner)
+        case ("negative", ("brackets", inner)):
+            return _is_from_end(whole, ("negative", inner))
+        case ("negative", ("literal", number)):
+            return isinstance(whole, tuple) and number > 0
+    return False
 
 
 def evaluate_global(spec: m.Spec, e: Node, state: State | None = None, after: State | None = None):

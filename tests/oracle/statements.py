@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import suppress
 from itertools import permutations
 from typing import NamedTuple
@@ -20,6 +21,7 @@ from oracle.values import (
     Misfit,
     Unspecified,
     ensure,
+    get_part,
     list_elements,
     replace_part,
 )
@@ -38,6 +40,7 @@ class Outcome(NamedTuple):
     unknown: frozenset = frozenset()  # the variables and NETWORK; after an overflow
     has_ended: bool = False  # at a false guard after an overflow
     chose_late: bool = False  # after an overflow, so it is open how many steps are cut
+    jump: str = ""  # "return", "break" or "continue", until it has arrived
 
     @property
     def overflowed(self) -> bool:
@@ -51,6 +54,10 @@ def run(block: list[Node], env: Environment, outcome: Outcome) -> list[Outcome]:
     if not block or outcome.state is None or outcome.has_ended:
         return [outcome]
     statement, *rest = block
+    if statement == ("after_step",):
+        return run(rest, env, outcome._replace(jump=""))
+    if outcome.jump:
+        return run(rest, env, outcome)
     env = env.at(outcome.state)
     try:
         if outcome.unknown and is_unknown(_get_head(statement), env, outcome):
@@ -59,7 +66,7 @@ def run(block: list[Node], env: Environment, outcome: Outcome) -> list[Outcome]:
             case ("let", name, e):
                 if _reads_hidden(e, env):
                     return run(rest, env, outcome)
-                return run(rest, env.bind({name: env.evaluate(e)}), outcome)
+                return run(rest, env.unpack(name, env.evaluate(e)), outcome)
             case ("choose", name, e):
                 outcomes = []
                 outcome = outcome._replace(chose_late=outcome.overflowed)
@@ -73,6 +80,8 @@ def run(block: list[Node], env: Environment, outcome: Outcome) -> list[Outcome]:
         if not outcome.overflowed:
             return [outcome.fail()]
     if statement[0] == "let":
+        if not isinstance(statement[1], str):
+            raise Unspecified("some of the unpacked values may be known")
         return run(rest, env, outcome._replace(unknown=outcome.unknown | {("name", statement[1])}))
     if statement[0] == "choose":
         return [_skip(block, env, outcome)]
@@ -83,10 +92,28 @@ def run_each(block: list[Node], env: Environment, outcomes: list[Outcome]) -> li
     return [later for outcome in outcomes for later in run(block, env, outcome)]
 
 
+def run_body(block: list[Node], env: Environment, outcomes: list[Outcome]) -> list[Outcome]:
+    """Runs the block of a step or a definition, which a `return` ends."""
+    return _arrive(run_each(block, env, outcomes), "return")
+
+
+def _arrive(outcomes: list[Outcome], jump: str) -> list[Outcome]:
+    return [x._replace(jump="") if x.jump == jump else x for x in outcomes]
+
+
 def _execute(statement: Node, env: Environment, outcome: Outcome) -> list[Outcome]:
     """A statement that binds no name for those after it."""
     spec = env.scope.spec
     match statement:
+        case ("assign", ("tuple", _) as targets, ":=", e):
+            if outcome.overflowed:
+                raise Unspecified("some of the values may be known")
+            pairs = list(_pair_up(targets, e, env))
+            return run(
+                [("assign", x, ":=", ("literal", value)) for x, value in pairs], env, outcome
+            )
+        case ("return" | "break" | "continue" as word,):
+            return [outcome._replace(jump=word)]
         case ("assign", target, sign, e):
             value = e if sign == ":=" else ("operator", sign[0], target, e)
             return [_assign(target, value, env, outcome)]
@@ -97,19 +124,27 @@ def _execute(statement: Node, env: Environment, outcome: Outcome) -> list[Outcom
         case ("if", branches):
             return run(next((x for test, x in branches if env.evaluate(test)), []), env, outcome)
         case ("for", name, domain, body):
-            iterations = [env.bind({name: x}) for x in list_elements(env.evaluate(domain))]
-            return [_run_loop(body, iterations, outcome)]
+            iterations = [env.unpack(name, x) for x in list_elements(env.evaluate(domain))]
+            if not env.has_order(domain):
+                return [_run_loop(body, iterations, outcome)]
+            outcomes = [outcome]
+            for each in iterations:
+                outcomes = _arrive(run_each(body, each, outcomes), "continue")
+            return _arrive(outcomes, "break")
         case ("run", callee, arguments):
             definition = env.resolve(callee)
             inside = env.enter_call(definition, [env.evaluate(e) for e in arguments])
-            return run(definition.body, inside, outcome)
+            return run_body(definition.body, inside, [outcome])
         case ("send", name, arguments, to, on):
             t = spec.messages[name]
             message = make_record(t, env.evaluate_arguments(t.fields, arguments), env)
             address = env.evaluate(to) if to else ANY
             number = env.evaluate(on) if on else None
-            state = network.send(spec, env.state, message, address, env.actor, number)
-            state = channel_ghosts.record_send(spec, state, message, address, env.actor)
+            state = env.state
+            for each in address if isinstance(address, frozenset) else [address]:
+                each = ANY if each is None else each  # only that single process handles it
+                state = network.send(spec, state, message, each, env.actor, number)
+                state = channel_ghosts.record_send(spec, state, message, each, env.actor)
             return [outcome._replace(state=state)]
         case ("close", peer, number):
             return [outcome._replace(state=connections.close(env, peer, number))]
@@ -130,7 +165,7 @@ def _run_loop(body: list[Node], iterations: list[Environment], start: Outcome) -
     for order in permutations(iterations) if is_short else (iterations, iterations[::-1]):
         outcome = start
         for env in order:
-            (outcome,) = run(body, env, outcome)
+            (outcome,) = _arrive(run(body, env, outcome), "continue")
         ends.append(outcome)
     if any(end.overflowed for end in ends) and any(
         end.failed or end.unknown or end.state != ends[0].state for end in ends
@@ -142,6 +177,24 @@ def _run_loop(body: list[Node], iterations: list[Environment], start: Outcome) -
     return ends[0]
 
 
+def _pair_up(target: Node, e: Node, env: Environment) -> Iterator[tuple[Node, object]]:
+    """The places of `a, b := …` with their values. Those of hidden ghosts are not evaluated."""
+    if target[0] != "tuple":
+        yield target, None if _reads_hidden(e, env) or _is_hidden(target, env) else env.evaluate(e)
+        return
+    items = (
+        e[1] if e[0] == "tuple" else [("index", e, ("literal", i)) for i in range(len(target[1]))]
+    )
+    for pair in zip(target[1], items, strict=True):
+        yield from _pair_up(*pair, env)
+
+
+def _is_hidden(target: Node, env: Environment) -> bool:
+    while not (variable := env.resolve(target)):
+        target = target[1]
+    return variable in env.scope.spec.hidden
+
+
 def _assign(target: Node, e: Node, env: Environment, outcome: Outcome) -> Outcome:
     selectors = []
     while not (variable := env.resolve(target)):
@@ -149,7 +202,10 @@ def _assign(target: Node, e: Node, env: Environment, outcome: Outcome) -> Outcom
         selectors.insert(0, selector if kind == "index" else ("literal", selector))
     if variable in env.scope.spec.hidden:
         return outcome
-    path = [env.evaluate(selector) for selector in selectors]
+    path, part = [], env.evaluate(target)
+    for selector in selectors:
+        path.append(env.find_key(part, selector))
+        part = get_part(part, path[-1])
     ensure(env.names.get(variable) != path)  # a thread's own program counter
     value = replace_part(env.evaluate(target), path, env.evaluate(e))
     if not path:
@@ -260,6 +316,8 @@ def _skip(block: list[Node], env: Environment, outcome: Outcome) -> Outcome:
     written = set()
     for node, scope in env.scope.walk_calls(block):
         match node:
+            case ("return" | "break" | "continue",) | ("assign", ("tuple", _), *_):
+                raise Unspecified("how much is skipped depends on the translation")
             case ("assign", target, *_):
                 while not (variable := scope.resolve(target)):
                     target = target[1]

@@ -142,7 +142,7 @@ def _read_operand(line: Line) -> Node:
         line.expect(".")
         return (word, generators, read_formula(line) if word == "forall" else read_expression(line))
     if line.accept("let"):
-        name = line.next()
+        name = _read_pattern(line)
         return ("local", name, line.after("=", read_expression), line.after(".", read_expression))
     if line.peek(2) in (",", ":") and line.peek(1).isidentifier() and line.accept("lambda"):
         return ("lambda", line.read_list(Line.next), line.after(":", read_expression))
@@ -152,6 +152,25 @@ def _read_operand(line: Line) -> Node:
         return (line.next(), line.next(), read_arguments(line))
     e = read_postfix(line)
     return ("with", e, _read_updates(line)) if line.accept("with") else e
+
+
+def _read_pattern(line: Line) -> str | list:
+    """A name, or a list of patterns."""
+
+    def read_part(_: Line) -> str | list:
+        if not line.accept("("):
+            return line.next()
+        inner = _read_pattern(line)
+        line.expect(")")
+        return inner
+
+    parts = line.read_list(read_part)
+    return parts[0] if len(parts) == 1 else parts
+
+
+def _read_bare_tuple(line: Line, read=read_expression) -> Node:
+    items = line.read_list(read)
+    return items[0] if len(items) == 1 else ("tuple", items)
 
 
 def _read_updates(line: Line) -> list[tuple[Node, Node]]:
@@ -301,9 +320,10 @@ def read_statement(line: Line) -> Node:
     if line.accept("while"):
         return ("while", read_expression(line), read_block(line.block))
     if line.accept("let"):
-        return ("let", line.next(), line.after("=", read_expression))
+        return ("let", _read_pattern(line), line.after("=", _read_bare_tuple))
     if line.accept("for"):
-        return ("for", line.next(), line.after("in", read_expression), read_block(line.block))
+        pattern = _read_pattern(line)
+        return ("for", pattern, line.after("in", read_expression), read_block(line.block))
     if line.peek() == "close" and (not line.peek(1) or line.peek(1)[0].isalnum()):
         line.next()
         peer = read_expression(line) if line.peek() else None
@@ -311,9 +331,9 @@ def read_statement(line: Line) -> Node:
     if line.accept("send"):
         name, arguments, to = line.next(), read_arguments(line), line.after("to", read_expression)
         return ("send", name, arguments, to, line.after("on", read_expression))
-    if word := line.accept("pass", "break", "continue"):
+    if word := not line.peek(1) and line.accept("pass", "break", "continue", "return"):
         return (word,)
-    target = read_postfix(line)
+    target = _read_bare_tuple(line, read_postfix)
     if not line.peek():
         return ("run", *target[1:])
-    return ("assign", target, line.next(), read_expression(line))
+    return ("assign", target, line.next(), _read_bare_tuple(line))

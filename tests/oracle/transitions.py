@@ -21,7 +21,7 @@ from oracle.expressions import (
 )
 from oracle.model import Action, Actor, Process, ProgramCounter, Quorum, Spec, Variable
 from oracle.network import Envelope
-from oracle.statements import Outcome, end_step, run, run_each
+from oracle.statements import Outcome, end_step, run, run_body, run_each
 from oracle.syntax import Node, contains
 from oracle.values import (
     ANY,
@@ -112,7 +112,7 @@ def list_steps(spec: Spec, state: State) -> list[Step]:
         for event, env in _list_events(action, state):
             quorums = [field.name for field in action.header.fields if action.is_quorum(field)]
             choices = tuple((name, env.names[name]) for name in quorums)
-            outcomes = run(action.body, env, Outcome(state, env.state, choices))
+            outcomes = run_body(action.body, env, [Outcome(state, env.state, choices)])
             if action.counter:
                 outcomes = run_each(
                     [("advance", action.counter, action.continuation)], env, outcomes
@@ -283,7 +283,7 @@ def _crash(spec: Spec, actor: Actor, start: Outcome) -> list[Outcome]:
         for state in states
     ]
     env = Environment(process.scope, actor=actor)
-    outcomes = run_each(process.restart, env, outcomes)
+    outcomes = run_body(process.restart, env, outcomes)
     counters = [variable for variable in lost if isinstance(variable, ProgramCounter)]
     return [_start_over(counters, env, outcome) for outcome in outcomes]
 
@@ -321,7 +321,7 @@ def _forge(spec: Spec, state: State) -> Iterator[Step]:
     addressed = {name for _, name, _, to, _ in sends if to}
     for message, sender in forgeries:
         identities = {actor.identity for actor in network.list_receivers(spec, message.name)}
-        for to in identities - {None} if message.name in addressed else [ANY]:
+        for to in (message.name in addressed and identities - {None}) or [ANY]:
             after = network.forge(spec, state, message, to, sender)
             if _remove_discarded(spec, Outcome(state, after)).state != state:
                 if not network.has_room(spec, after):

@@ -190,6 +190,8 @@ OPERATORS = {
 }
 FUNCTIONS = {
     "abs": abs,
+    "all": all,
+    "any": any,
     "len": len,
     "range": lambda *ends: frozenset(range(*ends)),
     "min": lambda first, *more: min((first, *more) if more else _nonempty(first), key=rank),
@@ -206,10 +208,10 @@ FUNCTIONS = {
     "elems": lambda collection: frozenset(list_elements(collection)),
     "indices": lambda sequence: frozenset(range(len(sequence))),
     "last": lambda sequence: _nonempty(sequence)[-1],
-    "reversed": lambda sequence: sequence[::-1],
+    "reversed": lambda sequence: tuple(reversed(list_elements(sequence))),
     "sorted": lambda collection: tuple(sorted(list_elements(collection), key=rank)),
-    "enumerate": lambda sequence: tuple(enumerate(sequence)),
-    "zip": lambda first, second: tuple(zip(first, second)),
+    "enumerate": lambda sequence: tuple(enumerate(list_elements(sequence))),
+    "zip": lambda first, second: tuple(zip(list_elements(first), list_elements(second))),
     "starts_with": lambda sequence, prefix: sequence[: len(prefix)] == prefix,
     "count": lambda bag, x: list_elements(bag).count(x),
     "add": lambda bag, x: make_bag([*list_elements(bag), x]),

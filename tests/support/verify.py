@@ -208,6 +208,8 @@ class Verifier:
                 case ir.LetStmt():
                     self.expr(s.value, env)
                     env[s.name] = s.value.type
+                case ir.SetFlag():
+                    env[s.name] = types.BOOL
                 case ir.Choose():
                     env = self._bound(s.name, s.domain, env)
                     self.condition(s.where, env)

@@ -159,6 +159,9 @@ def list_guard_expressions(body: tuple[ir.Stmt, ...]) -> list[ir.Expr]:
     """The expressions of a block up to its last `require` or `choose`."""
     nested = list(statements(body))
     guards = [i for i, s in enumerate(nested) if isinstance(s, ir.Require | ir.Choose)]
+    for i, s in enumerate(nested):  # all of a loop comes before the guard of its next round
+        inside = list(statements(s.body)) if isinstance(s, ir.Loop) else []
+        guards += [i + len(inside)] * any(isinstance(x, ir.Require) for x in inside)
     return [e for s in nested[: max(guards, default=-1) + 1] for e in expressions_of(s)]
 
 

@@ -20,6 +20,7 @@ from fuzz.comparing import compare_check, compare_proof, has_given_up
 from fuzz.compiled_python import check_compiled
 from fuzz.composed.connections import draw_tcp_theme, has_connections
 from fuzz.composed.laws import LAWS, PROOF
+from fuzz.composed.pythonic import add_python, is_pythonic
 from fuzz.composed.scenarios import write_scenario
 from fuzz.composed.sharpening import write_invariants
 from fuzz.composed.specs import LEMMAS, remove_unused
@@ -80,6 +81,8 @@ class ComposedCase:
         self.trials = [Trial(x, frozenset(), frozenset(), frozenset(), 0) for x in comparisons]
         rng = Random(f"composed {seed}")
         self.theme = draw_tcp_theme(rng) if has_connections(seed) else draw_theme(rng)
+        if is_pythonic(seed):
+            self.theme = add_python(self.theme)
         self.max_states = MAX_TCP_STATES if has_connections(seed) else MAX_STATES
         self.invalid: Rendered | None = None  # a draft that the oracle has refused
         self.is_refused = False

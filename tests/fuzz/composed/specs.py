@@ -78,13 +78,14 @@ class Composer:
     identities: Sequence[Shape | None] = (NODE, NODE, NODE, SLOT, COLOUR, None, None)
     favourites: Sequence[Rule] = ()  # further rules for expressions
     networks: Sequence[str] = ("set", "set", "bag", "fifo")
+    writer = Statements
     is_large = False  # is it always instantiated with low thresholds?
 
     def __init__(self, rng: Random) -> None:
         self.rng = rng
         self.spec = Spec()
         self.expressions = Expressions(rng, self.spec, self.favourites)
-        self.statements = Statements(self.expressions)
+        self.statements = self.writer(self.expressions)
         self.chance = self.expressions.chance
         self.top = self.expressions.top
         self.owners = [self.top]

@@ -4,7 +4,7 @@ var owner: Node? = none
 single process Main
     var x: bool = false
     action Go
-        require self == self  #!
+        require self == self
         x := true
 action Take
     owner := self  #!

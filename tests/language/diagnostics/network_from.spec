@@ -20,7 +20,7 @@ process Node
     on A from c
         require c == c
         x := self
-    on B from m  #!
+    on B from m
         require m == m
         x := none
     on C from g

@@ -7,7 +7,7 @@ var v: 0..3 in 2  #!
 var w: Node in Node
 action Go
     choose a in n  #!
-    for b in q  #!
+    for b in q
         n += 1
     choose c in m  #!
     w := c

@@ -296,6 +296,8 @@ def test_choose_may_take_any_candidate(prove, first, then, claim, verdict):
         ("N", r"5 % (2 * x - 3) \in Int"),
         ("IF N > 1 THEN <<1>> ELSE <<>>", r"Tail(x) \in Seq(Nat)"),
         ('IF N > 1 THEN 1 ELSE "none"', "x # 2"),
+        ("IF N > 1 THEN <<1>> ELSE <<>>", r"SubSeq(x, 1, 1) \in Seq(Nat)"),
+        ("<<1>> \\o [i \\in 1..N |-> 1]", r"N > 1 \/ x[0] = 1"),
     ],
 )
 def test_a_type_does_not_make_a_value_defined(prove, value, claim):

@@ -66,7 +66,7 @@ CODES: dict[str, str] = {
     "E404": "ghost is read",
     "E405": "no initial value",
     "E406": "assigned twice",
-    "E407": "self outside a process with identities",
+    "E407": "self outside a process",
     "E408": "prime outside a step property",
     "E409": "not a variable",
     "E410": "iterations of a for loop do not commute",
@@ -81,7 +81,7 @@ CODES: dict[str, str] = {
     "E419": "discard not at the beginning of a handler",
     "E420": "discard outside a set network",
     "E421": "not a block that can run here",
-    "E422": "steps that have no order",
+    "E422": "steps that have no order, or a jump outside a loop",
     "E423": "connections outside a tcp network",
     "E424": "no such connection",
     # E5: instances

@@ -22,7 +22,13 @@ def suggest_next_step(instance: Instance, result: Result) -> str | None:
             return "`terminal` is false here; extend it if the protocol may stop in this state"
         case Verdict.SPEC_FAULT if result.error_kind is ErrorKind.NETWORK_FULL:
             line = f" (line {model.network.span.line})" if model.network.span else ""
-            return f"a property may still fail: raise the capacity{line}, or add `bound EXPR`"
+            if instance.bound:
+                return (
+                    f"raise the capacity{line} above the bound, or leave it out: "
+                    "a step must fit it before the bound can cut it"
+                )
+            remedy = f"raise the capacity{line}, or replace it by `bound EXPR`"
+            return f"a property may still fail: {remedy}"
         case Verdict.SPEC_FAULT if instance.bound and " does not fit" in (result.message or ""):
             return (
                 "widen that type: the bound excuses only a value that is assigned to a variable, "

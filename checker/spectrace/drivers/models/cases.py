@@ -81,6 +81,11 @@ class _Tracer:
                         self.run(statement.orelse)
                 case ir.LetStmt():
                     self.env[statement.name] = evaluate(statement.value, self.env, self.scope)
+                case ir.SetFlag():
+                    self.env[statement.name] = statement.value
+                case ir.Loop():
+                    elements = evaluate(statement.domain, self.env, self.scope)
+                    self.run(list(statement.list_rounds(elements)))
                 case ir.Assign():
                     self.scope.state[statement.var] = self._try_assignment(statement)
 

@@ -455,6 +455,17 @@ def _run(
                     return
                 case ir.LetStmt() if (value := try_evaluating(s.value, ...)) is not ...:
                     env = {**env, s.name: value}
+                case ir.SetFlag():
+                    env = {**env, s.name: s.value}
+                case ir.Loop() if any(
+                    isinstance(x, ir.Require | ir.SetFlag) for x in statements(s.body)
+                ):
+                    if (domain := try_evaluating(s.domain, None)) is not None:
+                        rest = (*s.list_rounds(domain), *body[after:])
+                        yield from _run(rest, env, scope, choices, unobserved)
+                        return
+                    env = {name: x for name, x in env.items() if not name.endswith(ir.FLAG)}
+                    scope = _forget_assigned(s, scope)
                 case ir.Assign() | ir.ForAll():
                     scope = _try_executing(s, env, scope)
                 case ir.IfStmt():
@@ -488,6 +499,10 @@ def _try_executing(s: ir.Assign | ir.ForAll, env: Env, scope: EvaluationScope) -
         scope.state.used.update(scope.state)
     with suppress(KeyError, EvaluationError):
         return execute(s, env, scope)
+    return _forget_assigned(s, scope)
+
+
+def _forget_assigned(s: ir.Stmt, scope: EvaluationScope) -> EvaluationScope:
     lost = assigned_variables([s])
     return EvaluationScope(scope.instance, {n: x for n, x in scope.state.items() if n not in lost})
 

@@ -59,7 +59,7 @@ DOMAIN = r"in\s+(?P<domain>.+?)(?=\.\s|\b(?:if|for)\b|$)"
 BINDERS = (
     rf"\b(?:forall|exists)\s+{NAMES}\s*(?::\s*(?P<type>\w+)|{DOMAIN})",
     rf"\b(?P<unpacks>for\s|(?:forall|exists|for)\s*\()\s*{NAMES}\)?\s+{DOMAIN}",
-    rf"\blet\s+{NAMES}\s*=(?P<value>.+?)\.\s",
+    rf"\b(?P<unpacks>let)\s+{NAMES}\s*=(?P<value>.+?)\.\s",
     rf"\b(?:min|max|sorted)\((?P<domain>.+?),\s*key\s*=\s*lambda\s+{NAMES}\s*:",
     rf"\blambda\s+{NAMES}\s*:",
 )

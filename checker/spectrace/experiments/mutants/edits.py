@@ -101,7 +101,9 @@ class EditEnumerator:
 
     def _delete(self, kind: str, s: ir.Stmt) -> Iterator[tuple[Block, Edit]]:
         if s.span:
-            yield (), Edit(kind, f"without `{snippet(self.source, s.span)}`", s.span)
+            text = snippet(self.source, s.span)
+            is_target = isinstance(s, ir.Assign) and "=" not in text  # one of `a, b := …`
+            yield (), Edit(kind, f"without {'assigning ' * is_target}`{text}`", s.span)
 
     def _condition(self, e: ir.Expr) -> Iterator[tuple[ir.Expr, Edit]]:
         """Yields the edits of the condition of an `if` or `choose`, and its replacement by true."""

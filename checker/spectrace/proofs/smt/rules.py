@@ -17,24 +17,29 @@ member of a symmetric sort, such as the client c1.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import field, replace
 
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import ErrorSite, Id, Program, Rec, Value, ir, types
-from spectrace.proofs.smt.bits import Bit, all_of, both, either, negation
+from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, negation
 from spectrace.proofs.smt.cells import declare_value
 from spectrace.proofs.smt.expr import Env, FiniteExpressions, SharedQuantifiers
 from spectrace.proofs.smt.terms import (
     Mask,
+    OneHot,
     Sym,
     TooLarge,
     arbitrary,
+    cases,
     constant_value,
     is_flat,
 )
 
 MAX_RULES = 1 << 13
+
+IN_LOOP = "in a loop"  # a local name that no spec can have
 
 
 @dataclass(frozen=True)
@@ -112,6 +117,8 @@ class RuleBuilder:
                 yield replace(path, guard=both(path.guard, cond))
             case ir.LetStmt():
                 yield replace(path, env={**path.env, s.name: here.value(s.value, path.env)})
+            case ir.SetFlag():
+                yield replace(path, env={**path.env, s.name: s.value})
             case ir.Assign():
                 yield self._assign(s, path, here)
             case ir.IfStmt():
@@ -153,14 +160,17 @@ class RuleBuilder:
     def _if(
         self, s: ir.IfStmt, path: ExecutionPath, here: FiniteExpressions
     ) -> Iterator[ExecutionPath]:
-        """Runs an `if`. Its branches are merged, unless one has a `choose` or a `require`."""
+        """Runs an `if`. Its branches are merged, unless one has a `choose` or a `require`.
+
+        In a loop they always are, since each round would double the paths.
+        """
         condition: Bit = here.value(s.cond, path.env)
         if isinstance(condition, bool):
             yield from self.run(s.then if condition else s.orelse, path)
             return
         then_path = replace(path, guard=both(path.guard, condition))
         else_path = replace(path, guard=both(path.guard, negation(condition)))
-        if not (_has_single_path(s.then) and _has_single_path(s.orelse)):
+        if IN_LOOP not in path.env and not _has_single_path((*s.then, *s.orelse)):
             yield from self.run(s.then, then_path)
             yield from self.run(s.orelse, else_path)
             return
@@ -173,20 +183,22 @@ class RuleBuilder:
         written = a.written | b.written
         merged = {v: here.choose(condition, a.state[v], b.state[v]) for v in sorted(written)}
         state = {**path.state, **merged}
-        yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
+        env = _merge_flags(here, path.env, condition, a.env, b.env)
+        yield ExecutionPath(either(a.guard, b.guard), state, env, written, path.chosen)
 
     def _for_all(self, s: ir.ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
-        """Unrolls the loop. The front end has checked that the body has a single path.
+        """Unrolls the loop. Its body has no `choose`, and so a single path.
 
         The body runs for each possible element, like an `if` whose condition is that the element is
         in the domain. If the body has no end, as when a Check always fails, only the path that
         skips it is left.
         """
-        for in_domain, x in here.each(s.domain.type, here.value(s.domain, path.env)):
+        rounds = here.each(s.domain.type, here.value(s.domain, path.env))
+        for in_domain, x in _sort_numbers(rounds) if isinstance(s, ir.Loop) else rounds:
             if in_domain is False or path.guard is False:
                 continue
-            inner = replace(path, guard=both(path.guard, in_domain), env={**path.env, s.name: x})
-            ends = list(self.run(s.body, inner))
+            env = {**path.env, s.name: x, IN_LOOP: True}
+            ends = list(self.run(s.body, replace(path, guard=both(path.guard, in_domain), env=env)))
             skipped = both(path.guard, negation(in_domain))
             if not ends:
                 path = replace(path, guard=skipped)
@@ -196,10 +208,24 @@ class RuleBuilder:
                 v: here.choose(in_domain, end.state[v], x) if v in end.written else x
                 for v, x in path.state.items()
             }
-            path = ExecutionPath(
-                either(end.guard, skipped), state, path.env, end.written, path.chosen
-            )
+            env = _merge_flags(here, path.env, in_domain, end.env, path.env)
+            path = ExecutionPath(either(end.guard, skipped), state, env, end.written, path.chosen)
         return path
+
+
+def _sort_numbers(elements: list[tuple[Bit, Sym]]) -> list[tuple[Bit, Sym]]:
+    """The possible elements of a set of numbers, as ascending constants."""
+    conditions = defaultdict(list)
+    for in_set, x in elements:
+        for n, is_n in cases(x):
+            conditions[n].append(both(in_set, is_n))
+    return [(any_of(conditions[n]), OneHot({n: True})) for n in sorted(conditions)]
+
+
+def _merge_flags(here: FiniteExpressions, outer: Env, condition: Bit, a: Env, b: Env) -> Env:
+    """The names after an `if`: those from before it, with the new values of the flags."""
+    flags = [name for name in outer if name.endswith(ir.FLAG)]
+    return outer | {name: here.choose(condition, a[name], b[name]) for name in flags}
 
 
 def _find_identities(v: Value) -> Iterator[Id]:

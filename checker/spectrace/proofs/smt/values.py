@@ -278,6 +278,7 @@ class SymbolicOperations:
 
     def seq_slice(self, t: types.Seq, s: FiniteSequence, a: OneHot, b: OneHot) -> FiniteSequence:
         """Returns the items from position `a` up to, but without, position `b`."""
+        a, b = (self._at_most(end, s.length) for end in (a, b))
         n = self.arith("sub", b, a)
         length = OneHot({k: bit for k, bit in n.cases.items() if 0 <= k <= len(s.items)})
 
@@ -286,6 +287,9 @@ class SymbolicOperations:
             return pick([(a.cases[k], s.items[k + i]) for k in starts], s)
 
         return FiniteSequence(length, tuple(map(at, range(max(length.cases, default=0)))), t.elem)
+
+    def _at_most(self, n: OneHot, limit: OneHot) -> Any:
+        return self.choose(self.less(types.INT, limit, n), limit, n)
 
     # bags
 

@@ -206,6 +206,8 @@ class _Printer:
                 return Printed(self.print(e.base).within() + (f".{key}" if key else ""), type)
             case s.Index():
                 return self._print_index(self.print(e.base), e.index)
+            case s.Local(name=s.Ident(name="_")):  # it only checks the end of a slice
+                return self.print(e.body, expected)
             case s.Slice():
                 whole = self.print(e.base)
                 first = self._print_position(e.low) if e.low else "1"

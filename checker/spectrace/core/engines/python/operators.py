@@ -250,7 +250,8 @@ class OperatorWriter:
 
     def _op_slice(self, e: ir.Apply, sequence: str, start: str, stop: str) -> str:
         sequence, start, stop = map(self.code.atom, (sequence, start, stop))
-        self._check_defined(f"0 <= {start} <= {stop} <= len({sequence})", e, sequence, start, stop)
+        is_defined = f"(0 <= {start} <= {stop} or {start} >= {stop} >= len({sequence}))"
+        self._check_defined(is_defined, e, sequence, start, stop)
         return f"{sequence}[{start}:{stop}]"
 
     def _op_bag_remove(self, e: ir.Apply, bag: str, element: str) -> str:

@@ -82,12 +82,17 @@ class StatementWriter(ExpressionWriter):
                 lacks_network = (self.local or self.log) and variable.hidden == "network"
                 if not (lacks_ghost or lacks_network):
                     self._write_assignment(s)
+            case ir.SetFlag():
+                flag = self.env.setdefault(s.name, self.name(s.name))
+                self.out.append(f"{flag} = {s.value}")
             case ir.Send():
                 self._write_send(s)
             case ir.IfStmt():
                 self._write_branches(s)
             case ir.ForAll():
                 iterable = self.domains.write_ordered(s.domain)
+                if isinstance(s, ir.Loop) and not iterable.startswith("range("):
+                    iterable = f"sorted({iterable})"
                 element = self.env[s.name] = self.name(s.name)
                 self.add_block(f"for {element} in {iterable}:", self._capture_block(s.body))
             case ir.Choose():
@@ -198,7 +203,7 @@ class StatementWriter(ExpressionWriter):
             case ir.Apply(op="slice", args=(old, ir.Const(value=0), stop)):
                 if is_costly(old) or is_costly(stop):
                     return
-                length = self.expr(stop)
+                length = f"min({self.expr(stop)}, len({self.expr(old)}))"
             case ir.Read() | ir.Apply(op="index"):
                 old = e
                 length = ""  # all of it

@@ -281,7 +281,9 @@ def _list_expressions(body: Block) -> Iterator[ir.Expr]:
 def _has_guard_after_send(body: Block) -> bool:
     has_sent = False
     for s in statements(body):
-        has_sent |= isinstance(s, ir.Send)
+        # The sends of a loop come before the guards of its next round.
+        runs = statements(s.body) if isinstance(s, ir.Loop) else (s,)
+        has_sent |= any(isinstance(x, ir.Send) for x in runs)
         if has_sent and isinstance(s, ir.Require | ir.Choose):
             return True
     return False

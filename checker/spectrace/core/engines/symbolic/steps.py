@@ -231,13 +231,11 @@ class Steps:
                         run.env = run.env | {s.name: evaluate(s.value, run.env)}
                     case ir.IfStmt():
                         rest = (s.then if evaluate(s.cond, run.env) else s.orelse) + rest
+                    case ir.SetFlag():
+                        run.env = run.env | {s.name: s.value}
                     case ir.ForAll():
-                        for x in reversed(list(order_elements(evaluate(s.domain, run.env)))):
-                            rest = (
-                                ir.LetStmt(s.name, ir.Const(types.Unknown(), x)),
-                                *s.body,
-                                *rest,
-                            )
+                        elements = order_elements(evaluate(s.domain, run.env))
+                        rest = (*s.list_rounds(elements), *rest)
                     case ir.Choose():
                         rest = (ir.Require(s.where), *rest)
                         for x in order_elements(evaluate(s.domain, run.env)):

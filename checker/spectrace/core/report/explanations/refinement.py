@@ -134,6 +134,8 @@ def _remove_guards(body: tuple[ir.Stmt, ...]) -> Iterator[ir.Stmt]:
                 then = tuple(_remove_guards(statement.then))
                 orelse = tuple(_remove_guards(statement.orelse))
                 yield replace(statement, then=then, orelse=orelse)
+            case ir.Loop():
+                yield replace(statement, body=tuple(_remove_guards(statement.body)))
             case _:
                 yield statement
 

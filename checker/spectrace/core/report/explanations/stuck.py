@@ -131,6 +131,12 @@ def run(body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope) -> Iterator
                         return
                 case ir.LetStmt():
                     env = {**env, statement.name: evaluate(statement.value, env, world)}
+                case ir.SetFlag():
+                    env = {**env, statement.name: statement.value}
+                case ir.Loop():
+                    rounds = statement.list_rounds(evaluate(statement.domain, env, world))
+                    yield from run((*rounds, *body[i + 1 :]), env, world)
+                    return
                 case ir.Assign() | ir.Send() | ir.ForAll():
                     world = execute(statement, env, world)
                 case ir.IfStmt():

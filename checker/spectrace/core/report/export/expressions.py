@@ -62,7 +62,7 @@ TEMPLATES = {  # for the operators whose translation does not depend on types
     "indices": "(0..(Len({0}) - 1))",
     "last": "{0}[Len({0})]",
     "concat": "({0} \\o {1})",
-    "slice": "SubSeq({0}, {1} + 1, {2})",
+    "slice": "SubSeq({0}, {1} + 1, Smaller({2}, Len({0})))",
     "count": "BagCount({0}, {1})",
     "bag_add": "BagAdd({0}, {1})",
     "bag_remove": "BagRemove({0}, {1})",

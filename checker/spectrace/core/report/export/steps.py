@@ -23,7 +23,7 @@ evaluate a LET at each use.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import fields, replace
 from functools import partial
@@ -37,8 +37,14 @@ from spectrace.core.report.export.values import tla_tuple
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Transition
 from spectrace.core.spec.typed.operators.table import apply, fresh_name
-from spectrace.core.spec.typed.traversal import assigned_variables, statements, subst
-from spectrace.core.spec.typed.types import Record, Seq, Type, card, values
+from spectrace.core.spec.typed.traversal import (
+    assigned_variables,
+    rewrite_statements,
+    statements,
+    subst,
+    subst_in_block,
+)
+from spectrace.core.spec.typed.types import BOOL, Record, Seq, Type, card, values
 
 MAX_ITERATIONS = 256  # of a `for`: they become nested formulas, and TLC's stack is finite
 MAX_COPIED = 6  # the most statements after an `if` that are copied into its branches
@@ -94,7 +100,9 @@ class ActionTranslator:
 
     def define(self, head: str, body: Body) -> str:
         """The definition of an operator that takes the step that `body` describes."""
-        formula = self._block(body, VariableNames(dict(self.names.vars)))
+        flags = {s.name: "FALSE" for s in statements(body) if isinstance(s, ir.SetFlag)}
+        scope = VariableNames(self.names.vars | flags)
+        formula = self._block(_assign_flags(body, flags) if flags else body, scope)
         return f"{head} ==\n{indent(formula, 4)}\n"
 
     def _block(self, body: Body, scope: VariableNames) -> str:
@@ -185,6 +193,8 @@ class ActionTranslator:
 
     def _name_for_assignment(self, var: str, rest: Body) -> str:
         """The primed variable if `rest` can neither fail nor assign it again, else a new name."""
+        if var not in self.names.vars:
+            return self.names.fresh("jumped")
         name = self.names.vars[var]
         is_final = not any(
             isinstance(s, ir.Check) or (isinstance(s, ir.Assign) and s.var == var)
@@ -234,10 +244,12 @@ class ActionTranslator:
         inner = (*statement.then, *statement.orelse)
         only_assigns = all(isinstance(s, ir.Assign) for s in inner)
         is_long = not self.is_init and len(list(statements(rest))) > MAX_COPIED
-        has_one_outcome = not any(isinstance(s, ir.Choose | ir.Require) for s in statements(inner))
-        if is_long and has_one_outcome and not only_assigns:
+        kinds = {type(s) for s in statements(inner)}
+        can_join = ir.Choose not in kinds and (ir.Require not in kinds or statement.span is None)
+        if is_long and can_join and not only_assigns:
             name, value, scope = self._join(statement, scope)
-            return _let(name, value, self._check(f"{name}[1]", self._block(rest, scope)))
+            guard = f"/\\ TRUE = ({name}[1] \\/ Len({name}) = 1)\n" if ir.Require in kinds else ""
+            return _let(name, value, guard + self._check(f"{name}[1]", self._block(rest, scope)))
         cond = self.expressions.translate(statement.cond, scope)
         if not only_assigns:
             then = indent(self._block((*statement.then, *rest), scope), 6)
@@ -267,7 +279,10 @@ class ActionTranslator:
         return name, value, scope
 
     def _compute(self, body: Body, scope: VariableNames, variables: list[str]) -> str:
-        """The values of the variables afterwards, as `<<TRUE, x, y>>`; `<<FALSE>>` is an error."""
+        """The values of the variables afterwards, as `<<TRUE, x, y>>`.
+
+        `<<FALSE>>` is an error, and `<<FALSE, FALSE>>` a false guard.
+        """
         if not body:
             return tla_tuple(["TRUE", *(scope.vars[var] for var in variables)])
         statement = body[0]
@@ -278,18 +293,21 @@ class ActionTranslator:
         match statement:
             case ir.Check():
                 return f"IF {translate(statement.cond)} THEN {compute(rest, scope)} ELSE <<FALSE>>"
+            case ir.Require():
+                passed = compute(rest, scope)
+                return f"IF {translate(statement.cond)} THEN {passed} ELSE <<FALSE, FALSE>>"
             case ir.LetStmt():
                 value = translate(statement.value)
                 with self._bind(statement.name) as name:
                     return f"(LET {name} == {value} IN {compute(rest, scope)})"
             case ir.Assign():
-                name = self.names.fresh(self.names.vars[statement.var])
+                name = self.names.fresh(self.names.vars.get(statement.var, "jumped"))
                 value = self._assigned_value(statement, scope)
                 scope = scope.assign(statement.var, name)
                 return f"(LET {name} == {value} IN {compute(rest, scope)})"
             case ir.IfStmt() if rest:
                 name, value, scope = self._join(statement, scope)
-                result = f"IF {name}[1] THEN {compute(rest, scope)} ELSE <<FALSE>>"
+                result = f"IF {name}[1] THEN {compute(rest, scope)} ELSE {name}"
                 return f"(LET {name} == {value} IN {result})"
             case ir.IfStmt():
                 then, orelse = compute(statement.then, scope), compute(statement.orelse, scope)
@@ -323,6 +341,17 @@ class ActionTranslator:
             else:
                 unrolled.append(ir.IfStmt(apply("in_set", element, domain), iteration, ()))
         return tuple(unrolled)
+
+
+def _assign_flags(body: Body, flags: Iterable[str]) -> Body:
+    """Turns flags into variables, which only the `scope` has."""
+    body = subst_in_block(body, {flag: ir.Read(BOOL, flag) for flag in flags})
+    return rewrite_statements(
+        body,
+        lambda s: [
+            ir.Assign(s.name, (), ir.Const(BOOL, s.value)) if isinstance(s, ir.SetFlag) else s
+        ],
+    )
 
 
 def qualified_action_name(action: Transition) -> str:

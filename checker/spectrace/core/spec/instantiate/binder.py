@@ -59,6 +59,7 @@ from spectrace.core.spec.typed.capacities import (
 from spectrace.core.spec.typed.instance import MessageType
 from spectrace.core.spec.typed.model import Def, Model, VarDecl
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, both, fresh_name, number
+from spectrace.core.spec.typed.scans import may_fail_late, scan
 from spectrace.core.spec.typed.subtyping import (
     TypeMismatch,
     card_of,
@@ -256,7 +257,9 @@ class Binder:
                 body = self.expr(e.body, {**env, e.name: elem(domain)})
                 condition = premise(body) if e.kind == "forall" else body
                 domain = sized_subsets(domain, e.name, condition)
-                return replace(e, type=types.BOOL, domain=domain, body=body)
+                if isinstance(e, ir.Scan) and may_fail_late(e.name, domain, body):
+                    return scan(e.kind, e.name, domain, body, e.span)
+                return ir.Quant(types.BOOL, e.kind, e.name, domain, body, span=e.span)
             case ir.SetOf():
                 return self._set_of(e, env)
             case ir.Fold(domain=ir.SentCopies() as sent):
@@ -527,6 +530,9 @@ class Binder:
                     v = self.expr(s.value, env)
                     env[s.name] = v.type
                     out.append(replace(s, value=v))
+                case ir.SetFlag():
+                    env[s.name] = types.BOOL
+                    out.append(s)
                 case ir.Choose():
                     s = self._without_huge_domain(s)
                     d = self.expr(s.domain, env)

@@ -42,9 +42,11 @@ from spectrace.core.spec.typed.operators.table import (
     is_nonempty,
     number,
 )
+from spectrace.core.spec.typed.scans import scan
 from spectrace.core.spec.typed.traversal import (
     assigned_variables,
     expressions_of,
+    free_names,
     parts,
     reads,
     rewrite,
@@ -113,6 +115,11 @@ class EnablingTranslator(ABC):
             case ir.LetStmt():
                 value = self.now(s.value, state)
                 return ir.Let(types.BOOL, s.name, value, self.block(rest, state), span=s.span)
+            case ir.SetFlag():
+                flag = ir.Const(types.BOOL, s.value)
+                return ir.Let(types.BOOL, s.name, flag, self.block(rest, state))
+            case ir.Loop():
+                return self._loop(s, rest, state)
             case ir.Choose():
                 inner = both(self.now(s.where, state), self.block(rest, state))
                 domain = self.now(s.domain, state)
@@ -130,6 +137,25 @@ class EnablingTranslator(ABC):
         # it.
         self.unread(s, rest)
         return self.block(rest, state)
+
+    def _loop(self, loop: ir.ForAll, rest: tuple[ir.Stmt, ...], state: State) -> ir.Expr:
+        """Each round must be able to run, and must not depend on the earlier ones."""
+        inside = list(statements(loop.body))
+        guarded = loop.body if any(isinstance(s, ir.Require) for s in inside) else ()
+        later = [e for s in statements((*guarded, *rest)) for e in expressions_of(s)]
+        flags = {s.name for s in inside if isinstance(s, ir.SetFlag)}
+        if any(flags & free_names(e) for e in later):
+            text = "cannot determine whether this step is enabled: it jumps within a `for`"
+            raise BindError(text, loop.span, "move its conditions before the `for`")
+        self.unread(loop, (*guarded, *rest))
+        if not guarded:
+            return self.block(rest, state)
+        domain = self.now(loop.domain, state)
+        rounds = self.all_rounds(loop.name, domain, self.block(loop.body, state))
+        return both(rounds, self.block(rest, state))
+
+    def all_rounds(self, name: str, domain: ir.Expr, condition: ir.Expr) -> ir.Expr:
+        return ir.Scan(types.BOOL, "forall", name, domain, condition)
 
     @abstractmethod
     def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
@@ -270,6 +296,9 @@ class GuardBuilder(EnablingTranslator):
         return self._exists(sender.name, apply("all", attr=sender.type), inside)
 
     # statements
+
+    def all_rounds(self, name: str, domain: ir.Expr, condition: ir.Expr) -> ir.Expr:
+        return scan("forall", name, domain, condition, self.e.span)
 
     def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
         return build("eq", (a, b))

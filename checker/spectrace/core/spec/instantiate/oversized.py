@@ -331,6 +331,8 @@ class WideStatements:
 
     def end_loop(self, loop: ir.ForAll, stored: Types) -> Block:
         """Makes unknown what an iteration would have skipped, if it had been the last."""
+        if isinstance(loop, ir.Loop):
+            return ()
         results = set(self.hidden.find_writes((loop,)))
         marks: Block = ()
         for s in statements(loop.body):
@@ -383,6 +385,8 @@ def _extrapolate(old: types.Type, new: types.Type, times: int) -> types.Type:
             return trim_capacity(element, times * size)
         case types.BagOf(), types.BagOf(element, int(size)):
             return types.BagOf(element, times * size)
+        case types.Seq(_, int(before)), types.Seq(element, int(size)) if size > before:
+            return types.Seq(element, before + times * (size - before))
     return new
 
 

@@ -200,10 +200,12 @@ def _sent(
             case Send():
                 yield s.message, off
             case IfStmt():
-                yield from _sent(
-                    s.then, conditions, off or _falsifying_params(s.cond, conditions.get(s.span))
+                written = conditions.get(s.span)
+                yield from _sent(s.then, conditions, off or _falsifying_params(s.cond, written))
+                negated = written and _falsifying_params(
+                    apply("not", s.cond), apply("not", written)
                 )
-                yield from _sent(s.orelse, conditions, off)
+                yield from _sent(s.orelse, conditions, off or negated or ())
             case ForAll():
                 yield from _sent(s.body, conditions, off)
 

@@ -26,7 +26,7 @@ from spectrace.core.spec.language.printing.declarations import (
     format_items,
     format_statement,
 )
-from spectrace.core.spec.language.printing.expressions import format_expr, word
+from spectrace.core.spec.language.printing.expressions import format_expr, format_pattern, word
 from spectrace.core.spec.language.printing.pretty import INDENT, WIDTH, Doc, Nest, Text
 from spectrace.core.spec.language.printing.writer import LineWriter
 
@@ -150,7 +150,7 @@ class Formatter:
                 case s.If():
                     self._write_if(stmt, stmt.arms, stmt.orelse, indent, self._write_statements)
                 case s.For():
-                    keyword = word(f"for {stmt.name.name} in ", stmt)
+                    keyword = word(f"for {format_pattern(stmt.name)} in ", stmt)
                     header = [keyword, *format_header_expr(stmt.domain)]
                     self.out.open_block(header, indent, stmt.span.line)
                     self._write_statements(stmt.body, indent)

@@ -132,9 +132,12 @@ class Report:
         text = f"`{name}` of {of} keeps its default: the `{name}` here is not a global constant"
         self.warning("W607", text, at, f"set it with a line `{name} = …`")
 
-    def method_call(self, name: s.Ident) -> None:
-        hint = no_method(name.name.rpartition(".")[2])
-        self.error("E103", "collections have no methods", name.span, None, hint)
+    def method_call(self, call: s.Call) -> None:
+        at = call.name.span
+        whole = Span(call.place.line, call.place.column, at.line, at.column - 1)
+        operands = [self.source.snippet(x) for x in (whole, *(a.span for a in call.args))]
+        hint = no_method(call.name.name.rpartition(".")[2], operands)
+        self.error("E103", "collections have no methods", at, None, hint)
 
     @contextmanager
     def muted(self, part: Span) -> Iterator[None]:
@@ -193,6 +196,10 @@ class Process:
     vars: dict[str, Variable] = field(default_factory=dict)
     defs: dict[str, Definition] = field(default_factory=dict)
     procedures: dict[str, Procedure] = field(default_factory=dict)
+
+    def name_single(self, at: Span | None = None) -> ir.Const:
+        """The only identity of a single process, as in `ProcessDecl.identities`."""
+        return ir.Const(Enum(self.name, (self.name,)), self.name, span=at)
 
 
 @dataclass(eq=False)
@@ -309,6 +316,7 @@ class SendSite:
     process: Process | None
     to: Type | None
     to_span: Span | None
+    single: Process | None = None  # the single process that it names; `to` is then None
 
 
 @dataclass
@@ -371,6 +379,15 @@ class Names:
         """Returns a name for a bound variable that is unique in the model, such as `x#7`."""
         self.counter += 1
         return f"{name.rpartition('.')[2]}#{self.counter}"
+
+    def find_single(self, t: Type | None) -> Process | None:
+        """The single process whose identity has this type."""
+        process = self.processes.get(t.name) if isinstance(t, Enum) else None
+        return (
+            process
+            if process and process.ident is None and t == process.name_single().type
+            else None
+        )
 
     def process_vars(self, name: str) -> list[Variable]:
         """The process variables of this name."""

@@ -22,8 +22,9 @@ No error claims that a name in `report.unparsed_names` is unused, as its use may
 
 from __future__ import annotations
 
+from spectrace.core.base.source import Span
 from spectrace.core.spec.language.addresses import enclose, ranges_of
-from spectrace.core.spec.language.names import Message, Names, SendSite
+from spectrace.core.spec.language.names import Message, Names, Process, SendSite
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.wording import describe
 from spectrace.core.spec.typed import model as m
@@ -76,12 +77,12 @@ class Network:
     def _addressee(self, msg: Message) -> Type | None:
         """The identity type of the addressee, if the message is addressed."""
         first = next((x for x in msg.sends if x.to is not None), None)
-        for site in msg.sends:
+        for site in (x for x in msg.sends if not x.single):
             if first and site.to is None:
                 hint = "declare two messages"
                 kinds = {process.name: process.ident for process, _ in msg.handlers}
                 if len(kinds) == 1 and (receivers := next(iter(kinds.values()))):
-                    hint = f"put it into `for each in {describe(receivers)}`, and add `to each`"
+                    hint = f"`to {describe(receivers)}` sends it to all"
                 self.report.error(
                     "E412",
                     f"`{msg.name}` is sent without `to` here, and with it in line "
@@ -176,9 +177,6 @@ class Network:
             hint = "declare two messages, or put the sender in a field"
         elif process is None and name not in self.report.unparsed_names:
             problem = f"no action sends `{name}`"
-        elif process and process.ident is None:
-            problem = f"`{name}` is sent by {process.name}, which is single and has no identity"
-            expected = "no `from`"
         if problem:
             self.report.error("E413", problem, asked, expected, hint)
         return process.ident if process and not problem else None
@@ -188,8 +186,16 @@ class Network:
         if to is None and any(kind != "set" for kind in self.names.networks):
             # A broadcast has a copy for each process that handles it.
             to = next((process.ident for process, _ in msg.handlers), None)
+        for send in msg.sends:
+            if send.single and send.to_span:
+                self._check_single(msg, send.single, send.to_span)
+        senders = [x.process for x in msg.sends if x.process]
+        if len({x.name for x in senders}) == 1 and senders[0].ident is None:
+            sender = senders[0].name_single().type
         for site in msg.sent_sites:
-            if site.to and to is None:
+            if site.to and (single := self.names.find_single(site.to[0])):
+                self._check_single(msg, single, site.to[1])
+            elif site.to and to is None:
                 self.report.error(
                     "E416", f"`{msg.name}` is never sent `to` anyone", site.to[1], "no `to`"
                 )
@@ -204,6 +210,12 @@ class Network:
                     )
 
     # ── receivers ──
+
+    def _check_single(self, msg: Message, single: Process, at: Span) -> None:
+        """A message does not store the name of a single process, so no other may handle it."""
+        if other := next((p for p, _ in msg.handlers if p is not single), None):
+            text = f"`{msg.name}` is sent to {single.name}, but handled by {other.name}"
+            self.report.error("E416", text, at, f"a message that only {single.name} handles")
 
     def _check_one_receiver(self, msg: Message, kind: str) -> None:
         receivers = list(dict.fromkeys(p.name for p, _ in msg.handlers))

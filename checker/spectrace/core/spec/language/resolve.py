@@ -59,7 +59,7 @@ RESERVED = frozenset(
         "byzantine",
     ]
 )
-BUILT_IN = RESERVED | CALLS.keys() | {"reduce", "stopped"}
+BUILT_IN = RESERVED | CALLS.keys() | {"all", "any", "reduce", "stopped"}
 NETWORKS = tuple(kind.value for kind in NetworkKind)
 
 

@@ -126,6 +126,8 @@ class Lowering(TotalExpressions):
             case ir.LetStmt():
                 yield from self.checks(s.value)
                 yield replace(s, value=self.total(s.value))
+            case ir.SetFlag():
+                yield s
             case ir.Assign():
                 yield from self._assign(s)
             case ir.Send():

@@ -144,8 +144,10 @@ def never_fails(e: ir.Recursion, checks: Sequence[ir.Check]) -> bool:
 def _measure(argument: ir.Expr) -> ir.Expr:
     """A number, or the length of a sequence."""
     match argument:
-        case ir.Apply(op="slice", args=(_, start, stop)):
-            return apply("sub", stop, start)
+        case ir.Apply(op="slice", args=(whole, start, stop)):
+            length = apply("len", whole)
+            end = stop if stop == length else apply("min2", stop, length)
+            return apply("max2", apply("sub", end, start), number(0))
     return apply("len", argument) if isinstance(argument.type, types.Seq) else argument
 
 

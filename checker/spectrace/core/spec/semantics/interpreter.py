@@ -516,8 +516,10 @@ def _run(
                     scope, so_far = _send(s, env, scope, so_far)
                 case ir.IfStmt():
                     todo.append(iter(s.then if evaluate(s.cond, env, scope) else s.orelse))
+                case ir.SetFlag():
+                    env = {**env, s.name: s.value}
                 case ir.ForAll():
-                    scope, so_far = _for_all(s, env, scope, so_far)
+                    todo.append(s.list_rounds(evaluate(s.domain, env, scope)))
                 case ir.Choose():
                     # What remains of all open blocks, innermost first, runs once for each choice.
                     rest = tuple(x for block in reversed(todo) for x in block)
@@ -534,9 +536,7 @@ def _run(
     yield ActionOutcome(scope.state, so_far.choices, so_far.received, so_far.sent)
 
 
-def execute(
-    s: ir.Assign | ir.Send | ir.ForAll, env: Env, scope: EvaluationScope
-) -> EvaluationScope:
+def execute(s: ir.Stmt, env: Env, scope: EvaluationScope) -> EvaluationScope:
     """Executes a statement that neither branches nor blocks. Raises EvaluationError."""
     (outcome,) = _run((s,), env, scope, ActionOutcome(scope.state))
     if outcome.fault:
@@ -636,23 +636,6 @@ def make_messages(
         addresses = [(receiver,) for receiver in types.values(m.to)]
     sender = [evaluate(s.sender, env, scope)] if m.sender and s.sender else []
     return [Rec(m.name, (*fields, *address, *sender)) for address in addresses]
-
-
-def _for_all(
-    s: ir.ForAll, env: Env, scope: EvaluationScope, so_far: ActionOutcome
-) -> tuple[EvaluationScope, ActionOutcome]:
-    """Runs a `for`. Its body has one outcome, and the order of the iterations does not matter.
-
-    language/actions/commute.py has rejected any loop for which that is not so.
-    """
-    for x in evaluate(s.domain, env, scope):
-        (outcome,) = _run(s.body, {**env, s.name: x}, scope, so_far)
-        if outcome.fault:
-            raise outcome.fault
-        assert outcome.state is not None
-        scope = EvaluationScope(scope.instance, outcome.state)
-        so_far = outcome
-    return scope, so_far
 
 
 def sort_elements(elements: Any) -> Any:

@@ -29,7 +29,7 @@ from spectrace.core.spec.typed.values import Sparse
 # The nodes whose `name` is that of a local, with their other fields.
 NAMING = {
     kind: [field.name for field in fields(kind) if field.compare and field.name != "name"]
-    for kind in (*BINDERS, ir.Local, ir.LetStmt, ir.Choose, ir.ForAll)
+    for kind in (*BINDERS, ir.Local, ir.LetStmt, ir.Choose, ir.ForAll, ir.Loop, ir.SetFlag)
 }
 
 

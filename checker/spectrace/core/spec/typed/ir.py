@@ -16,7 +16,7 @@ fails if its body fails for any element, so no order of evaluation can be observ
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from enum import Enum, auto
 from functools import cache
 from operator import attrgetter
@@ -26,12 +26,13 @@ from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.field_tables import read_fields
 from spectrace.core.base.source import Span
 from spectrace.core.spec.typed.tree import Tree
-from spectrace.core.spec.typed.types import Type
+from spectrace.core.spec.typed.types import Type, Unknown
 from spectrace.core.spec.typed.values import base_name as base_name
 
 TIE = "two elements of a set have the same key; extend the key, or pick one with `choose`"
 ENDLESS = "this definition calls itself without end"
 NETWORK_CAPACITY = "the capacity of the network"  # the target of a `Fit` that limits the network
+FLAG = "#jumped"  # ends the name of a local that a `SetFlag` sets
 OF_SENT = "#sent"  # ends the names that are generated for a loop over `sent`, which no report shows
 
 
@@ -146,6 +147,12 @@ class Quant(Expr):
     name: str
     domain: Expr
     body: Expr
+
+
+@dataclass(frozen=True)
+class Scan(Quant):
+    """`all` or `any` over ascending numbers. It fails only if its body does before the result is
+    known (level model only)."""
 
 
 @dataclass(frozen=True)
@@ -410,6 +417,31 @@ class ForAll(Stmt):
     name: str
     domain: Expr
     body: tuple[Stmt, ...]
+
+    def list_rounds(self, elements: Iterable[Any]) -> Iterator[Stmt]:
+        """The statements that it runs, given the elements of its domain."""
+        for x in sorted(elements) if isinstance(self, Loop) else elements:
+            yield LetStmt(self.name, Const(Unknown(), x))
+            yield from self.body
+
+
+@dataclass(frozen=True)
+class Loop(ForAll):
+    """Runs the body for the numbers of `domain` in ascending order, which may matter.
+
+    Only this kind of loop may have a Require, or set a flag that is declared outside of it.
+    """
+
+
+@dataclass(frozen=True)
+class SetFlag(Stmt):
+    """Sets a bool local that says whether a jump was taken (language/actions/jumps.py).
+
+    The first such statement declares it. Unlike a `let`, a later one outlasts its own block.
+    """
+
+    name: str
+    value: bool
 
 
 @dataclass(frozen=True)

@@ -330,6 +330,8 @@ class IndependenceAnalysis:
             case ir.ForAll():
                 domain = classifier.plain(s.domain, scope)
                 self._check_block(s.body, scope.bind(s.name, domain))
+            case ir.SetFlag():
+                return scope.bind(s.name, classifier.plain(ir.Const(types.BOOL, s.value), scope))
             case ir.LetStmt():
                 value = classifier.classify(s.value, scope)
                 if value in (EVERY, SOME):

@@ -17,9 +17,15 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-from spectrace.core.interface.spec import TABLE, find_recursive_definitions, ir, types
+from spectrace.core.interface.spec import (
+    TABLE,
+    find_recursive_definitions,
+    ir,
+    types,
+)
 from spectrace.proofs.smt.unbounded.enabling import expand_enabled
 from spectrace.proofs.smt.unbounded.evaluate import Evaluator
+from spectrace.proofs.smt.unbounded.operators import element_type
 from spectrace.proofs.smt.unbounded.recursion import encode_call
 from spectrace.proofs.smt.unbounded.terms import sequences
 from spectrace.proofs.smt.unbounded.terms.formula import (
@@ -28,6 +34,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     all_of,
     both,
     choose,
+    either,
     implies,
     is_true,
     negation,
@@ -66,6 +73,8 @@ class UnboundedExpressions(Evaluator):
                 return self.evaluator_for(e).defined(expand_enabled(self.theory, e), env)
             case ir.Fit():
                 return both(self.defined(e.value, env), self.expression_fits(e.type, e.value, env))
+            case ir.Scan():
+                return self._defined_for_all(e, env, partial(self._defined_if_reached, e))
             case ir.Quant():
                 return self._defined_for_all(e, env, partial(self.defined, e.body))
             case ir.Reduce() if self.theory.model.is_symbolic:
@@ -124,6 +133,22 @@ class UnboundedExpressions(Evaluator):
 
         domain_defined = self._defined_operand(e.domain, env)
         return both(domain_defined, self._quantify(e, env, test_element, "forall"))
+
+    def _defined_if_reached(self, e: ir.Scan, env: Env) -> Formula:
+        """The body has a value for this number, unless a smaller one has decided the result.
+
+        If that one has no value either, the least of such numbers fails this condition.
+        """
+        defined = self.defined(e.body, env)
+        if is_true(defined):
+            return defined
+
+        def decides(earlier: Env) -> Formula:
+            value = self.formula(e.body, earlier)
+            is_earlier = self.theory.less(element_type(e.domain), earlier[e.name], env[e.name])
+            return both(is_earlier, negation(value) if e.kind == "forall" else value)
+
+        return either(defined, self._quantify(e, env, decides, "exists"))
 
     def _defined_branch(self, e: ir.If, env: Env) -> Formula:
         then = self.defined(e.then, env)

@@ -23,7 +23,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import ir, statements, types, walk_with_definitions
+from spectrace.core.interface.spec import Model, ir, statements, types, walk_with_definitions
 from spectrace.proofs.smt.unbounded.copies import Copies
 from spectrace.proofs.smt.unbounded.operators import element_type
 from spectrace.proofs.smt.unbounded.paths import ActionPath
@@ -90,20 +90,9 @@ class SymbolicLoops(Writer):
 
     def _for_all(self, s: ir.ForAll, path: ActionPath) -> ActionPath:
         """Runs the statements of the body in order, each for all elements at once."""
-        self._refuse_reading_sent(s)
+        refuse_reading_sent(self.model, s)
         once = Iterations({}, when=lambda _: TRUE, env=lambda _: path.env)
         return self._run_loop_body((s,), once, path)
-
-    def _refuse_reading_sent(self, s: ir.ForAll) -> None:
-        """Refuses bodies in which one element could see what another sends."""
-        sent = {b.message for b in statements(s.body) if isinstance(b, ir.Send)}
-        for x in walk_with_definitions(self.model, *s.body):
-            if (isinstance(x, ir.Sent) and x.message in sent) or (sent and type(x) is ir.InFlight):
-                raise NotEncodable(
-                    "a `for` that tests for the messages it sends",
-                    "do the test before the `for`, and bind its result with `let`",
-                    x,
-                )
 
     def _run_loop_body(
         self, body: tuple[ir.Stmt, ...], loop: Iterations, path: ActionPath
@@ -228,7 +217,7 @@ class SymbolicLoops(Writer):
                 "a `for` whose iterations change one optional value",
                 "assign it once, outside the `for`, with a comprehension",
             )
-        change = _without_fit(s.value)
+        change = without_fit(s.value)
         if not (isinstance(change, ir.Apply) and change.op in ("union", "diff")):
             raise NotEncodable(
                 "a `for` that adds to a number",
@@ -308,6 +297,18 @@ class SymbolicLoops(Writer):
         return is_counted and are_scalars and self.theory.sort(variable) == self.theory.sort(field)
 
 
+def refuse_reading_sent(model: Model, s: ir.ForAll) -> None:
+    """Refuses bodies in which one element could see what another sends."""
+    sent = {b.message for b in statements(s.body) if isinstance(b, ir.Send)}
+    for x in walk_with_definitions(model, *s.body):
+        if (isinstance(x, ir.Sent) and x.message in sent) or (sent and type(x) is ir.InFlight):
+            raise NotEncodable(
+                "a `for` that tests for the messages it sends",
+                "do the test before the `for`, and bind its result with `let`",
+                x,
+            )
+
+
 def _map_cells(
     old: Value,
     t: types.Type,
@@ -342,13 +343,13 @@ def _map_cells(
     )
 
 
-def _without_fit(e: ir.Expr) -> ir.Expr:
-    return _without_fit(e.value) if isinstance(e, ir.Fit) else e
+def without_fit(e: ir.Expr) -> ir.Expr:
+    return without_fit(e.value) if isinstance(e, ir.Fit) else e
 
 
 def _local_name(index: ir.Expr | str) -> str:
     """The name that an index consists of; empty for other indices, and for fields."""
     if isinstance(index, str):
         return ""
-    local = _without_fit(index)
+    local = without_fit(index)
     return local.name if isinstance(local, ir.Local) else ""

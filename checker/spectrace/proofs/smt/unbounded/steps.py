@@ -36,6 +36,7 @@ from spectrace.proofs.smt.unbounded.channels import drop_or_repeat, list_ends, r
 from spectrace.proofs.smt.unbounded.copies import Copies
 from spectrace.proofs.smt.unbounded.initial import has_initial_value
 from spectrace.proofs.smt.unbounded.loops import SymbolicLoops
+from spectrace.proofs.smt.unbounded.ordered_loops import has_order, remove_order
 from spectrace.proofs.smt.unbounded.paths import ActionPath, SymbolicStep
 from spectrace.proofs.smt.unbounded.removal import DiscardCondition, Discarded
 from spectrace.proofs.smt.unbounded.terms.formula import (
@@ -233,6 +234,8 @@ class SymbolicExecutor(SymbolicLoops):
                 yield self._filter(path, s.cond)
             case ir.LetStmt():
                 yield self._let(s, path)
+            case ir.SetFlag():
+                yield path.bind(s.name, here.value(ir.Const(types.BOOL, s.value), {}))
             case ir.Assign():
                 yield self._assign(s, path)
             case ir.Send():
@@ -247,6 +250,8 @@ class SymbolicExecutor(SymbolicLoops):
                 yield from self.run(s.orelse, path.assume(negation(condition)))
             case ir.Choose():
                 yield from self._choose(s, path)
+            case ir.ForAll() if has_order(s):
+                yield from self.run(remove_order(self.model, (s,)), path)
             case ir.ForAll():
                 yield self._for_all(s, path)
             case _:

@@ -326,9 +326,10 @@ class Accessor(ABC):
     def position(self, index: Term) -> str:
         """Writes a TLA+ index, which counts from 1, for the typed language, which counts from 0."""
         # The index `i + 1` is written as `i`. Equal terms are one object, hence `is`.
-        if forms.operator(index) == "+" and index.operands[1] is number(1):
-            return self.value(index.operands[0], INT)
-        return self.value(call("-", index, number(1)), INT)
+        is_successor = forms.operator(index) == "+" and index.operands[1] is number(1)
+        text = self.value(index.operands[0] if is_successor else call("-", index, number(1)), INT)
+        # A negative literal would count from the end, and not be an error.
+        return f"0 + {text}" if re.fullmatch(r"[(\s]*-[()\s\d]+", text) else text
 
     def _access_map(self, term: Term, whole: Term, case: t.Function) -> Term:
         """Resolves `f[x]`, `DOMAIN f` or `Len(f)` for a function that is a map or a table.

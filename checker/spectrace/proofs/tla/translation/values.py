@@ -229,14 +229,16 @@ class ValueWriter(Accessor):
         if operator(term) == "SelectSeq":
             return self._select_items(term, name, item)
         first = code.enclose(self.value(operands[0], t.seq_of(item)))
+        # Unlike in TLA+, a slice may go beyond its sequence. So a `let` reads its last item.
         match operator(term):
             case "\\o":
                 return code.infix("+", first, self.value(operands[1], t.seq_of(item)))
             case "Tail":
-                return f"{first}[1:]"
+                return f"(let _ = {first}[0]. {first}[1:])"
         # The operator that remains is `SubSeq(s, m, n)`, which is empty if m > n. `position` turns
         # an index that counts from 1 into one that counts from 0.
         part = f"{first}[{self.position(operands[1])}:{self.value(operands[2], INT)}]"
+        part = f"(let _ = {first}[{self.position(operands[2])}]. {part})"
         return code.choose(self.formula(call("<=", *operands[1:])), part, "[]")
 
     def _select_items(self, term: Term, name: str, item: Type) -> str:

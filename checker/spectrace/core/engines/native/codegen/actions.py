@@ -55,7 +55,12 @@ from spectrace.core.engines.native.codegen.filters import get_filter_function, i
 from spectrace.core.engines.native.codegen.llvm.emit import UNROLLED_WORDS, Bit, Num, signed
 from spectrace.core.engines.native.codegen.unaffected import find_affected, is_unaffected
 from spectrace.core.engines.native.codegen.values.compounds import get_part
-from spectrace.core.engines.native.codegen.values.operands import Val, element_type, locate_variable
+from spectrace.core.engines.native.codegen.values.operands import (
+    Mem,
+    Val,
+    element_type,
+    locate_variable,
+)
 from spectrace.core.engines.native.codegen.values.packed import (
     as_word,
     load_if_small,
@@ -125,6 +130,7 @@ class ActionEmitter:
         if self._drawn and options.max_tries:
             self._tries = gen.fn.alloca()
             gen.fn.store(options.max_tries, self._tries)
+        self._flags: dict[str, str] = {}  # the address of each flag
         self._writable = False  # `gen.row` is the copy in the output buffer, which may be changed
         self._written_by_others: dict[str, set[str]] = {}  # see `_get_other_writes`
         # A long loop leaves the function in this way if the search is halted, or at `must_stop`.
@@ -181,6 +187,11 @@ class ActionEmitter:
                     # copied.
                     value = snapshot(gen, value) if may_change else load_if_small(gen, value)
                     env = {**env, s.name: value}
+                case ir.SetFlag():
+                    if s.name not in self._flags:
+                        self._flags[s.name] = self.fn.alloca()
+                    self.fn.store(int(s.value), self._flags[s.name])
+                    env = {**env, s.name: Val(types.BOOL, mem=Mem(self._flags[s.name]))}
                 case ir.Assign():
                     self._emit_assignment(s, env)
                 case ir.ForAll():
@@ -237,8 +248,12 @@ class ActionEmitter:
             self.fn.copy(row, gen.row, self.state.words)
             self._use_row(row, writable=False)
 
+        flags = {word: self.fn.load(word) for name, word in self._flags.items() if name in env}
+
         def visit(element: Val, more: str) -> None:
             self._use_row(row, writable=False)
+            for word, value in flags.items():  # the path of the last element may have set them
+                self.fn.store(value, word)
             self._emit_block(rest, {**env, s.name: load_if_small(gen, element)}, more, then)
 
         if s in self._drawn:

@@ -84,6 +84,8 @@ class CostModel:
                 return self(e.value) + (0 if isinstance(e.type, types.Int | types.Bool) else 4)
             case ir.Require() | ir.Check():
                 return 2 + self(e.cond)
+            case ir.SetFlag():
+                return 1
             case ir.LetStmt():
                 return self(e.value)
             case ir.Assign():

@@ -108,7 +108,7 @@ class ActionReader:
                         self._read_handler(member, process)
                     case s.Restart():
                         infer = self._checker(process)
-                        self.restarts[process.name] = Statements(infer).block(member.body)
+                        self.restarts[process.name] = Statements(infer).body(member.body)
 
     def _read_dials(self, d: s.Dials, process: Process) -> None:
         self.names.require_tcp("`dials`", d.span)
@@ -131,7 +131,7 @@ class ActionReader:
         for name, t in b.params:
             infer.declare(name, t, "the parameter")
         # `(b,)` is the stack of procedures that are being inlined, which starts with this one.
-        return Statements(infer, (b,)).block(b.decl.body)
+        return Statements(infer, (b,)).body(b.decl.body)
 
     def _read_action(self, d: s.ActionDecl, process: Process | None) -> None:
         self.report.at = d.name.span
@@ -148,7 +148,7 @@ class ActionReader:
             else:
                 local = infer.declare(f.name, self.types.enumerable(f.type), "the parameter")
                 params.append((local.name, local.type))
-        body = (*choices, *Statements(infer).block(d.body))
+        body = (*choices, *Statements(infer).body(d.body))
         owner = process.name if process else None
         fair = _fair(d.fair)
         drawn = len(choices)  # how many statements at the start of the body stand for parameters
@@ -175,7 +175,9 @@ class ActionReader:
         fields = self._declare_fields(h, infer)
         sender = None
         if h.sender:
-            sender = infer.declare(h.sender, self._sender_type(h), "the sender")
+            sender = _declare_sender(
+                infer, h.sender, self.senders.get(h.message.name, []), "the sender"
+            )
         for origin in self.senders.get(h.message.name, ()):  # a tcp network allows only one
             identity = sender or (ir.Local(origin.ident, m.ORIGIN) if origin.ident else None)
             infer.scope.origin = origin, identity
@@ -199,8 +201,10 @@ class ActionReader:
         infer.scope.broken = peer.name if peer else None
         ident = peer.ident if peer else None
         sender = self.names.fresh("_")
-        if h.sender:
-            sender = infer.declare(h.sender, ident or Unknown(), "the peer").name
+        if h.sender and (
+            local := _declare_sender(infer, h.sender, [peer] if peer else [], "the peer")
+        ):
+            sender = local.name
         _, body = self._read_handler_body(infer, h)
         if peer:
             # Steps are counted by name, so the handlers of all processes must differ in it.
@@ -226,9 +230,6 @@ class ActionReader:
         if peer is process and peer.ident is None:
             text = f"{peer.name} is single, so it has no peer of its own kind"
             self.report.error("E413", text, name.span, "the process at the other end")
-        elif h.sender and peer.ident is None:
-            text = f"{peer.name} is single and has no identity"
-            self.report.error("E413", text, h.sender.span, "no `from`")
         return peer
 
     def _read_handler_body(self, infer: Infer, h: s.Handler) -> tuple[ir.Expr | None, Block]:
@@ -239,7 +240,7 @@ class ActionReader:
         """
         first = h.body[0]
         if not isinstance(first, s.Discard):
-            return None, Statements(infer).block(h.body)
+            return None, Statements(infer).body(h.body)
         if self.names.network != "set":
             self.report.error(
                 "E420",
@@ -249,7 +250,7 @@ class ActionReader:
         useless = infer.boolean(first.cond, "the condition of `discard`")
         guard = ir.Require(ir.Apply(BOOL, "not", (useless,)), span=first.span)
         infer.assume(guard.cond)
-        return useless, (guard, *Statements(infer).block(h.body[1:]))
+        return useless, (guard, *Statements(infer).body(h.body[1:]))
 
     def _declare_fields(self, h: s.Handler, infer: Infer) -> list[str]:
         """Declares the names that a handler gives to its message's fields, and returns them.
@@ -275,14 +276,6 @@ class ActionReader:
             for n, t in zip(names, types, strict=True)
         ]
 
-    def _sender_type(self, h: s.Handler) -> Type:
-        """The identity type of the only process that sends a handler's message, else Unknown.
-
-        network.py reports the errors.
-        """
-        senders = self.senders.get(h.message.name, [])
-        return senders[0].ident if len(senders) == 1 and senders[0].ident is not None else Unknown()
-
     @cached_property
     def senders(self) -> dict[str, list[Process]]:
         """The processes that send each message."""
@@ -293,6 +286,21 @@ class ActionReader:
             for name in {send.message.name for send in sends}:
                 by_message.setdefault(name, []).append(p)
         return by_message
+
+
+def _declare_sender(
+    infer: Infer, name: s.Ident, kinds: list[Process], what: str
+) -> ir.Local | None:
+    """Declares the name after `from`. That of a single process is a constant, and needs no local.
+
+    network.py reports an error unless there is one kind of sender.
+    """
+    if len(kinds) != 1:
+        return infer.declare(name, Unknown(), what)
+    if kinds[0].ident is not None:
+        return infer.declare(name, kinds[0].ident, what)
+    infer.stands_for(name, kinds[0].name_single(), what)
+    return None
 
 
 def _fair(f: s.Fairness | None) -> tuple[m.Fairness, ...]:

@@ -1,6 +1,9 @@
 """Checks that the iterations of a `for` statement in a `.spec` commute, and rejects it otherwise.
 
-A `for` runs over a set, in no particular order, within one atomic step. So every order must give
+A `for` over a sequence or a range (`ir.Loop`) runs in order, and is always accepted. If it passes
+these checks, it becomes a plain `ir.ForAll`, which a proof for any size can take.
+
+A `for` over a set runs in no particular order, within one atomic step. So every order must give
 the same state, messages and errors. In `for a in S`, an iteration may:
 
 - write a location that no other iteration accesses, as in `x[a] := x[a] + 1`;
@@ -34,7 +37,9 @@ from spectrace.core.spec.language.actions.sums import (
 )
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.language.rules.comprehensions import LOOP_OVER_KEYS, warn_of_duplicates
+from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.capacities import OpenSize
 from spectrace.core.spec.typed.traversal import (
     Block,
     expressions_of,
@@ -45,7 +50,9 @@ from spectrace.core.spec.typed.traversal import (
 from spectrace.core.spec.typed.types import Int, MapOf, Set
 
 AccessPath = tuple[ir.Expr | str, ...]
-HINT = "the iterations of a `for` must give the same result in any order"
+HINT = "a set has no order; a `for` over a sequence, a range or `sorted(…)` runs in order"
+ONE_CLOSE = "each iteration may close only the connection to its own element of a set"
+CHOICE = "`choose` in the body of a `for`", "`choose` outside the `for`"
 
 
 class Commute:
@@ -70,11 +77,31 @@ class Commute:
                 case ir.IfStmt():
                     then = self.check_loops(st.then)
                     out.append(replace(st, then=then, orelse=self.check_loops(st.orelse)))
+                case ir.Loop() if not self._commutes(st):
+                    for choice in (x for x in statements(st.body) if isinstance(x, ir.Choose)):
+                        self._error(choice, *CHOICE, "choose a map or a set, with all the choices")
+                    self._check_closes(st, list(statements(st.body)))
+                    out.append(replace(st, body=self.check_loops(st.body)))
                 case ir.ForAll():
-                    out += self._rewrite_loop(st)
+                    out += self._rewrite_loop(ir.ForAll(st.name, st.domain, st.body, span=st.span))
                 case _:
                     out.append(st)
         return tuple(out)
+
+    def _commutes(self, loop: ir.Loop) -> bool:
+        """Is the order of a loop certain not to matter? Then a proof for any size can take it."""
+        flags = [x for x in statements(loop.body) if isinstance(x, ir.SetFlag)]
+        if {x.name for x in flags if x.value} - {x.name for x in flags if not x.value}:
+            return False  # a jump leaves it
+        with self.report.try_out() as errors:
+            sums = self._check_loop(loop)
+        # A hoisted sum fails if any order leaves its range, so it must have none.
+        sizes = [
+            getattr(x.value.type, "hi", None)
+            for x in statements(loop.body)
+            if isinstance(x, ir.Assign) and x.var in sums
+        ]
+        return not errors and all(isinstance(size, OpenSize) for size in sizes)
 
     def _rewrite_loop(self, loop: ir.ForAll) -> Iterator[ir.Stmt]:
         """Checks a loop. Yields its hoisted sums, and then the loop without them."""
@@ -105,10 +132,8 @@ class Commute:
                         "`require` before the `for`, with a quantifier",
                     )
                 case ir.Choose():
-                    self._error(st, "`choose` in the body of a `for`", "`choose` outside the `for`")
-                case ir.Send() if self.fifo and not (
-                    isinstance(st.to, ir.Local) and st.to.name == loop.name
-                ):
+                    self._error(st, *CHOICE)
+                case ir.Send() if self.fifo and not self._has_own_channel(loop, st):
                     what = (
                         "the order of these messages in the channel would depend on the order of "
                         "the iterations"
@@ -127,14 +152,16 @@ class Commute:
 
     # messages
 
+    def _has_own_channel(self, loop: ir.ForAll, send: ir.Send) -> bool:
+        is_single = self.names.find_single(element(loop.domain.type))  # it has at most one round
+        return bool(is_single) or (isinstance(send.to, ir.Local) and send.to.name == loop.name)
+
     def _suggest_send(self, loop: ir.ForAll, send: ir.Send) -> str:
         name = ir.base_name(loop.name)
         receivers = [process.ident for process, _ in self.names.messages[send.message].handlers]
         if send.to is None and receivers and getattr(loop.domain.type, "elem", None) in receivers:
             return f"`send … to {name}`"
-        return (
-            "a variable with what is left to send, and a `fair action` that sends the next message"
-        )
+        return "a `for` over a sequence"
 
     def _check_messages(self, loop: ir.ForAll, inside: list[ir.Stmt]) -> None:
         """Reports iterations that test for messages which other iterations send."""
@@ -168,16 +195,15 @@ class Commute:
         name = ir.base_name(loop.name)
         for close in closes:
             if not _is_local(close.to, own):
-                self._error(
-                    close, "several iterations may close this connection", f"`close {name}`"
-                )
+                text = "several iterations may close this connection"
+                self._error(close, text, "`close p` in `for p in S`", ONE_CLOSE)
         for st in inside if closes else ():
             for x in (x for e in expressions_of(st) for x in _list_parts(e)):
                 is_foreign = isinstance(x, ir.CurrentConnection) and not _is_local(x.other, own)
                 called = self.defs.get(x.name) if isinstance(x, ir.Call) else None
                 if is_foreign or (called and called.footprint.sent):
                     what = "a connection is read here, and other iterations close one"
-                    self._error(st, what, f"`connection({name})`")
+                    self._error(st, what, f"`connection({name})`", ONE_CLOSE)
 
     def _network_reads(
         self, e: ir.Expr, loop_names: frozenset[str], seen: frozenset[object] = frozenset()
@@ -302,9 +328,9 @@ class Commute:
         for c in parts(e):
             self._report_foreign_reads(c, var, prefix, user, name)
 
-    def _error(self, node: ir.Node, message: str, expected: str) -> None:
+    def _error(self, node: ir.Node, message: str, expected: str, hint: str = HINT) -> None:
         assert node.span is not None
-        self.report.error("E410", message, node.span, expected, HINT)
+        self.report.error("E410", message, node.span, expected, hint)
 
 
 def _is_local(e: ir.Expr | str | None, names: frozenset[str]) -> bool:

@@ -70,6 +70,11 @@ class Flow:
                     pending[st.var] = st.span
                 case ir.IfStmt():
                     pending = self._after_branches(st, pending, seen)
+                case ir.Loop():
+                    # It may not run at all, and a round may read what the one before has assigned.
+                    self._find_overwrites(st.body, {}, read := set[str]())
+                    seen |= read
+                    pending = {k: v for k, v in pending.items() if k not in read}
                 case ir.ForAll():
                     # The loop may not run at all, so what only it assigns is not pending after it.
                     pending = {

@@ -99,7 +99,7 @@ def _find_callee(infer: Infer, call: s.Call) -> Procedure | None:
         hint = "`close p` closes the current connection to p, without parentheses"
         report.error("E421", "`close` is a statement", at, expected, hint)
     elif "." in name and not names.imports(name):
-        report.method_call(call.name)
+        report.method_call(call)
     else:
         report.unknown("E203", "definition", call.name, visible, expected)
     return None

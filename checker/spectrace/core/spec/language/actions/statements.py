@@ -14,30 +14,48 @@ iterations in commute.py.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 
+from spectrace.core.base.errors import Diagnostic
+from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.actions.jumps import end_region
+from spectrace.core.spec.language.actions.loops import Items, index_sequence, keep_value
 from spectrace.core.spec.language.actions.procedures import inline_procedure
 from spectrace.core.spec.language.actions.steps import Test, Tested
 from spectrace.core.spec.language.actions.targets import find_present_after, read_along
 from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Message, Procedure, SendSite, Variable
+from spectrace.core.spec.language.rules.comprehensions import is_range
 from spectrace.core.spec.language.rules.connections import check_close, check_number
-from spectrace.core.spec.language.rules.indexing import report_not_indexable
+from spectrace.core.spec.language.rules.indexing import (
+    count_from_end,
+    get_negative,
+    report_not_indexable,
+)
 from spectrace.core.spec.language.rules.lookup import (
     as_member,
     is_process_member,
     report_missing_field,
 )
 from spectrace.core.spec.language.rules.operators import report_bare_element, resolve_overload
-from spectrace.core.spec.language.rules.options import Present, find_present, unwrap_if_present
+from spectrace.core.spec.language.rules.options import (
+    Present,
+    find_present,
+    unwrap,
+    unwrap_if_present,
+)
 from spectrace.core.spec.language.rules.quantifiers import check_elements
+from spectrace.core.spec.language.rules.unpacking import bind_pattern, list_components
 from spectrace.core.spec.language.scope import LET_NAME, element
+from spectrace.core.spec.language.syntax.trees import list_targets
 from spectrace.core.spec.language.wording import a_kind, describe_fields, kind_of, pluralize
 from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.build import can_fail
 from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.traversal import parts
+from spectrace.core.spec.typed.traversal import Block, parts
 from spectrace.core.spec.typed.types import (
     Int,
     MapOf,
@@ -49,6 +67,17 @@ from spectrace.core.spec.typed.types import (
     Type,
     Unknown,
 )
+
+LOOP_NAME = "the name of the `for`"
+
+
+@dataclass
+class Region:
+    """The statements that a jump leaves (jumps.py)."""
+
+    flag: str = ""  # it gets one at its first jump
+    present: list[Present] = field(default_factory=list)  # the tested options at each jump
+    set_loops: int = 0  # how many loops over sets a jump from here would leave
 
 
 class Statements:
@@ -71,6 +100,34 @@ class Statements:
         self.names = infer.names
         self.report = infer.report
         self.scope = infer.scope
+        self.regions: dict[str, Region] = {}  # by the word of the jump that leaves each
+
+    def body(self, body: list[s.Stmt]) -> Block:
+        """The statements of a step or a procedure, which a `return` ends."""
+        outer = self.regions
+        self.regions = {"return": Region()}
+        block = self._end_region("return", self.block(body))
+        self.regions = outer
+        return block
+
+    def _end_region(self, word: str, body: Block) -> Block:
+        region = self.regions[word]
+        self.scope.present = self.scope.present.intersection(*region.present)
+        return end_region(body, region.flag) if region.flag else body
+
+    def _jump(self, stmt: s.Jump, out: list[ir.Stmt]) -> None:
+        region = self.regions.get(stmt.word)
+        if region is None:
+            hint = "`return` ends a step; between steps, it is not indented below the `action`"
+            self.report.error("E422", f"`{stmt.word}` outside a loop", stmt.span, "a `for`", hint)
+        elif region.set_loops:
+            text = f"`{stmt.word}` in a `for` over a set, which has no order"
+            hint = "pick an element with `choose`, or order numbers with `sorted(…)`"
+            self.report.error("E410", text, stmt.span, "a sequence or a range", hint)
+        else:
+            region.flag = region.flag or self.names.fresh("flag") + ir.FLAG
+            region.present.append(self.scope.present)
+            out.append(ir.SetFlag(region.flag, True, span=stmt.span))
 
     def block(self, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
         """The statements of a block. Its local names go out of scope at the end."""
@@ -110,13 +167,22 @@ class Statements:
                 self.scope.present |= {option}
 
     def _is_well_typed(self, body: list[s.Stmt], present: Present) -> bool:
-        sends = [(message, len(message.sends)) for message in self.names.messages.values()]
-        with self.infer.nested_scope(), self.report.try_out() as errors:
+        with self._on_trial() as errors:
             self.scope.present = present
             self.block(body)
+        return not errors
+
+    @contextmanager
+    def _on_trial(self) -> Iterator[list[Diagnostic]]:
+        """What is typed within a `with` block leaves no trace. Yields its errors."""
+        regions = self.regions
+        self.regions = {word: Region(set_loops=x.set_loops) for word, x in regions.items()}
+        sends = [(message, len(message.sends)) for message in self.names.messages.values()]
+        with self.infer.nested_scope(), self.report.try_out() as errors:
+            yield errors
         for message, count in sends:
             del message.sends[count:]
-        return not errors
+        self.regions = regions
 
     def _statement(self, stmt: s.Stmt, out: list[ir.Stmt]) -> None:
         match stmt:
@@ -131,12 +197,19 @@ class Statements:
                     stmt.span,
                     "`require not …`",
                 )
+            case s.Assign(target=s.TupleOf(), op=":="):
+                self._assign_several(stmt, out)
             case s.Assign():
                 self._assign(stmt, out)
             case s.Let():
                 value = self.infer.expr(stmt.value)
-                local = self.infer.declare(stmt.name, value.type, LET_NAME)
-                out.append(ir.LetStmt(local.name, value, span=stmt.span))
+                lets = bind_pattern(self.infer, stmt.name, value, LET_NAME)
+                out += [replace(let, span=stmt.span) for let in lets]
+            case s.Jump():
+                self._jump(stmt, out)
+            case s.Finally():
+                out[:] = self._end_region("return", tuple(out))
+                self.regions["return"] = Region()
             case s.Choose():
                 self._choose(stmt, out)
             case s.If():
@@ -150,7 +223,7 @@ class Statements:
                 out += filter(None, [check_close(self.infer, stmt)])
                 self._forget(self._reads_network)
             case s.Run():
-                out += inline_procedure(self.infer, stmt.call, self.running, self.block)
+                out += inline_procedure(self.infer, stmt.call, self.running, self.body)
 
     def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
         """Appends one `ir.Choose` for each name. The last gets the condition, which may use them
@@ -179,17 +252,57 @@ class Statements:
             orelse: tuple[ir.Stmt, ...] = (self._branch(stmt, arm + 1),)
         else:
             orelse = self.block(stmt.orelse or [])
-        self.scope.present &= after_then
+        others = [*(x for _, x in stmt.arms[arm + 1 :]), stmt.orelse or []]
+        if all(map(_never_ends, others)):
+            self.scope.present = after_then
+        elif not _never_ends(body):
+            self.scope.present &= after_then
         return ir.IfStmt(test, then, orelse, span=cond.span)
 
     def _loop(self, stmt: s.For, out: list[ir.Stmt]) -> None:
-        domain = self.infer.domain(stmt.domain)
-        # No iteration can read what another assigns (commute.py), so earlier tests hold in each.
-        before = self.scope.present
-        with self.infer.bind(stmt.name, element(domain.type), "the name of the `for`") as local:
-            body = self.block(stmt.body)
+        domain = self.infer.expr(stmt.domain)
+        items = None
+        if isinstance(stmt, s.ForReceivers) and not isinstance(domain.type, Set):
+            assert isinstance(stmt.name, s.Ident)
+            with self.infer.nested_scope():
+                self.infer.stands_for(stmt.name, domain, LOOP_NAME)
+                out += self.block(stmt.body)
+            return
+        if isinstance(domain.type, Seq):
+            domain, items = index_sequence(self.names, domain, out)
+        domain = self.infer.set_domain(domain, stmt.domain)
+        is_ordered = is_range(domain) or isinstance(domain.type, Unknown)
+        # Over a set, no round reads what another assigns (commute.py), so earlier tests hold in
+        # each. Otherwise only those do that no round can undo.
+        while is_ordered and (before := self.scope.present):
+            with self._on_trial():
+                self._run_rounds(stmt, domain, items, is_ordered)
+                kept = self.scope.present
+            self.scope.present = kept
+            if kept == before:
+                break
+        out += self._run_rounds(stmt, domain, items, is_ordered)
+
+    def _run_rounds(
+        self, stmt: s.For, domain: ir.Expr, items: Items | None, is_ordered: bool
+    ) -> Block:
+        outer, names, before = self.regions, dict(self.scope.locals), self.scope.present
+        self.regions = outer | {"break": Region(set_loops=not is_ordered), "continue": Region()}
+        outer["return"].set_loops += not is_ordered
+        lets = []
+        if isinstance(stmt.name, s.Ident) and not items:
+            each = self.infer.declare(stmt.name, element(domain.type), LOOP_NAME)
+        else:
+            each = ir.Local(element(domain.type), self.names.fresh("each"))
+            lets = bind_pattern(self.infer, stmt.name, items(each) if items else each, LOOP_NAME)
+        body = self._end_region("continue", self.block(stmt.body))
+        body = (*(replace(let, span=stmt.span) for let in lets), *body)
+        loop = (ir.Loop if is_ordered else ir.ForAll)(each.name, domain, body, span=stmt.span)
+        block = self._end_region("break", (loop,))
+        outer["return"].set_loops -= not is_ordered
+        self.regions, self.scope.locals = outer, names
         self.scope.present &= before
-        out.append(ir.ForAll(local.name, domain, body, span=stmt.span))
+        return block
 
     def _forget(self, may_have_changed: Callable[[ir.Expr], bool]) -> None:
         """Ends the effect of the tests that have shown options not to be `none`."""
@@ -205,10 +318,41 @@ class Statements:
 
     # ── assignment ──
 
-    def _assign(self, stmt: s.Assign, out: list[ir.Stmt]) -> None:
+    def _assign_several(self, stmt: s.Assign, out: list[ir.Stmt]) -> None:
+        """Computes all values of `a, b := x, y`, and then assigns them from left to right."""
+        for target, value in list(self._compute_values(stmt.target, stmt.value, out)):
+            self._assign(replace(stmt, target=target, span=target.span), out, value)
+
+    def _compute_values(
+        self, target: s.Expr, e: s.Expr, out: list[ir.Stmt]
+    ) -> Iterator[tuple[s.Expr, ir.Expr]]:
+        match target, e:
+            case s.TupleOf(items=targets), s.TupleOf(items=items) if len(targets) == len(items):
+                for pair in zip(targets, items, strict=True):
+                    yield from self._compute_values(*pair, out)
+                return
+        roots = [self._root(x) for x in list_targets(target)]
+        self.scope.ghosts = all(root is None or root[0].ghost for root in roots)
+        value = self.infer.expr(e)
+        self.scope.ghosts = False
+        # A literal such as `{}` takes its type from its target.
+        is_literal = not (can_fail(value) or self.names.reads(value) or self._reads_network(value))
+        yield from self._unpack(target, value if is_literal else keep_value(self.names, value, out))
+
+    def _unpack(self, target: s.Expr, value: ir.Expr) -> Iterator[tuple[s.Expr, ir.Expr]]:
+        if not isinstance(target, s.TupleOf):
+            yield target, value
+            return
+        parts = list_components(self.infer, value, len(target.items), target.span)
+        for item, part in zip(target.items, parts, strict=True):
+            yield from self._unpack(item, part)
+
+    def _assign(self, stmt: s.Assign, out: list[ir.Stmt], given: ir.Expr | None = None) -> None:
+        """given: the value, if it is typed already."""
         target = self._root(stmt.target)
         if target is None:
-            self.infer.expr(stmt.value)
+            if given is None:
+                self.infer.expr(stmt.value)
             return
         v, steps = target
         # Only an assignment to a ghost may read ghosts.
@@ -217,16 +361,17 @@ class Statements:
         path, t = self._path(v, steps)
         self.names.uses.types[stmt.target.place] = t
         v.written = True
-        value = self._value(stmt, v, path, t)
+        value = self._value(stmt, given or self.infer.expr(stmt.value), v, path, t)
         self.scope.ghosts = before
         assignment = ir.Assign(v.key, tuple(path), value, span=stmt.span)
         out.append(assignment)
         self.scope.present = find_present_after(self.names, self.scope.present, assignment)
 
-    def _value(self, stmt: s.Assign, v: Variable, path: list[ir.Expr | str], t: Type) -> ir.Expr:
+    def _value(
+        self, stmt: s.Assign, value: ir.Expr, v: Variable, path: list[ir.Expr | str], t: Type
+    ) -> ir.Expr:
         """Returns the expression that an assignment stores; `x += e` is `x := x + e`."""
         what = f"`{self.infer.text(stmt.target)}`"
-        value = self.infer.expr(stmt.value)
         if stmt.op == ":=":
             return self.infer.fit(value, t, what, stmt.value.span)
         old = unwrap_if_present(self._old(v, path, stmt), self.scope.present)
@@ -238,6 +383,7 @@ class Statements:
                 f"`{stmt.op}` does not take {kind_of(t)}",
                 stmt.target.span,
                 "a number or a set (or a sequence, for `+=`)",
+                self._suggest_filter(stmt) if isinstance(kind, Seq) else None,
             )
             return value
         sign = stmt.op[0]
@@ -248,6 +394,11 @@ class Statements:
             op, [old, value], node, [stmt.target, stmt.value], label=f"`{stmt.op}`"
         )
         return self.infer.fit(combined, t, what, stmt.value.span)
+
+    def _suggest_filter(self, stmt: s.Assign) -> str:
+        q, unwanted = self.infer.text(stmt.target), self.infer.text(stmt.value)
+        x = self.infer.find_unused("x")
+        return f"write `{q} := [{x} for {x} in {q} if {x} not in {unwanted}]` to remove all copies"
 
     def _old(self, v: Variable, path: list[ir.Expr | str], stmt: s.Assign) -> ir.Expr:
         """An expression for the target's value before the assignment."""
@@ -380,7 +531,11 @@ class Statements:
             if isinstance(t, Option):
                 option = read_along(v, path, e.span)[-1]
                 t = unwrap_if_present(option, self.scope.present).type
+            whole = t
             step, t = self._step(t, e)
+            if isinstance(whole, Seq) and isinstance(e, s.Index) and get_negative(e.index):
+                assert isinstance(step, ir.Expr)
+                step = count_from_end(unwrap(read_along(v, path, None)[-1]), step)
             if step is not None:
                 path.append(step)
         return path, t
@@ -441,38 +596,34 @@ class Statements:
         if m is None:
             self.report.unknown("E207", "message", stmt.message, self.names.messages, "a message")
         args = self._fields(stmt, m)
-        to = self._addressee(stmt.to) if stmt.to else None
+        to = self._identity(stmt.to) if stmt.to else None
         number = check_number(self.infer, stmt.number, "`send … on`") if stmt.number else None
         if m is None:
             return
         self.names.uses.refer(stmt.message.span, m.decl.name.span)
         own = self.scope.process
+        t = (element(to.type) if isinstance(to.type, Set) else to.type) if to else None
+        single = self.names.find_single(t)
         m.sends.append(
-            SendSite(stmt.span, own, to.type if to else None, stmt.to.span if stmt.to else None)
+            SendSite(
+                stmt.span, own, None if single else t, stmt.to.span if stmt.to else None, single
+            )
         )
+        if args is None:
+            return
         sender = ir.Local(own.ident, "self") if own and own.ident is not None else None
-        if args is not None:
-            out.append(ir.Send(m.name, args, to, sender, number, span=stmt.span))
-
-    def _addressee(self, e: s.Expr) -> ir.Expr:
-        """Types the `to` of a `send`. It may not name a single process, which has no identities."""
-        single = (
-            self.names.processes.get(e.name)
-            if isinstance(e, s.Name) and e.name not in self.scope.locals
-            else None
-        )
-        if single is None or single.ident is not None:
-            return self._identity(e)
-        self.names.use(single.name, e.place)
-        hint = "send to a single process without `to`"
-        self.report.error(
-            "E416",
-            f"`{single.name}` is single and has no identity",
-            e.span,
-            "the identity of a process",
-            hint,
-        )
-        return self.infer.placeholder(e.span)
+        send = ir.Send(m.name, args, None if single else to, sender, number, span=stmt.span)
+        if to and t and isinstance(to.type, Set):
+            # The message is computed once, before any copy of it is in the network.
+            args = tuple(keep_value(self.names, x, out) for x in args)
+            each = ir.Local(t, self.names.fresh("receiver"), span=to.span)
+            number = number and keep_value(self.names, number, out)
+            send = replace(send, args=args, to=send.to and each, number=number)
+            out.append(ir.ForAll(each.name, to, (send,), span=stmt.span))
+            return
+        if to and single:
+            keep_value(self.names, to, out)  # it may fail
+        out.append(send)
 
     def _identity(self, e: s.Expr) -> ir.Expr:
         """Types an address, which must not be optional."""
@@ -506,3 +657,13 @@ class Statements:
             self.infer.expr_as(a, t, f"the field `{n}` of `{m.name}`")
             for a, (n, t) in zip(given, m.fields, strict=True)
         )
+
+
+def _never_ends(body: list[s.Stmt]) -> bool:
+    """Does every path through a block take a jump?"""
+    return any(
+        all(map(_never_ends, [*(arm for _, arm in x.arms), x.orelse or []]))
+        if isinstance(x, s.If)
+        else isinstance(x, s.Jump)
+        for x in body
+    )

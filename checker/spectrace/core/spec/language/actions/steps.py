@@ -39,6 +39,7 @@ from spectrace.core.spec.language.names import Report
 from spectrace.core.spec.language.syntax.trees import (
     Copy,
     declared_names,
+    list_targets,
     nodes,
     statements_in,
     with_members,
@@ -228,7 +229,8 @@ class Steps:
             if isinstance(x, s.Handler)
             for f in (*(x.fields or []), *([x.sender] if x.sender else []))
         }
-        bound |= {x.name.name for x in inside if isinstance(x, s.Field | s.Let | s.Choice)}
+        binding = [x.name for x in inside if isinstance(x, s.Field | s.Let | s.Choice)]
+        bound |= {x.name for x in nodes(binding) if isinstance(x, s.Ident)}
         conditions = [c for x in inside if isinstance(x, s.StepIf) for c, _ in x.arms]
         conditions += [x.cond for x in inside if isinstance(x, s.StepWhile)]
         # An `Ident` in an expression binds a name, as in a quantifier, whereas a `Name` uses one.
@@ -418,6 +420,7 @@ class Steps:
             *self._mark_tested(tests),
             s.Require(at, now),
             *x.body[len(discards) :],
+            s.Finally(at),
             last,
         ]
         if isinstance(x, s.ActionDecl):
@@ -464,8 +467,8 @@ def _pass_step(tests: Tests, step: Step) -> Tests:
         case s.ActionDecl(params=None, body=[s.Require(cond=cond)]):  # as in an `await`
             return _add_test(tests, cond, True)
     assigned = set()
-    for x in statements_in(step.body):
-        target = x.target if isinstance(x, s.Assign) and x.op == ":=" else None
+    written = (x for x in statements_in(step.body) if isinstance(x, s.Assign) and x.op == ":=")
+    for target in (target for x in written for target in list_targets(x.target)):
         while isinstance(target, s.Index):
             target = target.base
         if isinstance(target, s.Name):

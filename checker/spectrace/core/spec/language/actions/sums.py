@@ -115,6 +115,8 @@ class Sums:
         writes: the loop's `+=` and `-=` of one variable, in the order of the text.
         """
         w = writes[0]
+        if any(isinstance(st, ir.SetFlag) for st in statements(loop.body)):
+            raise CannotHoist
         # An update within a nested loop is not hoisted, nor are updates at different depths.
         inner = [
             x

@@ -357,10 +357,11 @@ class Declarations(Children):
         return (s.Require if c[0] == "require" else s.Discard)(head_span(c), c[1])
 
     def assign(self, c: list[Any]) -> s.Stmt:
-        return s.Assign(head_span(c), c[0], str(c[1]), c[2])
+        at = next(i for i, x in enumerate(c) if isinstance(x, Token) and x.endswith("="))
+        return s.Assign(head_span(c), _as_one(c[:at]), str(c[at]), _as_one(c[at + 1 : -1]))
 
     def let(self, c: list[Any]) -> s.Stmt:
-        return s.Let(head_span(c), self.ident(c[1]), c[3])
+        return s.Let(head_span(c), c[1], _as_one(c[3:-1]))
 
     def choose(self, c: list[Any]) -> s.Stmt:
         names = [i for i, x in enumerate(c) if isinstance(x, Token) and x.type == "NAME"]
@@ -380,7 +381,10 @@ class Declarations(Children):
         return s.If(span_over(c[:2]), arms, after(c, "else"), else_at)
 
     def loop(self, c: list[Any]) -> s.Stmt:
-        return s.For(span_over(c[:4]), self.ident(c[1]), c[3], c[4])
+        return s.For(span_over(c[:4]), c[1], c[3], c[4])
+
+    def jump(self, c: list[Any]) -> s.Stmt:
+        return s.Jump(span_of(c[0]), str(c[0]))
 
     def pass_(self, c: list[Any]) -> s.Stmt:
         return s.Pass(span_of(c[0]))
@@ -395,6 +399,11 @@ class Declarations(Children):
         args = self.message_fields(c)
         span = Span(*start_of(c[0]), *end_of(c[-2]))
         return s.Send(span, self.ident(c[1]), args, after(c, "to"), after(c, "on"))
+
+
+def _as_one(c: list[Any]) -> s.Expr:
+    """One expression, or the tuple of several that have commas and no brackets."""
+    return c[0] if len(c) == 1 else s.TupleOf(span_over(c), nodes(c))
 
 
 def _mapping_lines(c: list[Any]) -> list[s.Mapped]:

@@ -113,7 +113,12 @@ class ExpressionRules(Children):
         return s.Binder(span_over(c), self.idents(c[:-1]), t, domain, c[0] == "(")
 
     def local(self, c: list[Any]) -> s.Expr:
-        return s.Local(span_over(c), self.ident(c[1]), c[3], c[5])
+        return s.Local(span_over(c), c[1], c[3], c[5])
+
+    def pattern(self, c: list[Any]) -> s.Pattern:
+        parts = [x for x in c if not isinstance(x, Token) or x.type == "NAME"]
+        items: list[s.Pattern] = [self.ident(x) if isinstance(x, Token) else x for x in parts]
+        return items[0] if len(items) == 1 else s.Unpacking(span_over(c), items)
 
     def lambda_(self, c: list[Any]) -> s.Expr:
         return s.Lambda(span_over(c), self.idents(c), c[-1])
@@ -171,7 +176,8 @@ class ExpressionRules(Children):
         name = ".".join(s.chain(member))
         if not name:
             name = member.name.name
-            self.drop("collections have no methods", member.name.span, None, no_method(name))
+            hint = no_method(name, ["c", "x", "y"][: len(args) + 1])
+            self.drop("collections have no methods", member.name.span, None, hint)
         return s.Call(
             Span(*start_of(member), *end_of(end)), s.Ident(member.name.span, name), args, generators
         )

@@ -150,7 +150,8 @@ class _Recorder(Copy):
         message = s.ListOf(at, [s.Call(at, send.message, self.copy(send.args or []))])
         myself = s.Literal(at, "self")
         pair = self.channels[send.message.name]
-        append = pair.add_to(pair.log, myself, self.copy(send.to or s.Name(at, RECEIVER)), message)
-        if send.to or pair.receiver.single:
+        append = pair.add_to(pair.log, myself, s.Name(at, RECEIVER), message)
+        if pair.receiver.single:
             return append
-        return s.For(at, s.Ident(at, RECEIVER), s.Name(at, pair.receiver.name.name), [append])
+        receivers = self.copy(send.to or s.Name(at, pair.receiver.name.name))
+        return s.ForReceivers(at, s.Ident(at, RECEIVER), receivers, [append])

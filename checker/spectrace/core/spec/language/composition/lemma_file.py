@@ -36,7 +36,13 @@ from spectrace.core.spec.language.composition.channel_ghosts import (
 )
 from spectrace.core.spec.language.composition.imports import Imports
 from spectrace.core.spec.language.names import Report
-from spectrace.core.spec.language.syntax.trees import Copy, declared_names, nodes, with_members
+from spectrace.core.spec.language.syntax.trees import (
+    Copy,
+    declared_names,
+    list_targets,
+    nodes,
+    with_members,
+)
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.model import CHANNEL_HEAD, CHANNEL_LOG, FaultDecl, Model
 from spectrace.core.spec.typed.uses import walk_model
@@ -122,15 +128,16 @@ class _Restrictions:
         match statement:
             case s.Assign():
                 # The first name in a target such as `owner[n]` is the variable that is assigned.
-                names = [x.name for x in nodes(statement.target) if isinstance(x, s.Name)]
-                if not names or names[0] not in self.ghosts:
-                    what = f"assign `{names[0]}`" if names else "assign this"
-                    self._refuse(what, statement.target.span, "a ghost of this file")
+                for target in list_targets(statement.target):
+                    names = [x.name for x in nodes(target) if isinstance(x, s.Name)]
+                    if not names or names[0] not in self.ghosts:
+                        what = f"assign `{names[0]}`" if names else "assign this"
+                        self._refuse(what, target.span, "a ghost of this file")
             case s.Run():
                 called = statement.call.name
                 if called.name not in self.blocks:
                     self._refuse(f"run `{called.name}`", called.span, "a block of this file")
-            case s.Let() | s.If() | s.For() | s.Pass():
+            case s.Let() | s.If() | s.For() | s.Pass() | s.Jump(word="break" | "continue"):
                 pass
             case _:
                 expected = "`let`, `if`, `for`, or an assignment to a ghost"
@@ -315,6 +322,6 @@ class _Extender(Copy):
                 self.report.error(CODE, "the spec has other names here", extension.span, expected)
             body += extension.body
         self.unused = [step for step in self.unused if _head(step) != _head(x)]
-        if not isinstance(x, s.Restart):
-            body += self.after_step
+        if self.after_step and not isinstance(x, s.Restart):
+            body += [s.Finally(x.span), *self.after_step]
         return replace(x, body=body)

@@ -22,7 +22,7 @@ SYNONYMS = {
     **dict.fromkeys(["func", "function", "fn", "let", "pred", "predicate"], did_you_mean("def")),
     **dict.fromkeys(
         ["while", "loop"],
-        "`for x in S` runs once for every element; `steps` repeat actions by `while`",
+        "`for i in range(n)` with `break` repeats statements; `steps` repeat actions by `while`",
     ),
     **dict.fromkeys(
         ["VARIABLE", "VARIABLES"], "`var x: T = …` declares a variable with its initial value"
@@ -63,10 +63,7 @@ SYNONYMS = {
         "`import queue` defines the names `queue.put` and so on",
     ),
     **dict.fromkeys(["module", "MODULE", "spec"], "`protocol NAME` begins a spec"),
-    **dict.fromkeys(
-        ["break", "continue", "goto"],
-        "an action is one step; `break` and `continue` belong inside `steps`",
-    ),
+    "goto": "`break`, `continue` and `return` jump within a step",
     **dict.fromkeys(
         ["view", "VIEW"], "`view x, y` in an instance: only these values distinguish its states"
     ),
@@ -75,7 +72,6 @@ SYNONYMS = {
         "`bound EXPR` in an instance; with primes it constrains steps",
     ),
     **dict.fromkeys(["reply", "respond"], "`on Req from c` names the sender, for `send Ack to c`"),
-    "return": "an action returns nothing; send the result in a message",
 }
 
 IN_STEPS = {  # hints for a wrong first word directly inside `steps`
@@ -188,10 +184,10 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "`reversed(q)`, or `[q[i] for i in indices(q) if c]`",
     ),
     (
-        r"\b(?:choose|let|for)\s+$",
+        r"\bchoose\s+$",
         r"\(",
-        "only a comprehension or a quantifier can unpack tuples",
-        "of a tuple `p`: `p[0]`, `p[1]`",
+        "`choose` does not unpack tuples",
+        "write `choose p in S`, and then `let a, b = p`",
     ),
     (
         r"^\s*record\s+\w+$",

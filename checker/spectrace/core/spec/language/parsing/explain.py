@@ -49,6 +49,7 @@ from spectrace.core.spec.language.parsing.lalr import parser, run
 from spectrace.core.spec.language.parsing.layout import BadIndent
 from spectrace.core.spec.language.parsing.pasted import describe_character
 from spectrace.core.spec.language.parsing.raw_lines import open_before
+from spectrace.core.spec.language.parsing.rewrites import find_rewrite
 from spectrace.core.spec.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
 
 OPERANDS = s.words("NAME NUMBER NOT LPAR FORALL EXISTS SELF SENT TRUE FALSE NONE")
@@ -134,6 +135,8 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
         at = Span(line, column, line, token.end_column or column + 1)
         misplaced = _explain_layout(source, token, at, accepts)
         return misplaced or _explain_first_word(token, at, accepts)
+    if rewrite := find_rewrite(source, line, _may_assign(accepts)):
+        return Problem("E103", rewrite[0], _line_span(source, line), None, rewrite[1])
     start = _line_end(source, line).column if token.type == "_NL" else column
     if common := _match_common_error(source, line, start):
         return common
@@ -262,12 +265,16 @@ def _explain_early_end(source: Source, line: int, accepts: frozenset[str]) -> Pr
         hint = CONTINUE_HINT
     # If `:=` may follow a word that is alone on its line, the word was read as the target of an
     # assignment. It is more likely a foreign keyword, or a call without parentheses.
-    may_assign = any(terminal_text(t) == ":=" for t in accepts if t.startswith("__"))
     word = _code(source, line).strip()
-    if (may_assign or "COLONEQUAL" in accepts) and word.isidentifier():
+    if _may_assign(accepts) and word.isidentifier():
         hint = SYNONYMS.get(word) or f"`{word}()` runs the block of a definition"
     at = _line_end(source, line)
     return Problem("E103", "the line ends too early", at, describe_terminals(accepts), hint)
+
+
+def _may_assign(accepts: frozenset[str]) -> bool:
+    anonymous = (t for t in accepts if t.startswith("__"))
+    return "COLONEQUAL" in accepts or any(terminal_text(t) == ":=" for t in anonymous)
 
 
 def _explain_other(source: Source, token: Token, at: Span, accepts: frozenset[str]) -> Problem:
@@ -347,7 +354,7 @@ GROUPS: list[tuple[str, str, str]] = [
         "REQUIRE SEND",
         (
             "REQUIRE LET CHOOSE IF FOR PASS SEND NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB "
-            "LBRACE _DEDENT ELIF ELSE"
+            "RETURN BREAK CONTINUE LBRACE _DEDENT ELIF ELSE"
         ),
     ),
     (

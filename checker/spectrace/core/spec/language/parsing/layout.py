@@ -40,7 +40,7 @@ NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS
 BEFORE_NAME = frozenset(["LIVENESS", "FIELD", "FORALL", "EXISTS", "FOR", "ENABLED", "SENT"])
 BRACKETS = {"(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1}
 DECLARATION_WORDS = frozenset(
-    w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "break", "continue", "either", "while")
+    w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "either", "while")
 )
 
 

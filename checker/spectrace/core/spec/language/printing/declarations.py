@@ -15,6 +15,8 @@ NO_WITH before a comma, which would continue a `with`.
 
 from __future__ import annotations
 
+from itertools import pairwise
+
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.printing.expressions import (
     NO_WITH,
@@ -27,6 +29,7 @@ from spectrace.core.spec.language.printing.expressions import (
     format_binders,
     format_expr,
     format_leads_to,
+    format_pattern,
     format_type,
     inner_span,
     is_split,
@@ -213,11 +216,17 @@ def format_statement(stmt: s.Stmt) -> list[Doc]:
             return [word("require ", stmt), Nest(format_expr(stmt.cond))]
         case s.Discard():
             return [word("discard ", stmt), Nest(format_expr(stmt.cond))]
+        case s.Assign(target=s.TupleOf(items=[_, _, *_] as targets), op=":="):
+            sign = word_after(" := ", stmt.target)
+            return [*_format_bare(targets, POSTFIX), sign, Nest(_format_unpacked(stmt.value))]
         case s.Assign():
             target = format_expr(stmt.target, POSTFIX)
             return [*target, word_after(f" {stmt.op} ", stmt.target), Nest(format_expr(stmt.value))]
         case s.Let():
-            return [word(f"let {stmt.name.name} = ", stmt), Nest(format_expr(stmt.value))]
+            write = format_expr if isinstance(stmt.name, s.Ident) else _format_unpacked
+            return [word(f"let {format_pattern(stmt.name)} = ", stmt), Nest(write(stmt.value))]
+        case s.Jump():
+            return [word(stmt.word, stmt)]
         case s.Choose():
             return _format_choose(stmt)
         case s.Send():
@@ -237,6 +246,20 @@ def format_statement(stmt: s.Stmt) -> list[Doc]:
         case s.Run():
             return format_expr(stmt.call)
     raise AssertionError(stmt)
+
+
+def _format_unpacked(value: s.Expr) -> list[Doc]:
+    """A tuple that is unpacked at once needs no brackets, if it has one line."""
+    if isinstance(value, s.TupleOf) and value.span.line == value.span.end_line:
+        return _format_bare(value.items, TERNARY)
+    return format_expr(value)
+
+
+def _format_bare(items: list[s.Expr], precedence: int) -> list[Doc]:
+    docs = format_expr(items[0], precedence, NO_WITH)
+    for before, item in pairwise(items):
+        docs += [word_after(", ", before), *format_expr(item, precedence, NO_WITH)]
+    return docs
 
 
 def _format_choose(stmt: s.Choose) -> list[Doc]:

@@ -235,11 +235,19 @@ def _format_quantifier(e: s.Quantified, open_ended: int) -> list[Doc]:
     ]
 
 
+def format_pattern(pattern: s.Pattern) -> str:
+    if isinstance(pattern, s.Ident):
+        return pattern.name
+    return ", ".join(
+        x.name if isinstance(x, s.Ident) else f"({format_pattern(x)})" for x in pattern.items
+    )
+
+
 def _format_local(e: s.Local, open_ended: int) -> list[Doc]:
     """Formats a `let`, which needs no dot if it has a line of its own."""
     value = Nest([Break(), *format_expr(e.value)])
     starts_below = e.value.span.line > e.name.span.line
-    head: list[Doc] = [word(f"let {e.name.name} =", e), Group([value], starts_below)]
+    head: list[Doc] = [word(f"let {format_pattern(e.name)} =", e), Group([value], starts_below)]
     body: list[Doc] = [Break(), *format_expr(e.body, TERNARY, open_ended)]
     with_dot = [*head, word_after(".", e.value), *body]
     return [Group(with_dot, is_split([e.value, e.body]), [*head, *body])]

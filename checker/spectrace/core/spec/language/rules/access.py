@@ -16,7 +16,7 @@ values, and a process may read only its own entry.
 from __future__ import annotations
 
 from spectrace.core.base.source import Span
-from spectrace.core.spec.language.names import Definition, Variable
+from spectrace.core.spec.language.names import Definition, Process, Variable
 from spectrace.core.spec.language.rules.checker import TypeChecker
 
 
@@ -63,7 +63,7 @@ def may_read(checker: TypeChecker, v: Variable, at: Span, via: str = "") -> bool
             hint = f"let {v.process.name} send it in a message"
         else:
             whose = "a global variable"
-            hint = "keep it in the process, or send it in a message"
+            hint = _suggest_copy(checker, v, own)
         checker.report.error(
             "E401",
             f"{subject} is {whose}, and {own.name} cannot see it",
@@ -74,6 +74,21 @@ def may_read(checker: TypeChecker, v: Variable, at: Span, via: str = "") -> bool
     else:
         return True
     return False
+
+
+def _suggest_copy(checker: TypeChecker, v: Variable, reader: Process) -> str:
+    """The hint for a global variable that a process reads, such as a clock that all share."""
+    copy = checker.find_unused(f"own_{v.name}")
+    text = checker.report.source.snippet(v.decl.span)
+    declaration = f"durable {copy}:{text.partition(':')[2]}"
+    p = checker.find_unused("p")
+    value = f"{{{p}: {v.name} for {p} in {reader.name}}}" if reader.ident else v.name
+    if v.decl.choice or v.after:
+        return "keep it in the process, or send it in a message"
+    return (
+        f"declare `{declaration}` in {reader.name}, and read that; "
+        f"end each global action that changes `{v.name}` with `{reader.name}.{copy} := {value}`"
+    )
 
 
 def report_not_local(checker: TypeChecker, at: Span, what: str) -> None:

@@ -28,10 +28,13 @@ from spectrace.core.spec.language.rules import functions
 from spectrace.core.spec.language.rules.access import sees_everything
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.comprehensions import (
+    as_sequence,
     as_set,
     check_sum,
     collect_set,
     fold_generators,
+    quantify_generators,
+    quantify_items,
     warn_of_duplicates,
 )
 from spectrace.core.spec.language.rules.connections import PAST, check_current_connection
@@ -46,6 +49,7 @@ from spectrace.core.spec.typed.subtyping import TypeMismatch, is_ordered, join
 from spectrace.core.spec.typed.traversal import parts
 
 FOLDS = ("sum", "min", "max")
+QUANTIFIERS = ("all", "any")
 SET_FUNCTIONS = ("only", "union", "intersection")  # `f(e for x in S)` is `f({e for x in S})`
 PYTHON_HINTS = {
     **dict.fromkeys(
@@ -58,8 +62,6 @@ PYTHON_HINTS = {
     ),
     **dict.fromkeys(["map", "filter"], "`[f(x) for x in q if c]` maps and filters a sequence"),
     "dict": "a map is `{k: v for k in K}`",
-    "all": "`forall x in S. c`",
-    "any": "`exists x in S. c`",
 }
 
 
@@ -67,16 +69,15 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
     name = e.name.name
     if name in checker.scope.locals:
         return _report_not_callable(checker, e, checker.scope.locals[name].what)
-    if e.generators and name not in (*FOLDS, *SET_FUNCTIONS):
+    is_quantifier = name in QUANTIFIERS and (e.built_in or not checker.names.declares(name))
+    if e.generators and not is_quantifier and name not in (*FOLDS, *SET_FUNCTIONS):
         body = checker.text(e.args[0])
         hint = {
-            "any": _suggest_quantifier(checker, e, "exists", "and"),
-            "all": _suggest_quantifier(checker, e, "forall", "implies"),
             "sorted": f"`sorted({{{body} for …}})`",
             "list": f"a sequence is `[{body} for …]`",
             "tuple": f"a sequence is `[{body} for …]`",
         }.get(name, f"a set is `{{{body} for …}}`")
-        expected = "`sum`, `min`, `max`, `only`, `union` or `intersection` before it"
+        expected = "`all`, `any`, `sum`, `min`, `max`, `only`, `union` or `intersection` before it"
         return checker.reject("E302", f"`{name}` does not take a generator", e.span, expected, hint)
     # A call that an imported module has resolved to a built-in stays one, whatever this spec
     # declares. Otherwise a declaration shadows any built-in that is not RESERVED.
@@ -101,18 +102,6 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
     return _call_out_of_scope(checker, e)
 
 
-def _suggest_quantifier(checker: TypeChecker, e: s.Call, quantifier: str, connective: str) -> str:
-    """Rewrites Python's `any(…)` or `all(…)`, with every `for` and `if` in it."""
-    text = checker.text(e.args[0])
-    for g in reversed(e.generators or []):
-        if g.where:
-            text = f"({checker.text(g.where)}) {connective} ({text})"
-        names = ", ".join(name.name for name in g.names)
-        pattern = f"({names})" if len(g.names) > 1 else names
-        text = f"{quantifier} {pattern} in {checker.text(g.domain)}. {text}"
-    return f"`{text}`"
-
-
 def _call_out_of_scope(checker: TypeChecker, e: s.Call) -> ir.Expr:
     """Types a call of a process's definition from outside all processes, or reports an error."""
     name = e.name.name
@@ -128,7 +117,7 @@ def _call_out_of_scope(checker: TypeChecker, e: s.Call) -> ir.Expr:
         report_message_as_value(checker, name, e.name.span)
         return _recover_from_call(checker, e)
     if "." in name and not checker.names.imports(name):
-        checker.report.method_call(e.name)
+        checker.report.method_call(e)
         return _recover_from_call(checker, e)
     if symbol := checker.names.symbols.get(name):
         if symbol.kind == "procedure":
@@ -276,6 +265,10 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
         if not check_arity(checker, e, name, ["numbers"], e.args):
             return checker.placeholder(e.span)
         return check_sum(checker, e.args[0], e.span)
+    if name in QUANTIFIERS:
+        if not check_arity(checker, e, name, ["conditions"], e.args):
+            return checker.placeholder(e.span)
+        return quantify_items(checker, e)
     if name == "range" and len(e.args) == 1:
         e = s.Call(e.span, e.name, [s.Number(e.name.span, 0), *e.args])
     if name in ("byzantine", "stopped"):
@@ -298,6 +291,8 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
         is_value = not isinstance(args[0].type, types.Option | types.Unknown)
         if is_value and _may_be_unwrapped(checker, args[0]):
             return args[0]
+    if name in ("enumerate", "reversed", "zip"):
+        args = list(map(as_sequence, args))
     if name == "reachable":
         args = functions.as_start_and_pairs(checker, *args)
     if (
@@ -361,6 +356,8 @@ def _check_fold(checker: TypeChecker, e: s.Call) -> ir.Expr:
     kind = e.name.name
     assert e.generators is not None
     body = e.args[0]
+    if kind in QUANTIFIERS:
+        return quantify_generators(checker, e, e.generators)
     if kind in SET_FUNCTIONS:
         values = collect_set(checker, e.generators, body, e.span)
         return checker.apply(CALLS[kind][0].name, [values], e, [e], label=f"`{kind}`")

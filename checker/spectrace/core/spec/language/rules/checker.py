@@ -20,7 +20,7 @@ from typing import Any
 
 from spectrace.core.base.source import LINES_PER_MODULE, Span
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.hints import unwrap_hint, with_fix
+from spectrace.core.spec.language.hints import unwrap_hint, with_fix, write_instead
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.language.rules.coercion import retype, retype_empty
 from spectrace.core.spec.language.rules.options import as_written, find_present
@@ -116,7 +116,13 @@ class TypeChecker(ABC):
         text = self.report.source.snippet(span)
         if isinstance(actual, Set | Option) and isinstance(actual.elem, Unknown):
             if isinstance(t, MapOf) and isinstance(actual, Set):
-                return f"`{{k: … for k in {describe(t.key)}}}`"
+                k = self.find_unused("k")
+                empty = f"{{{k}: none for {k} in {describe(t.key)}}}"
+                if isinstance(t.val, Option):
+                    return write_instead(empty)
+                return (
+                    f"declare it as `{describe(MapOf(t.key, Option(t.val)))}`, and write `{empty}`"
+                )
             return None
         if isinstance(actual, Option) and fits(actual.elem, t):
             return unwrap_hint(text)
@@ -167,12 +173,18 @@ class TypeChecker(ABC):
 
     # ── bound names ──
 
-    @contextmanager
-    def bind(self, name: s.Ident, t: Type, what: str) -> Iterator[ir.Local]:
-        """Binds a name for the duration of a `with` block."""
-        outer = dict(self.scope.locals)
-        yield self.declare(name, t, what)
-        self.scope.locals = outer
+    def find_unused(self, name: str) -> str:
+        """A name like this one that a hint can bind here."""
+        while name in self.scope.locals or self.names.declares(name):
+            name += "_"
+        return name
+
+    def describe_present(self, table: str, t: Type) -> str | None:
+        """The text for the keys of a map that have a value, if its values are optional."""
+        if not (isinstance(t, MapOf) and isinstance(t.val, Option)):
+            return None
+        k = self.find_unused("k")
+        return f"{{{k} for {k} in {describe(t.key)} if {table}[{k}] != none}}"
 
     def declare(self, name: s.Ident, t: Type, what: str) -> ir.Local:
         """Declares a bound name until the caller restores `scope.locals`, and returns its IR.
@@ -237,8 +249,7 @@ class TypeChecker(ABC):
             Int: with_fix(f"the numbers below it are `range(0, {text})`", f"range(0, {text})"),
             MapOf: with_fix(f"its keys are `keys({text})`", f"keys({text})"),
         }
-        if isinstance(value.type, MapOf) and isinstance(value.type.val, Option):
-            present = f"{{k for k in {describe(value.type.key)} if {text}[k] != none}}"
+        if present := self.describe_present(text, value.type):
             hints[MapOf] = with_fix(f"its keys with a value are `{present}`", present)
         return self.reject(
             "E306",
@@ -293,6 +304,8 @@ class TypeChecker(ABC):
                 actual = value_of_type(arg_types[position])
                 if _accepts_unwrapped(op, attr, arg_types, position):
                     hint = unwrap_hint(self.text(at))
+                elif present := self.describe_present(self.text(at), arg_types[position]):
+                    hint = with_fix(f"its keys with a value are `{present}`", present)
                 elif isinstance(at, s.Sent) and (at.to or at.sender):
                     hint = "in `sent`, an address with an operator needs brackets: `to (p + 1)`"
             if actual:

@@ -35,6 +35,7 @@ from spectrace.core.spec.language.wording import kind_of, value_of_type
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators import TABLE
 from spectrace.core.spec.typed.operators.table import TRUE, is_simple
+from spectrace.core.spec.typed.scans import may_fail_late
 from spectrace.core.spec.typed.subtyping import is_ordered
 
 BOUND_NAME = "the bound name"
@@ -66,6 +67,18 @@ class ComprehensionLoop:
     def fold(self, t: types.Type, kind: str, where: ir.Expr, body: ir.Expr, at: Span) -> ir.Expr:
         """Returns the fold of `body` over the elements of this loop that satisfy `where`."""
         return self.wrap(ir.Fold(t, kind, self.name, self.domain, where, body, span=at))
+
+
+def is_range(e: ir.Expr) -> bool:
+    """Is it a set of numbers that is written as a range, and so has an order?"""
+    return isinstance(e, ir.Apply) and (
+        e.op in RANGES or (e.op == "all" and isinstance(e.attr, types.Int))
+    )
+
+
+def as_sequence(e: ir.Expr) -> ir.Expr:
+    """For a range, the sequence of its numbers. Any other expression is returned unchanged."""
+    return ir.Apply(types.Seq(element(e.type)), "sorted", (e,), span=e.span) if is_range(e) else e
 
 
 def as_set(e: ir.Expr) -> ir.Expr:
@@ -169,6 +182,36 @@ def fold_generators(
         return loop.fold(t, kind, where, term, at)
 
 
+def quantify_generators(checker: TypeChecker, e: s.Call, generators: list[s.Generator]) -> ir.Expr:
+    """`all(body for …)` or `any(body for …)`"""
+    g, *rest = generators
+    g = replace(g, domain=name_connection(checker, g.domain, g.names[0], e))
+    with _generator_scope(checker, g) as loop:
+        where = _check_filter(checker, g)
+        if rest:
+            body = quantify_generators(checker, e, rest)
+        else:
+            body = checker.boolean(e.args[0], f"the operand of `{e.name.name}`")
+    if g.where:
+        body = ir.If(
+            types.BOOL, where, body, ir.Const(types.BOOL, e.name.name == "all"), span=e.span
+        )
+    return _quantify(loop, body, e)
+
+
+def quantify_items(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    """`all(items)` or `any(items)`"""
+    (items,) = e.args
+    loop, x = make_loop(checker, items, s.Ident(items.span, "x"))
+    return _quantify(loop, checker.truth(x, items, f"an element of `{checker.text(items)}`"), e)
+
+
+def _quantify(loop: ComprehensionLoop, body: ir.Expr, e: s.Call) -> ir.Expr:
+    node = ir.Scan if loop.ordered and may_fail_late(loop.name, loop.domain, body) else ir.Quant
+    kind = "forall" if e.name.name == "all" else "exists"
+    return loop.wrap(node(types.BOOL, kind, loop.name, loop.domain, body, span=e.span))
+
+
 def _find_copied(checker: TypeChecker, items: s.Expr) -> s.Sent | None:
     """Returns the operand of `copies(sent …)`, unless the spec declares that name."""
     match items:
@@ -241,12 +284,9 @@ def make_loop(
         item = ir.Apply(collection.type.elem, "index", (sequence, i), span=first.span)
         return ComprehensionLoop(i.name, indices, True, name, collection), item
     domain = checker.set_domain(collection, items)
-    ordered = isinstance(domain, ir.Apply) and (
-        domain.op in RANGES or (domain.op == "all" and isinstance(domain.attr, types.Int))
-    )
     x = ir.Local(element(domain.type), checker.names.fresh(first.name), span=first.span)
     # The domain has an error of its own, so do not report a missing order too.
-    ordered = ordered or isinstance(domain.type, types.Unknown)
+    ordered = is_range(domain) or isinstance(domain.type, types.Unknown)
     return ComprehensionLoop(x.name, domain, ordered), x
 
 

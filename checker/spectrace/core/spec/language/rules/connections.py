@@ -14,6 +14,7 @@ from spectrace.core.spec.language.rules.access import report_not_local
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.syntax.trees import nodes
 from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.build import can_fail
 from spectrace.core.spec.typed.connections import FINISHED, TALKED
 from spectrace.core.spec.typed.model import CONNECTION
 from spectrace.core.spec.typed.subtyping import same_declaration
@@ -131,6 +132,8 @@ def _check_party(checker: TypeChecker, e: s.Expr) -> Party | None:
 def _check_identity(checker: TypeChecker, e: s.Expr) -> Party | None:
     identity = checker.expr(e)
     t = identity.type
+    if (single := checker.names.find_single(t)) and not can_fail(identity):
+        return single, None
     kinds = [p for p in checker.names.processes.values() if p.ident and _is_alike(p.ident, t)]
     kinds = [p for p in kinds if isinstance(t, Int) and t.name == p.name] or kinds
     text = checker.text(e)

@@ -29,7 +29,8 @@ def check_index(checker: TypeChecker, e: s.Index) -> ir.Expr:
             key, base.type.key, f"the index of `{checker.text(e.base)}`", e.index.span
         )
     elif isinstance(base.type, types.Seq):
-        _warn_of_negative(checker, e.base, e.index)
+        if get_negative(e.index):  # the base is typed again, so that it has fresh bound names
+            key = count_from_end(checker.expr(e.base), key)
     elif not isinstance(base.type, types.Unknown):
         report_not_indexable(checker, base.type, e.base)
         return checker.placeholder(e.span)
@@ -67,43 +68,60 @@ def report_not_indexable(checker: TypeChecker, t: types.Type, base: s.Expr) -> N
 
 
 def _check_component(checker: TypeChecker, e: s.Index, base: ir.Expr, t: types.Tuple) -> ir.Expr:
-    if not isinstance(e.index, s.Number) or e.index.value >= len(t.elems):
+    at = _find_component(e.index, t)
+    if at is None:
         return checker.reject(
             "E307",
             f"`{checker.text(e.base)}` has {len(t.elems)} components",
             e.index.span,
             f"a number from 0 to {len(t.elems) - 1}",
         )
-    return ir.Apply(t.elems[e.index.value], "item", (base,), e.index.value, span=e.span)
+    return ir.Apply(t.elems[at], "item", (base,), at, span=e.span)
+
+
+def _find_component(index: s.Expr, t: types.Tuple) -> int | None:
+    at = index.value if isinstance(index, s.Number) else get_negative(index)
+    return at % len(t.elems) if at is not None and -len(t.elems) <= at < len(t.elems) else None
+
+
+def get_negative(e: s.Expr | None) -> int | None:
+    """The value of a negative literal, which as an index counts from the end."""
+    match e:
+        case s.Unary(op="-", operand=s.Number(value=n)) if n:
+            return -n
+    return None
+
+
+def count_from_end(sequence: ir.Expr, literal: ir.Expr) -> ir.Expr:
+    """Returns `len(sequence) - n` for the typed literal `-n`."""
+    assert isinstance(literal, ir.Apply)
+    return ir.Apply(types.INT, "sub", (ir.Apply(types.INT, "len", (sequence,)), *literal.args))
 
 
 def check_slice(checker: TypeChecker, e: s.Slice) -> ir.Expr:
     base = checker.expr(e.base)
-    low = checker.expr(e.low) if e.low else ir.Const(types.INT, 0, span=e.span)
-    _warn_of_negative(checker, e.base, e.low, e.high)
+    zero = ir.Const(types.INT, 0)
+
+    def check_end(end: s.Expr) -> ir.Expr:
+        if not (get_negative(end) and isinstance(base.type, types.Seq)):
+            return checker.expr(end)
+        position = count_from_end(checker.expr(e.base), checker.expr(end))
+        return ir.Apply(types.INT, "max2", (position, zero))
+
+    def check_high() -> ir.Expr:
+        if e.high:
+            return check_end(e.high)
+        # The base occurs twice. Check it again, so that the copy has fresh bound names.
+        again = checker.expr(e.base) if isinstance(base.type, types.Seq) else base
+        return ir.Apply(types.INT, "len", (again,))
+
+    low, high = check_end(e.low) if e.low else zero, check_high()
+    # An end that counts from the back may pass the other, as in `q[1:-1]` for one item.
+    are_numbers = isinstance(low.type, types.Int) and isinstance(high.type, types.Int)
+    if e.low and e.high and are_numbers and (get_negative(e.low) or get_negative(e.high)):
+        low = ir.Apply(types.INT, "min2", (low, check_high()))
     parts = [e.base, e.low or e, e.high or e]
-    if e.high:
-        return checker.apply("slice", [base, low, checker.expr(e.high)], e, parts, label="a slice")
-    # The base occurs twice. Check it again, so that the copy has fresh bound names.
-    again = checker.expr(e.base) if isinstance(base.type, types.Seq) else base
-    length = ir.Apply(types.INT, "len", (again,), span=e.span)
-    return checker.apply("slice", [base, low, length], e, parts, label="a slice")
-
-
-def _warn_of_negative(checker: TypeChecker, base: s.Expr, *positions: s.Expr | None) -> None:
-    """Warns of a negative literal as an index, as in `q[-1]`."""
-    for at in positions:
-        if isinstance(at, s.Unary) and isinstance(at.operand, s.Number) and at.operand.value:
-            hint = (
-                f"write `len({checker.text(base)}) - {at.operand.value}`; "
-                f"the last element is `last({checker.text(base)})`"
-            )
-            checker.report.warning(
-                "W606",
-                "a negative index is an error, unlike in Python, which counts from the end",
-                at.span,
-                hint,
-            )
+    return checker.apply("slice", [base, low, high], e, parts, label="a slice")
 
 
 def check_with(checker: TypeChecker, e: s.With) -> ir.Expr:
@@ -128,8 +146,7 @@ def _apply_update(checker: TypeChecker, base: ir.Expr, u: s.Update, e: s.With) -
         checker.names.uses.refer_to_field(u.key.span, t, u.key.name)
         value = checker.expr_as(u.value, dict(t.fields)[u.key.name], f"`{u.key.name}`")
         return ir.Apply(t, "with_field", (base, value), u.key.name, span=span)
-    if isinstance(t, types.Tuple) and isinstance(u.key, s.Number) and u.key.value < len(t.elems):
-        at = u.key.value
+    if isinstance(t, types.Tuple) and (at := _find_component(u.key, t)) is not None:
         value, item = _check_new_part(checker, u.value, t.elems[at], f"component {at}")
         result = types.Tuple((*t.elems[:at], item, *t.elems[at + 1 :]))
         return ir.Apply(result, "with_item", (base, value), at, span=span)
@@ -153,6 +170,8 @@ def _update_index(
         result = types.MapOf(t.key, item)
     else:
         key = checker.expr(key_at)
+        if get_negative(key_at):  # earlier updates have not changed the length
+            key = count_from_end(checker.expr(e.base), key)
         value, item = _check_new_part(checker, u.value, t.elem, "the element")
         result = types.Seq(item, t.cap)
     entry = checker.apply("index", [base, key], e, [e.base, key_at], label="an index")

@@ -31,14 +31,13 @@ def _check_self(checker: TypeChecker, e: s.Literal) -> ir.Expr:
     if checker.scope.self_type is not None:
         checker.scope.footprint.uses_self = True
         return ir.Local(checker.scope.self_type, "self", span=e.span)
-    own = checker.scope.process
-    hint = f"`{own.name}` is single: there is only one" if own else None
+    if own := checker.scope.process:
+        return own.name_single(e.span)
     return checker.reject(
         "E407",
         "`self` is the identity of a process, and there is none here",
         e.span,
         "an identity",
-        hint,
     )
 
 

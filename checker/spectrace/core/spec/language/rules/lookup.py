@@ -125,6 +125,8 @@ def check_global(checker: TypeChecker, e: s.Name) -> ir.Expr:
             return _read_variable(checker, names.vars[e.name], e)
         case "def" if e.name in names.defs:
             return call_definition(checker, names.defs[e.name], [], e)
+        case "process" if names.processes[e.name].ident is None:
+            return names.processes[e.name].name_single(e.span)
         case "process":
             checker.report.error(
                 "E211",

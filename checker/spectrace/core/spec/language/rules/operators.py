@@ -230,7 +230,8 @@ def _reject_key_test(
     name, key = checker.text(table), checker.text(e.left)
     test = f"{name}[{key}] {'==' if e.op == 'not in' else '!='} none"
     if e.op == "subset":
-        test = f"(forall k in {key}. {name}[k] != none)"
+        k = checker.find_unused("k")
+        test = f"(forall {k} in {key}. {name}[{k}] != none)"
     hint: str = write_instead(test)
     if not isinstance(t.val, types.Option):
         optional = describe(types.MapOf(t.key, types.Option(t.val)))

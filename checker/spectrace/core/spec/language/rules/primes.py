@@ -99,7 +99,11 @@ def _prime_variable(checker: TypeChecker, x: ir.Expr, e: s.Prime) -> ir.Expr:
     if not isinstance(x, ir.Apply):
         return _prime_all(checker, x, e)
     whole, *indices = x.args
-    return replace(x, args=(_prime_variable(checker, whole, e), *indices))
+    primed = _prime_variable(checker, whole, e)
+    match indices:
+        case [ir.Apply(op="sub", args=(length, n), span=None) as index]:  # `q[-1]'` is `q'[-1]`
+            indices = [replace(index, args=(map_parts(length, lambda _: primed), n))]
+    return replace(x, args=(primed, *indices))
 
 
 def _prime_all(checker: TypeChecker, x: ir.Expr, e: s.Prime) -> ir.Expr:

@@ -12,6 +12,7 @@ from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.comprehensions import BOUND_NAME, as_set, bind_names
 from spectrace.core.spec.language.rules.connections import name_connection
 from spectrace.core.spec.language.rules.lookup import check_global, is_variable
+from spectrace.core.spec.language.rules.unpacking import bind_pattern
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.typed import ir, types
 
@@ -48,9 +49,12 @@ def declare_element(
 
 def check_local(checker: TypeChecker, e: s.Local) -> ir.Expr:
     value = checker.expr(e.value)
-    with checker.bind(e.name, value.type, "the local name") as local:
+    with checker.nested_scope():
+        lets = bind_pattern(checker, e.name, value, "the local name")
         body = checker.expr(e.body)
-    return ir.Let(body.type, local.name, value, body, span=e.span)
+    for let in reversed(lets):
+        body = ir.Let(body.type, let.name, let.value, body, span=e.span)
+    return body
 
 
 def check_elements(checker: TypeChecker, e: s.Expr) -> ir.Expr:

@@ -27,6 +27,7 @@ from spectrace.core.spec.language.rules.lookup import check_global
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import describe, describe_fields, pluralize
 from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import can_fail
 from spectrace.core.spec.typed.subtyping import TypeMismatch, join
 
 CONNECTION_FIELD = "connection", types.INT
@@ -48,6 +49,8 @@ def check_sent(checker: TypeChecker, e: s.Sent) -> ir.Expr:
     # The addresses are checked later, when it is known who sends and who handles the message.
     ends = [(end.type, end.span or e.span) if end else None for end in (to, sender)]
     m.sent_sites.append(SentSite(e.span, *ends))
+    # No message stores the name of a single process.
+    to, sender = (_drop_single(checker, end) for end in (to, sender))
     args = e.args or []
     connection: tuple[ir.Expr | None, ...] = ()
     last = args[-1] if args and "connection" not in dict(m.fields) else None
@@ -67,6 +70,15 @@ def check_sent(checker: TypeChecker, e: s.Sent) -> ir.Expr:
         check_pattern(checker, a, field) for a, field in zip(args, m.fields, strict=True)
     )
     return ir.Sent(types.BOOL, m.name, patterns + connection, to, sender, span=e.span)
+
+
+def _drop_single(checker: TypeChecker, end: ir.Expr | None) -> ir.Expr | None:
+    single = checker.names.find_single(end.type if end else None)
+    if end and end.span and single and can_fail(end):
+        checker.report.error(
+            "E416", f"this can only be {single.name}", end.span, f"`{single.name}`"
+        )
+    return None if single else end
 
 
 def check_pattern(

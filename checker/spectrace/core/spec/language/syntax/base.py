@@ -44,3 +44,13 @@ class Ident(Node):
     def written(self) -> str:
         """The name of a local, without the prefix that it has if its module is imported."""
         return self.name.rpartition(".")[2]
+
+
+@dataclass(slots=True)
+class Unpacking(Node):
+    """`a, (b, c)`: names for the components of a tuple."""
+
+    items: list[Ident | Unpacking]
+
+
+Pattern = Ident | Unpacking

@@ -9,7 +9,7 @@ from dataclasses import field
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
-from spectrace.core.spec.language.syntax.base import NOWHERE, Ident, Node, words
+from spectrace.core.spec.language.syntax.base import NOWHERE, Ident, Node, Pattern, words
 
 # Loosest first. Comparisons do not chain; `implies` associates to the right, all others to the
 # left.
@@ -117,7 +117,7 @@ class Binder(Node):
 class Local(Expr):
     """`let name = value. body`"""
 
-    name: Ident
+    name: Pattern
     value: Expr
     body: Expr
 

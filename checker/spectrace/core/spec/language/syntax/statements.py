@@ -6,7 +6,7 @@ from dataclasses import field
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
-from spectrace.core.spec.language.syntax.base import Ident, Node, words
+from spectrace.core.spec.language.syntax.base import Ident, Node, Pattern, words
 from spectrace.core.spec.language.syntax.expressions import Call, Expr
 
 # the keywords that begin a statement
@@ -39,7 +39,7 @@ class Assign(Stmt):
 
 @dataclass(slots=True)
 class Let(Stmt):
-    name: Ident
+    name: Pattern
     value: Expr
 
 
@@ -68,7 +68,7 @@ class If(Stmt):
 
 @dataclass(slots=True)
 class For(Stmt):
-    name: Ident
+    name: Pattern
     domain: Expr
     body: list[Stmt]
 
@@ -76,6 +76,21 @@ class For(Stmt):
 @dataclass(slots=True)
 class Pass(Stmt):
     pass
+
+
+@dataclass(slots=True)
+class Jump(Stmt):
+    word: str  # "return", "break" or "continue"
+
+
+@dataclass(slots=True)
+class Finally(Pass):
+    """Precedes generated statements at the end of a step, which also run after a `return`."""
+
+
+@dataclass(slots=True)
+class ForReceivers(For):
+    """A generated loop over the `to` of a `send`, which may be a set or one process."""
 
 
 @dataclass(slots=True)

@@ -60,6 +60,13 @@ def statements_in(body: list[s.Stmt]) -> Iterator[s.Stmt]:
             yield from statements_in(x.body)
 
 
+def list_targets(target: s.Expr) -> list[s.Expr]:
+    """The places that an assignment writes: `a` and `b[i]` for `a, b[i] := …`."""
+    if isinstance(target, s.TupleOf):
+        return [x for item in target.items for x in list_targets(item)]
+    return [target]
+
+
 class Copy:
     """Copies a tree. Subclasses override `node` to rewrite nodes."""
 

@@ -27,6 +27,7 @@ from spectrace.core.spec.typed.operators.table import (
     Undefined,
     apply,
     both,
+    either,
     fresh_element,
     is_nonempty,
     number,
@@ -240,14 +241,15 @@ def _slice(args: Args, _: Any) -> types.Type:
 
 
 def _slice_meaning(_: Apply, s: tuple[Any, ...], a: int, b: int) -> tuple[Any, ...]:
-    if not 0 <= a <= b <= len(s):
+    if a < 0 or b < min(a, len(s)):
         raise Undefined(f"slice {a}:{b} of a sequence of length {len(s)}")
     return s[a:b]
 
 
 def _sliceable(n: Apply) -> Expr:
     s, a, b = n.args
-    return both(apply("le", number(0), a), both(apply("le", a, b), apply("le", b, apply("len", s))))
+    length = apply("len", s)
+    return both(apply("le", number(0), a), either(apply("le", a, b), apply("le", length, b)))
 
 
 def _bag(args: Args) -> types.BagOf:
@@ -422,7 +424,8 @@ ROWS = [
     ),
     OperatorRow(
         "slice",
-        "`s[a:b]`: from a up to b; an error unless 0 <= a <= b <= len(s)",
+        "`s[a:b]`: from a up to b, which count as len(s) if they are larger; "
+        "then an error unless 0 <= a <= b",
         _slice,
         _slice_meaning,
         native=lambda g, n, s, a, b: g.seq_slice(n.type, s, a, b),

@@ -24,9 +24,9 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     FALSE,
     TRUE,
     Formula,
-    all_of,
     any_of,
     both,
+    either,
     every,
     fresh_const,
     implies,
@@ -114,22 +114,28 @@ def part(
     theory: ValueOperations, elem: types.Type, s: SymbolicSequence, start: Value, stop: Value
 ) -> SymbolicSequence:
     """Returns the slice `s[start:stop]`."""
+    stop = _least(theory, stop, s.length)
     if is_numeral(start, 0):
         return SymbolicSequence(elem, stop, s.items)
 
     def item_at(i: Any) -> Value:
         return theory.with_term(position(theory, start), lambda offset: s.at(i + offset))
 
-    return SymbolicSequence(elem, theory.minus(stop, start), item_at if s.items else None)
+    length = theory.minus(stop, _least(theory, start, stop))
+    return SymbolicSequence(elem, length, item_at if s.items else None)
+
+
+def _least(theory: ValueOperations, a: Value, b: Value) -> Value:
+    return a if a is b else theory.merge(theory.less(NUMBER, b, a), b, a)
 
 
 def sliceable(theory: ValueOperations, s: SymbolicSequence, a: Value, b: Value) -> Formula:
-    """Returns the condition that `s[a:b]` is defined: `0 <= a <= b <= len(s)`."""
+    """Returns the condition that `s[a:b]` is defined: `0 <= a` and `min(a, len(s)) <= b`."""
 
     def at_most(x: Value, y: Value) -> Formula:
         return negation(theory.less(NUMBER, y, x))
 
-    return all_of((at_most(Numeral(0), a), at_most(a, b), at_most(b, s.length)))
+    return both(at_most(Numeral(0), a), either(at_most(a, b), at_most(s.length, b)))
 
 
 def has_index(theory: ValueOperations, s: SymbolicSequence, index: Value) -> Formula:

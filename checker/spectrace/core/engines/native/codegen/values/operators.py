@@ -139,8 +139,10 @@ class NativeOperators:
         gen = self.gen
         fn = gen.fn
         shape = layout(t)
-        first = as_word(gen, start)
-        length = fn.sub(as_word(gen, stop), as_word(gen, start))
+        size = get_length(gen, sequence)
+        ends = as_word(gen, start), as_word(gen, stop)
+        first, last = (fn.select(fn.icmp("ult", end, size), end, size) for end in ends)
+        length = fn.sub(last, first)
         if not shape.wide:
             assert shape.array
             elements = _get_packed_elements(gen, sequence)
