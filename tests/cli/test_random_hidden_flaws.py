@@ -159,6 +159,30 @@ def followed_spec(meter):
     return ["drive", driver, "--steps", "50", "--no-saved"], VIOLATED
 
 
+def race_between_lines(meter):
+    """The code counts its calls under a lock, and the flawed one then updates the meter outside."""
+    lock = "if True" if meter.top > meter.limit else "with self.lock"
+    spec = Path(Meter(meter.name, 9, 9).write_spec()).resolve()
+    Path("racing_driver.py").write_text(
+        "import threading\nfrom spectrace.testing import Driver, action\n"
+        f"class Code(Driver, spec={str(spec)!r}):\n"
+        "    def setup(self): self.n, self.calls, self.lock = 0, 0, threading.Lock()\n"
+        "    @action\n    def Up(self):\n        with self.lock: self.calls += 1\n"
+        f"        {lock}:\n            n = self.n\n            self.n = (n + 1) % 10\n"
+        f"    def observe(self): return {{'{meter.name}': self.n}}\n"
+    )
+    words = ["drive", "racing_driver.py", "--threads", "2", "--schedules", "60", "--no-saved"]
+    return words, REJECTED
+
+
+def declared_hang(meter):
+    Path("dial.spec").write_text(
+        "protocol dial\nsingle process Dial\n    var n: 0..9 = 0\n    fair action Up\n"
+        f"        n := min(n + 1, {meter.limit})\nliveness Full: eventually n == {meter.top}\n"
+    )
+    return ["run", "dial.spec", "--simulate", "--not-checked", "deadlock stall"], 13
+
+
 def lemma_of_a_log(meter):
     Path("log").write_text('{"ev": "up"}\n' * (meter.top + 1))
     Path("b.toml").write_text("[[event]]\nwhen = \"ev == 'up'\"\ndo = 'Up'\n")
@@ -229,8 +253,15 @@ def unread_operation(meter):
 FOUND = [
     *(view, view_in_a_test, view_of_a_module, view_under_tlc, view_with_a_declaration),
     *(symmetry, stale_translation, old_messages, late_header, followed_spec, lemma_of_a_log),
+    race_between_lines,
 ]
-COSTLY = [view_in_a_sweep, old_messages_in_walks, old_messages_in_a_proof, old_messages_in_a_run]
+COSTLY = [
+    view_in_a_sweep,
+    old_messages_in_walks,
+    old_messages_in_a_proof,
+    old_messages_in_a_run,
+    declared_hang,
+]
 GAPS = [
     *(shadowed_name, unmatched_configuration, no_initial_state, invariant_as_property),
     *(no_fair_behaviour, one_random_value, unobserved_variable, renamed_field, all_lines_ignored),

@@ -154,7 +154,7 @@ def test_each_configuration_of_a_tla_module_is_a_test(project: pytest.Pytester) 
 
 
 @pytest.mark.slow
-def test_a_stale_translation_is_a_warning(project: pytest.Pytester) -> None:
+def test_the_algorithm_of_a_stale_translation_is_tested(project: pytest.Pytester) -> None:
     module = project.path / "Flip.tla"
     module.with_suffix(".cfg").write_text("INIT Init NEXT Next INVARIANT Off")
     module.write_text(
@@ -163,10 +163,18 @@ def test_a_stale_translation_is_a_warning(project: pytest.Pytester) -> None:
         "\\* END TRANSLATION\nOff == ~on\n====\n"
     )
     project.makepyfile("def test_flip(spectrace): spectrace.check('Flip.tla')")
-    outcome = project.runpytest("-k", "flip")
-    outcome.assert_outcomes(passed=2)
-    assert outcome.stdout.str().count("holds: only for a stale translation") == 2
-    project.runpytest("Flip.tla", "--spectrace-pluscal=algorithm").assert_outcomes(failed=1)
+    project.runpytest("-k", "flip").assert_outcomes(failed=2)
+    project.runpytest("Flip.tla", "--spectrace-pluscal=translation").assert_outcomes(passed=1)
+
+
+def test_a_configuration_of_no_module_fails(project: pytest.Pytester) -> None:
+    config = project.path / "Large.cfg"
+    config.write_text("SPECIFICATION Spec")
+    outcome = project.runpytest(config.name)
+    outcome.assert_outcomes(failed=1)
+    assert "put it beside its module" in outcome.stdout.str()
+    config.write_text("SPECIFICATION Spec\n\\* not_checked: configuration")
+    project.runpytest(config.name).assert_outcomes(skipped=1)
 
 
 GAPS = """
@@ -231,8 +239,8 @@ def gaps(project: pytest.Pytester) -> pytest.Pytester:
 )
 def test_the_summary_lists_what_was_not_checked(gaps: pytest.Pytester, flags: list[str]) -> None:
     outcome = gaps.runpytest("test_gaps.py", *flags)
-    outcome.assert_outcomes(passed=6, failed=1, warnings=1)
-    outcome.stdout.fnmatch_lines(["test_gaps.py::test_unread", "*the test has not read it*"])
+    outcome.assert_outcomes(passed=5, failed=2)
+    outcome.stdout.fnmatch_lines(["*_ test_unread _*", "*the test has not read it*"])
     summary = [
         "*= what spectrace has not checked =*",
         "not checked: variable y: never compared; *",

@@ -354,3 +354,34 @@ def test_random_programs_agree_with_brute_force(seeds, tmp_path):
         assert result.verdict == ("accept" if possible <= allowed else "reject"), seed
         verdicts.add(result.verdict)
     assert verdicts == {"accept", "reject"}
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize("error", [AssertionError, KeyError])
+def test_a_race_inside_a_task_group_is_found(error):
+    async def take(seats):
+        if seats:
+            raise ValueError("sold out")  # its group has the same text as that of the race
+        await asyncio.sleep(0)
+        if seats:
+            raise error("taken twice")
+        seats.append(1)
+
+    async def book(seats):
+        async with asyncio.TaskGroup() as group:
+            group.create_task(take(seats))
+
+    assert spectrace.race(list, book, book, saved=False).verdict == "reject"
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize("failing", [3, 4, 5, 6])
+def test_a_failure_of_an_early_run_is_not_dropped(failing):
+    calls = []
+
+    def count(_):
+        calls.append(1)
+        assert len(calls) != failing
+
+    with pytest.raises(spectrace.Error, match="one run of the calls fails"):
+        spectrace.race(list, count, count, saved=False)

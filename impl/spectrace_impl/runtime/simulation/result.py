@@ -643,6 +643,17 @@ def result_of(
     omissions += mark_intended(
         outcome.omissions, [*intended, *plan.nodes.instance.intended], DeclaredIn.FLAG
     )
+    model = plan.nodes.instance.model
+    is_own = not departure or departure.kind == "sizes"  # the user has stated those too
+    lasts = missed == outcome.missed or explored.hang_lasts
+    # Without `terminal` and liveness, a spec that cannot go on may simply have finished.
+    is_claimed = missed != DEADLOCK or model.terminal or model.temporal
+    is_failure = bool(is_own and missed and lasts and is_claimed and missed not in declared)
+    if is_failure:  # `may_block` is a part of the claim, but a declaration excuses no failure
+        omissions = [
+            replace(x, intended=False) if x.subject == STALL and x.is_declared else x
+            for x in omissions
+        ]
     if unmet - {DEADLOCK}:  # to accept deadlocks is not to give up liveness
         omissions = [
             replace(x, intended=False, covered_by=None) if x.covered_by == DEADLOCK else x
@@ -672,14 +683,8 @@ def result_of(
         hint = f"; to keep it up, pass --not-checked '{departure.subject}'" * may_spare
         caveats.insert(0, f"outside the instance: {departure.reason}{hint}")
     violated = finding.name if finding and verdict == "violated" else None
-    is_own = not departure or departure.kind == "sizes"  # the user has stated those too
-    lasts = missed == outcome.missed or explored.hang_lasts
-    if is_stalled and is_own and missed and lasts and missed not in declared:
-        model = plan.nodes.instance.model
-        if missed != DEADLOCK:
-            verdict, violated = "violated", missed
-        elif model.terminal or model.temporal:  # otherwise the spec may simply have finished
-            verdict = "deadlock"
+    if is_stalled and is_failure:
+        verdict, violated = ("deadlock", None) if missed == DEADLOCK else ("violated", missed)
     return Run(
         verdict,
         property=violated,
