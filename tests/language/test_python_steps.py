@@ -59,6 +59,10 @@ ENGINES = {
 }
 
 
+def get_body(name):
+    return dedent(BODIES[name]).strip()
+
+
 def run_in_python(body, q):
     """The variables after the step, or None if a `require` is false."""
     code = re.sub(r"(?m)^( *(?:if|for) .*)", r"\1:", body).replace(":=", "=").replace("let ", "")
@@ -74,7 +78,7 @@ def run_in_python(body, q):
 
 def write_spec(name):
     """A spec whose invariant lists the results of Python, and the number of its states."""
-    body = dedent(BODIES[name]).strip()
+    body = get_body(name)
     results = {tuple(q): run_in_python(body, list(q)) for q in QUEUES}
     cases = [
         f"(first == {list(q)} and q == {x[0]} and out == {x[1]} and n == {x[2]})"
