@@ -242,13 +242,14 @@ def test_a_single_process_must_be_the_only_one_that_handles_its_message():
         load_model(Source("t.spec", text + "    action Go\n        send Ping to self\n"))
 
 
-@pytest.mark.parametrize(("first", "verdict"), [(0, "violated"), (1, "holds")])
-def test_enabled_sees_the_guard_of_each_round(first, verdict):
-    text = f"""var q: seq[0..2] = [2, {first}]
-action Step
-    for x in q
-        require x > 0
-invariant Can: enabled Step
-terminal: true
-"""
-    assert spectrace.check(text, engine="python").verdict == verdict
+@pytest.mark.parametrize("inside", ["require x > 0", "if x == 0\n    return", "break"])
+def test_enabled_is_refused_where_a_loop_decides_it(inside):
+    body = f"for x in q\n{indent(inside, '    ')}\nrequire q != []"
+    text = (
+        f"var q: seq[0..2] = [0]\naction Step\n{indent(body, '    ')}\ninvariant I: enabled Step\n"
+    )
+    if inside == "break":
+        assert spectrace.check(text + "terminal: true\n", engine="python").verdict == "holds"
+        return
+    with pytest.raises(spectrace.BindError, match="cannot determine"):
+        spectrace.check(text, engine="python")

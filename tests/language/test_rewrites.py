@@ -52,6 +52,8 @@ def check(text):
         ("m.get(light, Vote(3))", "n := ({}).n", "n == 3"),
         ("m.keys()", "n := len({})", "n == 1"),
         ("m.items()", "n := sum(v.n for _, v in {})", "n == 2"),
+        ("q", "if {}\n    n := 1", "n == 1"),
+        ("m[light] is not None", "n := 1 if {} else 2", "n == 2"),
         ("m", "n := len({})", "n == 1"),
         ("{}", "m := {}", "m[red] == none"),
     ],

@@ -42,7 +42,6 @@ from spectrace.core.spec.typed.operators.table import (
     is_nonempty,
     number,
 )
-from spectrace.core.spec.typed.scans import scan
 from spectrace.core.spec.typed.traversal import (
     assigned_variables,
     expressions_of,
@@ -118,8 +117,9 @@ class EnablingTranslator(ABC):
             case ir.SetFlag():
                 flag = ir.Const(types.BOOL, s.value)
                 return ir.Let(types.BOOL, s.name, flag, self.block(rest, state))
-            case ir.Loop():
-                return self._loop(s, rest, state)
+            case ir.Loop() if _decides_conditions(s, rest):
+                text = "cannot determine whether this step is enabled: a `for` in it decides that"
+                raise BindError(text, s.span, "move the conditions before the `for`")
             case ir.Choose():
                 inner = both(self.now(s.where, state), self.block(rest, state))
                 domain = self.now(s.domain, state)
@@ -137,25 +137,6 @@ class EnablingTranslator(ABC):
         # it.
         self.unread(s, rest)
         return self.block(rest, state)
-
-    def _loop(self, loop: ir.ForAll, rest: tuple[ir.Stmt, ...], state: State) -> ir.Expr:
-        """Each round must be able to run, and must not depend on the earlier ones."""
-        inside = list(statements(loop.body))
-        guarded = loop.body if any(isinstance(s, ir.Require) for s in inside) else ()
-        later = [e for s in statements((*guarded, *rest)) for e in expressions_of(s)]
-        flags = {s.name for s in inside if isinstance(s, ir.SetFlag)}
-        if any(flags & free_names(e) for e in later):
-            text = "cannot determine whether this step is enabled: it jumps within a `for`"
-            raise BindError(text, loop.span, "move its conditions before the `for`")
-        self.unread(loop, (*guarded, *rest))
-        if not guarded:
-            return self.block(rest, state)
-        domain = self.now(loop.domain, state)
-        rounds = self.all_rounds(loop.name, domain, self.block(loop.body, state))
-        return both(rounds, self.block(rest, state))
-
-    def all_rounds(self, name: str, domain: ir.Expr, condition: ir.Expr) -> ir.Expr:
-        return ir.Scan(types.BOOL, "forall", name, domain, condition)
 
     @abstractmethod
     def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
@@ -297,9 +278,6 @@ class GuardBuilder(EnablingTranslator):
 
     # statements
 
-    def all_rounds(self, name: str, domain: ir.Expr, condition: ir.Expr) -> ir.Expr:
-        return scan("forall", name, domain, condition, self.e.span)
-
     def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
         return build("eq", (a, b))
 
@@ -346,6 +324,13 @@ class GuardBuilder(EnablingTranslator):
                     f"{what} in it changes what this condition reads"
                 )
                 raise BindError(message, x.span, "move the condition before that statement")
+
+
+def _decides_conditions(loop: ir.Loop, rest: tuple[ir.Stmt, ...]) -> bool:
+    """Has a loop a guard, or a jump that skips some of the statements after it?"""
+    read = {x for s in statements(rest) for e in expressions_of(s) for x in free_names(e)}
+    inside = statements(loop.body)
+    return any(isinstance(s, ir.Require) or getattr(s, "name", None) in read for s in inside)
 
 
 def _tested_messages(e: ir.Expr) -> set[str]:

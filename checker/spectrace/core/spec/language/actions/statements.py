@@ -68,6 +68,7 @@ from spectrace.core.spec.typed.types import (
     Unknown,
 )
 
+FOLD_HINT = "compute it in its `let`, with `a if c else b`, `sum`, a comprehension or `reduce`"
 LOOP_NAME = "the name of the `for`"
 
 
@@ -493,7 +494,8 @@ class Statements:
         return None
 
     def _report_not_variable(self, name: str, what: str, e: s.Expr) -> None:
-        self.report.error("E409", f"`{name}` is {what}, not a variable", e.span, "a variable")
+        hint = FOLD_HINT if what.startswith(f"{LET_NAME} of line") else None
+        self.report.error("E409", f"`{name}` is {what}, not a variable", e.span, "a variable", hint)
 
     def _may_write(self, v: Variable, e: s.Expr) -> bool:
         own = self.scope.process

@@ -11,7 +11,8 @@ from spectrace.core.spec.language.hints import did_you_mean, with_fix, write_ins
 
 # Hints for keywords of other languages at the start of a line.
 SYNONYMS = {
-    **dict.fromkeys(["when", "guard", "await", "assert", "precondition"], did_you_mean("require")),
+    **dict.fromkeys(["when", "guard", "await", "precondition"], did_you_mean("require")),
+    "assert": "an `invariant` checks a condition; `require` only lets a step wait for one",
     **dict.fromkeys(["const", "constant", "constants", "parameter"], did_you_mean("param")),
     **dict.fromkeys(["variable", "variables", "vars", "state"], did_you_mean("var")),
     **dict.fromkeys(["struct", "class", "datatype"], did_you_mean("record")),

@@ -26,6 +26,8 @@ STATEMENTS = [
     ),
 ]
 LINES = [
+    (r"((?:el)?if [^:]+|else): +(\w.*)", "a block begins below", r"write `\1`, and `\2` below it"),
+    (rf".*?({PLACE}) is (not |)[Nn]one.*", "there is no `is`", r"write `(\2\1 == none)`"),
     (
         rf"send ({MESSAGE}) if (.+) else ({MESSAGE})( to .+|)",
         "a message is not a value",

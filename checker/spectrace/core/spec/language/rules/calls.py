@@ -73,7 +73,7 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
     if e.generators and not is_quantifier and name not in (*FOLDS, *SET_FUNCTIONS):
         body = checker.text(e.args[0])
         hint = {
-            "sorted": f"`sorted({{{body} for …}})`",
+            "sorted": f"`sorted([{body} for …])`, or over a set `sorted({{{body} for …}})`",
             "list": f"a sequence is `[{body} for …]`",
             "tuple": f"a sequence is `[{body} for …]`",
         }.get(name, f"a set is `{{{body} for …}}`")

@@ -46,6 +46,7 @@ from spectrace.core.spec.typed.types import (
     Unknown,
 )
 
+EMPTY: dict[type, str] = {Option: "none", Seq: "[]", Set: "{}"}  # false in Python
 BAG_OPERATORS = ("count", "bag_add", "bag_remove")  # their second argument is an element
 
 
@@ -78,8 +79,8 @@ class TypeChecker(ABC):
         """Returns `value`, the IR of `e`, if it is a bool. Otherwise reports an error."""
         if not isinstance(value.type, Bool | Unknown):
             hint = None
-            if isinstance(value.type, Option):
-                comparison = f"{self.text(e)} != none"
+            if empty := EMPTY.get(type(value.type)):
+                comparison = f"{self.text(e)} != {empty}"
                 hint = with_fix(f"compare it: `{comparison}`", comparison)
             return self.reject(
                 "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint
