@@ -11,6 +11,7 @@ from archives import unpack
 
 import spectrace
 from spectrace.core.engines.native.searching.checkpoint import WITHOUT_CHECKSUMS
+from spectrace.core.engines.native.searching.checksums import checksum_of_json
 from spectrace.distributed import cluster
 from spectrace.distributed.copies import repartition
 
@@ -222,3 +223,23 @@ def test_a_sweep_finds_its_runs_with_samples(tmp_path):
 def test_a_deadlock_that_a_fault_has_ended_in_the_saved_levels_is_found(tmp_path):
     result = spectrace.check(SPECS / "login.spec", resume=unpack("searches", "v13_login", tmp_path))
     assert (result.verdict, len(result.trace)) == ("deadlock", 1)
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize("name", ["v3_shipped", pytest.param("v4_disk", marks=pytest.mark.slow)])
+def test_saved_witnesses_do_not_depend_on_the_numbers_of_their_goals(name, tmp_path):
+    """The numbers shift whenever a release rules out more evaluation errors, or fewer."""
+    request = SEARCHES[name][1]
+    file = SPECS / request["spec"]
+    request = {**request, "spec": file if file.exists() else request["spec"]}
+    expected = spectrace.check(**request).witnesses
+    folder = unpack("searches", name, tmp_path)
+    spectrace.check(**request, resume=folder, max_depth=max(expected.values()) + 1)
+    saved = manifest(folder)
+    witnesses = saved["search"]["witnesses"]
+    assert len(witnesses) >= len(expected) > 0
+    saved["search"]["witnesses"] = {str(50 - int(bit)): x for bit, x in witnesses.items()}
+    (folder / "checkpoint.json").write_text(
+        json.dumps(saved | {"checksum": checksum_of_json(saved)})
+    )
+    assert spectrace.check(**request, resume=folder).witnesses == expected

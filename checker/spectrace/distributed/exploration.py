@@ -123,6 +123,7 @@ class DistributedExploration(Exploration):
         saved = folder.read(self._hash_layout()) if folder else None
         clock = SearchClock(perf_counter(), time.process_time(), self.end)
         if saved:
+            saved[1]["witnesses"] = self._renumber(saved[1]["witnesses"], lambda row: row)
             initial = self._make_local_search(limits, threads, None)
             return self._run_on_cluster(limits, progress, folder, clock, initial, saved[1])
         if folder:

@@ -17,6 +17,7 @@ liveness, refinement, the audit and the measurement of capacities.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -36,6 +37,7 @@ from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.engines.native import vacuous
 from spectrace.core.engines.native.codegen.property_bits import (
     has_shared_bits,
+    merge_properties,
     split_into_words,
     step_bits,
 )
@@ -61,7 +63,12 @@ from spectrace.core.engines.results import Limits, Progress, Result, Trace, Verd
 from spectrace.core.engines.vacuity import IDLE, NOT_WITH_REDUCTION, UNFINISHED
 from spectrace.core.spec.lower.packing import StateLayout
 from spectrace.core.spec.lower.program import Program
-from spectrace.core.spec.semantics.interpreter import State
+from spectrace.core.spec.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+)
 from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.system.clocks import perf_counter
 
@@ -230,6 +237,23 @@ class Exploration(NativeInstance):
         if self.instance.temporal:
             return self.instance.temporal[0].name
         return self.instance.refinements[0].name if self.instance.refinements else None
+
+    def _renumber(self, witnesses: dict[int, Any], get_row: Callable[[Any], Any]) -> dict[int, Any]:
+        """The saved bits cannot be trusted, since they depend on which evaluation errors the
+        compiler has ruled out. But the first state that reaches a goal is among the saved ones.
+        """
+        goals = {p.name: p.expr for p, _ in self.instance.asked() if p.kind == "reachable"}
+        predicates = merge_properties(self.program).predicates
+        found: dict[int, Any] = {}
+        for witness in sorted(witnesses.values(), key=lambda x: (x[1], x[0])):
+            row = np.array(get_row(witness[0]), np.uint64)
+            scope = EvaluationScope(self.instance, unpack_row(self.compiled.layout, row))
+            for bit, predicate in enumerate(predicates):
+                if predicate.kind == "reachable" and bit not in found:
+                    with suppress(EvaluationError):  # the search reports it
+                        if evaluate(goals[predicate.name], {}, scope):
+                            found[bit] = witness
+        return found
 
     def _carry_levels(self) -> CarriedLevels | ConvertedLevels | None:
         earlier = self.earlier

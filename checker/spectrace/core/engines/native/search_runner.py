@@ -85,6 +85,10 @@ class SearchRunner:
         """Describes the current machine code to the search."""
         raise NotImplementedError
 
+    def _renumber(self, witnesses: dict[int, Any], get_row: Callable[[Any], Any]) -> dict[int, Any]:
+        """Returns saved witnesses, each a state and its depth, under this search's bits."""
+        return witnesses
+
     def _plan_upgrade(self) -> Upgrade | None:
         """Returns a callback that the search polls for optimised machine code, if any."""
         return None
@@ -142,6 +146,7 @@ class SearchRunner:
         kernel = self._make_kernel()
         # `saved` is (format, data), and FORMAT is that of a search in memory.
         if folder and saved and saved[0] != FORMAT:
+            saved[1]["witnesses"] = self._renumber(saved[1]["witnesses"], lambda row: row)
             counters = SearchCounters.from_saved(saved[1])
             memory = memory_budget(limits)
             resumed = self._open_disk_search(folder, kernel, memory, counters, saved)
@@ -157,6 +162,10 @@ class SearchRunner:
         if folder:
             levels = SavedLevels.of(saved[1]) if saved else None
             checkpoint = Checkpoint(folder, kernel.words, layout_hash, levels)
+            if levels:
+                read = checkpoint.read
+                levels.witnesses = self._renumber(levels.witnesses, lambda n: read(n, n + 1)[0][0])
+                checkpoint.witnesses = dict(levels.witnesses)
         search = self._make_search(kernel, limits, threads, progress, upgrade, checkpoint, carried)
         outcome = self._run_in_memory(search, checkpoint)
         if outcome is None:  # start over, without the carried levels
