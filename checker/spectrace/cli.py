@@ -133,6 +133,8 @@ def run(argv: list[str]) -> int:
 
 
 def _dispatch(argv: list[str]) -> int:
+    if argv[:1] == ["help"]:
+        argv = [*argv[1:2], "--help"]
     if argv and argv[0] in POSIX_COMMANDS:
         require_posix(f"spectrace {argv[0]}")
     if argv and argv[0] in COMMANDS:

@@ -46,6 +46,16 @@ def test_a_page_gets_its_generated_list(cli: Command, name: str, row: str) -> No
     assert row not in Path(found["file"]).read_text(encoding="utf-8")
 
 
+def test_the_list_begins_with_the_tutorial(cli: Command) -> None:
+    assert cli("docs").out.startswith("tutorial ")
+
+
+@pytest.mark.parametrize("command", [[], ["check"]], ids=["all", "check"])
+def test_help_is_also_a_word(cli: Command, command: list[str]) -> None:
+    outcome = cli("help", *command)
+    assert (outcome.code, outcome.out) == (0, cli(*command, "--help").out)
+
+
 def test_a_recipe_needs_no_folder(cli: Command) -> None:
     assert cli("docs", "reconnect").out == cli("docs", "cookbook/reconnect").out != ""
 

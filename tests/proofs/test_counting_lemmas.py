@@ -227,4 +227,4 @@ invariant Goal: {goal}
     (tmp_path / "steps.spec").write_text(text)
     result = spectrace.prove(tmp_path / "steps.spec", unbounded=True, jobs=1)
     assert dict(result.trace.initial) == {"x": first, "y": 0}
-    assert "`--find-lemmas` searches for it" in "\n".join(result.lines())
+    assert "`--find-lemmas` to search for it" in "\n".join(result.lines())

@@ -15,7 +15,7 @@ import spectrace
 from spectrace.core.base.spec_files import lemma_file, shipped_specs
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.models.loading.api import load_with_lemmas
-from spectrace.core.models.loading.instances import with_faults
+from spectrace.core.models.loading.given_faults import with_faults
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.ir import Param

@@ -74,7 +74,7 @@ FIRST_STATE = "the first state"  # on a page, the explanation comes before it
 MAY_BE_UNREACHABLE = f"{FIRST_STATE} may be unreachable: induction starts from any state"
 IN_NETWORK = "in the network"  # the name of the messages in a printed state
 MISSING_LEMMA = "a lemma that excludes it is missing"
-SEARCH_HINT = " (`--find-lemmas` searches for it)"
+SEARCH_HINT = "; add `--find-lemmas` to search for it"
 STATUS_COLOURS = {"refuted": text.BAD, "unknown": text.DOUBT, "not tried": text.DOUBT}
 MAX_UNDECIDED = 3  # so many undecided queries are explained without --verbose, at so many sizes
 # The lines of a scope that tell how a proof is encoded, and not what it assumes or covers.

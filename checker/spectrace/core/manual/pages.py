@@ -90,7 +90,7 @@ def docs(page: str | None = None) -> TextDocument:
         return TextDocument(text, {"page": page, "file": str(path), "text": text})
     listed = [
         {"page": name, "title": title(path), "file": str(path)}
-        for name, path in pages().items()
+        for name, path in sorted(pages().items(), key=lambda x: x[0] != "tutorial")
         if "/" not in name
     ]
     if not listed:
