@@ -64,7 +64,7 @@ EXPECTED_REPORT = """\
   s.toml:15: run 2, more: unknown key (valid keys: command, spec, instance, sizes, vary, time_limit, max_memory, repeat, \
 symmetry, reduce, deadlock, threads, engine, max_states, max_depth, witness, witnesses, crosscheck, faults, all, every, \
 watch, audit, profile, swarm, seed, early_liveness, depth_first, library, pluscal)
-  s.toml:20: run 3, faults: los: no such fault (did you mean `loss`?)
+  s.toml:20: run 3, faults: los: there is no such fault (did you mean `loss`?)
   s.toml:21: run 3, seed: the range 5..2 is empty (write 2..5)
   s.toml:23: run 4, command: "chek" is not one of check, prove, simulate, run, compare (did you mean `check`?)
   s.toml:26: plot 1, y: there is no column `state` (did you mean `states`?)

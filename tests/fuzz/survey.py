@@ -12,7 +12,7 @@ from agreement import renamed, renamings
 import spectrace
 from spectrace.core.engines.python.explore import state_key
 from spectrace.core.engines.replay import as_step
-from spectrace.core.models.loading.instances import with_faults
+from spectrace.core.models.loading.given_faults import with_faults
 from spectrace.core.report.display import Display
 from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.semantics.initial import initial_states

@@ -90,7 +90,7 @@ def test_32_commands_take_one_step_and_one_sync(tmp_path):
     host, answers, record = serve_at_once(PUTS, tmp_path)
     assert answers == [[1, True, True]] * 32
     assert (host.counts["ClientRequest"], host.disk.commit.call_count) == (1, 1)
-    assert json.loads(record.splitlines()[0])["format"] == 3
+    assert json.loads(record.splitlines()[0])["format"] == 6
     assert validate("raft", record, tmp_path).verdict == "accept"
     for old, new in [(b'"key5"', b'"other"'), (b'"client5@0"', b'"other@0"')]:
         result = validate("raft", record.replace(old, new, 1), tmp_path)

@@ -329,7 +329,7 @@ def test_a_record_that_breaks_a_rule_is_rejected(recorded, tmp_path, reason):
 
 def test_the_record_has_a_format_of_its_own_and_can_be_drawn(recorded):
     spec, record = recorded
-    assert read_lines(record)[0]["format"] == 5
+    assert read_lines(record)[0]["format"] == 6
     assert spectrace.validate(spec, record).verdict == "accept"
     labels = [step.label for step in draw_record(record).steps]
     assert any(label.startswith("the network breaks connection") for label in labels)

@@ -183,6 +183,42 @@ def test_a_sweep_finds_the_runs_of_the_released_text(tmp_path):
     assert "2 of them with an earlier release's text" in result.lines()[-1]
 
 
+@pytest.fixture
+def edit_shipped(tmp_path, monkeypatch):
+    """Ships a spec that no archive has, and returns a function that changes its states."""
+    file = tmp_path / "specs" / "stairs" / "stairs.spec"
+    file.parent.mkdir(parents=True)
+    text = "protocol stairs\nvar n: 0..9 = 0\naction Up\n    require n < 5\n    n += 1\n"
+    text += "terminal: true\ninvariant Low: n < 9\ninstance one:\n"
+    file.write_text(text)
+    (tmp_path / "own.spec").write_text(text)
+    monkeypatch.setattr("spectrace.core.base.spec_files.shipped_folder", lambda: file.parents[1])
+    return lambda: file.write_text(text.replace("n < 5", "n < 7"))
+
+
+def test_a_new_search_needs_no_archive(edit_shipped, tmp_path):
+    for spec, folder in (("stairs", "shipped"), (tmp_path / "own.spec", "own")):
+        spectrace.check(spec, save=tmp_path / folder, max_depth=2)
+    edit_shipped()
+    assert spectrace.check("stairs", resume=tmp_path / "shipped", max_depth=4).distinct_states == 5
+    result = spectrace.check("stairs", resume=tmp_path / "shipped")
+    assert result.distinct_states == 6 and "an earlier release's text" in str(result)
+    with pytest.raises(CheckpointError, match="has changed"):  # it was never the shipped text
+        spectrace.check("stairs", resume=tmp_path / "own")
+
+
+@pytest.mark.parametrize(("first", "ran", "states"), [("stairs", 0, 6), ("own.spec", 1, 8)])
+def test_a_new_sweep_needs_no_archive(first, ran, states, edit_shipped, tmp_path, monkeypatch):
+    def sweep(spec):
+        return spectrace.sweep({"run": {"spec": spec, "engine": "python"}}, store="runs", jobs=1)
+
+    monkeypatch.chdir(tmp_path)
+    sweep(first)
+    edit_shipped()
+    result = sweep("stairs")
+    assert (result.ran, [row["states"] for row in result]) == (ran, [states])
+
+
 def test_a_comparison_finds_the_runs_of_the_released_text(tmp_path):
     plan = plan_comparison(["pacifica"], None, None, 1, ["normal"], {})
     (run,) = plan.runs.values()

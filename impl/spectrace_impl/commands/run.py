@@ -61,7 +61,8 @@ FLAGS: list[Flag | str] = [
     Flag(
         "--faults LIST",
         "Faults to inject: crash, leader, partition, disconnect, loss, duplicate, torn, delay, "
-        "drift; set a rate as in loss=0.1. Except on a set network, a lost message is repeated "
+        "drift; set a rate as in loss=0.1, or add to the instance as in crash(P) <= 1. "
+        "Except on a set network, a lost message is repeated "
         "unless the instance has `fault loss`.",
         default="",
     ),
@@ -163,7 +164,6 @@ def command(
     or there is a gap, 75 evaluation error, 130 a simulation was interrupted.
     """
     from spectrace_impl.runtime.account import list_idle
-    from spectrace_impl.runtime.simulation.faults import parse_rates
     from spectrace_impl.runtime.timers import parse_timers
 
     definitions = parse_definitions(sizes or ())
@@ -180,7 +180,6 @@ def command(
         for flag, given in (real | {"--replace": replace, "--force": force or None}).items():
             if given is not None:
                 raise UsageError(f"{flag} is for real nodes", f"leave out --simulate, or {flag}")
-        keywords["faults"] = parse_rates(keywords["faults"])
         keywords["timers"] = parse_timers(keywords["timers"])
         result = run(**keywords, sizes=definitions)
         # A flag that has no effect in this kind of run is listed as not checked.

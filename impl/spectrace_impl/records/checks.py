@@ -38,6 +38,7 @@ from spectrace_impl.records.merge import number_of
 from spectrace_impl.records.partial import EarlierMessages
 from spectrace_impl.records.sent_messages import SentMessage, SentMessages
 from spectrace_impl.records.values import READ_ERRORS, JsonDecoder, NotAValue
+from spectrace_impl.records.versions import name_fields
 
 UNKNOWN_KEY = object()  # stands for a key in a line that the map's type does not have
 
@@ -206,11 +207,10 @@ class LineChecks:
         try:
             return declared.name, tuple([read(line[n]) for n, read in self.contents[declared.name]])
         # The fast readers do not say what is wrong. The fields are read again one by one, which
-        # either names the bad one, or succeeds for a line with the older keys.
+        # either names the bad one, or succeeds for a line that has a field under its plain name.
         except READ_ERRORS:
             fields = declared.payload.fields
-            # Earlier releases wrote every field under its plain name.
-            line = line | {n: line[field_key(n)] for n, _ in fields if field_key(n) in line}
+            line = name_fields(line, {n: field_key(n) for n, _ in fields})
             missing = [n for n, _ in fields if n not in line]
             if missing:
                 raise LineRejected(

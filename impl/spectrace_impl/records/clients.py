@@ -16,9 +16,8 @@ entries in `log[:commitIndex]`. A spec can instead define `decided()`, the execu
 To the spec, a command is an opaque value (an `Id`). The bytes of its index are 1, then
 [client, number, operation, …arguments] in msgpack. Those of a batch are 2, then a list of commands.
 
-Earlier releases took `true` for 1 in a condition, and their logs must keep that meaning. So a value
-in which this can matter is marked: its outer list has msgpack's longest header, which they never
-wrote. Unlike a new first byte, that does not make a node of such a release skip the commands.
+In an unmarked value of a stored log, a condition takes `true` for 1. So a value in which this can
+matter is marked: its outer list has msgpack's longest header, which no unmarked one has.
 
 A *session* is the name under which a client numbers its commands, so that a repeated one is
 executed once. A store may remember only a limited number of `sessions` (given in the first line),

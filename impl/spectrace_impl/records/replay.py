@@ -73,6 +73,7 @@ from spectrace_impl.records.partial import EarlierMessages, without_history, wit
 from spectrace_impl.records.requests import RecordedRequests
 from spectrace_impl.records.sent_messages import SentMessage, SentMessages
 from spectrace_impl.records.values import READ_ERRORS, JsonDecoder
+from spectrace_impl.records.versions import may_lack_last_steps
 from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.requests.pending import name_values
 
@@ -156,9 +157,7 @@ class Replay(LineChecks):
         self.chosen: list[tuple[str, Value]] = []  # the `choose` values of the last step, by name
         # node → (start, number) of its last message
         self.last_sent: dict[str, tuple[int, int]] = {}
-        # In format 0, the first version of records (versions.py), a real node could persist a step
-        # and be killed before it recorded it.
-        self.may_lack_steps = not (self.simulated or data.get("format") or is_tcp)
+        self.may_lack_steps = may_lack_last_steps(data) and not (self.simulated or is_tcp)
         # (file, node) → the time of its last line. In a simulation, the node is None.
         self.times: dict[tuple[str, Any], float] = {}
         self.counts: Counter[str] = Counter()

@@ -10,28 +10,26 @@ from __future__ import annotations
 
 import re
 import tarfile
+from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import Source, spec_files
-from spectrace.core.interface.loading import RELEASES, find_released_text
+from spectrace.core.interface.loading import released, with_faults
 from spectrace.core.interface.spec import Instance, Model, Value, types
 
-# The version of the records of real nodes and of simulations of the store, in which the long values
-# that hold clients' commands have short names. Other simulations write version 1. EXTENDED_FORMAT
-# replaces either where it is needed.
-FORMAT = 3
-EXTENDED_FORMAT = 4  # that of records with plain data, or with faults of a bag or fifo network
-TCP_FORMAT = 5  # that of all records with `network tcp`
+# The format of records. Each has only added to the one before, so one reader serves all, and this
+# module knows what else differs in the first.
+FORMAT = 6
 FOLDER_FORMAT = 3  # that of cluster folders, whose nodes prove that they belong to the cluster
 TCP_FOLDER_FORMAT = 4
 UNBOUNDED = 1 << 40  # a size that no run reaches
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
 
 
-def check_format(data: Any, what: str, latest: int = TCP_FORMAT) -> int:
+def check_format(data: Any, what: str, latest: int = FORMAT) -> int:
     """The format of stored data. Raises UsageError if it is newer than this version."""
     version = data.get("format", 0) if isinstance(data, dict) else 0
     if type(version) is not int or version < 0:
@@ -76,21 +74,34 @@ def text_of(name: str, data: dict[str, Any]) -> str | None:
 
 
 def model_as_recorded(model: Model, data: dict[str, Any], of: str) -> Model:
-    """The spec as it was when `data` was made, if it is a shipped one.
+    """The spec as it was when `data` was made, with the faults that `--faults` has added.
 
     A user's file is taken as it is.
     """
     text = text_of(model.name, data) if is_shipped(model) else None
-    if text is None or text == model.source.packed:
-        return model
-    return load_stored_model(model.name, text, of)
+    if text is not None and text != model.source.packed:
+        model = load_stored_model(model.name, text, of)
+    if isinstance(faults := data.get("faults"), str):
+        name = data.get("instance")
+        return with_faults(model, name if name in model.instances else None, faults)
+    return model
+
+
+def may_lack_last_steps(header: dict[str, Any]) -> bool:
+    """In format 0, a real node could persist a step, and be killed before it recorded it."""
+    return not header.get("format")
+
+
+def name_fields(message: dict[str, Any], keys: Mapping[str, str]) -> dict[str, Any]:
+    """A message with each field under its name. It may be there already, or under its key."""
+    return message | {name: message[key] for name, key in keys.items() if key in message}
 
 
 def is_released_text(model: Model, text: str) -> bool:
     """Has any release shipped the spec with this text?"""
     if text == texts_of_format_0().get(model.name):
         return True
-    return any(text == find_released_text(model, release) for release in RELEASES)
+    return any(text == released.find_text(model, release) for release in released.RELEASES)
 
 
 def load_stored_model(name: str, text: str, of: str) -> Model:

@@ -9,8 +9,8 @@ A folder keeps the text of a *shipped* spec, one that comes with spectrace, even
 ships another text. A user's own spec file is read again at each start.
 
 The *run file*, `NAME.run.toml` beside a spec, has its settings for running, and is stored too.
-Folders of older versions stay usable, and `format` says which layout one has. A folder is a *copy*
-if nodes had run in it before it was copied, and none has since.
+`format` says which layout a folder has, and a start upgrades it under the folder's lock. A folder
+is a *copy* if nodes had run in it before it was copied, and none has since.
 
 Invariant: a start that fails leaves the folder as it was.
 """
@@ -21,8 +21,9 @@ import contextlib
 import hashlib
 import re
 import socket
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -59,6 +60,7 @@ from spectrace_impl.runtime.membership import (
     write_secret,
 )
 from spectrace_impl.runtime.plan import ClusterPlan, make_plan, plan_for
+from spectrace_impl.runtime.protocol import Protocol
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.run_file import protocol_for
 from spectrace_impl.settings import read_run_file
@@ -94,8 +96,8 @@ class ClusterConfig:
     roles: tuple[list[str], list[str]] | None = None
     # The spec's own requests: the nodes that take each, and whether it is idempotent.
     requests: dict[str, tuple[list[str], bool]] = field(default_factory=dict)
-    # Whether the folder is from a release in which any spec got the settings of the shipped spec
-    # with the same name. It keeps getting them.
+    # Whether a spec without settings gets those of the shipped spec with the same name, as in a
+    # folder that was made before WITH_SECRET.
     by_name: bool = False
     max_data: int | None = None  # the limit on a node's durable bytes; None for MAX_DATA
 
@@ -120,8 +122,8 @@ def read_config(folder: Path) -> ClusterConfig | None:
         return None
     except OSError as why:
         raise UsageError(f"{file} cannot be read: {(why.strerror or str(why)).lower()}") from None
-    # Versions that wrote format 0 left an empty file when the disk was full. It counts as missing,
-    # so that it is written again; the files of the nodes are still valid.
+    # A full disk may have left an empty file in format 0. It counts as missing, so that it is
+    # written again; the files of the nodes are still valid.
     if not data:
         return None
     try:
@@ -172,31 +174,39 @@ def check_names(names: Iterable[str], known: Collection[str]) -> None:
 
 def load_cluster_model(cluster: ClusterConfig) -> Model:
     """The spec of a cluster, with the text in its folder."""
-    if cluster.text is None:
-        return load(cluster.spec)
-    return load_stored_model(Path(cluster.spec).stem, cluster.text, "the cluster")
+    return load_stored_model(Path(cluster.spec).stem, _upgrade(cluster).text or "", "the cluster")
 
 
 def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
-    """Compiles the spec with the text, sizes and settings that the cluster's folder stores.
-
-    Without a stored run file, a folder that is `by_name` first tries that of the shipped spec with
-    the same name. The last resort is the spec's own run file.
-    """
+    """Compiles the spec with the text, sizes and settings that the cluster's folder stores."""
+    cluster = _upgrade(cluster)
     model = load_cluster_model(cluster)
+    sizes = sizes_from_json(model, cluster.sizes or {})
+    return _apply_settings(cluster, model, lambda x: plan_for(model, x, cluster.instance, sizes))
+
+
+def _apply_settings(
+    cluster: ClusterConfig, model: Model, make: Callable[[Protocol], ClusterPlan]
+) -> ClusterPlan:
+    """Without a stored run file, a folder that is `by_name` tries that of the shipped spec."""
     shipped = spec_files.shipped_specs().get(model.name) if cluster.by_name else None
     if cluster.run_file is None and (file := shipped and spec_files.run_file(str(shipped))):
         with contextlib.suppress(UsageError):  # it is another protocol with that name
-            return _plan_with(cluster, model, read_toml(file))
-    return _plan_with(cluster, model, cluster.run_file or read_run_file(model))
+            return make(protocol_for(model, read_toml(file), is_strict=False))
+    return make(protocol_for(model, cluster.run_file, is_strict=False))
 
 
-def _plan_with(cluster: ClusterConfig, model: Model, run_file: str | None) -> ClusterPlan:
-    protocol = protocol_for(model, run_file, is_strict=False)
-    if cluster.text is None or cluster.sizes is None:
-        sizes = validate_sizes(model, parse_definitions(_select_declared(model, cluster.define)))
-        return make_plan(model, cluster.instance, cluster.nodes, sizes, protocol=protocol)
-    return plan_for(model, protocol, cluster.instance, sizes_from_json(model, cluster.sizes))
+def _upgrade(cluster: ClusterConfig) -> ClusterConfig:
+    """Adds the text and the sizes, which format 0 lacks."""
+    if cluster.text is not None and cluster.sizes is not None:
+        return cluster
+    present = load(cluster.spec)
+    text = text_of(present.name, vars(cluster)) if is_shipped(present) else cluster.text
+    model = load_stored_model(present.name, text or present.source.packed, "the cluster")
+    given = validate_sizes(model, parse_definitions(_select_declared(model, cluster.define)))
+    make = partial(make_plan, model, cluster.instance, cluster.nodes, given)
+    plan = _apply_settings(cluster, model, lambda protocol: make(protocol=protocol))
+    return replace(cluster, text=model.source.packed, sizes=sizes_to_json(plan.nodes.instance))
 
 
 def _select_declared(model: Model, definitions: list[str]) -> list[str]:
@@ -294,18 +304,11 @@ def _complete_config(
             cluster.by_name = True
             cluster.roles = cluster.roles or old.roles
         cluster.max_data = cluster.max_data or old.max_data
-        # `text` is the text that the folder was made with, or None for a user's own spec.
-        text = text_of(model.name, msgspec.to_builtins(old)) if is_shipped(model) else None
-        if text is not None:
-            cluster.text = text
-        if cluster.text == old.text and (text is not None or cluster.run_file == old.run_file):
+        if is_shipped(model):
+            old = _upgrade(old)
+            cluster.text, cluster.sizes = old.text, old.sizes
+        elif (cluster.text, cluster.run_file) == (old.text, old.run_file):
             cluster.sizes = old.sizes
-        elif cluster.text != model.source.packed:
-            # The text is neither the stored nor the current one: the folder has format 0, which
-            # stored none, and `text_of` has supplied it. The sizes are computed from that text,
-            # which `load_cluster_plan` does only while `sizes` is None.
-            cluster.sizes = None
-            cluster.sizes = sizes_to_json(load_cluster_plan(cluster).nodes.instance)
     elif not cluster.endpoints:
         ports = find_free_ports(len(plan.addresses))
         cluster.endpoints = {

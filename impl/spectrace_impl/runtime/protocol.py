@@ -211,8 +211,7 @@ class Protocol:
     # Resend messages until they arrive, also in a set network. For specs that send each message
     # only once.
     reliable: bool = False
-    # Ignore `reliable` in simulated runs without clients, so that a seed gives the same run as in
-    # earlier versions.
+    # Ignore `reliable` in simulated runs without clients.
     lossy_alone: bool = False
     # What nodes do for their users, if clients are processes of the spec. Timers begin them.
     operations: dict[str, Operation] = field(default_factory=dict)

@@ -104,6 +104,7 @@ def open_folders(
     describe: Callable[[], dict[str, Any]],
     list_code: Callable[[], Iterable[FileCode]],
     options: SearchOptions,
+    describe_source: Callable[[], dict[str, Any]] = dict,
 ) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
     """Returns the checkpoint folder, and a function that returns the folder for spilling to disk.
 
@@ -112,6 +113,7 @@ def open_folders(
     name, text: the name and the whole text of the spec.
     describe: returns the settings that must be the same to resume.
     list_code: returns the code of each file of the spec.
+    describe_source: returns the `source` of the manifest.
 
     Raises UsageError, CheckpointError.
     """
@@ -141,7 +143,7 @@ def open_folders(
 
     def register(folder: SearchFolder) -> SearchFolder:
         code = [(Path(file).name, hash_text(code), lines) for file, code, lines in list_code()]
-        options.kept.folders.append(replace(folder, code=code))
+        options.kept.folders.append(replace(folder, code=code, source=describe_source()))
         return options.kept.folders[-1]
 
     # `--resume` finds a further search only below the folder of the first.

@@ -96,7 +96,7 @@ GROUPS = {
         Flag("--json", "Print one JSON object instead of text."),
     ],
     WHAT_TO_CHECK: [
-        Flag("--faults LIST", "Add faults to the instance: crash(P) <= 1, stop(P), loss <= 2."),
+        Flag("--faults LIST", "Add faults to the instance: crash, stop(P), loss <= 2."),
         Flag("--no-deadlock", "Do not report deadlocks."),
         Flag("--witness NAME", "Show a trace that reaches this `reachable` property."),
     ],

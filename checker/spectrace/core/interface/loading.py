@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
+    from spectrace.core.models.loading import given_faults, released
     from spectrace.core.models.loading.api import (
         bind,
         bind_within,
@@ -15,8 +16,8 @@ if TYPE_CHECKING:
         load_with_lemmas,
         model_of,
     )
-    from spectrace.core.models.loading.instances import locating_errors, with_faults
-    from spectrace.core.models.loading.released import RELEASES, find_released_text
+    from spectrace.core.models.loading.given_faults import with_faults
+    from spectrace.core.models.loading.instances import locating_errors
     from spectrace.core.models.loading.tla import OpenModel
     from spectrace.core.models.loading.tla_options import (
         LoadOptions,

@@ -304,7 +304,7 @@ class TlaWeakening(Weakening):
 
 
 def format_failure(name: str) -> str:
-    """Words what has noticed a change. JSON keeps its released name for an evaluation error."""
+    """Words what has noticed a change. JSON has a name of its own for an evaluation error."""
     return "evaluation error" if name == "spec fault" else name
 
 

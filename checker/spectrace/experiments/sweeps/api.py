@@ -7,7 +7,7 @@ missing runs, in local processes or on a Ray cluster, and stores each as it fini
 interrupted or extended sweep does not repeat work.
 
 An upgrade of spectrace may change the text of a spec that it ships, and with it the keys. So a run
-is also looked up under the keys that it had in earlier releases, which also resolved its paths.
+is also looked up under the keys that it has with the other texts, and with resolved paths.
 """
 
 from __future__ import annotations
@@ -19,12 +19,20 @@ from dataclasses import replace
 from pathlib import Path
 
 from spectrace.core.interface.errors import Exit, arguments
-from spectrace.core.interface.loading import RELEASES
+from spectrace.core.interface.loading import released
 from spectrace.core.interface.reports import DeclaredIn, NotChecked, Unchecked, mark_intended
 from spectrace.core.interface.runtime import count_cores, perf_counter
 from spectrace.core.interface.search import expects_failure
 from spectrace.experiments.sweeps.kind import OMISSIONS, SAMPLES, Row, SweepRun, format_value
-from spectrace.experiments.sweeps.plan import SweepPlan, hash_spec, key_of, name_outputs, read_plan
+from spectrace.experiments.sweeps.plan import (
+    SweepPlan,
+    hash_spec,
+    join_texts,
+    key_of,
+    name_outputs,
+    name_shipped,
+    read_plan,
+)
 from spectrace.experiments.sweeps.registry import kind_of
 from spectrace.experiments.sweeps.result import Sweep
 from spectrace.experiments.sweeps.table import flatten_row
@@ -85,14 +93,15 @@ def run_plan(
     ray: str | None = None,
 ) -> Sweep:
     """Executes the runs that are not in the store yet. The rows are in the order of the plan."""
-    from spectrace.experiments.sweeps.store import RunStore, is_biased, is_done
+    from spectrace.experiments.sweeps.store import RunStore, is_done
+    from spectrace.experiments.sweeps.versions import IS_BIASED
 
     started = perf_counter()
     report = progress or (lambda done, total, title: None)
     names = {source: model.name for source, model in plan.models.items()}
     count = len(plan.runs)
     with RunStore(path) as store:
-        releases = [_find_released_keys(plan, release) for release in (None, *RELEASES)]
+        releases = [_find_keys(plan, hashes) for hashes in _list_hashes(plan, store.list_shipped())]
         stored = store.rows([*plan.runs, *(key for keys in releases for key in keys.values())])
         missing = []
         # For each run, the key of the row that stands for it: its own, or an earlier release's.
@@ -105,6 +114,9 @@ def run_plan(
             row_keys.append(key)
             if not is_done(run, stored.get(key), retry):
                 missing.append((key, name_outputs(run)))
+        for source in dict.fromkeys(run.source for _, run in missing):
+            model = plan.models[source]
+            store.add_spec(hash_spec(model), name_shipped(model), join_texts(model))
         report(count - len(missing), count, "")
         with _execute(plan, missing, jobs, ray) as results:
             for done, (key, run, measured) in enumerate(results, count - len(missing) + 1):
@@ -119,7 +131,7 @@ def run_plan(
     result.exits = {
         x["key"]: x["exit"] for run, x in pairs if x["exit"] and not _is_expected(run, x)
     }
-    result.biased = {key for key in row_keys if is_biased(stored[key])}
+    result.biased = {key for key in row_keys if stored[key][IS_BIASED]}
     for key in result.biased:
         result.omissions[key].append(BIASED)
     result.total = perf_counter() - started
@@ -129,7 +141,7 @@ def run_plan(
 def _make_row(plan: SweepPlan, run: SweepRun, stored: Row) -> Row:
     """The plan says what was run, since the stored run may be from another folder."""
     keys = kind_of(run.command).keys
-    is_own = stored["key"] == key_of(run)  # earlier releases named a record after its whole path
+    is_own = stored["key"] == key_of(run)  # else its record is named after its whole path
     named = _locate_files(name_outputs(run)) if is_own else name_outputs(_locate_files(run))
     outputs = {key: path for key, path in named.settings.items() if keys[key].is_output}
     planned = {
@@ -166,14 +178,24 @@ def _read_omissions(row: Row) -> list[NotChecked]:
     return mark_intended(entries, (), DeclaredIn.CONFIGURATION if is_tla else DeclaredIn.INSTANCE)
 
 
-def _find_released_keys(plan: SweepPlan, release: str | None) -> dict[str, str]:
-    """Maps the key of each run to the one that it has with the shipped specs of a release.
+def _list_hashes(plan: SweepPlan, stored: list[tuple[str, str]]) -> Iterator[dict[str, str]]:
+    """Yields hashes for the specs of a plan: the present ones, and then those of earlier texts.
 
     A store outlasts an upgrade, and each row names the version and the text that it measured.
+    stored: the names and hashes of the shipped specs in the store.
     """
-    hashes = {source: hash_spec(model, release) for source, model in plan.models.items()}
-    released = {key: replace(run, source=hashes[run.source]) for key, run in plan.runs.items()}
-    return {key: key_of(name_outputs(_locate_files(run))) for key, run in released.items()}
+    present = {source: hash_spec(model) for source, model in plan.models.items()}
+    yield present
+    for source, model in plan.models.items():
+        yield from (present | {source: old} for name, old in stored if name == name_shipped(model))
+    for release in released.RELEASES:
+        yield {source: hash_spec(model, release) for source, model in plan.models.items()}
+
+
+def _find_keys(plan: SweepPlan, hashes: dict[str, str]) -> dict[str, str]:
+    """Maps the key of each run to the one that it has with these hashes, and located paths."""
+    runs = {key: replace(run, source=hashes[run.source]) for key, run in plan.runs.items()}
+    return {key: key_of(name_outputs(_locate_files(run))) for key, run in runs.items()}
 
 
 @contextmanager

@@ -110,7 +110,7 @@ class Cell:
         return means
 
     def _pool(self, name: str, confidence: bool) -> Mean | None:
-        """None unless the figure has samples, which the rows of earlier releases lack."""
+        """None unless the figure has samples, which a stored row may lack."""
         figure = self.kind.figure(name)
         measured = [row for row in self.rows if row.get(name) is not None]
         if not (figure and figure.statistic and measured):

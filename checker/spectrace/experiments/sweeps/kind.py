@@ -24,7 +24,7 @@ from spectrace.core.interface.spec import Model
 
 # Three keys that are stored among the figures of a run, but are no measurements.
 DATA = "data_hashes"  # hashes of the files and environment variables that it has read
-OMISSIONS = "not_checked"  # what its verdict does not cover; rows of earlier releases lack it
+OMISSIONS = "not_checked"  # what its verdict does not cover; a stored row may lack it
 SAMPLES = "samples"  # by the name of a distribution, such as "latency", its values in microseconds
 UNANSWERED = "unanswered"  # the figure, and the samples, of requests that count with their wait
 CUT_WALKS = "cut_walks"  # a figure that marks a run as unfinished

@@ -47,7 +47,7 @@ class SweptModule:
         if any(config_texts.count(text) > 1 for text in config_texts):
             self.texts.append(repr(config_texts))
         if any(model.may_read_data for model in models):
-            self.texts.append(DATA)  # the runs of earlier releases do not say what they have read
+            self.texts.append(DATA)  # so that no row counts that does not say what it has read
 
     def find_config(self, name: str) -> str:
         """The name of a configuration, which is given with or without `.cfg`."""

@@ -36,7 +36,7 @@ import msgspec
 from spectrace.core.interface.commands import validate_instance_name, validate_sizes
 from spectrace.core.interface.errors import Error, UsageError, suggest_name
 from spectrace.core.interface.files import TomlFile, read_toml, spec_files
-from spectrace.core.interface.loading import find_released_text, load
+from spectrace.core.interface.loading import load, released
 from spectrace.core.interface.spec import Model
 from spectrace.experiments.sweeps.file_errors import ErrorCollector, KeyPath
 from spectrace.experiments.sweeps.kind import (
@@ -623,8 +623,16 @@ def hash_spec(model: SweptSpec, release: str | None = None) -> str:
 
     release: hash a spec that ships with spectrace as that release had it, to find its stored runs.
     """
-    texts = "\0".join(_collect_texts(model, release))
-    return hashlib.sha256(texts.encode()).hexdigest()[:16]
+    return hashlib.sha256(join_texts(model, release).encode()).hexdigest()[:16]
+
+
+def join_texts(model: SweptSpec, release: str | None = None) -> str:
+    return "\0".join(_collect_texts(model, release))
+
+
+def name_shipped(model: SweptSpec) -> str | None:
+    """The name of a spec if it ships with spectrace."""
+    return model.name if not isinstance(model, SweptModule) and released.is_shipped(model) else None
 
 
 def _collect_texts(model: SweptSpec, release: str | None) -> list[str]:
@@ -634,7 +642,7 @@ def _collect_texts(model: SweptSpec, release: str | None) -> list[str]:
     """
     if isinstance(model, SweptModule):
         return model.texts
-    if release and (text := find_released_text(model, release)):
+    if release and (text := released.find_text(model, release)):
         texts = [text]
     else:
         texts = [model.source.text, *(module.text for module in model.source.imported)]

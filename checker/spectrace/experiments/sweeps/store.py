@@ -5,6 +5,9 @@ its spec, so a sweep that was interrupted or extended executes only the runs tha
 `is_done` says when a stored row is out of date nevertheless. The measured numbers (*figures*)
 depend on the command, and so share one JSON column.
 
+The table `specs` has the texts of the specs by their hashes, and names those that are shipped. So
+their runs are still found when a later release ships another text.
+
 A lock file keeps two sweeps from using one store at the same time.
 """
 
@@ -14,7 +17,6 @@ import contextlib
 import json
 import os
 import platform
-import re
 import sqlite3
 import threading
 import time
@@ -24,18 +26,14 @@ from pathlib import Path
 
 from spectrace.core.interface.commands import __version__
 from spectrace.core.interface.errors import Exit, UsageError
-from spectrace.core.interface.files import FILE, find_changed_data
+from spectrace.core.interface.files import find_changed_data
 from spectrace.core.interface.runtime import lock_file, name_processor
 from spectrace.experiments.sweeps.kind import (
-    DATA,
     FAILED,
-    OMISSIONS,
-    SAMPLES,
-    SIMULATED,
     Row,
     SweepRun,
 )
-from spectrace.experiments.sweeps.modules import find_lemma_file
+from spectrace.experiments.sweeps.versions import IS_BIASED, relocate_data, upgrade_row
 
 # Stored as SQLite's `user_version`. Version 2 has the columns of 1, but its runs may have samples,
 # and its paths are relative to the sweep's file. A store gets it when a run is added.
@@ -64,6 +62,7 @@ COLUMNS = {
     "machine": "TEXT",
     "repeated_by": "TEXT",  # the command line that reproduces this run
 }
+SPEC_COLUMNS = "source TEXT PRIMARY KEY, shipped TEXT, text TEXT"
 RESULT_COLUMNS = ("verdict", "property", "message", "stopped_by", "exit", "seconds", "started")
 # Commits are batched while their total time exceeds FREE_COMMIT_SECONDS plus COMMIT_SHARE of the
 # time since the store was opened.
@@ -85,6 +84,7 @@ class RunStore:
         self._opened = time.monotonic()
         self._commit_seconds = 0.0
         self._pending: list[Row] = []
+        self._pending_specs: list[tuple[str, str | None, str]] = []
         self._timer: threading.Timer | None = None
         self._failed = False  # has a commit of the timer failed? Then each `add` commits at once
         self._lock = threading.RLock()
@@ -155,12 +155,21 @@ class RunStore:
             row = dict(zip(COLUMNS, values, strict=True))
             if row["key"] in wanted:
                 row |= {name: json.loads(row[name]) for name in ("sizes", "settings", "figures")}
-                # These entries are stored among the figures, but are none.
-                row[DATA] = row["figures"].pop(DATA, {})
-                row[OMISSIONS] = row["figures"].pop(OMISSIONS, None)
-                row[SAMPLES] = row["figures"].pop(SAMPLES, None)
-                rows[row["key"]] = row
+                rows[row["key"]] = upgrade_row(row)
         return rows
+
+    def list_shipped(self) -> list[tuple[str, str]]:
+        """The name and the hash of each text of a shipped spec that has runs, the latest first."""
+        with self._lock, self._reporting_errors("read", "--store names another file"):
+            if not self.db.execute("SELECT 1 FROM sqlite_master WHERE name = 'specs'").fetchone():
+                return []
+            query = "SELECT shipped, source FROM specs WHERE shipped NOTNULL ORDER BY rowid DESC"
+            return self.db.execute(query).fetchall()
+
+    def add_spec(self, source: str, shipped: str | None, text: str) -> None:
+        """Stores the text of a spec, together with the next run."""
+        with self._lock:
+            self._pending_specs.append((source, shipped, text))
 
     def add(self, key: str, run: SweepRun, spec: str, measured: Row, repeated_by: str) -> None:
         """Stores a finished run. Raises UsageError.
@@ -211,8 +220,13 @@ class RunStore:
             with self._reporting_errors("write", hint), self.db:
                 self.db.execute("BEGIN IMMEDIATE")
                 self.db.executemany(insert, self._pending)
+                self.db.execute(f"CREATE TABLE IF NOT EXISTS specs ({SPEC_COLUMNS})")
+                self.db.executemany(
+                    "INSERT OR IGNORE INTO specs VALUES (?, ?, ?)", self._pending_specs
+                )
                 self.db.execute(f"PRAGMA user_version = {FORMAT}")
             self._pending.clear()
+            self._pending_specs.clear()
             self._commit_seconds += time.monotonic() - started
 
     def _commit_later(self) -> None:
@@ -226,11 +240,11 @@ def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
     """Can the stored row be reused for this run?
 
     It cannot if a file or environment variable that the run read has changed, if a limit that it
-    hit was raised, or, with `retry`, if it failed or `is_biased`.
+    hit was raised, or, with `retry`, if it failed or is biased.
     """
     if row is None or (retry and (row["verdict"] in FAILED or row["exit"] == Exit.BUG)):
         return False
-    if (retry and is_biased(row)) or find_changed_data(_relocate_data(run, row), run.folder):
+    if (retry and row[IS_BIASED]) or find_changed_data(relocate_data(run, row), run.folder):
         return False
     if row["stopped_by"] == "time":
         return not _is_raised(row["time_limit"], run.time_limit)
@@ -241,42 +255,6 @@ def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
             return run.max_memory is None
         return not _is_raised(row["max_memory"], run.max_memory)
     return True
-
-
-def _relocate_data(run: SweepRun, row: Row) -> dict[str, str]:
-    """The hashes of a row's inputs, under the names of the files that the run would read now.
-
-    Releases before 0.12 stored the absolute paths of networks and objects, which stay behind when a
-    folder is copied. Those of the run's own settings, and beside its spec, take their place.
-    """
-    hashes: dict[str, str] = row.get(DATA, {})
-    if run.command == "prove" and _is_older(row, 12) and (lemmas := find_lemma_file(run.spec)):
-        return hashes | {f"{FILE}{lemmas.absolute()}": "missing"}  # they did not record it
-    if not (hashes and row["command"] in SIMULATED and _is_older(row, 12)):
-        return hashes
-    given = {Path(x).name: x for x in run.settings.values() if isinstance(x, str)}
-    relocated = {}
-    for name, old in hashes.items():
-        file = Path(name.removeprefix(FILE))
-        beside = Path(run.spec).absolute().with_name(file.name)
-        is_beside = os.path.isfile(run.spec) and os.path.isfile(beside)
-        relocated[f"{FILE}{given.get(file.name) or (beside if is_beside else file)}"] = old
-    return relocated
-
-
-def is_biased(row: Row) -> bool:
-    """Has a release measured it whose simulations or message delays were wrong?"""
-    if row["command"] in SIMULATED:
-        has_faults = row["command"] == "compare" or {"faults", "network"} & row["settings"].keys()
-        if has_faults:  # 0.14.0 took loss and slow nodes for overload
-            return _is_older(row, 15)
-        return _is_older(row, 14 if "latency_mean" in row["figures"] else 13)
-    return any(name.endswith("delays") for name in row["figures"]) and _is_older(row, 11)
-
-
-def _is_older(row: Row, minor_version: int) -> bool:
-    release = re.match(r"spectrace 0\.(\d+)\.", row["versions"])
-    return bool(release and int(release[1]) < minor_version)
 
 
 def _is_raised(old_limit: float | None, new_limit: float | None) -> bool:

@@ -203,7 +203,7 @@ class ConnectionLink(PeerLink):
             await self._exchange(reader, writer)
 
     def _list_uptime(self) -> list[float]:
-        """Only a spec with `close` needs it, so other nodes can still run an earlier release."""
+        """Only a spec with `close` needs it."""
         if self._restarted_at is None or not self.codec.plan.nodes.instance.model.closing:
             return []
         return [monotonic() - self._restarted_at]

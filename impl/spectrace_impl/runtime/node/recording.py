@@ -17,7 +17,6 @@ import time
 from dataclasses import replace
 from typing import Any
 
-from spectrace_impl.records.versions import FORMAT
 from spectrace_impl.runtime.compiled import State
 from spectrace_impl.runtime.core import Core, Ready
 from spectrace_impl.runtime.node.disk import Disk, WriteBatch
@@ -70,7 +69,7 @@ class Recording:
         assert self.recorder
         self.recorder.n = 0 if self.journal else self.recorder.n
         piece = self.journal.describe() if self.journal else {}
-        self.recorder.begin(time.time(), FORMAT, part=True if state is not None else None, **piece)
+        self.recorder.begin(time.time(), part=True if state is not None else None, **piece)
         if state is not None:
             core = self.core
             finished = core.finished.items()

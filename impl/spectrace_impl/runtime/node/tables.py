@@ -43,7 +43,7 @@ KEYS = {
 }
 VARIABLES = ("vars", "items", "pairs")  # the tables that count for the size
 MIN_ROW_BYTES = 500  # a row counts at least this much, as many small ones slow a node down too
-CHECKSUM = "checksum"  # its name among the counters; files of earlier releases lack it
+CHECKSUM = "checksum"  # its name among the counters; a file that lacks it gets one
 Row = tuple[Any, ...]
 
 

@@ -47,7 +47,7 @@ class History(NamedTuple):
     def is_foreign(self, position: Position) -> bool:
         """Is a position that of another database, and not a later one of this?
 
-        Lives are named DATABASE/START. Those of earlier releases have one part, and tell nothing.
+        Lives are named DATABASE/START. A stored name with only one part tells nothing.
         """
         database, _, start = position.life.partition("/")
         own = {life.partition("/")[0] for life in self.lives if "/" in life}

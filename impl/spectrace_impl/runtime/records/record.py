@@ -1,6 +1,6 @@
 """Writes the *record* of `spectrace run`: one JSON object a line (NDJSON), in the order of events.
 
-    {"n": 1, "at": 0.0, "event": "run", "format": 1, "spec": "paxos", "text": "protocol paxos …",
+    {"n": 1, "at": 0.0, "event": "run", "format": 6, "spec": "paxos", "text": "protocol paxos …",
      "instance": "small", "sizes": {"Acceptor": 3, ...}, "names": {}, "network": "set",
      "nodes": {"Acceptor1": ["Acceptor", "Acceptor1"], "Proposer-0": ["Proposer", 0], ...}}
     {"n": 7, "at": 0.041213, "node": "Acceptor1", "event": "step", "action": "on Prepare",
@@ -12,7 +12,8 @@
 
 The first line describes the run; impl/spectrace_impl/records/ validates the others
 against the spec. `clients` in it names the action that accepts commands of clients, and `service`
-says where the committed commands are. `settings` has the requests that NAME.run.toml declares.
+says where the committed commands are. `settings` has the requests that NAME.run.toml declares,
+and `faults` those that `--faults` has added to the instance.
 
 | key | meaning |
 |---|---|
@@ -49,8 +50,9 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.diagrams import JsonEncoder
-from spectrace.core.interface.spec import NetworkKind, ir, types
-from spectrace_impl.records.versions import EXTENDED_FORMAT, TCP_FORMAT, sizes_to_json
+from spectrace.core.interface.loading import given_faults
+from spectrace.core.interface.spec import ir, types
+from spectrace_impl.records.versions import FORMAT, sizes_to_json
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 from spectrace_impl.runtime.records.encode import COMMA, Encode, Encoders, to_json
@@ -117,8 +119,8 @@ class Recorder:
         # id of a message's fields → its name, its text, and the fields, which keep that id in use
         self.contents: dict[int, tuple[str, str, Any]] = {}
 
-    def begin(self, at: float, version: int = 1, **more: Any) -> None:
-        """Writes the line about the run. `version` is its format: commands of clients need 3."""
+    def begin(self, at: float, **more: Any) -> None:
+        """Writes the line about the run."""
         self.encoders.forget()
         self.contents.clear()
         instance = self.plan.nodes.instance
@@ -128,13 +130,13 @@ class Recorder:
             a.name: [a.process, self.encoders.plain.value(a.identity)]
             for a in self.plan.addresses.values()
         }
-        version = EXTENDED_FORMAT if interface and interface.values.data else version
         about = {
-            "format": TCP_FORMAT if instance.network == NetworkKind.TCP else version,
+            "format": FORMAT,
             "spec": instance.model.name,
             "text": instance.model.source.packed,
             "instance": instance.name,
             "sizes": sizes_to_json(instance),
+            "faults": given_faults.describe_added(instance.model, instance.name) or None,
             "names": instance.names,
             "network": instance.network,
             "nodes": nodes,

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.interface.commands import Size, validate_instance_name, validate_sizes
 from spectrace.core.interface.errors import BindError, arguments
 from spectrace.core.interface.files import spec_files
-from spectrace.core.interface.loading import locating_errors, model_of
+from spectrace.core.interface.loading import given_faults, locating_errors, model_of, with_faults
 from spectrace.core.interface.spec import Model
 from spectrace_impl.records.lines import refuse_compressed_name
 from spectrace_impl.runtime.detector import check_used, takes_detector
@@ -86,7 +86,7 @@ def run(
         assert result.verdict == "nothing_found"
 
     faults: a list of some of "crash", "leader", "partition", "disconnect", "loss", "duplicate",
-        "torn", "delay" and "drift", or a dict with their rates.
+        "torn", "delay" and "drift", a dict with their rates, or the text of `--faults`.
     timers: after how many seconds nodes try an action, as in {"Timeout": (0.15, 0.3)}, or a text of
         the settings, such as "never". Other actions keep the times of the protocol.
     final: expressions by name, whose values at the end are in `result.outcome.final`.
@@ -102,6 +102,7 @@ def run(
     from spectrace.core.interface.diagrams import read_itf
     from spectrace_impl.runtime.simulation import phases
     from spectrace_impl.runtime.simulation.beyond import look_beyond
+    from spectrace_impl.runtime.simulation.faults import select_declared
     from spectrace_impl.runtime.timers import with_timers
 
     options = phases.RunOptions(
@@ -137,6 +138,14 @@ def run(
 
         itf = read_itf(spec_files.load_bytes(Path(replay)), str(replay))
         instance, sizes = choose_sizes(model, itf, instance, sizes or {})
+
+    if declared := select_declared(faults):
+        model = with_faults(model, instance, declared)
+        # If crashes are asked for only by process, the processes without any are spared.
+        crashes = [x for x in given_faults.parse(faults) if x.kind in ("crash", "leader")]
+        if crashes and all(x.target for x in crashes):
+            spared = [f"crash {x}" for x in model.processes.keys() - {x.target for x in crashes}]
+            options = replace(options, not_checked=[*not_checked, *sorted(spared)])
 
     def simulate(raised: Mapping[str, int]) -> Run:
         named = {**(sizes or {}), **raised}

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.loading import given_faults
 from spectrace.core.interface.runtime import dataclass
 from spectrace_impl.records.faults import Budgets
 from spectrace_impl.runtime.protocol import MIN_INTERVAL
@@ -26,6 +27,7 @@ DEFAULTS = {
     "delay": 0.02,
     "drift": 0.05,
 }
+NOT_INJECTED = ("stop", "byzantine")  # only the exploration has them
 INTERVALS = ("crash", "leader", "partition", "disconnect")
 PROBABILITIES = ("loss", "duplicate", "torn")
 
@@ -58,33 +60,22 @@ class FaultRates:
 
 def parse_faults(text: str) -> FaultRates:
     """Reads the value of `--faults`. Raises UsageError."""
-    return make_fault_rates(parse_rates(text))
+    return make_fault_rates(text)
 
 
-def parse_rates(text: str) -> dict[str, float | None]:
-    """The faults in the value of `--faults` with their numbers (None: without one).
-
-    Raises UsageError.
-    """
-    rates: dict[str, float | None] = {}
-    for item in filter(None, (part.strip() for part in text.split(","))):
-        name, equals, number = (part.strip() for part in item.partition("="))
-        try:
-            rates[name] = float(number) if equals else None
-        except ValueError:
-            raise UsageError(
-                f"--faults {item}: `{number}` is not a number", f"for example {name}=0.1"
-            ) from None
-    return rates
+def select_declared(given: Mapping[str, float | None] | Iterable[str]) -> list[str]:
+    """The faults that are added to the instance, as `check` does, since a rate cannot say them."""
+    faults = () if isinstance(given, Mapping) else given_faults.parse(given)
+    return [x.text for x in faults if x.target or x.budget is not None or x.kind in NOT_INJECTED]
 
 
 def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> FaultRates:
     """The named faults, with the given numbers or the default ones. Raises UsageError."""
     fault_rates = FaultRates()
-    if isinstance(given, str):
-        given = parse_rates(given)
-    rates = given if isinstance(given, Mapping) else dict.fromkeys(given)
-    for name, number in rates.items():
+    if not isinstance(given, Mapping):
+        faults = given_faults.parse(given)
+        given = {x.kind: x.rate for x in faults if x.kind not in NOT_INJECTED and x.budget != 0}
+    for name, number in given.items():
         item = name if number is None else f"{name}={number}"
         name = "duplicate" if name == "duplication" else name  # as a spec calls it
         if name not in DEFAULTS:

@@ -32,7 +32,6 @@ from spectrace_impl.local_ends import list_readers_of_ended
 from spectrace_impl.records.ends import Finished
 from spectrace_impl.records.faults import EVENT_OF_FAULT
 from spectrace_impl.records.follower import make_finding
-from spectrace_impl.records.versions import EXTENDED_FORMAT
 from spectrace_impl.runtime.compiled import LocalAction, LocalStep
 from spectrace_impl.runtime.core import Core, SpecFault
 from spectrace_impl.runtime.plan import Address, Envelope
@@ -93,7 +92,7 @@ class Replay(Simulator):
         self._step = Step("start", "start", None, (), None, (), trace.initial)
         self.make_core = partial(self._make_led_core, self.make_core)  # type: ignore[assignment]
         if self.recorder:
-            self.recorder.begin(0.0, EXTENDED_FORMAT)
+            self.recorder.begin(0.0)
         if self.shadow and self._is_exact:
             self.shadow.choose_ghosts(trace.initial)
         with self.noting_failures():

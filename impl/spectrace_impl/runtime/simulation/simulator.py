@@ -45,7 +45,6 @@ from spectrace.core.interface.spec import EvaluationError
 from spectrace_impl.records.connections import ForbiddenStep
 from spectrace_impl.records.faults import Budgets
 from spectrace_impl.records.follower import PropertyFinding
-from spectrace_impl.records.versions import EXTENDED_FORMAT, FORMAT
 from spectrace_impl.requests.history import LINEARIZABLE, History
 from spectrace_impl.requests.interface import Status
 from spectrace_impl.requests.pending import Outcome
@@ -220,8 +219,7 @@ class Simulator:
     def _play(self, duration: float) -> None:
         self.end = duration
         if self.recorder:
-            version = FORMAT if self.plan.protocol.service else 1
-            self.recorder.begin(0.0, EXTENDED_FORMAT if self.network.budgets else version)
+            self.recorder.begin(0.0)
         with self.noting_failures():
             for node in self.nodes.values():
                 self.start(node)

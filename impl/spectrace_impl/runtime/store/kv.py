@@ -62,7 +62,7 @@ class Command:
     number: int
     op: str
     args: tuple[Any, ...]
-    # Do its conditions tell `true` from 1? Those in the logs of earlier releases do not.
+    # Do its conditions tell `true` from 1? Those of unmarked commands in a log do not.
     is_typed: bool = field(default=True, compare=False)
 
     def matches(self, stored: Any, expected: Any) -> bool:
@@ -79,7 +79,7 @@ class Command:
 
 
 Request = tuple[Command, Callable[[Any], None]]  # a command, and what to call with its answer
-EARLIER_COMMAND_BYTES = 1000  # the longest command in a folder of an earlier release
+MIN_COMMAND_BYTES = 1000  # allowed for a command, however small the stored sizes of a folder are
 BATCH_HEADER = 6  # the most bytes before the first command of a batch
 
 
@@ -92,7 +92,7 @@ class Refusal:
     expired: bool = False
 
 
-# Keep this text: clients of earlier releases recognise the refusal by it.
+# Keep this text: a client may recognise the refusal by it.
 EXPIRED = Refusal("the session has expired, as others were served since", expired=True)
 
 
@@ -280,7 +280,7 @@ class Replica:
         ready = None
         if self.ready(core):
             commands = [c for c, _ in batch]
-            limit = max(self._count_value_bytes(core), EARLIER_COMMAND_BYTES)
+            limit = max(self._count_value_bytes(core), MIN_COMMAND_BYTES)
             value = encode_commands(commands, self.service.sort, limit)
             ready = core.attempt(self.service.action, {self.service.param: value})
             ready = ready and replace(ready, request=(commands[0].session, commands[0].number))

@@ -22,6 +22,7 @@ from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import replace
 from functools import partial
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -30,6 +31,7 @@ from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.errors import Disagreement, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.not_checked import describe_saved_search
+from spectrace.core.base.source import Source
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.paging import repeat_with_paging
@@ -64,17 +66,23 @@ def find_saved_model(model: Model, folder: str | Path) -> Model | None:
 
     States are only valid for the text that reached them, so the search must go on with that text.
     """
-    from spectrace.core.engines.native.searching.checkpoint import read_input_hashes
-    from spectrace.core.models.loading.released import RELEASES, find_released_text, load_released
+    from spectrace.core.engines.native.searching import checkpoint
+    from spectrace.core.models.loading import released
 
-    saved = read_input_hashes(Path(folder)).get(SPEC_HASH)
-    if saved == hash_text(model.source.whole):
+    saved = checkpoint.read_input_hashes(Path(folder)).get(SPEC_HASH)
+    if saved == hash_text(model.source.whole) or not released.is_shipped(model):
         return None
-    for release in RELEASES:
-        text = find_released_text(model, release)
-        if text is not None and saved == hash_text(text):
-            return load_released(model, release)
+    archived = ((release, released.find_text(model, release)) for release in released.RELEASES)
+    for release, text in chain(checkpoint.list_shipped_text(Path(folder), model.name), archived):
+        if text is not None and saved == hash_text(Source.unpack("", text).whole):
+            return released.load_released(model, release, text)
     return None
+
+
+def _describe_source(model: Model) -> dict[str, Any]:
+    from spectrace.core.models.loading.released import is_shipped
+
+    return {"text": model.source.packed, "shipped": model.name if is_shipped(model) else None}
 
 
 def run_search(
@@ -149,8 +157,7 @@ def _resume(
         earlier = widening.rebind(replace(instance, model=model), dict(model.capacities))
         with suppress(LayoutChanged):
             return _search_once(earlier, options, end)
-    # Earlier releases had other variables for cut steps, guessed those of a network, or let a fault
-    # end a deadlock.
+    # No layout that this release can compute fits the saved states.
     conclusion, folder = _search_once(instance, options, end, starts_over=True)
     conclusion.result.warnings.append(
         f"the levels in {options.resume} were searched again, as states are now stored differently"
@@ -188,7 +195,9 @@ def _search_once(
         describe = partial(_describe_settings, instance, options)
         list_code = partial(widening.list_code, model)
         text = model.source.whole
-        checkpoints, spill = open_folders(model.name, text, describe, list_code, options)
+        checkpoints, spill = open_folders(
+            model.name, text, describe, list_code, options, partial(_describe_source, model)
+        )
 
     with _connect(options) as cluster:
         limits = shorten_limits(options.limits, end)  # connecting may have taken a while

@@ -137,10 +137,10 @@ class TlaLoader(ModelLoader):
 
 
 def _adapt_to_released(opened: OpenModel, folder: Path) -> None:
-    """Prepares a model for resuming a search that an earlier release has saved.
+    """Prepares a model for resuming a search whose manifest does not list the data that was read.
 
-    Those releases did not record which data the spec had read, which needs a warning. They also
-    gave every string of the environment a rank in the order of values, which must be repeated.
+    That needs a warning. In such a search, every string of the environment has a rank in the order
+    of values, which must be repeated.
     """
     from spectrace.core.engines.native.tla.saving import read_released_texts
 

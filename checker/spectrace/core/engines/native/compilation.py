@@ -198,8 +198,8 @@ class NativeInstance(SearchRunner):
         # CANONICAL_VERSION is the version of the hashes by which a canonical form is chosen. Code
         # that has a function `key` (its address is not 0) chooses it without them.
         forms = [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
-        # Before 0.14.0 a fault could end a deadlock, a capacity could switch it off, and forgeries
-        # had no handlers of their own. So such levels from then must be searched again.
+        # Levels that were saved without this mark may lack a deadlock before a fault or at a full
+        # capacity, and the handlers of forgeries. They must be searched again.
         could_help = self.deadlock and self.instance.has_faults and self.instance.may_deadlock
         if could_help or FULL in layout.types or any(x.is_forged for x in self.instance.actions):
             forms.append(-1)

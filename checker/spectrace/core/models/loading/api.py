@@ -109,7 +109,7 @@ def bind_within(
     A bound instance is returned unchanged. Raises what `bind` raises, and TimeLimitExceeded or
     MemoryLimitExceeded if a limit is reached.
     """
-    from spectrace.core.models.loading.instances import with_faults
+    from spectrace.core.models.loading.given_faults import with_faults
     from spectrace.core.spec.typed.instance import Instance
 
     if isinstance(spec, Instance):

@@ -1,11 +1,13 @@
 """The shipped specs as earlier releases had them.
 
-Saved searches and the stores of sweeps identify a spec by a hash of its text. When a shipped spec
-changes, the released text keeps that data usable. The archives never change.
+When a shipped spec changes, a saved search goes on with the text that it began with, and a sweep
+still finds its runs. Both store that text. Those of the `RELEASES` have only its hash, so archives
+have their texts. The archives never change, and no further one is needed.
 """
 
 from __future__ import annotations
 
+import re
 import tarfile
 from functools import cache
 from pathlib import Path
@@ -30,15 +32,19 @@ def released_texts(release: str) -> dict[str, str]:
         }
 
 
-def find_released_text(model: Model, release: str) -> str | None:
-    """The released text of a shipped spec; None for a user's file, or a spec that is newer."""
+def is_shipped(model: Model) -> bool:
+    """Is this a shipped spec, in its present or an earlier text, and not a user's file?"""
     shipped = shipped_specs().get(model.name)
-    if shipped is None or shipped.resolve() != Path(model.source.name).resolve():
-        return None
-    return released_texts(release).get(model.name)
+    file = re.sub(r" of \d+\.\d+\.\d+$", "", model.source.name)
+    return shipped is not None and shipped.resolve() == Path(file).resolve()
 
 
-def load_released(model: Model, release: str) -> Model:
-    """A shipped spec as a release had it."""
-    text = released_texts(release)[model.name]
-    return model_of(Source(f"{model.source.name} of {release}", text))
+def find_text(model: Model, release: str) -> str | None:
+    """The archived text of a shipped spec; None for a user's file, or if the archive lacks it."""
+    return released_texts(release).get(model.name) if is_shipped(model) else None
+
+
+def load_released(model: Model, release: str, text: str | None = None) -> Model:
+    """A shipped spec as a release had it. text: as `Source.packed`; by default from the archive."""
+    text = text or released_texts(release)[model.name]
+    return model_of(Source.unpack(f"{model.source.name} of {release}", text))

@@ -460,8 +460,8 @@ class Model:
     has_channel_ghosts: bool = False
     """Are CHANNEL_LOG and CHANNEL_HEAD updated by every `send` and handler?"""
     max_cut_nesting: int = ANY_VARIABLE
-    """How deep in its own variables a bound excuses an overflow: 0 for a search of 0.7.0, 1 of
-    0.8.0, and 2 of 0.9.0. ANY_VARIABLE also excuses those that the bound does not read."""
+    """How deep in its own variables a bound excuses an overflow: 0, 1 or 2 to resume a search that
+    was saved so. ANY_VARIABLE also excuses those that the bound does not read."""
     is_symbolic: bool = False
     """Is it TLA+ that is translated for a bounded check? Then large values are never built."""
     has_whole_logs: bool = False
@@ -474,7 +474,7 @@ class Model:
     """Does it use the number of any connection?"""
     recycling: Recycling | None = None
     has_all_numbers: bool = False
-    """Is there room for all connections that the faults allow, as in a search of 0.12.0?"""
+    """Is there room for all connections that the faults allow, as in some saved searches?"""
     is_idle_stuck: bool = False
     """Is a state a deadlock even if it has steps that change nothing?"""
     ignores_forgeries: bool = False

@@ -23,6 +23,9 @@ Besides `format`, the `version` of spectrace and its own `checksum`, the manifes
              its levels in `sizes` instead of `ends`
     rooms    the capacities
     code     for each input file: its name, a hash without its comments, and its lines with code
+    source   for a `.spec` file, its `text`, and its name if it is `shipped`
+
+`_upgrade` gives the manifest of an earlier format these keys, too.
 
 A *witness* is the first state that was found to satisfy a reachability goal.
 """
@@ -162,6 +165,8 @@ class SearchFolder:
     """The folder above it, which holds this search with smaller capacities."""
     code: list[tuple[str, str, list[int]]] = field(default_factory=list)
     """As in the manifest. If only comments have changed, `input_hashes` need not match."""
+    source: dict[str, Any] = field(default_factory=dict)
+    """As in the manifest."""
 
     @property
     def file(self) -> Path:
@@ -182,10 +187,10 @@ class SearchFolder:
             return None
         try:
             data = _read_manifest(self.file)
-            version = WITHOUT_CHECKSUMS.get(data["format"], data["format"])
+            version = data["format"]
             settings = data["about"]
             saved_hashes = data["same"]
-            pairs = zip_longest(data.get("code", []), self.code, fillvalue=("", ""))
+            pairs = zip_longest(data["code"], self.code, fillvalue=("", ""))
             edited = [new[0] or old[0] for old, new in pairs if old[1] != new[1]]
             search = data["search"]
             search["witnesses"] = {
@@ -202,7 +207,7 @@ class SearchFolder:
             machines = "one machine" if self.shared else "several machines"
             hint = "resume it without --ray" if self.shared else "resume it with --ray"
             raise CheckpointError(f"{self.path} was saved by a search on {machines}", hint)
-        # With the same code, the hashes of whole texts do not count. Up to 0.13.0, none was saved.
+        # With the same code, the hashes of whole texts do not count.
         if self.code and not edited:
             saved_hashes |= self.input_hashes
             settings |= {key: x for key, x in self.settings.items() if key.startswith(TEXT_HASH)}
@@ -212,8 +217,7 @@ class SearchFolder:
         for name in settings if is_edited else dict.fromkeys([*settings, *self.settings]):
             old = settings.get(name)
             new = self.settings.get(name)
-            # Earlier releases stored no settings whose names begin with "-", so the manifest may
-            # lack these.
+            # A setting whose name begins with "-" is optional in a manifest.
             if old != new and (name in settings or not name.startswith("-")):
                 raise CheckpointError(
                     f"{self.path} was saved with {_format_setting(name, old)}, "
@@ -223,7 +227,7 @@ class SearchFolder:
         for name, value in self._all_hashes(layout_hash).items():
             if saved_hashes.get(name) != value:
                 hint = f"spectrace {data.get('version')} saved it"
-                if name in self.input_hashes and edited and data.get("code"):
+                if name in self.input_hashes and edited and data["code"]:
                     name, hint = edited[0], OTHER_SEARCH
                 error = LayoutChanged if name == LAYOUT else CheckpointError
                 raise error(f"{name} has changed since {self.path} was saved", hint)
@@ -321,6 +325,7 @@ class SearchFolder:
             "search": search,
             "rooms": self.capacities,
             "code": self.code,
+            "source": self.source,
         }
         replace(self.file, json.dumps({**data, "checksum": checksum_of_json(data)}))
         if self.replaces and _is_replaced(self.replaces.path):
@@ -391,7 +396,20 @@ def _read_manifest(file: Path) -> dict[str, Any]:
         )
     if (version in FORMATS or "checksum" in data) and data["checksum"] != checksum_of_json(data):
         raise damage_error(file)
-    return data
+    return _upgrade(data)
+
+
+def _upgrade(manifest: dict[str, Any]) -> dict[str, Any]:
+    """A manifest of any format in the present one, and whether it is `unverified` by checksums."""
+    version = manifest["format"]
+    present = WITHOUT_CHECKSUMS.get(version, version)
+    return {
+        "code": [],
+        "source": {},
+        **manifest,
+        "format": present,
+        "unverified": version != present,
+    }
 
 
 def _peek(path: Path, key: str) -> Any:
@@ -407,13 +425,21 @@ def has_saved_search(path: Path) -> bool:
 
 def lacks_checksums(path: Path) -> bool:
     """Is the search in this folder saved in a format without checksums?"""
-    return _peek(path, "format") in WITHOUT_CHECKSUMS
+    return bool(_peek(path, "unverified"))
 
 
 def read_input_hashes(path: Path) -> dict[str, str]:
     """The hashes of the inputs of the search that is saved in a folder; empty if unreadable."""
     hashes = _peek(path, "same")
     return hashes if isinstance(hashes, dict) else {}
+
+
+def list_shipped_text(path: Path, name: str) -> list[tuple[str, str]]:
+    """The release and the text of the search in a folder, if that is of this shipped spec."""
+    with suppress(*UNREADABLE):
+        if (source := _peek(path, "source"))["shipped"] == name:
+            return [(str(_peek(path, "version")), str(source["text"]))]
+    return []
 
 
 def read_code_lines(path: Path) -> dict[str, list[int]]:
@@ -590,7 +616,7 @@ class Checkpoint:
 
 
 def _format_setting(name: str, value: Any) -> str:
-    name = name.removeprefix("- ")  # it marks an entry that earlier releases lack
+    name = name.removeprefix("- ")  # it marks an optional entry
     if value is None:
         return f"no value given for {name}"
     return f"{name} = {str(value).lower() if isinstance(value, bool) else value}"

@@ -92,5 +92,5 @@ class Findings:
 
 
 def complete_stats(saved: list[int], length: int) -> list[int]:
-    """A search from before 0.14.0 has not counted its idle states, so it may have one."""
+    """A saved search may lack the count of idle states, and then it may have one."""
     return [*saved, 1] if len(saved) == length - 1 else saved

@@ -402,7 +402,7 @@ class Machine:
         """Returns a hash of the format of rows, which a saved search must match to be resumed."""
         names = [variable.name for variable in self.model.variables]
         partitions = [partition.to_json() for partition in self.partitions.listed]
-        # Releases up to 0.13.0 must refuse these canonical forms, since they would choose others.
+        # Rows with these canonical forms are unreadable for a search that would choose others.
         has_new_forms = self._group and not self.model.view
         forms = ["sets last"] if has_new_forms and self.heap.words[h.FORMS] == h.SETS_LAST else []
         layout = FORMAT_VERSION, names, self.layout, *partitions, *forms

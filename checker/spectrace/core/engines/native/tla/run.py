@@ -484,7 +484,7 @@ class TlaExploration(SearchRunner):
         if machine.heap.words[h.FULL]:
             searched = replace(searched, stopped_by=StopCause.MEMORY, exhausted=False)
         machine.heap.words[h.HALT] = 0
-        # A checkpoint of an earlier release lacks this count, so list the initial states again.
+        # If the checkpoint lacks this count, list the initial states again.
         if machine.initial_generated is None and searched.distinct:
             TlaMemorySearch(machine, self._make_kernel(), Limits()).initial_states()
         initial = machine.initial_generated or 0
