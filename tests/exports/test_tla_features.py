@@ -36,7 +36,8 @@ INSTANCES = [
     (name, i) for name, text in TEXTS.items() for i in load_model(Source(name, text)).instances
 ]
 BASES = {s.Node, s.Decl, s.Item, s.TypeExpr, s.Stmt, s.Expr}
-NOT_PARSED = {s.Argument, s.ArgumentDecl}  # `import` makes them
+# `import` makes the first two, and the checking of statements the others.
+NOT_PARSED = {s.Argument, s.ArgumentDecl, s.ForReceivers, s.Finally}
 # Scenarios, and declarations of what is not checked, have no counterpart in TLA+.
 NOT_EXPORTED = {s.ScenarioDecl, s.Event, s.Who, s.Listing, s.NotCheckedItem}
 # operators that only the lowering generates

@@ -200,18 +200,14 @@ def check_loops(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
     """Tests the random loop of each seed. Returns how many loops were accepted."""
     orders = random.Random(0)
 
-    def run_in_random_order(s: Any, env: Any, scope: Any, so_far: Any) -> Any:
-        elements = list(interpreter.sort_elements(interpreter.evaluate(s.domain, env, scope)))
-        orders.shuffle(elements)
-        for x in elements:
-            (outcome,) = interpreter._run(s.body, {**env, s.name: x}, scope, so_far)
-            if outcome.fault:
-                raise outcome.fault
-            scope = interpreter.EvaluationScope(scope.instance, outcome.state)
-            so_far = outcome
-        return scope, so_far
+    list_rounds = ir.ForAll.list_rounds
 
-    monkeypatch.setattr(interpreter, "_for_all", run_in_random_order)
+    def list_in_random_order(loop: ir.ForAll, domain: Any) -> Iterator[ir.Stmt]:
+        elements = list(interpreter.sort_elements(domain))
+        orders.shuffle(elements)
+        return list_rounds(loop, elements)
+
+    monkeypatch.setattr(ir.ForAll, "list_rounds", list_in_random_order)
     accepted = 0
     for seed in seeds:
         text = LoopWriter(seed).spec()

@@ -203,7 +203,7 @@ action Add(a: Node)
     require len(s) < 3
     s := s + [a]
 action Cut(i: 0..3)
-    s := s[i:len(s)]
+    s := s[i - 1:len(s)]
 invariant Fine: true
 """,
     "prefix": """

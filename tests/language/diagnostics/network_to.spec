@@ -29,7 +29,7 @@ single process Main
         y := not y
     action Send(c: Client, n: Node)
         send Single to n
-        send Single to Main  #!
+        send Single to Main
         send Other to c  #!
 invariant I: sent Never to 3 implies y  #!
 invariant J: forall n: Node, c: Client. sent Other to c implies sent Other to n and x[n]  #!

@@ -1,0 +1,27 @@
+protocol jumps
+    "A loop over a sequence runs in order, and may be left early."
+
+var queue: seq[(0..2, bool), 3] = []
+var taken: seq[0..2, 3] = []
+
+action Add(n: 0..2, is_urgent: bool)
+    require len(queue) < 3
+    queue := queue + [(n, is_urgent)]
+
+action Take
+    taken := []
+    for n, is_urgent in queue
+        if n == 0
+            continue
+        taken := taken + [n]
+        if is_urgent
+            break
+    if len(taken) == 0
+        return
+    let first, is_urgent = queue[0]
+    if first == 0 or is_urgent
+        queue := queue[1:]
+
+invariant NoZero: all(n != 0 for n in taken)
+
+terminal: true
