@@ -92,6 +92,19 @@ def test_the_tutorial_shows_the_starter_spec() -> None:
     assert specs_in(DOCS / "tutorial.md") == [spectrace.new("lock").text]
 
 
+def test_the_manual_has_at_most_90000_words() -> None:
+    """The lists that are generated when a page is read do not count."""
+    words = sum(len(page.read_text(encoding="utf-8").split()) for page in DOCS.rglob("*.md"))
+    assert words <= 90_000
+
+
+def test_a_reference_page_opens_with_an_example() -> None:
+    tables = {"comparison.md", "glossary.md"}  # these describe no feature
+    for page in (DOCS / "reference").glob("*.md"):
+        opening = page.read_text(encoding="utf-8").partition("\n## ")[0]
+        assert "```" in opening or page.name in tables, page.name
+
+
 def test_no_guide_is_too_long() -> None:
     for page in (DOCS / "how-to").rglob("*.md"):
         assert len(page.read_text(encoding="utf-8").split()) <= 1500, page.name
