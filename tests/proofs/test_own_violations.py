@@ -94,7 +94,8 @@ instance three: Member = 3
 
 @pytest.mark.slow
 def test_the_search_for_lemmas_keeps_an_assumed_threshold():
-    assert spectrace.prove(BALLOT, unbounded=True, find_lemmas=True).verdict == "holds"
+    result = spectrace.prove(BALLOT, unbounded=True, find_lemmas=True, deadlock=False)
+    assert result.verdict == "holds"
 
 
 RACE = """protocol race

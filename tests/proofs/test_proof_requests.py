@@ -10,7 +10,7 @@ import pytest
 
 import spectrace
 from spectrace.core.base.deadline import TimeLimitExceeded
-from spectrace.core.base.errors import BindError, UnsupportedError
+from spectrace.core.base.errors import BindError
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.proofs import induction, reachability
 from spectrace.proofs.any_size import UnboundedAttempt
@@ -176,8 +176,8 @@ def test_the_time_limit_during_every_encoding_of_a_lemma_search_is_reported(
         raise TimeLimitExceeded
 
     monkeypatch.setattr(induction.Induction, "__init__", run_out_of_time)
-    with pytest.raises(UnsupportedError, match="time limit reached"):
-        prove(write(tmp_path, "var x: bool = false\n"), find_lemmas=True)
+    result = prove(write(tmp_path, "var x: bool = false\n"), find_lemmas=True)
+    assert result.exit == 20 and "no proof found: time limit reached" in str(result)
 
 
 def test_bounded_model_checking_does_not_claim_liveness(tmp_path: Path) -> None:

@@ -193,7 +193,8 @@ def test_a_quantifier_over_messages_is_explained_in_its_own_terms(tmp_path, netw
 
 
 def test_a_sum_is_refused_if_an_undefined_field_could_match_every_number(tmp_path):
-    text = CALLS.replace("1..2", "int").replace("Ring(2)", "Ring(max(tones) + 1)")
+    sends = "for k in 0..1\n            send Ring(max({t for t in tones if t >= k}) + 1)"
+    text = CALLS.replace("1..2", "int").replace("send Ring(2)", sends)
     text = text.replace("    action Dial", "    var tones: set[0..2] = {1}\n    action Dial")
     text += "invariant Soft: sum(m.tone for m in sent Ring) >= 0\n"
     with pytest.raises(spectrace.UnsupportedError, match="a sum over values"):

@@ -29,7 +29,7 @@ from spectrace.proofs.any_size import prepare
 from spectrace.proofs.lemmas.parameters import fails_in_sample
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.plan import LAST_CONNECTION
-from spectrace.proofs.tcp import lower_tcp
+from spectrace.proofs.tcp import is_added_step, lower_tcp
 
 pytestmark = pytest.mark.verdict
 STEPS = 12  # of a walk
@@ -39,12 +39,13 @@ LAST = 5  # walks end before they reach this connection
 FAULTS = ("disconnect", "crash(Shop)", "crash(Buyer)", "stop(Shop)", "stop(Buyer)")
 
 
-def draw_spec(random: Random) -> str:
+def draw_spec(random: Random, only_closes: bool = False) -> str:
     """Each end records the numbers that it sees, so a wrong one shows in its state."""
     pick = random.choice
     is_single = {"Buyer": random.random() < 0.5, "Shop": random.random() < 0.6}
     has_client, has_gossip = random.random() < 0.6, not is_single["Buyer"] and pick([0, 1])
     closers = {kind for kind in is_single if random.random() < 0.4}
+    closers |= {pick(list(is_single))} if only_closes else set()
 
     def write_process(kind, peer, own, others):
         name = peer if is_single[peer] else "p"
@@ -96,6 +97,7 @@ def draw_spec(random: Random) -> str:
         ]
         lines += [f"lemma Claim{i}{j}: {head}{claim}" for j, claim in enumerate(claims)]
     faults = random.sample(FAULTS, pick([0, 1, 2, 2, 3]))
+    faults = faults[: pick([0, 0, 0, 1])] if only_closes else faults
     items = [
         *(f"{x} = 2" for x in sorts),
         *(f"fault {x} <= {1 if 'stop' in x else 2}" for x in faults),
@@ -169,13 +171,15 @@ class Simulation:
             ends = [first | {"network": Bag(spared)}]
             if not name.startswith(("disconnect ", "listen ")):
                 ends = list(self.expand(ends[0], lambda action: action.name == name))
-            for _ in range(3):  # a step can make a server miss several connections
+            # A step can make a server miss several connections, or drop several messages.
+            for _ in range(3 if can_lose else MAX_MESSAGES + 3):
                 for end in ends:
                     sent = count_messages(end)
                     has_messages = sent >= wanted if can_lose else sent == wanted
                     if has_messages and all(end[x] == last[x] for x in self.lowered.model.vars):
                         return True
-                ends = [y for x in ends for y in self.expand(x, lambda a: "miss a " in a.name)]
+                ends = [y for x in ends for y in self.expand(x, lambda a: is_added_step(a.name))]
+                ends = list({tuple(x.items()): x for x in ends}.values())
         return False
 
     def compare_claims(self, state) -> None:
@@ -191,16 +195,26 @@ def test_the_lowering_only_adds_behaviours(seeds):
     assert compare_walks(seeds) >= {"on", "disconnect", "crash", "stop", "missing"}
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", split_seeds(20, 400, in_ci=20), ids=str)
+def test_it_does_so_too_if_only_a_close_ends_a_connection(seeds):
+    assert compare_walks(seeds, only_closes=True) >= {"on", "missing"}
+
+
+def test_a_dial_that_fails_after_a_restart_is_missed():
+    assert compare_walks([327]) >= {"listen"}
+
+
 def test_the_lowering_of_one_spec_only_adds_behaviours():
     assert compare_walks([2]) >= {"on"}
 
 
-def compare_walks(seeds):
+def compare_walks(seeds, only_closes=False):
     """Returns the kinds of the steps that were taken."""
     taken = set()
     for seed in seeds:
         random = Random(seed)
-        text = draw_spec(random)
+        text = draw_spec(random, only_closes)
         simulation = Simulation(text)
         real = simulation.real
         [start] = initial_states(real)

@@ -33,6 +33,7 @@ from spectrace.core.interface.spec import (
     ir,
     walk_with_definitions,
 )
+from spectrace.proofs.tcp import is_added_step
 
 if TYPE_CHECKING:
     from spectrace.core.interface.spec import SpecReport
@@ -77,7 +78,7 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
         if name not in only:
             yield NotChecked(Unchecked.PROPERTY, name, "left out by --only", "omit --only")
     unbroken = {entry.subject: entry for entry in list_unbroken(proof.original or instance)}
-    for name in proof.impossible:
+    for name in (x for x in proof.impossible if not is_added_step(x)):
         warning = f"action {name} {IMPOSSIBLE}"
         entry = NotChecked(Unchecked.ACTION, name, IMPOSSIBLE, "correct its guard", warning=warning)
         yield unbroken.get(name, entry)
@@ -93,6 +94,7 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
     if audit and audit.encoding and not audit.encoding.is_empty:
         reached = {*audit.encoding.actions, *proof.impossible}
         names = [action.name for action in instance.actions if action.name not in reached]
+        names = [name for name in names if not is_added_step(name)]
         switched_off = find_disabled_actions(instance, names)
         for name in dict.fromkeys(name for name in names if name not in switched_off):
             yield unbroken.get(name) or NotChecked(Unchecked.ACTION, name, NOT_AUDITED, RAISE_AUDIT)

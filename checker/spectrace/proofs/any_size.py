@@ -180,6 +180,7 @@ class UnboundedAttempt(Attempt):
     def ask_optional(self) -> None:
         """Gives a short try to the queries that a proof can do without, but that save others."""
         for query in list_implications(self.proof):
+            self.proof.tried_implied.add(query.target or "")
             if (answer := self.encoded.ask_quickly(query)).status == "proved":
                 self.proof.answered.append(answer)
         self._find_enabled_actions()

@@ -66,7 +66,7 @@ from spectrace.core.interface.search import (
     explore_with_widening,
     ignore_forgeries,
 )
-from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport, lower, types
+from spectrace.core.interface.spec import Instance, Model, NetworkKind, SpecReport, types
 from spectrace.proofs.confirmation import require_cvc5
 from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.loading import load_for_proof, refuse_changed_forgery
@@ -353,21 +353,24 @@ def _run_and_refute(
 
 
 def _refute_lemmas(options: ProveArguments, instance: Instance) -> Inductive | None:
-    """Returns the result of a proof that a false lemma makes needless, before it is encoded."""
+    """Returns the result of a proof that a false lemma or a low parameter makes needless."""
     from spectrace.proofs.false_lemmas import find_false_lemma
-    from spectrace.proofs.proof import Proof
-    from spectrace.proofs.smt.plan import make_plan
+    from spectrace.proofs.lemmas.parameters import find_low_parameter
+    from spectrace.proofs.lemmas.result import VIOLATED, FoundLemmas
+    from spectrace.proofs.proof import make_unencoded_proof
 
     settings = settings_of(options)
-    if options.method == "bmc" or options.show or options.find_lemmas or settings.is_translated:
+    if options.method == "bmc" or options.show or settings.is_translated:
         return None
-    if not (violation := find_false_lemma(instance, settings)):
+    violation = find_low_parameter(instance, settings) if options.unbounded else None
+    if not (violation or options.find_lemmas):
+        violation = find_false_lemma(instance, settings)
+    if not violation:
         return None
-    plan = make_plan(lower(instance), settings.deadlock)
-    proof = Proof(instance, settings, plan, [], [], counterexample=violation)
-    proof.scope = () if options.unbounded else None
-    proof.seconds = dict.fromkeys(("encode", "solve", "explain"), 0.0)
-    return Inductive(options, proof)
+    proof = make_unencoded_proof(instance, settings, options.unbounded)
+    proof.counterexample = violation
+    search = FoundLemmas(failure=VIOLATED, violation=violation) if options.find_lemmas else None
+    return Inductive(options, proof, search)
 
 
 def _run_method(

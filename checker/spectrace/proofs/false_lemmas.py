@@ -31,13 +31,21 @@ def find_false_lemma(instance: Instance, settings: Settings) -> SpecReport | Non
     claims = [x.kind for x in instance.properties if x.kind != "reachable"]
     if "lemma" not in claims or len(claims) * len(instance.actions) < MANY_QUERIES:
         return None
+    if not (found := explain_sample(instance, shares.FIRST_SAMPLES.end_before(settings.end))):
+        return None
+    # The swarm shortens its trace.
+    return (find_violation(instance, settings) if may_walk(settings) else None) or found
+
+
+def explain_sample(
+    instance: Instance, end: float, repeats_faults: bool = False, samples: int = SAMPLES
+) -> SpecReport | None:
+    """Returns a violation that walks in Python meet before `end`."""
     try:
-        with suppress(*SETBACKS), enforce_deadline(shares.FIRST_SAMPLES.end_before(settings.end)):
-            walker = Walker(with_wide_numbers(instance), 0, repeats_faults=False)
-            for _ in range(SAMPLES):
+        with suppress(*SETBACKS), enforce_deadline(end):
+            walker = Walker(with_wide_numbers(instance), 0, repeats_faults=repeats_faults)
+            for _ in range(samples):
                 walker.sample()
     except Violated as violated:
-        # The swarm shortens its trace.
-        short = find_violation(instance, settings) if may_walk(settings) else None
-        return short or explain_walk(violated.instance, violated.states)
+        return explain_walk(violated.instance, violated.states)
     return None

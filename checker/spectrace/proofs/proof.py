@@ -18,7 +18,14 @@ from typing import Any
 
 from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.search import Verdict
-from spectrace.core.interface.spec import Instance, SpecReport, find_disabled_actions, ir, types
+from spectrace.core.interface.spec import (
+    Instance,
+    SpecReport,
+    find_disabled_actions,
+    ir,
+    lower,
+    types,
+)
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.cti import Cti
 from spectrace.proofs.smt.plan import Answered, ProofPlan, Query
@@ -132,6 +139,8 @@ class Proof:
 
     tried_queries: set[Query] = field(default_factory=set)
     """The queries on which the solver has worked, also if they have no final answer."""
+    tried_implied: set[str] = field(default_factory=set)
+    """The claims that a proof for any size has tried to derive from the others."""
     inductive_at: dict[Query, list[Instance]] = field(default_factory=dict)
     """For a query that a proof for any size leaves open, the instances in which it is proved."""
 
@@ -269,6 +278,16 @@ class Proof:
         names = [self.actions[i] for i in disabled if i is not None]
         switched_off = find_disabled_actions(self.instance, names) if names else {}
         return [name for name in names if name not in switched_off]
+
+
+def make_unencoded_proof(instance: Instance, settings: Settings, unbounded: bool) -> Proof:
+    """A proof that has ended before the solver got any query."""
+    program = lower(instance)
+    plan = p.make_plan(program, settings.deadlock)
+    proof = Proof(instance, settings, plan, p.name_actions(instance.actions), [])
+    proof.scope = () if unbounded else None
+    proof.seconds = dict.fromkeys(("encode", "solve", "explain"), 0.0)
+    return proof
 
 
 def find_switches(instance: Instance) -> dict[str, Any]:

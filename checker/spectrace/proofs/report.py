@@ -59,7 +59,13 @@ from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, Query
 from spectrace.proofs.tcp import FUNCTIONS
 from spectrace.proofs.tcp_failures import find_overtaken
-from spectrace.proofs.undecided import ADVICE, find_obstacle, list_inductive_sizes, suggest_hint
+from spectrace.proofs.undecided import (
+    ADVICE,
+    find_obstacle,
+    list_failed_hints,
+    list_inductive_sizes,
+    suggest_hint,
+)
 
 COPIES_HINT = (
     "hint: a message is in the network more than once; a lemma can exclude that with "
@@ -103,7 +109,8 @@ def format_report(
     if hang:
         where = "" if proof.scope is None else f", in the instance {hang.instance.name}"
         lines[1] = text.with_verdict(hang.result, hang.format_claim() + where)
-    details = *list_causes(proof), *_list_scope(proof, verbose), *cost
+    causes = *list_causes(proof), *_describe_failed_hints(proof)
+    details = *causes, *_list_scope(proof, verbose), *cost
     lines += [Text(f"  {line}") for line in details]
     counterexample = proof.counterexample
     if not proof.vacuous and (verbose or not counterexample):
@@ -135,7 +142,8 @@ def _format_heading(proof: Proof, verbose: bool) -> text.Lines:
 
 
 def _with_verdict(proof: Proof, claim: str) -> Text:
-    word = proof.verdict.value.replace("_", " ")
+    is_error = proof.verdict is Verdict.SPEC_FAULT
+    word = "evaluation error" if is_error else proof.verdict.value.replace("_", " ")
     return Text.assemble((f"{word}:", text.COLOURS.get(proof.verdict, text.BAD)), " ", claim)
 
 
@@ -217,6 +225,11 @@ def list_causes(proof: Proof, keyword: str = "assume") -> Iterator[str]:
         for answer in _list_undecided(proof)[:1]:
             where = name_step(proof, answer)
             yield f"still open: {name_goal(answer.query)}" + (f" ({where})" if where else "")
+
+
+def _describe_failed_hints(proof: Proof) -> Iterator[str]:
+    if names := ", ".join(list_failed_hints(proof)):
+        yield f"the hint `follows from` has failed for {names}: the solver could not confirm it"
 
 
 def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
@@ -447,7 +460,7 @@ def _explain_undecided(proof: Proof, answer: Answered) -> Iterator[str]:
     if not (sizes or proof.instance.model.has_channel_ghosts):  # these need --unbounded
         yield "  hint: without --unbounded, `prove` shows a state that a lemma has to exclude"
     obstacle = find_obstacle(proof, answer.query)
-    if obstacle and (sizes or obstacle.kind != "quantifier"):  # nearly every claim has one
+    if obstacle:
         yield f"  likely cause: the {obstacle.kind} at {obstacle.place}"
         yield f"    {shorten(obstacle.text, text.COLUMNS - 4, placeholder=' …')}"
         yield f"  hint: {ADVICE[obstacle.kind]}"
@@ -602,6 +615,7 @@ def to_json(
         "seconds": {**proof.seconds, "total": total},
         "cti": _cti_to_json(proof),
         "undecided": [_undecided_to_json(proof, answer) for answer in _list_undecided(proof)],
+        "failed_hints": list_failed_hints(proof),
         "artefact": proof.artefact,
         "relevant": proof.relevant,
         "suspects": proof.suspects,

@@ -33,6 +33,8 @@ class Share(NamedTuple):
 
 # Asking the queries
 FIRST_SAMPLES = Share(1 / 4, 1.5)  # before a large proof, which would come late to a false lemma
+FIRST_LOWERED = Share(1 / 4, 1.5)  # for all parameters that may be zero or negative
+LOWERED_GLANCE = 0.25  # seconds of that for one value of one of them
 START = Share(0.1, 2.0)  # is there an initial state? A proof does not need the answer
 SOLVER = Share(0.6)  # then it pauses for a look at the configured size
 SMALL_ENCODING = Share(1 / 2, 20.0)  # of the instance that tells which lemmas a query needs

@@ -11,9 +11,12 @@ An end that does not dial also remembers which connections have *ended* for it: 
 if they can end in any order. A break needs no step, since any message may be lost. The numbers go
 up to a parameter, and as the proof holds for all its values, it covers any number of breaks.
 
+Without faults, only a `close` ends a connection. Its other end then learns of that after all the
+messages, and a message is dropped only if its receiver has ended the connection.
+
 Invariant: each real step is a step of the lowered spec, with losses before or after it, and perhaps
-a step in which a server misses a connection. So the lowered spec reaches every real state. It also
-reaches others, since it does not keep the order within a connection (tcp_failures.py).
+steps that drop a message or miss a connection. So the lowered spec reaches every real state. It
+also reaches others, since it does not keep the order within a connection (tcp_failures.py).
 """
 
 from __future__ import annotations
@@ -38,6 +41,7 @@ from spectrace.core.interface.spec import (
     NetworkKind,
     ParamDecl,
     Property,
+    Receive,
     VarDecl,
     address_field,
     bind,
@@ -65,6 +69,7 @@ ENDED_COUNT = f"len({ENDED})"
 HAVE_TALKED = "have_talked({}, {})"  # at a server's end
 FUNCTIONS = "connection|ended_connections|have_talked"
 VARIABLE = re.compile(rf"(len\()?\b({FUNCTIONS})\(([\w.]+), ([\w.]+)\)(?(1)\))")
+MISS, DROP = "miss a connection of ", "drop the unread "  # begin the names of added steps
 HAS_RESTARTED = ir.Local(types.BOOL, "#restarted")
 
 Block = tuple[ir.Stmt, ...]
@@ -142,6 +147,11 @@ def write_as_source(model: Model, text: str) -> str:
     )
 
 
+def is_added_step(name: str) -> bool:
+    """Is this the name of a step that only the lowered spec has?"""
+    return name.rpartition(": ")[2].startswith((MISS, DROP))
+
+
 def reword_scope(lines: Iterable[str], model: Model) -> Iterator[str]:
     """Yields the scope of a proof without the parameter and the losses of the lowering."""
     for line in (x.removesuffix(f", {LAST_CONNECTION}") for x in lines):
@@ -184,7 +194,7 @@ class _Lowering:
     def lower(self) -> Model:
         model, decl = self.model, self.decl
         faults = [x for x in decl.faults if x.kind == "crash"]
-        if model.messages and (decl.faults or model.closing):
+        if model.messages and decl.faults:
             faults.append(FaultDecl("loss", None, ir.Const(types.INT, FEW)))
         decl = replace(decl, faults=tuple(faults), network=None, view=(), asks=(), expect=None)
         decl = replace(decl, bound=decl.bound and self._read(decl.bound), fair=())
@@ -235,7 +245,7 @@ class _Lowering:
             cells[ENDED] = NUMBERS, ir.Const(NUMBERS, frozenset())
         else:
             cells[ENDED_COUNT] = NUMBER, zero
-        is_needed = self.faulty & {process, peer, None} or self.model.reads_talked
+        is_needed = self._is_faulty(self._make_end(process, peer)) or self.model.reads_talked
         if self.model.dials(peer, process) and is_needed:
             cells[HAVE_TALKED] = types.BOOL, FALSE
         for form, (t, first) in cells.items():
@@ -424,13 +434,30 @@ class _Lowering:
             number = ir.If(NUMBER, is_reply, OWN, number) if is_reply else OWN
         if not s.number:
             send = replace(s, args=(*s.args, number), to=end.other, sender=end.me)
-            return self._repeat_for_peers(end, (send,))
+            return self._repeat_for_peers(end, (self._send_if_open(end, number, send),))
         current = self._get(CURRENT, end)
         oldest = ir.Const(types.INT, 0) if self._dials(end.opposite) else current
         is_kept = _all_of([_test("le", oldest, s.number), _test("le", s.number, current)])
         args = *s.args, ir.Fit(NUMBER, s.number)
         send = replace(s, args=args, to=end.other, sender=end.me, number=None)
-        return self._repeat_for_peers(end, (ir.IfStmt(is_kept, (send,), ()),))
+        attempt = self._send_if_open(end, args[-1], send)
+        return self._repeat_for_peers(end, (ir.IfStmt(is_kept, (attempt,), ()),))
+
+    def _send_if_open(self, end: End, number: ir.Expr, send: ir.Send) -> ir.Stmt:
+        """Where nothing is lost, a send on a socket that the process is done with does nothing."""
+        if self.faulty or self._dials(end) or not self._is_closed(end):
+            return send
+        # Its fields are evaluated all the same.
+        fields = self.model.messages[send.message].payload.fields
+        checks = (ir.LetStmt("#field", ir.Fit(t, x)) for (_, t), x in zip(fields, send.args))
+        return ir.IfStmt(self._is_open(end, number), (send,), tuple(checks))
+
+    def _is_closed(self, end: End) -> bool:
+        """Does either end close their connections?"""
+        return not self.model.closing.isdisjoint({end[:2], end.opposite[:2]})
+
+    def _is_faulty(self, end: End) -> bool:
+        return bool(self.faulty & {end.process, end.peer, None})
 
     def _close(self, end: End, wanted: ir.Expr) -> Block:
         number = ir.Local(types.INT, fresh_name("closed"))
@@ -472,6 +499,10 @@ class _Lowering:
         """Yields the statements with which `on disconnect` begins."""
         yield ir.Require(self._are_two(end) if self._may_end(end) else FALSE)
         yield ir.Require(self._is_open(end, OWN))
+        if not self._is_faulty(end):  # then the peer has closed it
+            yield ir.Require(_test("not", self._is_open(end.opposite, OWN)))
+        if not self.faulty:
+            yield ir.Require(self._is_empty(end.opposite, OWN))
         if self._dials(end.opposite):
             yield ir.Require(_test("le", OWN, self._get(CURRENT, end.opposite)))
             yield from self._finish(end, OWN)
@@ -503,16 +534,27 @@ class _Lowering:
             if self._may_end(end) and (process, peer) not in declared:
                 name = f"missing on disconnect({peer})"
                 yield Action(name, params, tuple(self._learn(end)), process)
-            if self._may_end(end) and self._dials(end.opposite):  # one that has delivered nothing
-                is_new = ir.Require(self._is_new(end, OWN))
-                yield Action(
-                    f"miss a connection of {peer}", params, (is_new, *self._learn(end)), process
-                )
+            if self._is_faulty(end) and self._dials(end.opposite):  # also if a dial has failed
+                is_dialled = _test("le", OWN, self._get(CURRENT, end.opposite))
+                guards = self._is_new(end, OWN), self._is_open(end, OWN), is_dialled
+                body = *map(ir.Require, guards), *self._finish(end, OWN)
+                yield Action(f"{MISS}{peer}", params, body, process)
+        yield from () if self.faulty else self._list_drops()
         for fault in self.decl.faults:
             if fault.kind == "stop" and fault.target:
                 yield Action(f"stop {fault.target}", (), self._leave(fault.target), fault.target)
         if self.faulty and any(x.kind == "step" for x in self.model.properties):
             yield Action("disconnect", (), ())  # a step property must allow it
+
+    def _list_drops(self) -> Iterator[Action]:
+        """Yields the steps that remove a message from a connection that its receiver has closed."""
+        for name, senders in self.model.senders.items():
+            end = self._make_end(self.model.handlers[name][0], min(senders), ORIGIN)
+            if end[:2] in self.model.closing:
+                fields = [fresh_name("field") for _ in self.model.messages[name].payload.fields]
+                receive = Receive(name, (*fields, CONNECTION), ORIGIN if end.other else None)
+                has_ended = ir.Require(_test("not", self._is_open(end, OWN)))
+                yield Action(f"{DROP}{name}", (), (has_ended,), end.process, receive=receive)
 
     def _leave(self, process: str) -> Block:
         """Ends the connections of a process that crashes or stops. A server keeps its number."""

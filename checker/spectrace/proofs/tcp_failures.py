@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, seconds_left
-from spectrace.core.interface.search import Trace
+from spectrace.core.interface.search import Trace, Verdict
 from spectrace.core.interface.spec import (
     EvaluationScope,
     Instance,
@@ -22,11 +22,14 @@ from spectrace.core.interface.spec import (
     ir,
     messages_in_network,
 )
+from spectrace.proofs import shares
 from spectrace.proofs.abstraction import find_artefact
+from spectrace.proofs.false_lemmas import explain_sample
 from spectrace.proofs.lemmas.result import ARTEFACT, OUT_OF_TIME, VIOLATED, FoundLemmas
 from spectrace.proofs.proof import Proof, Reachability, Settings
 from spectrace.proofs.reachability import search_counterexample
 from spectrace.proofs.smt.plan import LAST_CONNECTION
+from spectrace.proofs.tcp import DROP
 from spectrace.proofs.walks import find_violation
 
 OF_LOWERING = "if connections can break any number of times, as a proof for any size assumes"
@@ -42,6 +45,8 @@ def confirm_on_tcp(
         breaks = "any number of broken connections" if may_break else "without `fault disconnect`"
         proof.scope = (*proof.scope, breaks)
     lowered = proof.counterexample or (search.walk if search else None)
+    if lowered is None and not search and proof.verdict is not Verdict.HOLDS:
+        lowered = _walk_lowered(proof, settings)
     if lowered is None:
         return
     proof.counterexample = None
@@ -70,11 +75,25 @@ def confirm_on_tcp(
         search.violation, search.walk = proof.counterexample, None
 
 
+def _walk_lowered(proof: Proof, settings: Settings) -> SpecReport | None:
+    """Looks for a violation as a search for lemmas does, before the user writes any in vain."""
+    if proof.interrupted or proof.vacuous or proof.is_part_proved:
+        return None
+    end = shares.ARTEFACT.end_before(settings.end)
+    try:
+        with suppress(TimeLimitExceeded), enforce_deadline(settings.end):
+            found = find_violation(proof.instance, replace(settings, deadlock=False))
+            return found or explain_sample(proof.instance, end, repeats_faults=True)
+    except KeyboardInterrupt:
+        proof.interrupted = True
+    return None
+
+
 def _explain(report: SpecReport) -> str:
     """Says why a claim fails only in the lowered spec, and what to do about it."""
     name = report.result.property
     is_lemma = any(x.name == name and x.kind == "lemma" for x in report.instance.properties)
-    remedy = "weaken or remove that lemma" if is_lemma else "omit --unbounded"
+    remedy = "weaken or remove that lemma" if is_lemma else "no lemma can help, so omit --unbounded"
     return f"{name or 'an action'} fails {_describe_overtaking(report) or OF_LOWERING}; {remedy}"
 
 
@@ -83,7 +102,7 @@ def _describe_overtaking(report: SpecReport) -> str:
     instance, trace = report.instance, report.result.trace
     waiting: list[Rec] = []  # in the order of sending
     for step in trace.steps if trace else ():
-        if step.kind == "handler" and step.received:
+        if step.kind == "handler" and step.received and not step.action.startswith(DROP):
             first = _list_alongside(instance, step.received, waiting)[0]
             if first != step.received:
                 return (

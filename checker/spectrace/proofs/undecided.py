@@ -1,19 +1,25 @@
 """Says what to do about the queries that a proof for any size leaves undecided.
 
-The solver gives no reason. But it decides nearly all queries without the constructs in `ADVICE`, so
-the first of these in the claim or in the step is named as the likely cause. Finite instances tell
-whether the claim is probably true, and which lemmas it needs (refutation.py). Only those lemmas can
-be blamed too, and they are suggested as a hint for the solver.
+The solver gives no reason. But it decides nearly all queries without the constructs in `ADVICE`.
+Finite instances tell whether a query is probably true, and which lemmas it needs (refutation.py).
+Only then is a construct blamed, and only one in the claim, in those lemmas, or in what the step
+computes for the claim. The lemmas are also suggested as a hint for the solver.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from operator import le
 from typing import NamedTuple
 
 from spectrace.core.interface.spec import (
+    Action,
+    Model,
+    expressions_of,
     find_recursive_definitions,
+    free_names,
     ir,
+    statements,
     types,
     walk_with_definitions,
 )
@@ -49,12 +55,36 @@ class Obstacle(NamedTuple):
     place: str
 
 
+def list_failed_hints(proof: Proof) -> list[str]:
+    """Returns the unproved claims that the solver could not derive, in spite of `follows from`."""
+    if proof.counterexample:
+        return []
+    unproved = {x.query.target for x in proof.obligations if x.status != "proved"}
+    failed = proof.tried_implied & unproved
+    return [name for name in Hints(proof.instance.model).sources if name in failed]
+
+
+def _list_effects(model: Model, action: Action, claim: ir.Expr) -> Iterator[ir.Node]:
+    """Yields the expressions from which a step computes what a claim reads."""
+    nodes = list(walk_with_definitions(model, claim))
+    read = {getattr(x, "var", None) or getattr(x, "message", None) for x in nodes} - {None}
+    for s in reversed(list(statements(action.body))):
+        is_sent = isinstance(s, ir.Send) and any(isinstance(x, ir.InFlight) for x in nodes)
+        if is_sent or any(getattr(s, key, None) in read for key in ("var", "message", "name")):
+            yield from expressions_of(s)
+            read.update(*map(free_names, expressions_of(s)))
+
+
 def find_obstacle(proof: Proof, query: Query) -> Obstacle | None:
     """Returns the construct that has most likely kept the solver from an answer."""
+    if not proof.inductive_at.get(query):  # then it may simply be false
+        return None
     model = proof.instance.model
-    own: list[ir.Node] = [x.expr for x in model.properties if x.name == query.target]
-    if query.action is not None:
-        own += model.actions[query.action : query.action + 1]  # faults come after the actions
+    claims = [x.expr for x in model.properties if x.name == query.target]
+    own: list[ir.Node] = list(claims)
+    # Faults come after the actions.
+    for action in () if query.action is None else model.actions[query.action : query.action + 1]:
+        own += _list_effects(model, action, claims[0]) if claims else [action]
     needed = proof.needed.get(query, ())
     hypotheses: list[ir.Node] = [x.expr for x in model.properties if x.name in needed]
     recursive = find_recursive_definitions(model.defs)

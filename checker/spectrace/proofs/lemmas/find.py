@@ -35,7 +35,7 @@ from spectrace.core.interface.spec import Instance
 from spectrace.proofs import shares
 from spectrace.proofs.abstraction import OF_ORDER
 from spectrace.proofs.any_size import UnboundedAttempt
-from spectrace.proofs.induction import Attempt, list_unanswered
+from spectrace.proofs.induction import Attempt, EncodingTimeout, list_unanswered
 from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps, name_blocking_range
 from spectrace.proofs.lemmas.obstacles import show_as_met, show_smallest
 from spectrace.proofs.lemmas.proving import ask_until_unproved, make_attempt
@@ -55,14 +55,15 @@ from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.lemmas.solver import UNSUPPORTED
 from spectrace.proofs.lemmas.status import Status
 from spectrace.proofs.lemmas.suspects import add_suspects
-from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.proof import Proof, Settings, make_unencoded_proof
 from spectrace.proofs.smt import plan as p
-from spectrace.proofs.smt.plan import Query
+from spectrace.proofs.smt.plan import Answered, Query
 from spectrace.proofs.walks import find_violation, may_walk
 
 SETBACKS = (TimeLimitExceeded, MemoryLimitExceeded, *UNSUPPORTED)  # end only one part of the report
 MAX_TRIED = 60  # queries that are tried before the walks; the proof asks them again
 MAX_ANNOUNCED = 2  # the most gaps (`FoundLemmas.gaps`) that are announced before the search
+SLOW_ENCODING = "the instance takes too long to encode; --unbounded often needs less time"
 INTERRUPTED_SECONDS = 10.0  # after Ctrl-C, to sort out the lemmas, and again to prove them
 
 
@@ -149,7 +150,13 @@ def _choose_failed_proof(first: Attempt, finder: Finder, end: float) -> Proof:
         search.are_assumed = False
         if search.failure == INTERRUPTED and first.is_encoded:
             first.proof.interrupted = True
-        proof = first.finish(end)
+        try:
+            proof = first.finish(end)
+        except EncodingTimeout:  # the lemmas must not be lost
+            proof = make_unencoded_proof(first.instance, first.settings, finder.unbounded)
+            proof.cut_short()
+            proof.answered = proof.answered or [Answered(Query(p.INITIALLY), "unknown", 0.0)]
+            search.advice = "" if finder.unbounded else SLOW_ENCODING
         if proof.verdict is Verdict.HOLDS:
             search.lemmas = []
         else:
@@ -179,7 +186,7 @@ def _conclude(proof: Proof, finder: Finder) -> None:
         add_suspects(proof)
         search.suspects = proof.suspects
         search.gaps = describe_gaps(instance.model, search.suspects)
-        search.advice = name_blocking_range(proof)
+        search.advice = name_blocking_range(proof) or search.advice
         if search.failure in (INEXPRESSIBLE, SWAMPED) and not search.gaps:
             search.gaps = [GENERAL_GAP]
 
@@ -291,10 +298,11 @@ class Finder(LemmaSearch):
             if self.result.failure in (INTERRUPTED, OUT_OF_TIME, OUT_OF_MEMORY):
                 self._write(self.search.list_current())
                 self.result.candidates = self.result.conditions
-                # Time is short, and one false guess would keep the prover from confirming any.
-                if finished := self.search.list_finished():
-                    self._write(finished)
-                    return
+                self.result.lemmas, self.are_inductive = [], True
+                self._write_finished([])  # in case the time does not suffice
+                with enforce_deadline(self.last_end):
+                    self._write_finished(self.search.list_inductive())
+                return
             self._write(self.search.list_simplest())  # in case the time does not suffice
             with enforce_deadline(self.last_end):
                 self._write(self.search.list_inductive())

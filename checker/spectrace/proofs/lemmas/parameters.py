@@ -1,8 +1,8 @@
 """Tells a missing `assume` from a missing lemma.
 
-A proof for any size covers a fee of -1 or 0, which its small instances lack. So after a failure,
-each parameter is lowered in turn, to find a violation. And the low parameters of a violation are
-raised again, to find the one that causes it.
+A proof for any size covers a fee of -1 or 0, which its small instances lack. So each parameter
+is lowered in turn to find a violation, briefly before the proof and again after a failure. The low
+parameters of a violation are raised again, to find the one that causes it.
 """
 
 from __future__ import annotations
@@ -16,11 +16,21 @@ from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
     enforce_deadline,
+    perf_counter,
     seconds_left,
 )
 from spectrace.core.interface.search import Verdict
-from spectrace.core.interface.spec import DomainTooLarge, Instance, TypeMismatch, bind, types
+from spectrace.core.interface.spec import (
+    DomainTooLarge,
+    Instance,
+    SpecReport,
+    TypeMismatch,
+    bind,
+    ir,
+    types,
+)
 from spectrace.proofs import shares
+from spectrace.proofs.false_lemmas import explain_sample
 from spectrace.proofs.lemmas.samples import Violated, Walker
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.reachability import search_counterexample
@@ -42,15 +52,37 @@ def _vary(instance: Instance, name: str, values: range) -> Iterator[Instance]:
             yield bind(instance.model, instance.name, instance.sizes | {name: value})
 
 
-def list_lowered(given: Instance) -> Iterator[Instance]:
+def _lower_each(given: Instance) -> Iterator[tuple[str, Instance]]:
     """Yields the instances with one parameter lowered to -1 or to 0. A divisor fails only at 0."""
     assumed = assume_default_thresholds(given)
-    ends = find_range_bounds(given.model)
     for name, size in open_sizes(given).items():
         if name not in given.model.sorts:
-            lowered = _vary(assumed, name, range(-1, min(1, size)))
-            # A range with one value leaves few states, so it is not worth compiling walks.
-            yield from filter(fails_in_sample, lowered) if name in ends else lowered
+            yield from ((name, x) for x in _vary(assumed, name, range(-1, min(1, size))))
+
+
+def list_lowered(given: Instance) -> Iterator[Instance]:
+    ends = find_range_bounds(given.model)
+    # A range with one value leaves few states, so it is not worth compiling walks.
+    return (x for name, x in _lower_each(given) if name not in ends or fails_in_sample(x))
+
+
+def find_low_parameter(given: Instance, settings: Settings) -> SpecReport | None:
+    """Returns a violation that a glance shows with a lowered parameter, but not with the given."""
+    lowered = [instance for _, instance in _lower_each(given)]
+    share = shares.FIRST_LOWERED
+    seconds = min(shares.LOWERED_GLANCE, share.allow(settings.end) / max(1, len(lowered)))
+    for instance in lowered:
+        if found := explain_sample(instance, perf_counter() + seconds, samples=1):
+            if explain_sample(given, share.end_before(settings.end), samples=1):
+                return None
+            with suppress(*STOPS), enforce_deadline(settings.end):
+                safety = replace(instance, temporal=(), refinements=())
+                short = replace(settings, max_states=MAX_STATES)
+                shortest = search_counterexample(safety, short)
+                is_full = shortest and shortest.result.error_kind is ir.ErrorKind.NETWORK_FULL
+                found = shortest if shortest and not is_full else found
+            return found
+    return None
 
 
 def fails_in_sample(instance: Instance) -> bool:

@@ -81,6 +81,7 @@ class LemmaProver:
             max_states = min(self.settings.max_states, MAX_EXPLORED)
             self.settings = replace(self.settings, max_states=max_states)
         self.model: Model = self.instance.model
+        self.are_inductive = False  # are the lemmas of a stopped search so in its small instances?
 
     def _set_lemmas(self, texts: Iterable[str], needs_lemma_file: bool = False) -> None:
         """Makes these conditions the lemmas of the result, as Found1, Found2 and so on."""
@@ -111,7 +112,10 @@ class LemmaProver:
         return proof
 
     def _keep_proved(self, end: float) -> Attempt:
-        """Drops lemmas until the prover confirms the rest, or all if it is stopped before that."""
+        """Drops lemmas until the prover confirms the rest.
+
+        If it is stopped before that, they stay only if the search has shown them to be inductive.
+        """
         result = self.result
         settings = replace(self.settings, end=end)
         try:
@@ -122,9 +126,12 @@ class LemmaProver:
                         return attempt
                     named = zip(result.names, result.lemmas, strict=True)
                     result.lemmas = [text for name, text in named if name not in failed]
-        except BaseException:
+        except BaseException as stop:
             result.candidates = result.candidates or result.conditions
-            result.lemmas = []
+            if self.are_inductive and isinstance(stop, TimeLimitExceeded):
+                result.are_proved = False
+            else:
+                result.lemmas = []
             raise
 
     def _instance_with_lemmas(self) -> Instance:

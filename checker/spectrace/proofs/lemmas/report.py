@@ -56,7 +56,9 @@ def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
         lines.append(Text(f"  {NEXT_STEP}"))
     if search.lemmas:
         heading = f"{count} found so far"
-        if search.are_assumed:
+        if not search.are_proved:
+            heading += ", inductive in small instances"
+        elif search.are_assumed:
             heading += ", which the result above assumes"
         elif search.open:
             heading += ", which the state above need not satisfy"

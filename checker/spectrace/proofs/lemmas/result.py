@@ -79,7 +79,7 @@ class FoundLemmas:
     are_assumed: bool = True
     """Are the lemmas among the hypotheses of the failed proof that is reported?"""
     are_proved: bool = True
-    """Always true: only lemmas that hold as long as the invariants do are kept."""
+    """Do they hold as long as the invariants do? If not, that is shown only in small instances."""
     internal_errors: dict[str, str] = field(default_factory=dict, kw_only=True)
     """The parts of the search that a bug has ended."""
 

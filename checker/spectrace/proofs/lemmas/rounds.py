@@ -61,6 +61,7 @@ class LemmaSearch(LemmaProver):
     def __post_init__(self) -> None:
         super().__post_init__()
         self.search: Strengthening | None = None
+        self.searches: dict[Setup, Strengthening | None] = {}  # None once one has been given up
         self.settled: set[str] = set()  # claims that small instances need not prove again
         self.artefact: str | None = None  # the result of `find_artefact`, once it was asked
         self.can_use_order = False  # may lemmas speak of the order in channels?
@@ -72,7 +73,7 @@ class LemmaSearch(LemmaProver):
             return _describe_violation(violated_in)
         setups = list(list_setups(self.instance, self.unbounded, self.settings))
         self.can_use_order = any(x.is_ordered for x in setups)
-        searches: dict[Setup, Strengthening | None] = {}
+        searches = self.searches
         failure = reasons.NO_INSTANCE
         for effort, setup in product(EFFORTS, setups):
             try:
@@ -227,6 +228,15 @@ class LemmaSearch(LemmaProver):
         texts = (replace_numbers(x.text, self.setup.real_numbers) for x in lemmas)
         self._set_lemmas(texts, any(x.needs_lemma_file for x in lemmas))
         self._clauses = dict(zip(self.result.names, (x.clause for x in lemmas), strict=True))
+
+    def _write_finished(self, inductive: list[Clause]) -> None:
+        """Writes these clauses of the current search, and those that any search has finished."""
+        texts: dict[str, bool] = {}
+        for setup, search in self.searches.items():
+            clauses = search.list_ever_finished() if search else []
+            for x in write_lemmas(self.model, clauses + (inductive if setup is self.setup else [])):
+                texts[replace_numbers(x.text, setup.real_numbers)] = x.needs_lemma_file
+        self._set_lemmas(texts, any(texts.values()))
 
     def _list_steps(self, proof: Proof, queries: list[Query]) -> list[tuple[Target, str]]:
         """Returns the targets and actions of the first queries."""

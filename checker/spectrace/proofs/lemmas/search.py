@@ -101,9 +101,11 @@ class Strengthening:
         self._may_count: dict[Target, bool] = {}  # see `avoid_counting`
         self._latest: dict[Target, StepSolver] = {}  # which has found its last counterexample
         self._cores: dict[Target, list[Clause]] = {}
+        self._earlier: list[Clause] = []  # those that other runs have finished
 
     def restart(self, effort: Effort) -> None:
         """Begins another run, with only the simplest clauses of the one before."""
+        self._earlier += self.list_finished() if self._cores else []
         # A run that was swamped may only need higher limits, so it gets these first.
         was_swamped = self.failure == SWAMPED and not self.pool.banned
         if effort is EFFORTS[-1] or not (effort is EFFORTS[0] or was_swamped):
@@ -140,6 +142,11 @@ class Strengthening:
     def list_finished(self) -> list[Clause]:
         """Returns the needed clauses whose proofs rest on no open one."""
         return list(filter(self._is_finished, self.list_needed()))
+
+    def list_ever_finished(self) -> list[Clause]:
+        """Adds those of earlier runs, unless later samples have refuted them."""
+        earlier = (x for x in self._earlier if not any(s.refute(x) for s in self.pool.samples))
+        return list(dict.fromkeys([*earlier, *self.list_finished()]))
 
     def list_current(self) -> list[Clause]:
         """Returns the needed clauses, and those of the proof that is under way."""

@@ -27,6 +27,7 @@ instance, which lists its faults. A suffix such as `#fault` keeps a name apart f
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
@@ -34,12 +35,14 @@ from spectrace.core.interface.spec import Action, Receive, VarDecl, ir, restart_
 from spectrace.proofs.smt.always import keeps_order
 from spectrace.proofs.smt.unbounded.channels import drop_or_repeat, list_ends, receive_next
 from spectrace.proofs.smt.unbounded.copies import Copies
+from spectrace.proofs.smt.unbounded.extremes import ExtremeNamer
 from spectrace.proofs.smt.unbounded.initial import has_initial_value
 from spectrace.proofs.smt.unbounded.loops import SymbolicLoops
 from spectrace.proofs.smt.unbounded.ordered_loops import has_order, remove_order
 from spectrace.proofs.smt.unbounded.paths import ActionPath, SymbolicStep
 from spectrace.proofs.smt.unbounded.removal import DiscardCondition, Discarded
 from spectrace.proofs.smt.unbounded.terms.formula import (
+    TRUE,
     Formula,
     all_of,
     both,
@@ -49,7 +52,14 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
     negation,
 )
 from spectrace.proofs.smt.unbounded.terms.network import WILDCARD
-from spectrace.proofs.smt.unbounded.terms.shapes import Cut, Opt, Term, Value, located_at
+from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Cut,
+    NotEncodable,
+    Opt,
+    Term,
+    Value,
+    located_at,
+)
 from spectrace.proofs.smt.unbounded.terms.state import Symbols
 from spectrace.proofs.smt.unbounded.theories.byzantine import is_byzantine
 
@@ -225,7 +235,21 @@ class SymbolicExecutor(SymbolicLoops):
 
     def _step(self, s: ir.Stmt, path: ActionPath) -> Iterator[ActionPath]:
         with located_at(s):
+            if self.theory.numbers and not (isinstance(s, ir.ForAll) and has_order(s)):
+                with suppress(NotEncodable):  # the statement may not need that value
+                    s, path = self._name_extremes(s, path)
             yield from self._statement(s, path)
+
+    def _name_extremes(self, s: ir.Stmt, path: ActionPath) -> tuple[ir.Stmt, ActionPath]:
+        namer = ExtremeNamer(self.model)
+        named = namer.rewrite(s)
+        if isinstance(s, ir.LetStmt) and list(namer.names) == [s.value]:  # it has a name
+            return s, path
+        for extreme, name in namer.names.items():
+            here = self._here(path)
+            is_defined = here.defined(extreme, path.env)
+            path = self._bind_number(path, name.name, here.value(extreme, path.env), is_defined)
+        return named, path
 
     def _statement(self, s: ir.Stmt, path: ActionPath) -> Iterator[ActionPath]:
         here = self._here(path)
@@ -264,17 +288,21 @@ class SymbolicExecutor(SymbolicLoops):
         It gets a constant here, so that these are not repeated at each use.
         """
         path = self._require_defined(path, s.value)
-        value = self._here(path).value(s.value, path.env)
+        return self._bind_number(path, s.name, self._here(path).value(s.value, path.env), TRUE)
+
+    def _bind_number(
+        self, path: ActionPath, name: str, value: Value, is_defined: Formula
+    ) -> ActionPath:
         number = value.value if isinstance(value, Opt) else value
         # `theory.numbers` says that ranges are encoded as the solver's integers.
         if not (isinstance(number, Cut) and self.theory.numbers):
-            return path.bind(s.name, value)
-        constant = fresh_const(number.sort, ir.base_name(s.name))
-        is_equal = self.theory.equals_term(number, constant)
+            return path.bind(name, value)
+        constant = fresh_const(number.sort, ir.base_name(name))
+        is_equal = implies(is_defined, self.theory.equals_term(number, constant))
         if isinstance(value, Opt):  # an absent maximum equals no number
             named = path.assume(implies(value.present, is_equal))
-            return named.bind(s.name, Opt(value.present, Term(constant)), [constant])
-        return path.assume(is_equal).bind(s.name, Term(constant), [constant])
+            return named.bind(name, Opt(value.present, Term(constant)), [constant])
+        return path.assume(is_equal).bind(name, Term(constant), [constant])
 
     def _filter(self, path: ActionPath, condition: ir.Expr) -> ActionPath:
         """The path on which a condition is defined and true."""

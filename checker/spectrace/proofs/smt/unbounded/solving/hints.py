@@ -76,7 +76,7 @@ class Hints:
         self.lemmas = [prop.name for prop in model.properties if prop.kind == "lemma"]
         self.names = [x.name for x in model.properties if x.kind in ("lemma", "invariant")]
         self.by_target: dict[str, list[list[str]]] = {}  # for each property, the names in each hint
-        self._sources: dict[str, list[str]] = {}  # what each property follows from
+        self.sources: dict[str, list[str]] = {}  # what each property follows from
         sizes = {x.name: len([*walk_with_definitions(model, x.expr)]) for x in model.properties}
         self._by_size = sorted(self.names, key=sizes.__getitem__)
         targets = {FAULTS, *(prop.name for prop in model.properties)}
@@ -87,17 +87,17 @@ class Hints:
             if used and target in targets:
                 self.by_target.setdefault(target, []).append(used)
                 if verb == "follows from":
-                    self._sources.setdefault(target, []).extend(used)
+                    self.sources.setdefault(target, []).extend(used)
 
     @property
     def derived_lemmas(self) -> tuple[str, ...]:
         """The lemmas that are said to follow from others, each after those."""
-        unvisited = {name for name in self.lemmas if name in self._sources}
+        unvisited = {name for name in self.lemmas if name in self.sources}
 
         def visit(names: list[str]) -> Iterator[str]:
             for name in filter(unvisited.__contains__, names):
                 unvisited.remove(name)
-                yield from visit(self._sources[name])
+                yield from visit(self.sources[name])
                 yield name
 
         return tuple(visit(self.lemmas))
