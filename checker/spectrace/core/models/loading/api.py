@@ -109,7 +109,6 @@ def bind_within(
     A bound instance is returned unchanged. Raises what `bind` raises, and TimeLimitExceeded or
     MemoryLimitExceeded if a limit is reached.
     """
-    from spectrace.core.models.loading.given_faults import with_faults
     from spectrace.core.spec.typed.instance import Instance
 
     if isinstance(spec, Instance):
@@ -123,7 +122,9 @@ def bind_within(
         return spec, limits
     end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     with enforce_limits(end, memory_limit(limits.max_memory)):
-        bound = bind(
-            with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes
-        )
+        if faults:
+            from spectrace.core.models.loading.given_faults import with_faults
+
+            spec = with_faults(model_of(spec), instance, faults)
+        bound = bind(spec, instance, sizes)
     return bound, limits if end is None else replace(limits, time_limit=seconds_left(end))
