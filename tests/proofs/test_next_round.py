@@ -157,6 +157,32 @@ def test_a_fault_can_still_end_a_connection_early(fault):
     assert PRESERVED in list_unproved(f"{UPLOAD}instance faulty: fault {fault} <= 1\n")
 
 
+SESSIONS = """protocol sessions
+sort Client
+network tcp
+message Login
+process Client
+    dials Server
+    action Call
+        send Login
+single process Server
+    var open: set[(Client, int)] = {}
+    on Login from c
+        open += {(c, connection)}
+    on disconnect(Client) from c
+        open -= {(c, connection)}
+invariant Live: forall (c, n) in open. n not in ended_connections(Server, c)
+instance one: Client = 2, fault disconnect <= 1
+lemma Known: forall (c, n) in open. n <= connection(Server, c)
+"""
+
+
+@pytest.mark.slow
+def test_a_lemma_can_exclude_that_a_first_connection_is_missed():
+    talked = "lemma Talked: forall o in open. have_talked(Server, o[0])\n"
+    assert (list_unproved(SESSIONS), list_unproved(SESSIONS + talked)) == ({PRESERVED}, set())
+
+
 # Reports
 
 LETTERS = """network tcp
