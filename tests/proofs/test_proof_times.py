@@ -126,7 +126,9 @@ def test_two_jumps_of_the_clock_prove_nothing(tmp_path, monkeypatch, case, count
 
     def draw_pairs(places):
         for _ in range(count):
-            yield {x: random.choice((0.3, 0.45, 0.7)) * LIMIT for x in random.sample(places, 2)}
+            yield {
+                x: random.choice((0.3, 0.45, 0.7, 0.9)) * LIMIT for x in random.sample(places, 2)
+            }
 
     let_the_clock_jump(tmp_path, monkeypatch, case, draw_pairs)
 
