@@ -6,7 +6,9 @@ import json
 import lzma
 import random
 import sys
+from contextlib import nullcontext, suppress
 from functools import partial
+from importlib import import_module
 from itertools import pairwise
 from pathlib import Path
 
@@ -14,6 +16,7 @@ import pytest
 from tiers import split_seeds
 
 import spectrace
+from spectrace.core.base import arguments
 from spectrace.histories.objects.history_files import read_lines
 from spectrace.logs.files import encodings
 from spectrace.logs.files.following import FollowedLog
@@ -21,7 +24,8 @@ from spectrace.logs.files.lines import Log
 
 pytestmark = pytest.mark.verdict
 WORDS = ["take", "née", "上海", "上一个", "Њива", "🙂"]  # in UTF-16, some have a line feed's byte
-RULES = """[[event]]
+RULES = """not_checked = ["one log"]
+[[event]]
 match = { line = '^(?P<word>\\S+) free=(?P<n>\\d+);$' }
 give = { word = "word", n = "int(n)" }
 """
@@ -35,13 +39,13 @@ FORMATS = {
 }
 
 
-def write_piece(rng, kind, rows):
+ENCODINGS = ["utf-8", "utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"]
+
+
+def write_piece(rng, kind, rows, encoding, needs_mark):
     lines = ["n,word,end"] * (kind == "table")
     lines += [FORMATS[kind].format(word=word, n=n) for word, n in rows]
     end = rng.choice(["\n", "\r\n"])
-    encoding = rng.choice(["utf-8", "utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"])
-    # Without a mark, only Latin characters show UTF-16.
-    needs_mark = "32" in encoding or ("16" in encoding and not lines[0].isascii())
     mark = "\ufeff" if needs_mark or rng.random() < 0.5 else ""
     return (mark + "".join(line + end for line in lines)).encode(encoding)
 
@@ -57,7 +61,9 @@ def read(kind, paths):
     """The rows, and whether a loss is listed."""
     if kind == "text":
         found = spectrace.extract("rules.toml", paths)
-        return [(x["word"], x["n"]) for x in found.events], bool(found.not_checked)
+        return [(x["word"], x["n"]) for x in found.events], any(
+            x.subject != "one log" for x in found.not_checked
+        )
     log = (FollowedLog if kind == "followed" else Log)(paths[0])
     rows = [x.data for x in (read_lines(log) if kind in ("edn", "columns") else log)]
     if kind == "followed":
@@ -71,23 +77,37 @@ def compare(seed, monkeypatch):
     rng = random.Random(seed)
     kind = rng.choice(list(FORMATS))
     groups = [[(rng.choice(WORDS), n) for n in range(k, k + 3)] for k in range(10, 40, 10)]
-    pieces = [write_piece(rng, kind, rows) for rows in groups]
+    is_rotated = kind == "text" and rng.random() < 0.5
+    used = rng.choices(ENCODINGS, k=3) if rng.random() < 0.5 else [rng.choice(ENCODINGS)] * 3
+    is_mixed = len(set(used[is_rotated:])) > 1
+    pieces = [
+        write_piece(rng, kind, rows, encoding, encoding != "utf-8" and i <= is_rotated)
+        for i, (rows, encoding) in enumerate(zip(groups, used, strict=True))
+    ]
     rows = [row for group in groups for row in group]
     damage = rng.choice(["", "", "hole", "cut"])
     if damage == "hole":
-        at = rng.randrange(kind == "followed", 3)
+        # A hole before the first mark would hide it.
+        is_first_free = kind != "followed" and used == ["utf-8"] * 3
+        at = rng.randrange(0 if is_first_free else 1 + is_rotated, 3)
         pieces[at] = bytes(rng.choice([4, 96, 70_000])) + pieces[at]
     if damage == "cut":
         pieces[-1] = pieces[-1][: -rng.randint(1, 9)]
     files = {"app.log": b"".join(pieces)}
-    if kind == "text" and rng.random() < 0.5:
+    if is_rotated:
         files = {"app.log.1": pieces[0], "app.log": b"".join(pieces[1:])}
     for name, data in files.items():
         is_compressed = kind != "followed" and rng.random() < 0.3
         Path(name).write_bytes(compress(rng, data) if is_compressed else data)
     monkeypatch.setattr(encodings, "CHUNK_BYTES", rng.choice([100, 1 << 16]))
-    found, is_listed = read(kind, list(files))
-    if damage != "cut":
+    try:
+        found, is_listed = read(kind, list(files))
+    except spectrace.UsageError:
+        assert is_mixed, seed
+        return
+    if is_mixed:
+        assert found == rows or is_listed, seed
+    elif damage != "cut":
         assert (found, is_listed) == (rows, bool(damage)), seed
     elif kind == "followed":  # it waits for the rest of the line
         assert found in (rows, rows[:-1]), seed
@@ -132,9 +152,7 @@ def test_what_follows_a_compressed_member_is_never_dropped(module):
 @pytest.mark.verdict
 @pytest.mark.parametrize("seed", range(5))
 def test_a_zstandard_file_is_read_whole_or_refused(seed):
-    library = pytest.importorskip(
-        "compression.zstd" if sys.version_info >= (3, 14) else "zstandard"
-    )
+    library = import_module("compression.zstd" if sys.version_info >= (3, 14) else "backports.zstd")
     rng = random.Random(seed)
     rows = [f'{{"word": "take", "n": {rng.randrange(10**9)}}}\n' for _ in range(3000)]
     at = rng.randrange(1, len(rows))
@@ -149,15 +167,102 @@ def test_a_zstandard_file_is_read_whole_or_refused(seed):
             list(Log("app.log"))
 
 
+def test_every_damaged_byte_of_an_archive_is_a_usage_error():
+    packed = gzip.compress(b"".join(b'{"word": "take", "n": %d}\n' % n for n in range(9)))
+    for at in range(10, len(packed)):
+        Path("app.log").write_bytes(packed[:at] + bytes([packed[at] ^ 0x11]) + packed[at + 1 :])
+        with suppress(spectrace.UsageError):
+            assert len(read("ndjson", ["app.log"])[0]) == 9
+
+
+@pytest.mark.parametrize("kind", FORMATS)
+@pytest.mark.parametrize(
+    ("word", "encoding"), [("Њива", "cp1251"), ("予約", "shift_jis"), ("née", "cp1252")]
+)
+def test_other_bytes_are_refused_until_the_encoding_is_named(kind, word, encoding):
+    rows = [("take", 1), (word, 2)]
+    lines = ["n,word,end"] * (kind == "table") + [
+        FORMATS[kind].format(word=x, n=n) for x, n in rows
+    ]
+    Path("app.log").write_text("\n".join(lines) + "\n", encoding=encoding)
+    with pytest.raises(
+        spectrace.UsageError, match=rf"app\.log:{len(lines)}: this line is not UTF-8"
+    ):
+        read(kind, ["app.log"])
+    Path("rules.toml").write_text(f"encoding = '{encoding}'\n{RULES}")
+
+    @arguments.validate_arguments
+    def read_as(encoding: str) -> list[object]:
+        return read(kind, ["app.log"])[0]
+
+    assert read_as(encoding=encoding) == rows
+    with pytest.raises(spectrace.UsageError, match="`base64` is not an encoding"):
+        read_as(encoding="base64")
+
+
+def test_each_command_that_reads_a_log_takes_its_encoding():
+    Path("s.spec").write_text("protocol s\nvar n: 0..1 = 0\naction Tick:\n    n = 1 - n\n")
+    Path("binding.toml").write_text("[[event]]\ndo = 'Tick'\n")
+    Path("s.log").write_text('{"ev": "née"}\n' * 2, encoding="cp1252")
+    Path("h.csv").write_text("client,op,start,end,value\nzoë,write,0,10,7\n", encoding="cp1252")
+    for command in (
+        partial(spectrace.validate, "s.spec", "s.log"),
+        partial(spectrace.mutate, "s.spec", "s.log", jobs=1),
+        partial(spectrace.explorer, "s.spec", start="s.log"),
+        partial(spectrace.new, binding="s.log"),
+        partial(spectrace.linearizable, "h.csv"),
+    ):
+        with pytest.raises(spectrace.UsageError, match="this line is not UTF-8"):
+            command()
+        command(encoding="cp1252")
+
+
+@pytest.mark.parametrize(
+    ("pattern", "line", "is_refused"),
+    [
+        (r"^(?P<word>\w+) free", b"usb \xff\xe9 reset", False),
+        (r"^(?P<word>\w+) free", b"n\xe9e free", True),
+        (r"^(?P<word>[a-z]+)\sfree", b"take\xa0free", True),
+        (r"^(?P<word>take|бронь) free", "бронь free".encode("cp1251"), True),
+        (
+            r"^(?P<word>\w+) free",
+            b'{"MESSAGE": [233, 32, 102, 114, 101, 101], "__REALTIME_TIMESTAMP": "1"}',
+            True,
+        ),
+        (r"^(?P<word>\w+) free", b'{"MESSAGE": [233], "__REALTIME_TIMESTAMP": "1"}', False),
+    ],
+)
+def test_wrong_bytes_matter_only_in_a_line_that_may_be_used(pattern, line, is_refused):
+    is_journal = line.startswith(b"{")
+    rule = (
+        f"[[event]]\nmatch.{'MESSAGE' if is_journal else 'line'} = '{pattern}'\ngive.word = 'word'"
+    )
+    Path("rules.toml").write_text(rule, encoding="utf-8")
+    first = b'{"MESSAGE": "take free"}' if is_journal else b"take free"
+    Path("app.log").write_bytes(first + b"\n" + line + b"\n")
+    with pytest.raises(spectrace.UsageError, match=r"app\.log:2") if is_refused else nullcontext():
+        assert len(spectrace.extract("rules.toml", "app.log").events) == 1
+
+
+def test_a_part_of_docker_goes_on_in_the_next_file():
+    Path("rules.toml").write_text("[[event]]\nmatch.log = '^x+ free=(?P<n>\\d)$'\ngive.n = 'n'")
+    Path("c.log.1").write_text(wrap("x" * 16_384) + "\n")
+    Path("c.log").write_text(wrap(" free=1\n") + "\n")
+    found = spectrace.extract("rules.toml", ["c.log", "c.log.1"])
+    assert [x["at"] for x in found.events] == ["c.log:1"] and not found.not_checked
+
+
 @pytest.mark.verdict
 def test_lines_that_a_container_has_split_anywhere_are_joined():
-    rule = "[[event]]\nmatch = { text = '^take (?P<n>\\d+)$' }\ngive = { n = 'int(n)' }"
-    Path("rules.toml").write_text(f"line = '^(?P<time>\\S+) \\w+ [FP] (?P<text>.*)$'\n{rule}")
+    rule = "[[event]]\nmatch = { text = '^täke (?P<n>\\d+)$' }\ngive = { n = 'int(n)' }"
+    Path("rules.toml").write_text(
+        f"line = '^(?P<time>\\S+) \\w+ [FP] (?P<text>.*)$'\n{rule}", encoding="utf-8"
+    )
     for seed in range(30):
         rng = random.Random(seed)
         streams = {"stdout": [], "stderr": []}
         for n in range(100, 110):
-            text = f"take {n}"
+            text = f"täke {n}".encode().decode("latin-1")  # one character for each byte
             cuts = [0, *sorted(rng.sample(range(1, 9), rng.randrange(3)))]
             parts = [f"P {text[x:y]}" for x, y in pairwise(cuts)] + [f"F {text[cuts[-1] :]}"]
             rng.choice([*streams.values()]).extend(parts)
@@ -165,10 +270,18 @@ def test_lines_that_a_container_has_split_anywhere_are_joined():
         rng.shuffle(turns)
         rows = [f"2026-07-01T10:00:{n:02}Z {x} {streams[x].pop(0)}\n" for n, x in enumerate(turns)]
         is_cut = seed % 3 == 0
-        Path("0.log").write_text("".join(rows) + "2026-07-01T10:01:00Z stdout P tak\n" * is_cut)
-        found = spectrace.extract("rules.toml", "0.log")
+        rows += ["2026-07-01T10:01:00Z stdout P tak\n"] * is_cut
+        at = rng.randrange(len(rows))
+        files = {"0.log.20260701-100000": rows[:at], "0.log": rows[at:]}
+        for name, part in files.items():
+            Path(name).write_text("".join(part), encoding="latin-1")
+        found = spectrace.extract("rules.toml", list(files))
         assert sorted(x["n"] for x in found.events) == list(range(100, 110)), rows
         assert [x.subject for x in found.not_checked if not x.intended] == ["truncated"] * is_cut
+
+
+JOURNAL = """{"MESSAGE": "free=1;", "_SYSTEMD_UNIT": "a.service"}
+{"MESSAGE": "Suppressed 9 messages from %s.service", "N_DROPPED": "9"}"""
 
 
 def wrap(*texts, **fields):
@@ -184,7 +297,46 @@ def wrap(*texts, **fields):
         ("", "10:00:01 a free=1; since 10:00:01 b free=2;", 1, []),
         ("line = '\\S+ (?P<line>.*)'", "10:00:01 a free=1;10:00:01 b free=2;", 1, ["joined"]),
         ("", "message repeated 2 times: [ a free=1;]", 1, ["dropped"]),
-        ("", "a free=1;\njournald[1]: Suppressed 12 messages from a.service", 1, ["dropped"]),
+        (
+            "",
+            "a free=1;\njournald[1]: Suppressed 12 messages from a.service",
+            1,
+            ["dropped a.service"],
+        ),
+        (
+            "",
+            "a free=1;\nLast message 'a fr' repeated 2 times, suppressed by syslog-ng on h",
+            1,
+            ["dropped"],
+        ),
+        (
+            "",
+            "a free=1;\nb\nLast message 'b' repeated 2 times, suppressed by syslog-ng on h",
+            1,
+            [],
+        ),
+        ("", "a[7]: free=1;\njournald[1]: Missed 2 kernel messages", 1, []),
+        ("", "kernel: a[7]: free=1;\njournald[1]: Missed 2 kernel messages", 1, ["dropped kernel"]),
+        (
+            "",
+            "a[7]: free=1;\njournald[1]: Suppressed 2 messages from /system.slice/b.service",
+            1,
+            ["dropped b.service"],
+        ),
+        (
+            "",
+            "a free=1;\nimuxsock lost 3 messages from pid 7 due to rate-limiting",
+            1,
+            ["dropped pid 7"],
+        ),
+        (
+            "not_checked = ['event dropped']",
+            "a free=1;\nSuppressed 2 messages from b.service",
+            1,
+            [],
+        ),
+        ("json = 'line'", JOURNAL % "b", 1, []),
+        ("json = 'line'", JOURNAL % "a", 1, ["dropped a.service"]),
         ("", "a free=1;\nimjournal: 31 messages lost due to rate-limiting", 1, ["dropped"]),
         ("", "a free=1;\nlast message repeated 3 times", 1, ["dropped"]),
         ("", "a free=1; refused 3 messages due to rate-limiting", 1, []),

@@ -209,7 +209,12 @@ def run_extract(folder: Path, logs: dict[str, bytes], rules: str = PLAIN) -> lis
 def test_encodings(tmp_path: Path, encoding: str, end: str, pack: Any) -> None:
     content = pack(LOG.replace("\n", end).encode(encoding))
     # compression is detected by content, not by name
-    _, *extracted_events = run_extract(tmp_path, {"n1.log": content})
+    rules = PLAIN
+    if encoding in ("utf-16-le", "utf-16-be", "latin-1"):  # they have no mark
+        with pytest.raises(UsageError, match=r"n1\.log:1: this line is not UTF-8"):
+            run_extract(tmp_path, {"n1.log": content})
+        rules = f"encoding = '{encoding}'\n{PLAIN}"
+    _, *extracted_events = run_extract(tmp_path, {"n1.log": content}, rules)
     assert [(e["node"], e["ts"], e["who"], e["n"], e["at"]) for e in extracted_events] == [
         ("1", 1795613711.5, "Müller", 17, "n1.log:1"),
         ("1", 1795613713.0, "Roy", 3, "n1.log:3"),

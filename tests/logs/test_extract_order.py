@@ -92,11 +92,24 @@ def test_an_event_that_receives_and_sends_keeps_all_its_ids(tmp_path):
         ("app.log", "app.log.0", "ab", []),
         ("app.log", "app.log.2026", "ab", []),
         ("app.log", "app.log.2.gz", "ab", ["rotated"]),
-        ("app.log.1", "app.log.2", "ba", ["rotated"]),
-        ("node.1", "node.2", "ba", []),
+        ("app.log", "app.2.log", "ab", ["rotated"]),
+        ("app.log.1", "app.log.2", "ab", []),
+        ("app.log.1", "app.log.3", "ab", ["rotated"]),
+        ("node.1", "node.2", "ab", []),
+        ("node-1.log", "node-3.log", "ab", []),
     ],
 )
 def test_rotated_files_are_one_log_or_listed(extract, newer, older, order, listed):
+    events, subjects = extract(CLOCK, {newer: "10:00:01 b\n", older: "10:00:00 a\n"})
+    assert ("".join(ev for ev, _ in events), subjects) == (order, listed)
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("newer", "older", "order", "listed"),
+    [("app.log", "app.log.1", "ab", ["one log"]), ("node.1", "node.2", "ba", [])],
+)
+def test_the_user_is_asked_if_times_cannot_tell(extract, newer, older, order, listed):
     events, subjects = extract(CLOCK, {newer: "10:00:00 b\n", older: "10:00:00 a\n"})
     assert ("".join(ev for ev, _ in events), subjects) == (order, listed)
 

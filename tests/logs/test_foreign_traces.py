@@ -228,7 +228,7 @@ def test_a_loop_of_steps(validate: Run) -> None:
 BYTES = {
     "a byte-order mark": (lambda t: b"\xef\xbb\xbf" + t.encode(), 0, "ACCEPT"),
     "UTF-16": (lambda t: t.encode("utf-16"), 0, "ACCEPT"),
-    "UTF-16 without a mark": (lambda t: t.encode("utf-16-be"), 0, "ACCEPT"),
+    "UTF-16 without a mark": (lambda t: t.encode("utf-16-be"), 1, "--encoding"),
     "half of it": (lambda t: t[: len(t) // 2].encode(), 1, "truncated"),
     "another encoding": (lambda t: t.replace("vars", "värs").encode("latin-1"), 1, "is not UTF-8"),
     "NaN": (lambda t: t.replace("1", "NaN").encode(), 1, "is not JSON"),

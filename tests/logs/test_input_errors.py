@@ -38,7 +38,7 @@ LOGS = {
     "no rule": ('{"ev": "other"}', "no [[event]]"),
     "too deep": (LINE + "\n" + "[" * 100_000, "log.ndjson:2: nested too deeply"),
     "utf-16": ("\udcff\udcfe{", "log.ndjson: there are no lines to read"),
-    "not utf-8": ("\udcff", "log.ndjson:1: not JSON"),
+    "not utf-8": ("\udcff", "log.ndjson:1: this line is not UTF-8"),
 }
 BINDINGS = {
     "not toml": ("x = \n", "binding.toml:1: not TOML"),

@@ -59,6 +59,7 @@ def read(path: Path) -> list[tuple[int, Any]]:
 @pytest.mark.parametrize("shape", SHAPES)
 def test_shapes_and_encodings(tmp_path: Path, shape: str, encoding: str, end: str) -> None:
     text, places = SHAPES[shape]
+    text = "\ufeff" * encoding.endswith(("le", "be")) + text
     file = tmp_path / "log"
     for content in (
         text.replace("\n", end).encode(encoding),

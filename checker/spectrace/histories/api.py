@@ -94,6 +94,7 @@ def linearizable(
     audit: bool | float | str = True,
     explain: bool = False,
     output: str | Path | None = None,
+    encoding: str | None = None,
     **tla: Unpack[TlaKeywords],
 ) -> HistoryResult | IsolationResult:
     """Is a history of clients linearizable?

@@ -101,6 +101,7 @@ def new(
     output: str | Path | None = None,
     driver: str | Path | None = None,
     instance: str | None = None,
+    encoding: str | None = None,
     **tla: Unpack[TlaKeywords],
 ) -> Created:
     """A small working spec to start from, a commented binding for a log, or a driver's outline.

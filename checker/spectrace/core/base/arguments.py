@@ -9,9 +9,12 @@ from __future__ import annotations
 
 import builtins
 import os
+import re
 import reprlib
 import sys
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
 from functools import cache, wraps
 from math import isnan
 from pathlib import Path
@@ -36,12 +39,15 @@ from spectrace.core.base.outputs import guard_outputs
 from spectrace.core.base.parameters import REQUIRED, Parameters, SpelledOut
 from spectrace.core.base.thread_stack import with_deep_stack
 
+LOG_ENCODING: ContextVar[str | None] = ContextVar("log_encoding", default=None)
 P = ParamSpec("P")
 R = TypeVar("R")
 
 MAX_COUNT = 1 << 62  # more than any count in a run reaches
 MAX_SECONDS = 1e9  # cap on times, so that they fit into timers
 MAX_THREADS = 64
+NANOSECONDS = {"ns": 1, "us": 1e3, "µs": 1e3, "ms": 1e6, "s": 1e9, "m": 60e9, "h": 3600e9}
+DURATION = rf"(?<!\d)([0-9]{{1,99}}(?:\.[0-9]+)?) ?({'|'.join(NANOSECONDS)})(?![a-z])"
 
 
 class InvalidArgumentError(UsageError, ValueError, TypeError):
@@ -58,12 +64,38 @@ def suggest_name(name: str, known: Iterable[str]) -> str | None:
     return f"did you mean `{close[0]}`?" if close else None
 
 
+def read_duration(text: str) -> float | None:
+    """The seconds in a text such as `1.5m`, `200 ms` or `1h30m`; None for any other."""
+    parts = re.findall(DURATION, text)
+    if not parts or re.sub(DURATION, "", text).strip():
+        return None
+    return sum(float(n) * NANOSECONDS[unit] for n, unit in parts) / 1e9
+
+
 # ── types ──
 
 
 def is_strict_test() -> bool:
     """Is this call made by a test under `pytest --spectrace-strict`?"""
     return any(STRICT_TESTS[-1:])
+
+
+@contextmanager
+def _reading_logs(encoding: str | None) -> Iterator[None]:
+    if encoding is not None and not is_encoding(encoding):
+        raise UsageError(f"`{encoding}` is not an encoding", "for example latin-1 or cp1252")
+    token = LOG_ENCODING.set(encoding or LOG_ENCODING.get())
+    try:
+        yield
+    finally:
+        LOG_ENCODING.reset(token)
+
+
+def is_encoding(name: str) -> bool:
+    try:
+        return "a\n".encode(name).decode(name, "surrogateescape") == "a\n"
+    except (LookupError, ValueError):
+        return False
 
 
 def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
@@ -73,7 +105,8 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
     InvalidArgumentError. `None` stands for the default, unless that is True or the annotation
     allows None. An OSError becomes an `Error` that is still an OSError, and so does a UsageError
     that was raised in its place or `from` it. The argument `strict` is set on the result here,
-    so that no way of returning can forget it. Likewise, the outputs are guarded here.
+    so that no way of returning can forget it. Likewise, the outputs are guarded here, and every
+    log is read in the `encoding`.
 
     Keywords that several functions share are written `**keywords: Unpack[T]`. Each key of `T` is
     then a parameter like any other, also for `inspect.signature`, and its default is None.
@@ -93,7 +126,7 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
         strict = given.get("strict")
         callers_error = sys.exception()
         try:
-            with guard_outputs(function.__name__, given):
+            with guard_outputs(function.__name__, given), _reading_logs(given.get("encoding")):
                 result = function(*args, **kwargs)
         except UsageError as error:
             # The cause is the error after `from`, or with `from None` the one that was being

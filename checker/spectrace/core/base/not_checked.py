@@ -163,6 +163,11 @@ class NotChecked:
         # A declaration of the field `a` also covers its parts, such as `a.b` and `a[0]`.
         if self.kind is Unchecked.FIELD and declaration not in names:
             return any(self.matches(f"{declaration}{sign}*") for sign in ".[")
+        # So does one of lost lines cover each source, as in `dropped nginx.service`.
+        if self.subject.startswith("dropped ") and replace(self, subject="dropped").matches(
+            declaration
+        ):
+            return True
         plural = f"{_pluralise(self.kind)} {self.subject}"  # as a printed list begins
         return declaration in (*names, plural, PLAIN_TITLES.get(self.title))
 

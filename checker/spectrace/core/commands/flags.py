@@ -108,6 +108,7 @@ GROUPS = {
     ],
     OTHER_FLAGS: [
         Flag("SPEC", "A .spec or .tla file, `-`, or a shipped protocol's name."),
+        Flag("--encoding NAME", "That of a log, unless it is UTF-8 or has a byte order mark."),
         Flag("--seed S", "Random seed, to reproduce a run.", least=0),
     ],
     "Large runs": [

@@ -31,6 +31,7 @@ def explorer(
     step: int | None = None,
     binding: str | Path | TomlFile | None = None,
     faults: str | Sequence[str] = "",
+    encoding: str | None = None,
     **tla: Unpack[TlaKeywords],
 ) -> Explorer:
     """Starts a trace of an instance whose steps you choose.

@@ -21,7 +21,7 @@ from datetime import UTC, datetime, timedelta
 from decimal import Context, Decimal
 from typing import Any
 
-from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.errors import UsageError, arguments
 from spectrace.core.interface.machine import to_decimal
 from spectrace.histories.objects.columns import Columns, have_types
 from spectrace.histories.objects.fields import (
@@ -30,7 +30,6 @@ from spectrace.histories.objects.fields import (
     LENGTHS,
     STAMPS,
     TIMES,
-    UNITS,
     is_blank,
 )
 from spectrace.logs.files.lines import LogLine
@@ -38,7 +37,6 @@ from spectrace.logs.files.tables import ROUNDED_HINT
 from spectrace.logs.files.times import below_microseconds, parse_date
 
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?(e[+-]?\d\d?)?", re.ASCII | re.IGNORECASE)
-DURATION = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
 # a larger time without a unit is taken as milliseconds, microseconds or nanoseconds
 MAX_SECONDS = 10**11
 UNIX_SECONDS = range(10**9, 10**10)  # seconds in this range are taken as Unix time: 2001 to 2286
@@ -51,9 +49,6 @@ ROUNDED_DIGITS = 9  # and with fewer digits than these
 DAY_AND_TIME = re.compile(r"(.+?),? +(\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?) ?([AP]M)?", re.ASCII)
 DAY_FORMATS = ("%Y-%m-%d", "%Y/%m/%d", "%d.%m.%Y", "%d %b %Y", "%d-%b-%Y", "%b %d, %Y")
 AMBIGUOUS_DAY = re.compile(r"\d\d?/\d\d?/(?:\d\d){1,2}", re.ASCII)
-
-SECONDS_PER_UNIT = {name: 10.0**-places for name, places in UNITS.items()}
-SECONDS_PER_UNIT |= {"µs": 1e-6, "m": 60.0, "h": 3600.0}
 
 
 class HistoryClock:
@@ -233,11 +228,7 @@ def length_of(x: Any) -> float | None:
     """
     if (number := _number(x)) is not None:
         return float(number)
-    parts = DURATION.findall(x) if isinstance(x, str) else []
-    has_known_units = all(unit in SECONDS_PER_UNIT for _, unit in parts)
-    if not parts or not has_known_units or DURATION.sub("", x).strip():
-        return None
-    return float(sum(float(n) * SECONDS_PER_UNIT[unit] for n, unit in parts))
+    return arguments.read_duration(x) if isinstance(x, str) else None
 
 
 def _number(x: Any) -> int | Decimal | None:

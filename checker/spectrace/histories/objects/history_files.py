@@ -14,7 +14,6 @@ histories.py interprets the fields.
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections.abc import Iterator
 from typing import Any
@@ -26,7 +25,7 @@ from spectrace.core.interface.files import TOO_DEEP
 from spectrace.histories.objects.cells import table_lines
 from spectrace.histories.objects.fields import CLIENTS
 from spectrace.logs.files.edn import COLUMNS, Notations, NotEdn, parse_columns, parse_forms
-from spectrace.logs.files.encodings import LATIN
+from spectrace.logs.files.encodings import encoding_error
 from spectrace.logs.files.layouts import FRAME
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.numbers import JSON_DECODER
@@ -128,19 +127,16 @@ def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
     notations = Notations() if b'"' in data or b"#{" in data else None
     begins_form = data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";")
     parse = parse_forms if begins_form and not _has_bracketed_prefix(data) else parse_columns
-    # The free text of an error may have any encoding.
-    errors = LATIN if parse is parse_columns and b":invoke" in data else "strict"
+    # Other lines and the free text of an error are not used, so they may have any bytes.
+    is_lenient = parse is parse_columns and not data.isascii()
+    text = data.decode(errors="surrogateescape") if is_lenient else log.decode(data)
     try:
-        decoder = codecs.getincrementaldecoder("utf-8")(errors)  # the data may end in a character
-        text = decoder.decode(data)
         text = re.sub(r"\r\n?", "\n", text)
         whole, _, last = text.rpartition("\n")
         if whole.strip() and _is_cut_off(last, parse is parse_columns):
             log.truncated_line = text.count("\n") + 1
             text = whole
         forms = list(parse(text, notations))
-    except UnicodeDecodeError:
-        raise UsageError(f"{log.name}: this is not text", HINT) from None
     except NotEdn as why:
         raise UsageError(f"{log.name}:{why.line}: not EDN: {why}", HINT) from None
     if notations and notations.confusion:
@@ -152,4 +148,6 @@ def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
     for n, x in forms:
         if not isinstance(x, dict):
             raise UsageError(f"{log.name}:{n}: this is not a map", HINT)
+        if is_lenient and "\\udc" in repr(x):
+            raise encoding_error(f"{log.name}:{n}", log.encoding)
         yield LogLine(log.name, n, x)

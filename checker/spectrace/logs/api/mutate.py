@@ -47,6 +47,7 @@ def mutate(
     horizon: int = 500,
     jobs: int = 2,
     strict: bool = False,
+    encoding: str | None = None,
     **tla: Unpack[TlaKeywords],
 ) -> Scores:
     """Changes an accepted log in small ways, and counts how many changes `validate` notices.

@@ -144,6 +144,7 @@ def validate(
     explain: bool = False,
     output: str | Path | None = None,
     progress: Callable[[str], object] | None = None,
+    encoding: str | None = None,
     **tla: Unpack[TlaKeywords],
 ) -> Validated:
     """Checks logs of an implementation against a spec: can the spec explain every line?

@@ -28,9 +28,9 @@ from dataclasses import dataclass, field, is_dataclass
 from pathlib import Path
 from typing import Any
 
+from spectrace.core.interface.errors import arguments
 from spectrace.core.interface.files import TomlFile, read_toml
 from spectrace.core.interface.reports import truncate
-from spectrace.logs.files.times import parse_length
 
 # a table whose values are expressions or constants
 Texts = dict[str, Any]
@@ -268,7 +268,10 @@ def parse_binding(text: str, file: str = "<binding>") -> Binding:
     _fill(binding, binding, binding.data(), "the binding")
     if binding.order.shuffled and "by" not in binding.data()["order"]:
         binding.order.by = "clock"
-    if isinstance(given := binding.order.uncertainty, str) and parse_length(given) is None:
+    if (
+        isinstance(given := binding.order.uncertainty, str)
+        and arguments.read_duration(given) is None
+    ):
         what = f"`uncertainty` of [order] is {truncate(repr(given), 40)}, which is no duration"
         raise binding.error(what, "uncertainty", 'write a number, or one with a unit: "5ms"')
     for rule in binding.agree:

@@ -46,9 +46,8 @@ from spectrace.logs.events.expressions import MISSING, key_of
 from spectrace.logs.events.extract_report import ExtractionReport
 from spectrace.logs.events.extract_rules import ExtractionRule, ExtractionRules, widen_groups
 from spectrace.logs.events.line_groups import (
-    DROPPED,
+    ANY_LETTER,
     JOINING_MARK,
-    LOSS_NOTICE,
     LineGroups,
     PlainLine,
     TextRecord,
@@ -56,14 +55,16 @@ from spectrace.logs.events.line_groups import (
     as_text,
     lookup,
 )
+from spectrace.logs.events.loss_notices import PROBLEM
 from spectrace.logs.events.mismatch import NoLineMatches
 from spectrace.logs.events.regex import WATCHDOG, TooCostly, limit_search_time
+from spectrace.logs.events.rotation import LogFile, group_by_name, group_by_time, list_doubts
 from spectrace.logs.files.encodings import (
     DAMAGED,
-    LATIN,
-    SUFFIXES,
+    UNDECODED,
     UNREADABLE,
     LineCleaner,
+    encoding_error,
     open_clean,
 )
 from spectrace.logs.files.lines import GIVEN, NO_LOSSES, NOT_EXTRACTED, TIED_LOGS, Log, json_text
@@ -72,10 +73,9 @@ from spectrace.logs.files.times import DAY, FIRST_DATE, MAX_JITTER, ZONE_NAME, t
 CAUSAL = ("vc", "mid")  # vector clock and message id: the fields that order events without times
 SEVERE_LEVEL = re.compile(r"\b(WARN(ING)?|ERROR|CRITICAL|FATAL|warn(ing)?|error)\b")
 REPEATED = re.compile(r"message repeated \d+ times: \[ ?(.*)\]")  # by rsyslog
+REMEDY = 'name the encoding in the rules, as in `encoding = "cp1252"`'
 STAMP_LENGTH = 6  # so many first characters change seldom from line to line
 FRACTION = re.compile(r"(?:^(?=\d+[.,]\d+$)|:)\d+[.,](\d+)")  # of a second
-# the name of a rotated file, such as `app.log.2.gz` or `app.log-20260304`
-ROTATED = re.compile(r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))")
 
 
 @dataclass(eq=False)
@@ -105,12 +105,20 @@ def extract_events(
     """
     report = report or ExtractionReport(rules)
     names = _log_names(paths)
-    readers = [
-        _LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)
-    ]
-    by_log = _group_rotated(readers, report)
     with limit_search_time():
-        logs = [_events_of(pieces, report) for pieces in by_log]
+        # Standard input is copied to the disk, since a log may be read twice.
+        stdin = Log("-") if "-" in map(str, paths) else None
+        by_log = group_by_name(rules, list(map(LogFile, paths, names, paths)))
+        readers = [_LogReader(rules, files, report, stdin) for files in by_log]
+        logs = [reader.read() for reader in readers]
+        by_time = [x for files in by_log for x in group_by_time(files)]
+        if by_time != by_log:
+            by_time.sort(key=lambda files: names.index(files[-1].name))
+            report.clear()
+            readers = [_LogReader(rules, files, report, stdin) for files in by_time]
+            logs = [reader.read() for reader in readers]
+        for subject, place in report.notices.list_losses():
+            report.note(subject, PROBLEM, place)
         are_dated = _complete_dates(logs, report)
         logs = [_sort_events(events, report) for events in logs]
         if not are_dated:
@@ -120,7 +128,7 @@ def extract_events(
         if not report.lines:
             raise UsageError(f"there is nothing in {', '.join(names)}")
         if not any(logs):
-            raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).error()
+            raise NoLineMatches(rules, [x for r in readers for x in r.samples.items()]).error()
         for events in logs if rules.pairs else ():
             _set_ticks(events)
         all_events = [event for events in logs for event in events]
@@ -147,7 +155,7 @@ def extract_events(
         _keep_times_apart([event for event in all_events if event.written_time is not None])
         times = [{x.moment for x in log if x.written_time is not None} for log in logs]
         if len(set(chain(*times))) < sum(map(len, times)):
-            header[TIED_LOGS] = sorted([reader.name for reader in pieces] for pieces in by_log)
+            header[TIED_LOGS] = sorted([file.name for file in files] for files in by_time)
     yield header
     for i, event in enumerate(_merge(logs), 2):
         yield {"i": i, **event.fields}
@@ -159,19 +167,6 @@ def _keep_times_apart(events: list[ExtractedEvent]) -> None:
         time = earlier.fields["ts"]
         least = time if earlier.moment == later.moment else nextafter(time, inf)
         later.fields["ts"] = max(later.time, least)
-
-
-def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[ExtractedEvent]:
-    """Returns the events of one log, from its rotated files in order."""
-    events: list[ExtractedEvent] = []
-    for reader in pieces:
-        reader.time = events[-1].time if events else 0.0  # a time without a date follows it
-        events += reader.events()
-    if events and events[-1].time > FIRST_DATE:  # the next program may count in another unit
-        report.rules.times.forget_unit()
-    if not events:
-        report.empty_logs.append(pieces[-1].name)
-    return events
 
 
 def _sort_events(events: list[ExtractedEvent], report: ExtractionReport) -> list[ExtractedEvent]:
@@ -309,52 +304,8 @@ def _log_names(paths: list[Path]) -> list[str]:
     ]
 
 
-def _group_rotated(readers: list[_LogReader], report: ExtractionReport) -> list[list[_LogReader]]:
-    """Groups rotated files by log, oldest first: `app.log.2.gz`, `app.log.1`, `app.log`.
-
-    They share the tables of `learn`. Without the log itself, they stay apart: `node.1` and `node.2`
-    may be two nodes.
-    """
-    # `pieces` has the files of each log, each with a key to sort by. The log itself has (1, "").
-    given = {r.path.absolute(): r for r in readers}
-    pieces: dict[Path, list[tuple[tuple[int, str], _LogReader]]] = {
-        path: [((1, ""), r)] for path, r in given.items()
-    }
-    by_plain_name = {_remove_compression(x): x for x in given} | {x: x for x in given}
-    lacking = set[Any]()  # the logs of which only rotated files are given
-    for path, reader in given.items():
-        if not (match := ROTATED.fullmatch(_remove_compression(path).name)):
-            continue
-        log = path.with_name(match["log"])
-        if main_log := by_plain_name.get(log):
-            # Numbered files sort first, from the highest number, then dated ones, then the log.
-            age = (-int(match["n"]), "") if match["n"] else (0, match["date"])
-            pieces[main_log].append((age, reader))
-            del pieces[path]
-            reader.main_log = given[main_log].path
-            reader.tables = given[main_log].tables
-        elif match["date"] or log.suffix[1:].isalpha():
-            # `file` may tell two nodes apart. By default it only takes the whole name.
-            key = log, *(x for x in reader.read_file_groups().values() if x != path.name)
-            if key in lacking:
-                problem = f"rotated files that count as different logs, since {log.name} is missing"
-                report.note("rotated", problem, reader.name)
-            lacking.add(key)
-    for path, files in pieces.items():
-        numbers = {-age for (age, _), _ in files}
-        gaps = set(range(1, max(numbers))) - numbers
-        if gaps and max(numbers) < 1000:  # a larger one is a year
-            problem = f"logs whose rotated file number {min(gaps)} is missing"
-            report.note("rotated", problem, given[path].name)
-    return [[r for _, r in sorted(match, key=lambda x: x[0])] for match in pieces.values()]
-
-
-def _remove_compression(path: Path) -> Path:
-    return path.with_suffix("") if path.suffix in SUFFIXES else path
-
-
 class _LogReader:
-    """Reads the events of one file.
+    """Reads the events of one log, from its rotated files in order.
 
     A *place* is `file:line`. `report.note(subject, problem, place)` counts a problem for a warning.
     `WATCHDOG.pattern` is set while a regular expression of the user runs, so that a timer can end a
@@ -362,13 +313,17 @@ class _LogReader:
     """
 
     def __init__(
-        self, rules: ExtractionRules, path: Path, name: str, report: ExtractionReport
+        self,
+        rules: ExtractionRules,
+        files: list[LogFile],
+        report: ExtractionReport,
+        stdin: Log | None,
     ) -> None:
         self.rules = rules
-        self.path = path
-        self.name = name
+        self.files = files
+        self.file = files[0]  # that is being read
         self.report = report
-        self.main_log = path  # for a rotated file: the log that it belongs to
+        self.stdin = stdin
         self.groups = LineGroups(rules)
         # each rule with its index, and its pairs of a group and the pattern for it
         self.kinds = [(i, rule, rule.match) for i, rule in enumerate(rules.events)]
@@ -381,32 +336,68 @@ class _LogReader:
         ]
         self.tables: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
         self.time = 0.0  # of the last event
-        self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
+        self.samples: dict[str, list[tuple[int, str]]] = {}  # each file's first lines
         self.was_read = True  # a rule has read the record before, which may be in another file
         self.open_line = 0  # the number of a last line without a line end
 
-    def events(self) -> Iterator[ExtractedEvent]:
-        named = self.read_file_groups()
-        records = TextRecords(self.rules)
+    def read(self) -> list[ExtractedEvent]:
+        events: list[ExtractedEvent] = []
+        left_open: list[str] = []
+        for file in self.files:
+            self.file = file
+            records = TextRecords(self.rules, left_open, file is not self.files[-1])
+            own = list(self._file_events(records))
+            times = [x.time for x in own if x.written_time is not None]
+            file.span = (times[0], times[-1]) if times else None
+            file.has_events = bool(own)
+            events += own
+            left_open = records.left_open
+        if events and events[-1].time > FIRST_DATE:  # the next program may count in another unit
+            self.rules.times.forget_unit()
+        if not events:
+            self.report.empty_logs.append(self.file.name)
+        for subject, problem in list_doubts(self.files):
+            self.report.note(subject, problem, self.file.name)
+        return events
+
+    def _file_events(self, records: TextRecords) -> Iterator[ExtractedEvent]:
+        named = self.file.read_groups(self.rules)
+        sample = self.samples[self.file.name] = []
+        self.open_line = 0
         try:
             for record in records.read(self._text()):
                 self.report.lines += record.lines
-                if len(self.sample) < 200:
-                    self.sample.append((record.number, record.text))
-                yield from self._record_events(record, {**self.tables, **named})
+                context = {**self.tables, **named}
+                if not record.text.isascii() and UNDECODED.search(record.text):
+                    record = self._replace_undecoded(record, context)
+                if len(sample) < 200:
+                    sample.append((record.number, record.text))
+                yield from self._record_events(record, context)
                 WATCHDOG.pattern = ""
             is_cut = self.open_line and self.open_line == records.last_part
             for number in records.unfinished or [self.open_line] * bool(is_cut):
                 problem = "split lines whose end is missing"
-                self.report.note("truncated", problem, f"{self.name}:{number}")
+                self.report.note("truncated", problem, f"{self.file.name}:{number}")
         except ExpressionError as why:
-            raise UsageError(f"{self.name}:{records.number}: {why}", why.hint) from None
+            raise UsageError(f"{self.file.name}:{records.number}: {why}", why.hint) from None
         except TooCostly as why:
             raise UsageError(
-                f"{self.name}:{records.number}: {self._pattern_place()}{why}"
+                f"{self.file.name}:{records.number}: {self._pattern_place()}{why}"
             ) from None
         finally:
             WATCHDOG.pattern = ""
+
+    def _replace_undecoded(self, record: TextRecord, context: dict[str, Any]) -> TextRecord:
+        """Raises UsageError unless no rule would use the line, whatever its wrong bytes mean."""
+        texts = [UNDECODED.sub(x, record.text) for x in (ANY_LETTER, " ")]
+        objects = (x for text in texts for x in self.groups.all(text, context))
+        rules = [self.rules.events[x[0]] for x in map(self._find_rule, objects) if x]
+        if not self.rules.is_ascii or any(x.give or x.learn for x in rules):
+            raise self._encoding_error(record)
+        return TextRecord(record.number, texts[0], self.groups.split(texts[0]))
+
+    def _encoding_error(self, record: TextRecord) -> UsageError:
+        return encoding_error(f"{self.file.name}:{record.number}", self.rules.encoding, REMEDY)
 
     def _record_events(
         self, record: TextRecord, context: dict[str, Any]
@@ -416,7 +407,7 @@ class _LogReader:
         context: what expressions can read besides the record: the tables of `learn`, and the groups
         from the name of the file.
         """
-        place = f"{self.name}:{record.number}"
+        place = f"{self.file.name}:{record.number}"
         # `objects` has the groups once for each event that the record may hold, which is one unless
         # the rules have `each`. It is None if the record is not in the format of the rules.
         objects = None if record.groups is None else self.groups.objects(context | record.groups)
@@ -429,7 +420,7 @@ class _LogReader:
         is_used = is_read = False
         for number, groups in enumerate(objects or (), 1):
             if objects and len(objects) > 1:
-                place = f"{self.name}:{record.number}#{number}"
+                place = f"{self.file.name}:{record.number}#{number}"
             applicable = self._find_rule(groups, place)
             if applicable is None:
                 self.report.unmatched.add(place)
@@ -442,8 +433,12 @@ class _LogReader:
             self.report.matches[index] += 1
             rule = self.rules.events[index]
             is_read |= bool(rule.give or rule.learn)  # other rules only ignore their lines
+            if is_read:
+                self.report.notices.note_used(record.text, groups)
             if event := self._apply_rule(rule, fields, groups, place):
                 yield event
+        if objects and self.groups.has_undecoded and (is_read or not self.rules.is_ascii):
+            raise self._encoding_error(record)
         is_json = record.text.lstrip().startswith("{") and record.text.rstrip().endswith("}")
         if objects and self.open_line == record.number + record.lines - 1 and not is_json:
             self.report.note_open_line(place, is_used)
@@ -458,11 +453,11 @@ class _LogReader:
         if has_mark or would_match(self._find_second_line(record)):
             self.report.note("joined", "lines in the middle of which another one begins", place)
         if "message repeated" in record.text and would_match(REPEATED.sub(r"\1", record.text)):
-            self.report.note(*DROPPED, place)
-        elif "message" in record.text and self.groups.loss != DROPPED:
-            repeats_event = self.was_read and "last message repeated" in record.text
-            if repeats_event or LOSS_NOTICE.search(record.text):
-                self.report.note(*DROPPED, place)
+            self.report.notices.add(place)
+        elif "message" in record.text or "N_DROPPED" in record.text:
+            self.report.notices.read(
+                record.text, objects[0] if objects else {}, place, self.was_read
+            )
         self.was_read = is_read
         if is_used:
             return
@@ -550,7 +545,7 @@ class _LogReader:
             self.tables[table][key] = value
         if not rule.give:
             return None
-        if str(self.path) == "-" and "node" in given and given["node"] in (None, MISSING):
+        if str(self.file.path) == "-" and "node" in given and given["node"] in (None, MISSING):
             raise UsageError(
                 "`node` comes from the file name, but standard input has none",
                 "give the log as a file",
@@ -612,34 +607,23 @@ class _LogReader:
         self.time = event.time = event.fields["ts"] = seconds
         event.written_time = written
 
-    def read_file_groups(self) -> dict[str, Any]:
-        """The groups that `file` matches in the shortest matching suffix of the log's path."""
-        if str(self.path) == "-":
-            return dict.fromkeys(self.rules.file.groupindex)
-        parts = Path(os.path.abspath(self.main_log)).parts
-        for n in range(1, len(parts) + 1):
-            if match := self.rules.file.search("/".join(parts[-n:]).replace("//", "/")):
-                return match.groupdict()
-        raise UsageError(
-            f"{self.path}: its name does not match `file` of {self.rules.name}: "
-            f"{self.rules.file.pattern}"
-        )
-
     def _text(self) -> Iterator[str]:
-        source = Log("-") if str(self.path) == "-" else None  # a copy on disk
-        cleaner = LineCleaner(
-            self.name, lambda n: self.report.note("zeros", UNREADABLE, f"{self.name}:{n}")
-        )
+        name, path = self.file.name, self.file.path
+
+        def warn(number: int) -> None:
+            self.report.note("zeros", UNREADABLE, f"{name}:{number}")
+
+        cleaner = LineCleaner(name, warn, self.rules.encoding, REMEDY)
         newline = "" if self.rules.csv else None  # a line break may be part of a cell
         try:
-            file = open_clean(source.path if source else self.path, cleaner, self.rules.encoding)
-            with io.TextIOWrapper(file, "utf-8", LATIN, newline) as lines:
+            file = open_clean(self.stdin.path if self.stdin and str(path) == "-" else path, cleaner)
+            with io.TextIOWrapper(file, "utf-8", "surrogateescape", newline) as lines:
                 for number, line in enumerate(lines, 1):
                     if not line.endswith(("\n", "\r")):
                         self.open_line = number
                     yield line if self.rules.csv else line.rstrip("\n")
-        except (*DAMAGED, UnicodeError) as why:
-            raise UsageError(f"{self.path}: {describe_error(why)}") from None
+        except DAMAGED as why:
+            raise UsageError(f"{path}: {describe_error(why)}") from None
 
     def _pattern_place(self) -> str:
         """The place of the current regular expression in the rules."""

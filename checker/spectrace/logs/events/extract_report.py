@@ -20,12 +20,14 @@ from spectrace.core.interface.reports import (
     mark_intended,
 )
 from spectrace.logs.events.extract_rules import ExtractionRules
+from spectrace.logs.events.loss_notices import DROPPED, LossNotices
 from spectrace.logs.events.tally import Tally
 
 REMEDIES = {
     "midnight": "log the dates",
     "autumn": "log the offsets",
     "rotated": "give that file too, even if it is empty",
+    "one log": "give the events a time, or the files names that differ otherwise",
     "sorted": "set `sort` in the rules",
 }
 REMEDIES |= dict.fromkeys(("zeros", "null", "joined", "truncated", "dropped"), "correct the log")
@@ -50,6 +52,10 @@ class ExtractionReport:
     problems: dict[tuple[str, str], Tally] = field(default_factory=dict)  # by subject and text
     empty_logs: list[str] = field(default_factory=list)
     open_lines: Tally = field(default_factory=Tally)  # last ones without an end, which match a rule
+    notices: LossNotices = field(default_factory=LossNotices)
+
+    def clear(self) -> None:
+        vars(self).update(vars(ExtractionReport(self.rules)))
 
     def note_open_line(self, place: str, is_used: bool) -> None:
         """Editors also leave out the last line end, so a line that matches needs no declaration."""
@@ -75,7 +81,7 @@ class ExtractionReport:
                 Unchecked.EVENT,
                 x,
                 text,
-                REMEDIES.get(x, remedy),
+                REMEDIES.get(DROPPED if x.startswith(DROPPED) else x, remedy),
                 warning=text,
                 gap=_is_loss(x, text),
             )

@@ -23,7 +23,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.errors import UsageError, arguments, suggest_name
 from spectrace.core.interface.files import TomlFile, read_toml
 from spectrace.logs.events.compiler import WORDS, free_names, parse_expression
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
@@ -117,6 +117,7 @@ class ExtractionRules:
     not_checked: list[str]  # the gaps that the user declares as intended
     csv: list[str]  # the names of the columns, if the log is a table without a header
     sort: bool | None  # are the events of `each` sorted by time? None: yes, and moves are listed
+    reads_file: bool = False  # an event depends on the name of its file
 
     @property
     def name(self) -> str:
@@ -125,6 +126,10 @@ class ExtractionRules:
     @cached_property
     def has_time_key(self) -> bool:
         return "time" in self.source.data()
+
+    @cached_property
+    def is_ascii(self) -> bool:
+        return str(self.source.data()).isascii()
 
     def place_of(self, rule: ExtractionRule) -> str:
         return f"{self.name}:{rule.at}" if rule.at else self.name
@@ -286,7 +291,7 @@ class _RuleParser:
         return rules
 
     def check_groups(self, rules: ExtractionRules) -> None:
-        """Checks the names of groups, and sets `unread_groups` and `reads_text` of each rule.
+        """Checks the names of groups, and notes which of them the rules read.
 
         An unknown name raises UsageError. That can be told only if all groups come from patterns,
         and none from JSON or logfmt.
@@ -313,6 +318,7 @@ class _RuleParser:
             # that its expressions use.
             matched = {part.split(".")[0] for part, _ in rule.match}
             read = set[str]().union(*(_names_in(x, self.reader) for x in expressions))
+            rules.reads_file |= not (read | matched).isdisjoint(rules.file.groupindex)
             # A group also has a use if it is the time, or if its pattern refers back to it.
             rule.unread_groups = [
                 name
@@ -350,12 +356,9 @@ class _RuleParser:
 
     def encoding(self) -> str | None:
         name = self.text("encoding", "")
-        try:
-            "".encode(name or "utf-8")
-        except (LookupError, UnicodeError, ValueError):
-            raise self.source.error(
-                f"`{name}` is not an encoding", "encoding", "for example latin-1 or cp1252"
-            ) from None
+        if name and not arguments.is_encoding(name):
+            hint = "for example latin-1 or cp1252"
+            raise self.source.error(f"`{name}` is not an encoding", "encoding", hint)
         return name or None
 
     def times(self) -> AnyTimeReader:

@@ -22,7 +22,7 @@ import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
-from itertools import accumulate, islice
+from itertools import accumulate, chain, islice
 from typing import Any
 
 import msgspec
@@ -30,7 +30,7 @@ import msgspec
 from spectrace.logs.events.expressions import MISSING, Fields, get
 from spectrace.logs.events.extract_rules import ExtractionRules, spans_lines
 from spectrace.logs.events.regex import WATCHDOG
-from spectrace.logs.files.encodings import LATIN
+from spectrace.logs.files.encodings import UNDECODED
 from spectrace.logs.files.lines import decode_line, json_text
 
 PAIR = re.compile(r'([\w.@/-]+)=("(?:[^"\\]|\\.)*"|[^\s"]*)')
@@ -42,15 +42,11 @@ COLOUR = re.compile(r"(?:\x1b|#033|\\{1,2}u001b)(?:\[[0-9;:]*[mK]|\(B)")
 WRAPPERS = ("log", "stream"), ("MESSAGE", "__REALTIME_TIMESTAMP")
 # A byte order mark begins a joined file, unless it begins the line inside that JSON.
 JOINING_MARK = re.compile(r'(?<!"log":")(?<!"MESSAGE":")(?<!"MESSAGE": ")(?<!"log": ")\ufeff')
+ANY_LETTER = "é"  # stands for a byte that is no text, to see whether a rule would use its line
 MAX_INNER_OBJECTS = 16  # that are looked for in one line
 DOCKER_PART_BYTES = 16_384
 # Kubernetes writes the time, the stream, and whether a part of a line is the last (F) or not (P).
 CONTAINER_LINE = re.compile(r"(\d{4}-\S+ (stdout|stderr) )([FP])(?: |$)(.*)", re.S)
-LOSS_NOTICE = re.compile(
-    r"Suppressed \d+ messages from |syslog missed \d+ messages|Missed \d+ kernel messages"
-    r"|messages (?:lost|from pid \d+) due to rate-limiting|begins? to drop messages"
-)
-DROPPED = "dropped", "lines that stand for others, which syslog or the journal has left out"
 
 
 class PlainLine(dict[str, Any]):
@@ -64,7 +60,8 @@ class LineGroups:
         self.rules = rules
         self.line_patterns = [(p.match, p.pattern) for p in rules.line]
         self.reads_text = any(rule.reads_text for rule in rules.events)
-        # These three describe the line that was parsed last.
+        # These four describe the line that was parsed last.
+        self.has_undecoded = False  # in the journal's bytes
         self.has_broken_json = False
         self.loss: tuple[str, str] | None = None  # by Docker or the journal: subject and problem
         # A logfmt key that has two different values, as when two writers share a line.
@@ -111,7 +108,7 @@ class LineGroups:
         `line` that could have given it other groups.
         """
         added = not self.rules.json and not self.rules.logfmt
-        self.has_broken_json = False
+        self.has_broken_json = self.has_undecoded = False
         self.loss = None
         self.repeated_name = ""
         for name in self.rules.json:
@@ -137,8 +134,6 @@ class LineGroups:
             text = fields[name]
             if text is None:
                 self.loss = "null", "lines whose text is null, as without `journalctl --all`"
-            elif "N_DROPPED" in fields:
-                self.loss = DROPPED
             elif fields.get("_LINE_BREAK") == "line-max":
                 self.loss = "truncated", "long lines that the journal has split"
             elif name == "log" and as_text(text).endswith("\n"):
@@ -147,7 +142,9 @@ class LineGroups:
                 self.loss = "truncated", "lines that Docker has got without a line end"
             if isinstance(text, list):  # the journal's bytes of a text with control characters
                 with suppress(TypeError, ValueError):
-                    text = bytes(text).decode("utf-8", LATIN)
+                    text = bytes(text).decode(self.rules.encoding or "utf-8", "surrogateescape")
+                    text, count = UNDECODED.subn(ANY_LETTER, text)
+                    self.has_undecoded = count > 0
             if isinstance(text, str):
                 text = COLOUR.sub("", text).replace("\0", "")
                 groups[name] = text.removeprefix("\ufeff").rstrip("\r\n")
@@ -200,7 +197,7 @@ def _object(x: Any) -> Fields | None:
         return {}
     try:
         return dict(decode_line(text.encode()))
-    except (msgspec.DecodeError, RecursionError):
+    except (msgspec.DecodeError, RecursionError, UnicodeError):
         return None
 
 
@@ -228,9 +225,17 @@ class TextRecord:
 
 
 class TextRecords:
-    """The records of one log. `number`: the line that is being matched."""
+    """The records of one file. `number`: the line that is being matched.
 
-    def __init__(self, rules: ExtractionRules) -> None:
+    carried: the split lines that the file before has left open. They count as the first line.
+    goes_on: another file follows, so the split lines that stay open are put into `left_open`.
+    """
+
+    def __init__(self, rules: ExtractionRules, carried: list[str], goes_on: bool) -> None:
+        self._carried = carried
+        self._first = 1 - len(carried)
+        self._goes_on = goes_on
+        self.left_open: list[str] = []
         self.rules = rules
         self.groups = LineGroups(rules)
         self.number = 0
@@ -239,7 +244,7 @@ class TextRecords:
 
     def read(self, lines: Iterable[str]) -> Iterator[TextRecord]:
         """Yields the records in the lines of a text log. Raises TooCostly."""
-        lines = lines if self.rules.csv else self._join_container_parts(lines)
+        lines = lines if self.rules.csv else self._join_container_parts(chain(self._carried, lines))
         lines = (
             COLOUR.sub("", x) if "\x1b" in x or "#033" in x or "u001b" in x else x for x in lines
         )
@@ -248,13 +253,14 @@ class TextRecords:
             return
         if self.rules.each and self.rules.json and not (self.rules.line or self.rules.csv):
             lines = _join_document(list(lines))
-        numbered: Iterable[tuple[int, str]] = enumerate(lines, 1)
+        numbered: Iterable[tuple[int, str]] = enumerate(lines, self._first)
         if self.rules.csv:
             numbered = _join_quoted_breaks(numbered, self.groups)
         elif self.rules.json and not self.rules.line:
             numbered = _join_indented_objects(iter(numbered))
-            numbered = _join_docker_parts(numbered)
-        for self.number, text in numbered:
+            numbered = _join_docker_parts(numbered, self.left_open if self._goes_on else None)
+        for number, text in numbered:
+            self.number = max(number, 1)
             if text and not text.isspace():
                 WATCHDOG.number += 1
                 yield TextRecord(self.number, text, self.groups.split(text))
@@ -263,7 +269,7 @@ class TextRecords:
         """Moves the parts of a split line to the first one, and leaves the others empty."""
         held: list[list[str]] = []  # the pieces of each line since the first that is open
         begun: dict[str, tuple[int, list[str]]] = {}  # by the stream
-        for number, text in enumerate(lines, 1):
+        for number, text in enumerate(lines, self._first):
             if not begun and " P" not in text:
                 yield text
                 continue
@@ -279,10 +285,15 @@ class TextRecords:
             else:
                 held.append([text])
             if not begun:
-                yield from map("".join, held)
+                yield from map(_join_bytes, held)
                 held = []
-        self.unfinished = [number for number, _ in begun.values()]
-        yield from map("".join, held)
+        for number, pieces in begun.values():
+            if self._goes_on:
+                self.left_open.append("".join([pieces[0], "P ", *pieces[2:]]))
+                pieces.clear()
+            else:
+                self.unfinished.append(max(number, 1))
+        yield from map(_join_bytes, held)
 
     def _matches(self, lines: list[str]) -> Iterator[TextRecord]:
         """The records if a pattern spans lines. A record ends with the last line of its match."""
@@ -291,7 +302,7 @@ class TextRecords:
         patterns = [(p, spans_lines(p)) for p in self.rules.line]
         index = 0
         while index < len(lines):
-            self.number = index + 1
+            self.number = max(index + self._first, 1)
             WATCHDOG.number += 1
             record = TextRecord(self.number, lines[index], None)
             if not record.text.strip():
@@ -310,6 +321,11 @@ class TextRecords:
             WATCHDOG.pattern = ""
             yield record
             index += record.lines
+
+
+def _join_bytes(pieces: list[str]) -> str:
+    """A line may have been split within a character."""
+    return "".join(pieces).encode(errors="surrogateescape").decode(errors="surrogateescape")
 
 
 def _join_document(lines: list[str]) -> list[str]:
@@ -333,7 +349,9 @@ def _join_quoted_breaks(
     yield from ((number, x.rstrip("\r\n")) for number, x in pending)  # the row was cut off
 
 
-def _join_docker_parts(lines: Iterable[tuple[int, str]]) -> Iterator[tuple[int, str]]:
+def _join_docker_parts(
+    lines: Iterable[tuple[int, str]], left_open: list[str] | None
+) -> Iterator[tuple[int, str]]:
     """Docker splits a line after each 16 KiB. Only the last part has a line end."""
     begun: dict[str, tuple[int, Fields]] = {}  # by the stream
     for number, text in lines:
@@ -350,7 +368,11 @@ def _join_docker_parts(lines: Iterable[tuple[int, str]]) -> Iterator[tuple[int, 
             begun[stream] = number, fields
         else:
             yield number, json_text(fields)
-    yield from ((number, json_text(fields)) for number, fields in begun.values())
+    for number, fields in begun.values():
+        if left_open is None:
+            yield number, json_text(fields)
+        else:
+            left_open.append(json_text(fields))
 
 
 def _join_indented_objects(lines: Iterator[tuple[int, str]]) -> Iterator[tuple[int, str]]:

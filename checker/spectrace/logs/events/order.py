@@ -34,7 +34,7 @@ from math import inf, ulp
 from operator import attrgetter
 from typing import Any
 
-from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.errors import UsageError, arguments
 from spectrace.core.interface.machine import to_decimal
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.causality import CausalOrder, PairClocks
@@ -42,7 +42,7 @@ from spectrace.logs.events.event import Grouping, LogEvent, name_or_none
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
 from spectrace.logs.events.order_account import ClockAccount, TimeAccount
 from spectrace.logs.files.lines import Log, LogLine
-from spectrace.logs.files.times import NUMBER, UNITS, TimeReader, parse_length
+from spectrace.logs.files.times import NUMBER, UNITS, TimeReader
 from spectrace.logs.look_alikes import is_same
 from spectrace.logs.numbers import parse_float
 
@@ -374,8 +374,8 @@ class Ordering:
         if isinstance(self._uncertainty, str):
             if self.time(event.data) is MISSING or self.is_ignored(event):
                 return 0
-            seconds = parse_length(self._uncertainty) or 0
-            self._uncertainty = float(seconds * 10 ** UNITS[self._find_unit(event)])
+            seconds = arguments.read_duration(self._uncertainty) or 0
+            self._uncertainty = round(seconds * 10 ** UNITS[self._find_unit(event)], 9)
         return self._uncertainty
 
     def _find_unit(self, event: LogEvent) -> str:

@@ -1,11 +1,9 @@
 """The one source of clean lines for all readers: decompressed, in UTF-8, and without marks.
 
-Files are joined by `cat`, continued by PowerShell's `>>`, and truncated under their writers. So any
-line may begin with a byte order mark, with a *hole* of zero bytes, or in another encoding:
-
-    00 00 00 00 61 0A   FF FE 62 00 0A 00   63 0A      →      a, b and c, and a warning about line 1
-
-Bytes that are not valid UTF-8 are passed on. Readers of text take them for latin-1.
+A file has one encoding: that of its byte order mark, that which the user names, or UTF-8. Bytes
+that do not fit it are passed on as invalid UTF-8, so that a reader can refuse the lines that it
+uses. Files are joined by `cat` and truncated under their writers, so any line may begin with a mark
+or with a *hole* of zero bytes.
 """
 
 from __future__ import annotations
@@ -16,18 +14,15 @@ import gzip
 import io
 import lzma
 import re
+import sys
+import zlib
 from collections.abc import Callable
-from contextlib import suppress
-from functools import partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from spectrace.core.interface.errors import UsageError, suggest_install
+from spectrace.core.interface.errors import UsageError
 
-# the name under which `_latin` is registered as an error handler
-LATIN = "spectrace-latin"
-ZERO = "spectrace-zero"  # and one that puts a zero in the place of what cannot be decoded
 # by the first bytes of a file
 DECOMPRESSORS: dict[bytes, Callable[[Path], Any]] = {
     b"\x1f\x8b": gzip.open,
@@ -36,23 +31,25 @@ DECOMPRESSORS: dict[bytes, Callable[[Path], Any]] = {
 }
 # A file may also begin with a frame that is to be skipped, as those of `pzstd` do.
 ZSTD = b"\x28\xb5\x2f\xfd", *(bytes([n]) + b"\x2a\x4d\x18" for n in range(0x50, 0x60))
-ZSTD_PIECE = 1 << 10  # compressed bytes, which may stand for 40 MiB
 SUFFIXES = ".gz", ".bz2", ".xz", ".zst"
 MAX_LINE_BYTES = 1 << 28
-DAMAGED = (OSError, EOFError, lzma.LZMAError)  # raised while a damaged file is read
+DAMAGED = (OSError, EOFError, lzma.LZMAError, zlib.error)  # raised while a damaged file is read
 CHUNK_BYTES = 1 << 16
 MARKS = {
     "\ufeff".encode(name): name  # that of UTF-32-LE begins with that of UTF-16-LE
     for name in ("utf-8", "utf-32-le", "utf-32-be", "utf-16-le", "utf-16-be")
 }
-# An odd zero may be half of a character, and the last two may begin the mark of UTF-32.
-HOLE = rb"\0{4}(?:\0\0(?!\xfe\xff\0[\0-\x02]))*+"
-MARK_OR_HOLE = re.compile(b"|".join([*MARKS, HOLE]))
+LEADING_MARKS = re.compile(rb"(?m)^(\0*)(?:\xef\xbb\xbf)+")
+# Latin text in a wider encoding than that of the file
+WIDE_TEXT = re.compile(rb"(?:[^\0]\0{1,3}){4}")
 # Lines without a zero byte, up to where another file may begin. In UTF-16, a line feed's byte can
 # be half of a Chinese character, but a space or a digit soon brings a zero.
 NARROW_LINES = re.compile(
     rb"[^\0]{1024}|[^\0]*\n(?:[^\0\n]*\Z|\0{4}|\xff\xfe|\xfe\xff|\0\0\xfe\xff|\0?(?:[^\0]\0){2})"
 )
+SWAPPED = re.compile("[\u0a00\ufffe]")  # no characters: a line feed or a mark with swapped bytes
+UNDECODED = re.compile("[\udc80-\udcff]")  # what `surrogateescape` makes of a byte
+REMEDY = "give --encoding, such as cp1252 or utf-16-le"
 UNREADABLE = "bytes that are no text, such as zeros, are skipped; lines may be missing there"
 
 
@@ -71,84 +68,97 @@ def check_line_length(length: int, name: str, number: int) -> None:
         raise UsageError(what, "a log has one event in each line")
 
 
+def encoding_error(place: str, encoding: str | None, remedy: str = REMEDY) -> UsageError:
+    what = f"{place}: this line is not {(encoding or 'utf-8').upper()}"
+    return UsageError(what, f"{remedy}; if it has several, convert its parts with `iconv`")
+
+
 class LineCleaner:
     """Converts the bytes of one file, as they arrive, to whole lines of UTF-8.
 
-    warn: gets the number of each line in which bytes are skipped. Without it, zeros stay.
+    warn: gets the number of each line in which zeros are skipped. Without it, they stay.
     """
 
-    def __init__(self, name: str, warn: Callable[[int], object] | None) -> None:
+    def __init__(
+        self,
+        name: str,
+        warn: Callable[[int], object] | None,
+        encoding: str | None,
+        remedy: str = REMEDY,
+    ) -> None:
         self._name = name
         self._warn = warn
-        self._encoding = "utf-8"
+        self._encoding = encoding or "utf-8"
+        self._remedy = remedy
+        self._first_bytes: bytes | None = b""  # until they show whether there is a mark
         self._number = 1  # of the next line
-        self.pending = bytearray()  # the start of that line
+        self._pending = bytearray()  # the start of that line
 
     def feed(self, data: bytes, is_last: bool = False) -> bytes:
-        """Returns the lines that these bytes complete. Raises UsageError for an endless one."""
-        if self.pending.endswith(bytes(8)) and data.count(0) == len(data):
-            data = data[: len(data) % 4]  # a hole is as long as the file once was
-        self.pending += data
-        if not is_last and b"\n" not in self.pending[-len(data) - 3 :]:
-            check_line_length(len(self.pending), self._name, self._number)
+        """Returns the lines that these bytes complete. Raises UsageError."""
+        if self._first_bytes is not None:
+            data = self._first_bytes = self._first_bytes + data
+            if not is_last and any(mark.startswith(data) for mark in MARKS):
+                return b""
+            self._start(data)
+        if self._encoding != "utf-8":
+            data = self._recode(data, is_last)
+        if self._pending.endswith(bytes(8)) and data.count(0) == len(data):
+            data = b""  # a hole is as long as the file once was
+        self._pending += data
+        if not is_last and b"\n" not in data:
+            check_line_length(len(self._pending), self._name, self._number)
             return b""
-        data = bytes(self.pending)
-        has_marks = not data.isascii() and any(mark in data for mark in MARKS)
-        if self._encoding == "utf-8" and not has_marks and b"\0" not in data:
-            end = len(data) if is_last else data.rfind(b"\n") + 1
-            self._number += data.count(b"\n")
-            del self.pending[:end]
-            return data[:end]
-        lines = []
-        start = 0
-        while start < len(data) and (found := self._read_line(data, start, is_last)):
-            line, start = found
-            lines.append(line)
-            self._number += 1
-        del self.pending[:start]
-        return b"".join(lines)
+        end = len(self._pending) if is_last else self._pending.rfind(b"\n") + 1
+        lines = bytes(self._pending[:end])
+        del self._pending[:end]
+        if not lines.isascii() and codecs.BOM_UTF8 in lines:
+            lines = LEADING_MARKS.sub(rb"\1", lines)
+        if self._warn and b"\0" in lines:
+            for number, line in enumerate(lines.split(b"\n"), self._number):
+                if WIDE_TEXT.search(line):
+                    raise self._error(number)
+                if b"\0" in line:
+                    self._warn(number)
+            lines = lines.replace(b"\0", b"")
+        self._number += lines.count(b"\n")
+        return lines
 
-    def _read_line(self, data: bytes, start: int, is_last: bool) -> tuple[bytes, int] | None:
-        """Returns a clean line and where the next begins, or None if it is incomplete."""
-        hole = b""
-        marked = None
-        while skipped := MARK_OR_HOLE.match(data, start):
-            marked = MARKS.get(skipped[0])
-            hole = hole if marked else b"\0"
-            start = skipped.end()
-        encoding = marked or self._guess_encoding(data, start)
-        line_feed = "\n".encode(encoding)
-        end = data.find(line_feed, start)
-        while end >= 0 and (end - start) % len(line_feed):
-            end = data.find(line_feed, end + 1)
-        if end < 0 and not is_last:
-            return None
-        end = len(data) if end < 0 else end + len(line_feed)
-        self._encoding = encoding
-        line = data[start:end]
-        if encoding != "utf-8":
-            line = line.decode(encoding, ZERO).encode()
-        line = hole + line
-        if self._warn and b"\0" in line:
-            self._warn(self._number)
-            line = line.replace(b"\0", b"").removeprefix(codecs.BOM_UTF8)
-        return line, end
+    def _start(self, data: bytes) -> None:
+        self._first_bytes = None
+        self._encoding = next((MARKS[x] for x in MARKS if data.startswith(x)), self._encoding)
+        self._is_wide = b"\0" in "\n".encode(self._encoding)
+        # After a wrong byte in a wide encoding, nobody knows where the lines begin.
+        errors = "strict" if self._is_wide else "surrogateescape"
+        self._decoder = codecs.getincrementaldecoder(self._encoding)(errors)
 
-    def _guess_encoding(self, data: bytes, start: int) -> str:
-        """That of a line without a mark. In UTF-16, each Latin character has one zero byte."""
-        sample = data[start : start + 64].partition(b"\n")[0]
-        is_long = len(sample) > (1 if self._encoding == "utf-8" else 7)
-        if is_long and sample.count(0) * 3 > len(sample) and b"\0\0" not in sample:
-            return "utf-16-be" if sample[::2].count(0) > sample[1::2].count(0) else "utf-16-le"
-        is_narrow = self._encoding == "utf-8" or NARROW_LINES.match(data, start)
-        return "utf-8" if is_narrow else self._encoding
+    def _recode(self, data: bytes, is_last: bool) -> bytes:
+        try:
+            text = self._decoder.decode(data, is_last and not self._is_wide)
+        except UnicodeError as why:
+            before = data[: getattr(why, "start", 0)].decode(self._encoding, "ignore")
+            raise self._error(self._number + before.count("\n")) from None
+        if self._is_wide and (is_last or not text.isascii()):
+            self._refuse_other_encoding(text, is_last)
+        return text.encode(errors="surrogatepass")
+
+    def _refuse_other_encoding(self, text: str, is_last: bool) -> None:
+        """Nearly any bytes are valid UTF-16, so lines in another encoding would vanish."""
+        lines = (self._pending[:4096].decode(errors="ignore") + text).split("\n")
+        for index, line in enumerate(lines):
+            is_end = is_last and index == len(lines) - 1
+            end = self._decoder.getstate()[0] if is_end else "\n".encode(self._encoding)
+            if SWAPPED.search(line) or NARROW_LINES.match(line.encode(self._encoding) + end):
+                raise self._error(self._number + index)
+
+    def _error(self, number: int) -> UsageError:
+        return encoding_error(f"{self._name}:{number}", self._encoding, self._remedy)
 
 
 class _CleanFile(io.RawIOBase):
-    def __init__(self, file: Any, cleaner: LineCleaner, encoding: str | None) -> None:
+    def __init__(self, file: Any, cleaner: LineCleaner) -> None:
         self._file = file
         self._cleaner = cleaner
-        self._decoder = codecs.getincrementaldecoder(encoding)(LATIN) if encoding else None
         self._ready = memoryview(b"")
         self._has_ended = False
 
@@ -159,8 +169,6 @@ class _CleanFile(io.RawIOBase):
         while not (self._ready or self._has_ended):
             data = self._file.read(CHUNK_BYTES)
             self._has_ended = not self._file.peek(1)
-            if self._decoder:
-                data = self._decoder.decode(data, self._has_ended).encode()
             self._ready = memoryview(self._cleaner.feed(data, self._has_ended))
         size = min(len(buffer), len(self._ready))
         buffer[:size] = self._ready[:size]
@@ -210,64 +218,17 @@ class _Members(io.RawIOBase):
         super().close()
 
 
-class _ZstandardFrame:
-    """Gives a decompressor of `zstandard` the interface of those in the standard library."""
-
-    def __init__(self, library: Any) -> None:
-        self._frame = library.ZstdDecompressor().decompressobj()
-        self._packed = b""
-        self._ready = memoryview(b"")
-        self.eof = False
-        self.needs_input = True
-        self.unused_data = b""
-
-    def decompress(self, packed: bytes, size: int) -> bytes:
-        self._packed += packed
-        while self._packed and not (self._ready or self._frame.eof):
-            self._ready = memoryview(self._frame.decompress(self._packed[:ZSTD_PIECE]))
-            self._packed = self._packed[ZSTD_PIECE:]
-        data, self._ready = bytes(self._ready[:size]), self._ready[size:]
-        self.needs_input = not (self._packed or self._ready)
-        if self._frame.eof and not self._ready:
-            self.eof, self.unused_data = True, self._frame.unused_data + self._packed
-        return data
-
-
-def open_clean(path: Path, cleaner: LineCleaner, encoding: str | None = None) -> BinaryIO:
+def open_clean(path: Path, cleaner: LineCleaner) -> BinaryIO:
     """Opens a file, which may be compressed, as UTF-8. Raises UsageError."""
-    return io.BufferedReader(_CleanFile(_open(path), cleaner, encoding))
+    return io.BufferedReader(_CleanFile(_open(path), cleaner))
 
 
 def _open(path: Path) -> BinaryIO:
     first = _first_bytes(path)
     if first.startswith(ZSTD):
-        return io.BufferedReader(_zstd(path))
+        zstd = import_module(
+            f"{'compression' if sys.version_info >= (3, 14) else 'backports'}.zstd"
+        )
+        return io.BufferedReader(_Members(path, zstd.ZstdDecompressor, zstd.ZstdError))
     opener: Any = next((o for mark, o in DECOMPRESSORS.items() if first.startswith(mark)), None)
     return opener(path) if opener else path.open("rb")
-
-
-def _zstd(path: Path) -> Any:
-    """Opens a Zstandard file, with the standard library (Python 3.14) or `zstandard`."""
-    with suppress(ImportError):
-        library = import_module("compression.zstd")
-        return _Members(path, library.ZstdDecompressor, library.ZstdError)
-    with suppress(ImportError):
-        library = import_module("zstandard")
-        return _Members(path, partial(_ZstandardFrame, library), library.ZstdError)
-    raise UsageError(
-        f"{path} is compressed with Zstandard",
-        f"`{suggest_install('zstandard')}`, or decompress it with `zstd -d`",
-    )
-
-
-def _latin(why: UnicodeError) -> tuple[str, int]:
-    """Error handler of a decoder: reads invalid UTF-8 as latin-1."""
-    if not isinstance(why, UnicodeDecodeError):
-        raise why
-    if not why.encoding.startswith("utf-8"):
-        return "\N{REPLACEMENT CHARACTER}", why.end
-    return why.object[why.start : why.end].decode("latin-1"), why.end
-
-
-codecs.register_error(LATIN, _latin)
-codecs.register_error(ZERO, lambda why: ("\0", why.end))

@@ -18,6 +18,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, closing
 from itertools import count
 from pathlib import Path
+from typing import BinaryIO
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import exists
@@ -35,7 +36,8 @@ from spectrace.logs.files.lines import (
 )
 from spectrace.logs.files.tail import POLL_SECONDS, Pipe, RotatingFile
 
-NEXT_FILE = b"\0\n"  # stands between the lines of two files; no line starts with a zero byte
+# This stands between the lines of two files. Other readers of the copy skip it as a blank line.
+NEXT_FILE = b"\f\v\f\n"
 CATCH_UP_SECONDS = 0.25  # a pass that does not follow reads a pipe for at most so long
 RECENT_LINES = 256  # lines that are kept so that an error message can name its line
 
@@ -74,7 +76,7 @@ class FollowedLog(Log):
         self._recent = deque[LogLine](maxlen=RECENT_LINES)
         self._most_rows = 0  # of any pass: Ctrl-C must not hide a line at which one has failed
         self._partial = b""  # the start of a line that goes on in the next file
-        self._cleaner = LineCleaner(self.name, self._warn_of_hole)
+        self._cleaner = LineCleaner(self.name, self._warn_of_hole, self.encoding)
         self._first_bytes = b""  # of the current file
         try:
             self.source = self._open_source(name, has_peeked)
@@ -101,6 +103,10 @@ class FollowedLog(Log):
         if path.is_file():
             return RotatingFile(path)
         return Pipe(self._resources.enter_context(path.open("rb")))
+
+    def open(self, keeps_zeros: bool = False) -> BinaryIO:
+        """The copy is already clean."""
+        return self.path.open("rb")
 
     def close(self) -> None:
         self._resources.close()
@@ -210,7 +216,7 @@ class FollowedLog(Log):
         file.
         """
         self._partial += self._cleaner.feed(b"", is_last=True)
-        self._cleaner = LineCleaner(self.name, self._warn_of_hole)
+        self._cleaner = LineCleaner(self.name, self._warn_of_hole, self.encoding)
         self._first_bytes = b""
         if not is_whole_line(self._partial):
             return [NEXT_FILE]

@@ -17,6 +17,7 @@ Invariant: every LogLine knows its location, `file:number`.
 
 from __future__ import annotations
 
+import codecs
 import json
 import re
 import shutil
@@ -32,7 +33,7 @@ from typing import Any, BinaryIO
 
 import msgspec
 
-from spectrace.core.interface.errors import UsageError, describe_error, not_a_file
+from spectrace.core.interface.errors import UsageError, arguments, describe_error, not_a_file
 from spectrace.core.interface.files import (
     MAX_NESTING,
     TOO_DEEP,
@@ -45,7 +46,13 @@ from spectrace.core.interface.machine import WrittenFloat, to_decimal
 from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.core.interface.runtime import open_named_temporary
 from spectrace.logs.files import otlp
-from spectrace.logs.files.encodings import DAMAGED, LATIN, UNREADABLE, LineCleaner, open_clean
+from spectrace.logs.files.encodings import (
+    DAMAGED,
+    UNREADABLE,
+    LineCleaner,
+    encoding_error,
+    open_clean,
+)
 from spectrace.logs.files.layouts import FRAME, array_items, pandas_rows, parse_literal
 from spectrace.logs.files.tables import (
     CsvTable,
@@ -122,6 +129,7 @@ class Log(metaclass=_LogType):
         self.follow = False  # a `FollowedLog` then waits for more lines at its end
         self.interrupted = False  # the user has interrupted that wait
         self.flattens_otlp = True  # a line is a span, and not a whole request
+        self.encoding = arguments.LOG_ENCODING.get()
         self.at = 0
         # the last line of an earlier pass; warnings about the lines up to it were already made
         self._read_before = 0
@@ -185,7 +193,7 @@ class Log(metaclass=_LogType):
 
     def open(self, keeps_zeros: bool = False) -> BinaryIO:
         """The content as UTF-8. Raises UsageError."""
-        cleaner = LineCleaner(self.name, None if keeps_zeros else self.warn_of_zeros)
+        cleaner = LineCleaner(self.name, None if keeps_zeros else self.warn_of_zeros, self.encoding)
         return open_clean(self.path, cleaner)
 
     def warn_of_zeros(self, number: int) -> None:
@@ -198,6 +206,14 @@ class Log(metaclass=_LogType):
                 return f.read()
         except DAMAGED as why:
             raise UsageError(f"{self.name}: {describe_error(why)}") from None
+
+    def decode(self, data: Raw) -> str:
+        """The content as text, without a last character that is cut off. Raises UsageError."""
+        try:
+            return codecs.utf_8_decode(data)[0]
+        except UnicodeDecodeError as why:
+            number = data.count(b"\n", 0, why.start) + 1
+            raise encoding_error(f"{self.name}:{number}", self.encoding) from None
 
     def limit_json(self, content: Raw) -> Raw:
         """Returns the JSON content unchanged. Raises UsageError if it is nested too deeply."""
@@ -213,7 +229,7 @@ class Log(metaclass=_LogType):
             raise UsageError(
                 f"{self.name}: this is a workbook or an archive", "save the table as CSV"
             )
-        table = read_table(data.decode("utf-8", LATIN), self.name)
+        table = read_table(self.decode(data), self.name)
         self.truncated_line = table.truncated_line if table else 0
         return table
 
@@ -256,9 +272,8 @@ class Log(metaclass=_LogType):
         self.at = 0
         try:
             yield from self._lines()
-        except UnicodeError as why:
-            problem = f"not {why.encoding.upper()}: {why.reason}"  # type: ignore[attr-defined]
-            raise UsageError(f"{self.name}:{self.at + 1}: {problem}") from None
+        except UnicodeError:
+            raise encoding_error(f"{self.name}:{self.at + 1}", self.encoding) from None
         except RecursionError:
             raise UsageError(f"{self.name}:{self.at}: {TOO_DEEP}") from None
         except DAMAGED as why:
@@ -296,13 +311,13 @@ class Log(metaclass=_LogType):
             before = self.at
             self.at = number
             prefix = b""
-            if not raw.startswith(b"{"):
-                prefix, raw = split_prefix(raw)
             try:
+                if not raw.startswith(b"{"):
+                    codecs.utf_8_decode(raw)
+                    prefix, raw = split_prefix(raw)
                 data = decode_line(raw)
             except UnicodeError:
-                self.at = number - 1  # `_read` reports the error for the line after `at`
-                raise
+                raise encoding_error(f"{self.name}:{number}", self.encoding) from None
             except msgspec.DecodeError as why:
                 if number == 1 or raw.endswith(b"\n"):
                     text = f"{self.name}:{number}: not JSON: {why}"
@@ -321,7 +336,7 @@ class Log(metaclass=_LogType):
                     self.no_losses += data.pop(NO_LOSSES)
             if prefix:
                 name = f"_{PREFIX}" if PREFIX in data else PREFIX
-                data[name] = prefix.decode(errors="replace")
+                data[name] = prefix.decode()
             line = LogLine(self.name, number, data)
             if number == 1 and line.is_header:
                 given = data.get(GIVEN)
@@ -484,7 +499,7 @@ def decode_line(raw: Raw) -> Any:
         return JSON_DECODER.decode(raw if len(raw) <= MAX_NESTING else limit_json(raw))
     except msgspec.DecodeError:
         if raw.startswith(b"{'"):
-            literal = parse_literal(raw.decode(errors="replace").strip())
+            literal = parse_literal(codecs.utf_8_decode(raw)[0].strip())
             if isinstance(literal, dict):
                 return literal
         if b"NaN" not in raw and b"Infinity" not in raw:

@@ -132,7 +132,8 @@ def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> Non
     if isinstance(t, types.Enum):
         ok = v in t.members
     if not ok:
-        raise BindError(f"{name} is of type {types.show(t)}, and {render(v)} is not", span)
+        shown = f'"{v}"' if isinstance(v, str) and not v.isidentifier() else render(v)
+        raise BindError(f"{name} is of type {types.show(t)}, and {shown} is not", span)
 
 
 def _check_range(binder: Binder, name: str, given: ir.Expr | None) -> None:

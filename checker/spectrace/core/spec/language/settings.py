@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
-from spectrace.core.base.arguments import MAX_SECONDS, suggest_name
+from spectrace.core.base.arguments import MAX_SECONDS, read_duration, suggest_name
 from spectrace.core.base.errors import BindError, UsageError
 
 if TYPE_CHECKING:
@@ -22,7 +22,6 @@ Size = int | bool | str  # the size of a sort, or the value of a parameter
 
 MAX_BYTES = 1 << 62  # cap on limits of memory, so that they fit into registers
 _UNITS = {"": 1, "K": 1 << 10, "M": 1 << 20, "G": 1 << 30, "T": 1 << 40}
-_SECONDS = {"us": 1e-6, "ms": 0.001, "": 1.0, "s": 1.0, "m": 60.0, "h": 3600.0}
 
 
 def parse_memory(text: str) -> int:
@@ -36,11 +35,10 @@ def parse_memory(text: str) -> int:
 
 
 def parse_duration(text: str) -> float:
-    """Returns the seconds in a text such as `30`, `30s`, `1.5m`, `1h`, `200ms` or `1h30m`."""
-    parts = re.findall(r"(\d+(?:\.\d+)?)(us|ms|s|m|h|)", text.strip().lower())
-    if not parts or "".join(a + b for a, b in parts) != text.strip().lower():
+    """The seconds in a user's limit, whose last unit may be left out. Raises UsageError."""
+    seconds = read_duration(re.sub(r"(?<=\d)$", "s", text.strip().lower()))
+    if seconds is None:
         raise UsageError(f"`{text}` is not a time", "write a number with a unit: 30s, 2m, 1h")
-    seconds = sum(float(n) * _SECONDS[unit] for n, unit in parts)
     if not seconds:
         raise UsageError(f"a time limit of `{text}`", "give a time greater than zero")
     return min(seconds, MAX_SECONDS)

@@ -1,0 +1,143 @@
+"""Finds the files that are rotations of one log, such as `app.log.2.gz`, `app.log.1` and `app.log`.
+
+Names only propose: `app.log.8081` and `app.log.8082` may be two processes. The times decide.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from itertools import pairwise
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.logs.events.extract_rules import ExtractionRules
+from spectrace.logs.files.encodings import SUFFIXES
+
+DATE = r"[-._](?P<date>\d{4}-?\d\d-?\d\d(?:[_T-]\d\d[\d_-]*?)??)"
+ROTATED = [
+    re.compile(rf"(?P<log>.+?)(?:{DATE})?(?:(?P<sign>[-.])(?P<n>\d{{1,4}}))?(?P<ext>{extension})")
+    for extension in ("", r"\.[A-Za-z]+")
+]
+MAX_ROTATIONS = 1000  # a larger number is a year, a port or a process
+# Threads write slightly out of order, so the files of one log may overlap by so many seconds, and
+# by so much of the longer one.
+MAX_OVERLAP = 1.0
+MAX_OVERLAP_SHARE = 0.1
+
+
+@dataclass(eq=False)
+class LogFile:
+    """A file, with what its name and its times say about it."""
+
+    path: Path  # `-` is standard input
+    name: str  # in reports
+    log: Path  # the current file of its log, whose name `file` of the rules reads
+    number: int | None = None
+    date: str = ""
+    may_be_node: bool = False  # as `node.1` and `node.2.log` may
+    span: tuple[float, float] | None = None  # the times of its first and last event, once read
+    has_events: bool = False
+
+    @property
+    def is_current(self) -> bool:
+        return self.number is None and not self.date
+
+    def read_groups(self, rules: ExtractionRules) -> dict[str, Any]:
+        """The groups that `file` matches in the shortest matching suffix of the log's path."""
+        if str(self.path) == "-":
+            return dict.fromkeys(rules.file.groupindex)
+        if match := _match_file(rules, self.log) or _match_file(rules, self.path):
+            return match.groupdict()
+        what = f"its name does not match `file` of {rules.name}: {rules.file.pattern}"
+        raise UsageError(f"{self.path}: {what}")
+
+
+def _match_file(rules: ExtractionRules, path: Path) -> re.Match[str] | None:
+    parts = Path(os.path.abspath(path)).parts
+    ends = ("/".join(parts[-n:]).replace("//", "/") for n in range(1, len(parts) + 1))
+    return next(filter(None, map(rules.file.search, ends)), None)
+
+
+def _remove_compression(path: Path) -> Path:
+    return path.with_suffix("") if path.suffix in SUFFIXES else path
+
+
+def group_by_name(rules: ExtractionRules, files: list[LogFile]) -> list[list[LogFile]]:
+    """The files that may be one log, in the order that their names suggest, oldest first."""
+    given = {x.path.absolute(): x for x in files}
+    by_plain_name = {_remove_compression(x): x for x in given} | {x: x for x in given}
+    logs: dict[Any, list[LogFile]] = {}
+    for path, file in given.items():
+        key: Any = path
+        for match in (x.fullmatch(_remove_compression(path).name) for x in ROTATED):
+            if not (match and (match["n"] or match["date"])):
+                continue
+            log = path.with_name(match["log"] + match["ext"])
+            is_archive = match["date"] or (not match["ext"] and log.suffix[1:].isalpha())
+            if current := by_plain_name.get(log):
+                key = file.log = current
+            elif is_archive or (match["sign"] == "." and not rules.reads_file):
+                # `file` may tell two nodes apart. By default it only takes the whole name.
+                own = _match_file(rules, path)
+                key = log, *(x for x in (own.groups() if own else ()) if x != path.name)
+                file.log, file.may_be_node = log, not is_archive
+            else:
+                break
+            file.number, file.date = int(match["n"]) if match["n"] else None, match["date"] or ""
+            break
+        logs.setdefault(key, []).append(file)
+    return [_order_by_name(x) if len(x) > 1 else _separate(x)[0] for x in logs.values()]
+
+
+def _order_by_name(files: list[LogFile]) -> list[LogFile]:
+    """Numbers count down to the current file, but up within a date."""
+    return sorted(
+        files, key=lambda x: (x.is_current, x.date, (x.number or 0) * (1 if x.date else -1))
+    )
+
+
+def _separate(files: list[LogFile]) -> list[list[LogFile]]:
+    return [[LogFile(x.path, x.name, x.path)] for x in files]
+
+
+def group_by_time(files: list[LogFile]) -> list[list[LogFile]]:
+    """The logs that these files are, now that they have been read."""
+    if _follow(files) and not (files[0].may_be_node and _is_undecided(files)):
+        return [files]
+    by_time = sorted(files, key=lambda x: x.span or ())
+    return (
+        [by_time]
+        if by_time != files and not _is_undecided(files) and _follow(by_time)
+        else _separate(files)
+    )
+
+
+def _follow(files: list[LogFile]) -> bool:
+    """Does each file begin where the one before has ended, or later?"""
+    return all(
+        end - start <= min(MAX_OVERLAP, MAX_OVERLAP_SHARE * max(end - first, last - start))
+        for (first, end), (start, last) in pairwise(x.span for x in files if x.span)
+    )
+
+
+def _is_undecided(files: list[LogFile]) -> bool:
+    spans = [x.span for x in files if x.has_events]
+    return any(not (x and y) or len({*x, *y}) == 1 for x, y in pairwise(spans))
+
+
+def list_doubts(files: list[LogFile]) -> Iterator[tuple[str, str]]:
+    """Yields the subject and the problem of each reason why these files may not be a whole log."""
+    if _is_undecided(files):
+        yield "one log", "files that are joined by their names alone, since their times do not tell"
+    for date in dict.fromkeys(x.date for x in files):
+        numbers = [x.number for x in files if x.date == date and x.number is not None]
+        if not numbers or max(numbers) >= MAX_ROTATIONS:
+            continue
+        # If the numbers rise with time, the lowest ones were deleted first.
+        ends_at_one = not date and numbers[0] >= numbers[-1] and any(x.is_current for x in files)
+        if gaps := set(range(1 if ends_at_one else min(numbers), max(numbers))) - set(numbers):
+            yield "rotated", f"logs whose rotated file number {min(gaps)} is missing"
