@@ -70,7 +70,7 @@ def read(kind, paths):
         log.close()
     if kind == "columns":
         rows = [{"word": x["value"], "n": x["process"]} for x in rows]
-    return [(x["word"], x["n"]) for x in rows], bool(log.warnings or log.truncated_line)
+    return [(x.get("word"), x.get("n")) for x in rows], bool(log.warnings or log.truncated_line)
 
 
 def compare(seed, monkeypatch):

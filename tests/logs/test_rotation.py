@@ -11,7 +11,7 @@ pytestmark = pytest.mark.verdict
 RULES = """line = '^(?P<time>\\S+) (?P<n>\\d+)$'
 [[event]]
 learn.seen = { key = "'last'", value = "int(n)" }
-give = { n = "int(n)", before = "seen.get('last', -1)" }
+give = { n = "int(n)", before = "seen['last'] if has(seen['last']) else -1" }
 """
 # The names of four files from the oldest on, and whether the lack of the second can be seen.
 NAMES = [

@@ -5,6 +5,7 @@ import sqlite3
 import threading
 import time
 from contextlib import closing
+from datetime import datetime
 from functools import partial
 from unittest.mock import Mock
 
@@ -43,7 +44,7 @@ class Counter:
 
 
 def list_subjects(result):
-    assert result.verdict == "accept", str(result)
+    assert result.provisional == "accept", str(result)
     return {entry.subject for entry in result.not_checked}
 
 
@@ -212,4 +213,25 @@ def test_sqlites_clock_is_listed_unless_it_is_only_stored(statement, is_listed, 
         counter.add()
 
     result = race(Counter, write_and_sleep, Counter.add, observe=Counter.read, schedules=1)
+    assert ("server" in list_subjects(result)) == is_listed
+
+
+@pytest.mark.parametrize("reads_back", [False, True])
+@pytest.mark.parametrize("read_date", [bool, datetime.now, lambda: time.time()])
+@pytest.mark.parametrize("sleeps_first", [False, True])
+def test_a_stamp_is_listed_if_the_code_may_compare_it_with_a_date(
+    sleeps_first, read_date, reads_back
+):
+    def take_lease(counter):
+        time.sleep(60 * sleeps_first)
+        with closing(sqlite3.connect(":memory:")) as database:
+            database.execute("create table leases (at)")
+            database.execute("insert into leases values (current_timestamp)")
+            if reads_back:
+                database.execute("select at from leases")
+        read_date()
+        counter.add()
+
+    result = race(Counter, take_lease, Counter.read, observe=Counter.read, schedules=1)
+    is_listed = sleeps_first and reads_back and read_date is not bool
     assert ("server" in list_subjects(result)) == is_listed

@@ -32,6 +32,7 @@ from dataclasses import dataclass, replace
 from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
+from spectrace.drivers.aio.server_time import REAL_SECONDS
 from spectrace.drivers.errors import (
     DriverError,
     Mismatch,
@@ -133,8 +134,11 @@ class Runner:
             failure = self._find_failure(store)
         self._add_counts()
         if failure:
-            self._report(self._shrink(failure, store))
+            self._report(shortest := self._shrink(failure, store))
+            with stopping_at_interrupt(result):
+                self._confirm_in_real_time(shortest)
         elif result.stopped_by != StopCause.INTERRUPT:
+            self._list_clock_doubt()
             self._judge_pass()
         if store:
             result.saved_in = store.file
@@ -165,6 +169,27 @@ class Runner:
                 break
         background.wait()
         return player.find_late_failure()
+
+    def _list_clock_doubt(self) -> None:
+        if doubt := self.player.runtime.clock_doubt:
+            reason = f"the test's time differs from a clock that it cannot move, in {doubt}"
+            remedy = "let the code take all its times from Python"
+            entry = NotChecked(Unchecked.CLOCK, "server", reason, remedy, gap=True)
+            self.result.add_not_checked(entry, warns=True)
+
+    def _confirm_in_real_time(self, failure: Behaviour) -> None:
+        """Makes the result inconclusive if clocks that disagree may have caused the failure."""
+        runtime = self.player.runtime
+        if not (runtime.watch_clients() or runtime.may_doubt_failure):
+            return
+        repeat(self.player, failure.plan)  # the clients are watched only from now on, perhaps
+        doubt = runtime.scope.clock_use.find_doubt(has_failed=True)
+        if doubt and runtime.now <= min(REAL_SECONDS, (runtime.watchdog.seconds or math.inf) / 2):
+            runtime.uses_real_time = True
+            doubt = doubt if repeat(self.player, failure.plan).error is None else ""
+        if doubt:
+            self.result.provisional = "inconclusive"
+            self.result.reason = f"fails, but perhaps since skipped time does not reach {doubt}"
 
     def _judge_pass(self) -> None:
         self._probe_timers()
@@ -351,12 +376,14 @@ class Runner:
         self._add_counts()
         self._report(behaviour)
         if behaviour.error is not None:
+            self._confirm_in_real_time(behaviour)
             return result
         if not result.reproduced:
             result.provisional = "inconclusive"
         elif script.violation:
             result.provisional = "violated"
             result.violation_exit = script.exit
+        self._list_clock_doubt()
         self._probe_timers()
         Judge(result, self.player).judge_replay()
         return result

@@ -23,6 +23,7 @@ from typing import Any, cast
 
 from spectrace.drivers.aio.clock import CALENDAR, patching_dates
 from spectrace.drivers.aio.patches import SharedContext
+from spectrace.drivers.aio.server_time import StampUse
 from spectrace.races.patching import Replacement
 from spectrace.races.primitives import find_site
 from spectrace.races.tasks import local
@@ -36,6 +37,8 @@ class _Skipped:
     """Each schedule starts at the real date, with which fixtures, files and servers agree."""
 
     def __init__(self) -> None:
+        self.stamp_use = StampUse()
+        """That of the current schedule."""
         self.files: dict[object, float] = {}
         """By device and inode: how far the date was ahead when the file was last changed."""
 
@@ -47,6 +50,7 @@ class _Skipped:
     def add(self, seconds: float) -> None:
         self.monotonic += seconds
         self.wall += seconds
+        self.stamp_use.is_date_ahead = self.wall > 0
 
 
 SKIPPED = _Skipped()
@@ -64,6 +68,8 @@ def _read_clock(is_wall: bool, original: Callable[..., float], *args: int) -> fl
     now = original(*args)
     if local.task is None:
         return now
+    if is_wall:
+        SKIPPED.stamp_use.note_reading(sys._getframe(1))
     skipped = SKIPPED.wall if is_wall else SKIPPED.monotonic
     return now + (int(skipped * 10**9) if isinstance(now, int) else skipped)
 
@@ -103,6 +109,13 @@ def wrap_clocks() -> dict[str, Replacement]:
     }
 
 
+def _note_date() -> bool:
+    """Notes that `datetime` is asked for the date, and returns whether that is ahead."""
+    if local.task:
+        SKIPPED.stamp_use.note_reading(sys._getframe(2))
+    return bool(local.task and SKIPPED.wall)
+
+
 @contextmanager
 def _wrapping_time() -> Iterator[None]:
     wrappers = wrap_clocks()
@@ -110,7 +123,7 @@ def _wrapping_time() -> Iterator[None]:
     aliases = {*wrappers, *(f"_{name}" for name in wrappers)}
     try:
         _replace_in_modules(aliases, dict(zip(map(id, originals), patched)))
-        with patching_dates(lambda: bool(local.task and SKIPPED.wall)):
+        with patching_dates(_note_date):
             yield
     finally:
         _replace_in_modules(aliases, dict(zip(map(id, patched), originals)))

@@ -16,14 +16,14 @@ __init__.py defines the other terms.
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from functools import cache, lru_cache
+from functools import cache
 from types import CodeType
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.drivers.aio.server_time import REAL_SECONDS, StampUse, UseOfTime, find_use_of_time
 from spectrace.drivers.result import shorten_path
 from spectrace.races.events import CALL, Timeout, classify_file, find_package
 from spectrace.races.schedules import SWITCHES, Event, Kind, Origin, Place
@@ -33,45 +33,6 @@ from spectrace.races.tasks import MIN_DELAY, Task, local
 RELAYS = {"asyncio", "anyio", "asgiref", "starlette", "fastapi", "aiosqlite", "http"}
 # Below a web request, their locks guard only their own pools and caches.
 BELOW_REQUESTS = {"sqlalchemy", "psycopg_pool", "flask", "werkzeug", "jinja2", "httpx", "httpx2"}
-SERVER_TIMEOUT = re.compile(r"(lock|lock_wait|statement|transaction|session)_timeout", re.I)
-# SQL that mentions the time, and the commands of Redis for expiries, ages, scripts and modules.
-SERVER_CLOCK = re.compile(
-    r"[(,]\s*'now'\s*[,)]|'(now|today|tomorrow|yesterday)'::"
-    r"|\b(now\s*\(|(age|unixepoch|timeofday|sysdate)\s*\("
-    r"|((current|utc)_(timestamp|time|date)|localtime(stamp)?)\b"
-    r"|(clock|statement|transaction|unix)_(timestamp|time|date)\s*\()"
-    r"|(^|; )(\w*(expire|ttl|setex|getex|eval|fcall|claim)\w*|time|restore|object|xpending|xinfo"
-    r"|\w+\.\w+)( |;|$)| [ep]x(at)? ",
-    re.IGNORECASE,
-)
-SQLITE_NOW = r"\w+\(('[^']*',\s*)?'now'(,\s*('[^']*'|\?))*\)"  # as `strftime('%s', 'now', 'utc')`
-NOW = (
-    r"((now|unixepoch|\w+_timestamp)\(\)|current_(timestamp|date)|localtimestamp"
-    rf"|{SQLITE_NOW}|cast\({SQLITE_NOW} as \w+\))"
-)
-# To store the time is not to depend on it. These are `SET at = now()`, inserted rows in which it
-# is a whole value, a default, and a trigger's `NEW.at := now()`.
-STORED_TIME = re.compile(
-    rf"""(\bset|,)\s*[\w."]+\s*=\s*{NOW}(?=\s*(,|;|$|where\b|returning\b))"""
-    r"|\b(insert(\s+or\s+\w+)?|replace)\s+into\s[^;()]*(\([^()]*\))?\s*values"
-    rf"(\s*\(((?<=[(,])\s*{NOW}(?=\s*[,)])|(?!{NOW})('[^']*'|\w+\((\?|%s)?\)|[^()]))*+\),?)+"
-    rf"|\bdefault\s*\(?{NOW}(?!\s*[-+])|\bdefault \w+\("
-    r"|(?:(?<=;)|\b(begin|then|else))\s*new\.\w+\s*:?=(?![^;]*\b(age|between)\b)[^;<>=-]*(?=;)",
-    re.IGNORECASE,
-)
-ORDER = r"(?<![-<>=])(<(?!>)|>|\bbetween\b)"
-INTERVAL = re.compile(
-    r"\binterval\s+['\d%$]|(::|make_)interval|\bepoch\s+from\b|\btimestampdiff\("
-    r"|\b(julianday\(|unixepoch\(|strftime\('%s',)\s*[\w\"]",
-    re.IGNORECASE,
-)
-# But an upsert, a RETURNING, a trigger or a constraint may compare what has just been stored.
-COMPARISON = re.compile(
-    rf"\b(conflict|returning|(?<!table )(?<!trigger )if|when)\b[^;]*?({ORDER}|\binterval\b)"
-    r"|\b(timestamp(tz)?|date)_(lt|le|gt|ge)\w*\(",
-    re.IGNORECASE,
-)
-REAL_SECONDS = 10.0  # how long a test may really sleep, for the sake of a server's clock
 MAX_QUOTED = 60  # characters of a statement
 AS_ONE_STEP = (
     "if each use is atomic, name the function that makes it in `clients`, with `switch_at`"
@@ -137,7 +98,11 @@ class Findings:
         self.server_clock: str | None = None
         """A statement that depends on a server's clock."""
         self.stamp: str | None = None
-        """A statement that stores a server's time. Empty once a failure has been tried for that."""
+        """A statement that stores a server's time."""
+        self.stamp_use = StampUse()
+        """That of the current schedule."""
+        self.has_tried_stamp = False
+        """Has a failure been repeated in real time for the sake of `stamp`?"""
         self.has_omitted_parts = False
         """Was a request one step, although the server may interleave others with it?"""
         self.has_server_timeout = False
@@ -163,10 +128,18 @@ class Findings:
         self.limits.setdefault(remedy, reason)
 
     def omit(
-        self, kind: Unchecked, subject: str, reason: str, remedy: str, place: str | None = None
+        self,
+        kind: Unchecked,
+        subject: str,
+        reason: str,
+        remedy: str,
+        place: str | None = None,
+        gap: bool | None = None,
     ) -> None:
         """Adds an entry to `not_checked`, with a warning, unless its subject has one."""
-        entry = NotChecked(kind, subject, reason, remedy, place, warning=f"{reason}; {remedy}")
+        entry = NotChecked(
+            kind, subject, reason, remedy, place, warning=f"{reason}; {remedy}", gap=gap
+        )
         self.not_checked.setdefault((kind, subject), entry)
 
     def omit_parts(self, subject: str, statement: str, remedy: str) -> None:
@@ -187,6 +160,8 @@ class Findings:
         use = find_use_of_time(text)
         self.has_server_timeout |= use.has_timeout
         self.note_use_of_time(use, text)
+        if self.stamp:
+            self.stamp_use.note_statement(text)
 
     def note_use_of_time(self, use: UseOfTime, text: str) -> None:
         if use.mentions_clock and self.stamp is None:
@@ -226,26 +201,6 @@ def _describe_unfired(subject: str, timeouts: list[Timeout]) -> NotChecked:
     remedy = "raise `patience` above it" if is_long else "make it shorter than what it waits for"
     entry = NotChecked(Unchecked.CLOCK, subject, reason, remedy, warning=f"{reason}; {remedy}")
     return replace(entry, intended=True, warning="") if is_default else entry
-
-
-class UseOfTime(NamedTuple):
-    has_timeout: bool  # it names one of the server
-    mentions_clock: bool
-    needs_clock: bool  # it does more than store the time
-    compares_times: bool  # as in `ended - begun > interval '1 s'`
-
-
-@lru_cache(maxsize=1_000)  # the patterns are slow, and most statements come again
-def find_use_of_time(statement: str) -> UseOfTime:
-    mentions_clock = bool(SERVER_CLOCK.search(statement))
-    may_only_store = mentions_clock and not COMPARISON.search(statement)
-    used = STORED_TIME.sub(" ", statement) if may_only_store else statement
-    return UseOfTime(
-        has_timeout=bool(SERVER_TIMEOUT.search(statement)),
-        mentions_clock=mentions_clock,
-        needs_clock=bool(SERVER_CLOCK.search(used)),
-        compares_times=bool(INTERVAL.search(statement) and re.search(ORDER, statement.lower())),
-    )
 
 
 class SwitchSite(NamedTuple):

@@ -32,6 +32,7 @@ from dataclasses import replace
 from types import ModuleType
 
 from spectrace.core.interface.reports import Unchecked
+from spectrace.drivers.aio.server_time import REAL_SECONDS, StampUse
 from spectrace.drivers.driver import MARKS
 from spectrace.drivers.errors import DriverError, describe_exception, suggest
 from spectrace.drivers.methods import list_members
@@ -45,7 +46,7 @@ from spectrace.races.children import CHILDREN
 from spectrace.races.clients import CLIENTS
 from spectrace.races.clocks import CLOCKS, SKIPPED
 from spectrace.races.files import FILES
-from spectrace.races.findings import REAL_SECONDS, Findings, Limit
+from spectrace.races.findings import Findings, Limit
 from spectrace.races.judge import MissingWait
 from spectrace.races.lines import LineTracer
 from spectrace.races.logs import LOGS
@@ -234,10 +235,13 @@ class Searcher:
         # `SKIPPED.wall` is how far the date is ahead of the real one. It grows as the run skips
         # sleeps.
         SKIPPED.set_date(self.most_skipped if is_ahead or self.stays_ahead else 0.0)
+        findings.stamp_use = SKIPPED.stamp_use = StampUse(is_date_ahead=SKIPPED.wall > 0)
         try:
             run.play()
         finally:
             findings.is_profiling = False
+        if SKIPPED.stamp_use.matters:
+            findings.server_clock = findings.server_clock or findings.stamp
         for (thread, call), length in schedule.lengths.items():
             worker = thread if call == NO_CALL else self._identify(scenario, call)
             self._lengths[worker] = max(self._lengths[worker], length)
@@ -279,7 +283,7 @@ class Searcher:
         If they cure a failure that repeats without them, the server's clock matters from now on.
         """
         findings = self.findings
-        stamp, findings.stamp = findings.stamp, ""
+        stamp, findings.has_tried_stamp = findings.stamp, True
         findings.server_clock, findings.real_seconds = stamp, REAL_SECONDS
         run = self._replay(failure)
         findings.server_clock = None
@@ -292,7 +296,9 @@ class Searcher:
 
     def _list_server_clock(self, statement: str | None) -> None:
         reason = "skipped time was not applied to the server's clock, which matters in"
-        self.findings.omit(Unchecked.CLOCK, "server", f"{reason} `{statement}`", SHORTER_SLEEPS)
+        self.findings.omit(
+            Unchecked.CLOCK, "server", f"{reason} `{statement}`", SHORTER_SLEEPS, gap=True
+        )
 
     def _excuse(self, run: Run) -> None:
         """Turns a failure with a `limit` into an inconclusive verdict that still shows it."""
@@ -325,7 +331,11 @@ class Searcher:
 
         A run that has neither an `error` nor an `order` broke a precondition, or met a limit.
         """
-        run = self._confirm(self._play(scenario, schedule))
+        was_known = self.findings.server_clock
+        run = self._play(scenario, schedule)
+        if self.findings.server_clock != was_known and SKIPPED.wall and run.error is None:
+            run = self._replay(run)  # it has skipped time before it was known that this matters
+        run = self._confirm(run)
         if run.limit:
             self._excuse(run)
         elif run.error is None:
@@ -349,7 +359,8 @@ class Searcher:
         earlier run; it waits for a thread that the scheduler does not control.
         """
         findings = self.findings
-        if findings.stamp and not findings.server_clock and SKIPPED.wall and run.error is not None:
+        is_untried = findings.stamp and not (findings.server_clock or findings.has_tried_stamp)
+        if is_untried and SKIPPED.wall and run.error is not None:
             run = run if run.is_hanging else self._suspect_stamp(run)
         elif findings.server_clock and SKIPPED.wall:
             self._list_server_clock(findings.server_clock)

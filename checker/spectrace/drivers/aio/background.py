@@ -175,6 +175,7 @@ class Scope:
     """
 
     behaviour: Any = None
+    clock_use: Any = None
     step: str | None = None
     """The name of the latest step."""
     is_over = False

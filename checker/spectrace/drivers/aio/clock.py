@@ -26,7 +26,7 @@ from threading import Condition, get_ident
 from typing import Any, NamedTuple
 
 from spectrace.drivers.aio.background import find_scope, find_starter
-from spectrace.drivers.aio.file_patches import patching_files
+from spectrace.drivers.aio.file_patches import patching_files, showing_times
 from spectrace.drivers.aio.file_times import FileDates
 from spectrace.drivers.aio.loop import VirtualLoop, is_reader
 from spectrace.drivers.aio.patches import (
@@ -35,12 +35,15 @@ from spectrace.drivers.aio.patches import (
     wrapping,
     wrapping_builtin,
 )
+from spectrace.drivers.aio.real_clocks import find_clock_use
 from spectrace.drivers.aio.references import replace_references
 from spectrace.drivers.aio.sqlite_clock import IS_READ, patching_sqlite, set_sqlite_clock
 
 EPOCH = 1_700_000_000  # what a fixed `time.time()` returns when the virtual clock shows 0
 HEAD_START = 1  # the real seconds that a behaviour may take before its readings depend on them
 REAL = {name: getattr(time, name) for name in ("time", "monotonic", "perf_counter")}
+GO_BETWEENS = "spectrace.", "subprocess", "multiprocessing", "genericpath"
+FILE_TIME_USERS = "importlib", "_frozen_importlib", "linecache", "shutil", "_pytest"
 DATES = datetime.now, datetime.utcnow, datetime.today, date.today
 
 
@@ -150,9 +153,25 @@ def _wait(
 
 def _start_child(original: Callable[..., Any], /, *args: Any, **options: Any) -> Any:
     _count_real_time()
+    if (use := find_clock_use()) and not use.child:
+        use.child = f"the subprocess of {_find_caller()[1]}"
     if files := _find_files():
         files.prepare_child()
     return original(*args, **options)
+
+
+def _find_caller() -> tuple[str, str]:
+    """The module and the place of the code that has called a wrapper."""
+    frame = sys._getframe(1)
+    while (name := str(frame.f_globals.get("__name__"))).startswith(GO_BETWEENS) and frame.f_back:
+        frame = frame.f_back
+    return name, f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
+
+
+def _note_file_time() -> None:
+    if _find_own_clock() and (use := find_clock_use()) and use.is_fixed and not use.file:
+        module, place = _find_caller()
+        use.file = "" if module.startswith(FILE_TIME_USERS) else f"the time of a file at {place}"
 
 
 def _poll_child(original: Callable[..., int | None], child: Any) -> int | None:
@@ -176,6 +195,10 @@ def _read(name: str, unit: str, real: Callable[[], float]) -> float:
         clock.loop.is_read_in_thread = True
         now = clock.loop.read_in_thread()
     else:  # a real event loop in a thread waits for real I/O, which no skipped time may cut short
+        return real()
+    if name == "time" and (use := find_clock_use()):
+        use.stamps.note_reading(sys._getframe(1))
+    if clock.loop.uses_real_time:
         return real()
     offset = clock.offsets.get(name, 0)
     return offset * 10**9 + round(now * 1e9) if unit else offset + now
@@ -240,6 +263,7 @@ def _patch_imports() -> Iterator[None]:
         wrapping_builtin(os, "system", _start_child),
         wrapping(Popen, "poll", _poll_child),
         patching_files(_find_files),
+        FILE_TIMES,
         patching_sqlite(),
     ):
         pairs = [(getattr(time, name).__wrapped__, getattr(time, name)) for name in WRAPPERS]
@@ -252,4 +276,5 @@ def _patch_imports() -> Iterator[None]:
 
 
 _PATCHED = SharedContext(_patch)
+FILE_TIMES = SharedContext(partial(showing_times, _find_files, _note_file_time))
 IMPORTED_CLOCKS = SharedContext(_patch_imports)  # it is too slow to enter for each behaviour

@@ -25,7 +25,13 @@ T = TypeVar("T")
 class Scheduler:
     """The event loop of one behaviour, with its gates and named tasks."""
 
-    def __init__(self, loop: VirtualLoop, is_in_code: Callable[[], bool]) -> None:
+    def __init__(
+        self,
+        loop: VirtualLoop,
+        is_in_code: Callable[[], bool],
+        on_fixed_clocks: Callable[[], object] = bool,
+    ) -> None:
+        self._on_fixed_clocks = on_fixed_clocks
         self.loop = loop
         self.gates = Gates()
         self._is_in_code = is_in_code
@@ -78,6 +84,8 @@ class Scheduler:
         """wait: as in `Clock`."""
         if not self.loop.drift:  # else the code has read a clock, which must not go back
             self.restore_time()
+            if wait is None:
+                self._on_fixed_clocks()
             self._patched_time.enter_context(virtual_time(self.loop, self._is_in_code, wait))
 
     def restore_time(self) -> None:

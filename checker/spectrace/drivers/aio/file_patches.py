@@ -17,7 +17,7 @@ from os.path import abspath, dirname
 from stat import ST_ATIME, ST_CTIME, ST_MTIME
 from typing import Any
 
-from spectrace.drivers.aio.file_clock import REAL, opening_file_clock
+from spectrace.drivers.aio.file_clock import LAG, REAL, opening_file_clock, time_ns
 from spectrace.drivers.aio.file_times import FileDates, identify
 from spectrace.drivers.aio.patches import replacing_builtin, wrapping, wrapping_builtin
 
@@ -94,11 +94,16 @@ def _change_folder(name: str, find: Find, original: Any, /, *args: Any, **option
     return result
 
 
-def _show_time(find: Find, kind: str, member: Any, status: os.stat_result) -> Any:
+def _show_time(find: Find, note: Any, kind: str, member: Any, status: os.stat_result) -> Any:
     real = member.__get__(status)
     dates = find() if REAL[kind](status) is not None else None  # the code may have made the status
-    date = dates.find_date(identify(status, kind)) if dates else None
-    if date is None:
+    if not dates:
+        note(REAL[kind](status))
+        return real
+    version = identify(status, kind)
+    if (given := dates.given_times.get((kind, version))) is not None:
+        return given if type(real) is int else given // 10**9 + given % 10**9 * 1e-9
+    if (date := dates.find_date(version)) is None:
         return real
     microseconds = round(date * 1e6)
     return microseconds * 1000 if type(real) is int else microseconds / 1e6
@@ -131,9 +136,22 @@ def patching_files(find: Find) -> Iterator[None]:
                 if original in functions:  # `shutil` asks before it copies the times of a link
                     functions.add(getattr(os, name))
                     stack.callback(functions.discard, getattr(os, name))
+        yield
+
+
+@contextmanager
+def showing_times(find: Find, note_real: Callable[[], None]) -> Iterator[None]:
+    """note_real: is called if the code gets the real time of a file that has changed since now."""
+    began = time_ns() - LAG
+
+    def note(nanoseconds: int | None) -> None:
+        if nanoseconds is not None and nanoseconds >= began:
+            note_real()
+
+    with ExitStack() as stack:
         for kind in REAL:
             for name in f"st_{kind}", f"st_{kind}_ns":
-                shown = property(partial(_show_time, find, kind, vars(os.stat_result)[name]))
+                shown = property(partial(_show_time, find, note, kind, vars(os.stat_result)[name]))
                 stack.enter_context(replacing_builtin(os.stat_result, name, shown))
         stack.enter_context(wrapping(os.stat_result, "__getitem__", _show_item))
         yield

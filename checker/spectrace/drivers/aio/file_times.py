@@ -22,7 +22,7 @@ from contextlib import suppress
 from itertools import islice
 from os import getpid, stat_result
 from threading import RLock
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from spectrace.drivers.aio.file_clock import (
     LAG,
@@ -31,6 +31,7 @@ from spectrace.drivers.aio.file_clock import (
     read_file_clock,
     stat,
     time_ns,
+    utime,
     wait_for_file_clock,
 )
 
@@ -72,6 +73,7 @@ class FileDates:
         self._marks = [(self._began, advance(0) - INSTANT)]  # real times and dates, in order
         self._skip = self._marks[0]  # the mark at the end of the last skip
         self._copies: dict[tuple[int, int], float] = {}  # the date for a real time and a size
+        self.given_times: dict[tuple[str, Version], int] = {}  # by "atime" or "mtime"
         self._has_had_child = False
         self._has_child = False  # has a subprocess been started since the last skip?
         self._locks = defaultdict[int, RLock](RLock)  # by process, as a fork may find one taken
@@ -85,9 +87,27 @@ class FileDates:
             self._watched[path] = Watched(version, descriptor, has_changed)
 
     def keep_times(self, file: str | int, follow_symlinks: bool) -> None:
-        with suppress(OSError):
-            status = stat(file, follow_symlinks=follow_symlinks)
-            self._dates[identify(status)] = self._dates[identify(status, "atime")] = None
+        """The code goes on seeing the times that it has set, but the disk gets real ones."""
+        options: dict[str, Any] = {} if follow_symlinks else {"follow_symlinks": False}
+        with self._locks[getpid()], suppress(OSError):
+            status = stat(file, **options)
+            given = {kind: REAL[kind](status) for kind in ("atime", "mtime")}
+            accessed, modified = map(self._find_real_time, given.values())
+            utime(file, ns=(accessed, modified), **options)
+            status = stat(file, **options)
+            for kind, nanoseconds in given.items():
+                self._dates[identify(status, kind)] = None
+                self.given_times[kind, identify(status, kind)] = nanoseconds
+
+    def _find_real_time(self, nanoseconds: int) -> int:
+        """When a date was, or will be. Those before the behaviour's start are real already."""
+        if nanoseconds <= self._began:
+            return nanoseconds
+        now, lead = time_ns(), nanoseconds - round(self._advance(0) * 1e9)
+        if lead > 0:
+            return now + lead
+        later = (real for real, date in self._marks if date * 1e9 >= nanoseconds)
+        return min(nanoseconds, now, next(later, now))
 
     def date_changes(self, most: int | None = RECENT) -> None:
         """Looks at the newest watched files, and stops watching those that are closed."""

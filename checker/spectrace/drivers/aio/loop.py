@@ -30,6 +30,7 @@ from types import FrameType
 from typing import Any, NoReturn, TypeVarTuple
 from weakref import WeakSet
 
+from spectrace.drivers.aio.file_clock import sleep
 from spectrace.drivers.errors import DriverError
 
 Ts = TypeVarTuple("Ts")
@@ -84,6 +85,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
     """
 
     _is_current = False
+    uses_real_time = False  # to see whether a failure repeats without skipped time
 
     def __init__(self, on_error: Callable[[dict[str, Any]], None]) -> None:
         super().__init__()
@@ -139,6 +141,8 @@ class VirtualLoop(asyncio.BaseEventLoop):
         return real + self.lead
 
     def skip_to(self, now: float) -> None:
+        if self.uses_real_time:
+            sleep(max(0, now - self.now))
         with self.skipping():
             self.now = now
 

@@ -25,6 +25,7 @@ from __future__ import annotations
 
 import asyncio
 import inspect
+import sys
 from collections.abc import Callable, Hashable, Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
 from functools import partial
@@ -32,9 +33,11 @@ from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType
 from typing import Any, TypeVar
 
 from spectrace.drivers.aio.background import Background, Scope, find_loop_error
-from spectrace.drivers.aio.clock import IMPORTED_CLOCKS
+from spectrace.drivers.aio.clock import FILE_TIMES, IMPORTED_CLOCKS
 from spectrace.drivers.aio.controls import AsyncControls, Scheduler
 from spectrace.drivers.aio.loop import INCARNATION, Timer, VirtualLoop, without_running_loop
+from spectrace.drivers.aio.patches import SharedContext
+from spectrace.drivers.aio.real_clocks import PATCHED_CLIENTS, SQLITE, ClockUse
 from spectrace.drivers.aio.sqlite_clock import IS_READ
 from spectrace.drivers.aio.watchdog import Interrupted, Watchdog
 from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
@@ -69,6 +72,13 @@ class Runtime:
         self._patches = ExitStack()
         self._skips_sleeps = True
         self._idled = 0.0  # the seconds that it has waited for threads, since they last ended
+        self._clock_use = ClockUse()
+        self._watched: set[SharedContext] = set()
+        self.clock_doubt = ""
+        """The first reason why a behaviour that has passed may fail in real time."""
+        self.may_doubt_failure = False
+        self.uses_real_time = False
+        """Do behaviours really wait, and does their code read the real clocks?"""
 
     def __enter__(self) -> Runtime:
         self.watchdog.__enter__()
@@ -94,7 +104,10 @@ class Runtime:
         self._loop = VirtualLoop(partial(_add_loop_error, self.scope))
         self.scope.has_cancelled = self._has_cancelled
         self._dropped_cancelled = False  # has a cancelled task been removed from `loop.tasks`?
-        self._scheduler = Scheduler(self._loop, self._is_in_code)
+        self._loop.uses_real_time = self.uses_real_time
+        self.scope.clock_use = self._clock_use = use = ClockUse(self._clock_use.stamp)
+        self.watch_clients()
+        self._scheduler = Scheduler(self._loop, self._is_in_code, self._watch_fixed_clocks)
         self.is_stepwise = False  # if so, calls do not settle the loop, whatever the driver says
         driver._scheduler = self._scheduler
         token = INCARNATION.set(None)
@@ -109,11 +122,35 @@ class Runtime:
                         self._clean_up()
         finally:
             INCARNATION.reset(token)
+            use.has_skipped = self._loop.now > 0
+            if use.stamp or use.condition or use.file or use.child:
+                self.clock_doubt = self.clock_doubt or use.find_doubt(has_failed=False)
+                self.may_doubt_failure = True
             self._scheduler.restore_time()
             self._loop.close()
             # The scope outlives the behaviour, and must not keep the driver alive.
             self.scope.list_allowed = partial(tuple, driver.allowed_errors)
             del self._driver, self._scheduler  # so the code's finalizers run now
+
+    def watch_clients(self) -> bool:
+        """Watches the clients of servers that the code has imported. Is one of them new?"""
+        imported = (
+            x for name, x in PATCHED_CLIENTS.items() if name != SQLITE and name in sys.modules
+        )
+        return sum(map(self._keep, imported)) > 0
+
+    def _watch_fixed_clocks(self) -> None:
+        self._clock_use.is_fixed = True
+        self._keep(FILE_TIMES)
+        if SQLITE in sys.modules:
+            self._keep(PATCHED_CLIENTS[SQLITE])
+
+    def _keep(self, patch: SharedContext) -> bool:
+        """Applies a patch until the end of the run, and returns whether that is new."""
+        if is_new := patch not in self._watched:
+            self._watched.add(patch)
+            self._patches.enter_context(patch)
+        return is_new
 
     def leave_time_to_caller(self) -> None:
         """Makes each sleep of this behaviour a mere timer, and lets all clocks follow the loop."""

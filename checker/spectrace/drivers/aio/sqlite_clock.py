@@ -8,13 +8,15 @@ another thread holds that and waits for the connection.
 from __future__ import annotations
 
 import ctypes
+import os
 import sys
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from functools import cache
 from importlib import import_module
 from typing import Any
 
+IMMUTABLE_TYPE = 1 << 8  # a flag that only classes written in C have
 JULIAN_EPOCH = 210_866_760_000_000  # 1970 in the milliseconds of SQLite
 
 # *result = max(real time + lead, least); is_read = 1
@@ -40,7 +42,14 @@ IS_READ = ctypes.c_int64()
 class _Vfs(ctypes.Structure):
     """SQLite's public `sqlite3_vfs`, up to its member `xCurrentTimeInt64`."""
 
-    _fields_ = ("sizes", ctypes.c_int * 3), ("_", ctypes.c_void_p * 15), ("clock", ctypes.c_void_p)
+    _fields_ = (
+        ("version", ctypes.c_int),
+        ("sizes", ctypes.c_int * 2),
+        ("next", ctypes.c_void_p),
+        ("name", ctypes.c_void_p),
+        ("_", ctypes.c_void_p * 13),
+        ("clock", ctypes.c_void_p),  # from version 2 on
+    )
 
 
 def set_sqlite_clock(least: float, lead: float) -> None:
@@ -53,17 +62,39 @@ def find_public_vfs() -> int | None:
     """Its address; None if this Python hides the symbols of SQLite, as on Windows."""
     try:
         find = ctypes.CDLL(import_module("_sqlite3").__file__).sqlite3_vfs_find  # noqa: TID251
-    except (OSError, AttributeError):
+    except (OSError, AttributeError, TypeError):
         return None
     find.restype = ctypes.c_void_p
     return int(find(None))
 
 
-def find_private_vfs() -> int:
-    """The first field of a connection points to SQLite's own, and the first of that to its VFS."""
-    with closing(import_module("_sqlite3").Connection(":memory:")) as connection:
-        database = ctypes.c_size_t.from_address(id(connection) + object.__basicsize__).value
-        return ctypes.c_size_t.from_address(database).value
+def find_private_vfs() -> int | None:
+    """The first field of a connection points to SQLite's own, and the first of that to its VFS.
+
+    None if what is found there is no VFS, as when a mock has replaced the module.
+    """
+    kind = getattr(import_module("_sqlite3"), "Connection", None)
+    if not (isinstance(kind, type) and kind.__flags__ & IMMUTABLE_TYPE):
+        return None
+    with closing(kind(":memory:")) as connection, suppress(OSError):
+        address = _read_pointer(_read_pointer(id(connection) + object.__basicsize__))
+        vfs = _Vfs.from_buffer_copy(_read_memory(address, ctypes.sizeof(_Vfs)))
+        return address if _read_memory(vfs.name or 0, 4) in (b"unix", b"win3") else None
+    return None
+
+
+def _read_pointer(address: int) -> int:
+    return int.from_bytes(_read_memory(address, ctypes.sizeof(ctypes.c_void_p)), sys.byteorder)
+
+
+def _read_memory(address: int, size: int) -> bytes:
+    """The system copies it, so that a wrong address raises OSError instead of ending Python."""
+    if address < ctypes.sizeof(_Vfs):
+        raise OSError("a null pointer")
+    source, sink = os.pipe()
+    with open(source, "rb", 0) as reading, open(sink, "wb", 0) as writing:
+        writing.write((ctypes.c_char * size).from_address(address))
+        return reading.read(size)
 
 
 @cache
@@ -90,7 +121,10 @@ class _Patch:
             self.install()
 
     def install(self) -> None:
-        self.vfs = _Vfs.from_address(find_public_vfs() or find_private_vfs())
+        address = find_public_vfs() or find_private_vfs()
+        if not address or _Vfs.from_address(address).version < 2:
+            return
+        self.vfs = _Vfs.from_address(address)
         _original.value = self.vfs.clock
         self.vfs.clock = _compile_clock().get_function_address("tell_time")
 

@@ -291,7 +291,7 @@ class SimulatedRun(Run):
     def _list_time_events(self) -> list[Event]:
         """Time does not overtake a busy loop. Only a timer that is a moment away may join it."""
         runtime = self.runtime
-        timer, is_read = runtime.loop.next_timer(), runtime.loop.drift > 0
+        timer, is_read = runtime.loop.next_timer(), runtime.has_read_clock
         if (timer is None and not is_read) or self._holds_timers():
             return []
         events = []

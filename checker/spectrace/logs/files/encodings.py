@@ -45,6 +45,7 @@ WIDE_TEXT = re.compile(rb"(?:[^\0]\0{1,3}){4}")
 # Lines without a zero byte, up to where another file may begin. In UTF-16, a line feed's byte can
 # be half of a Chinese character, but a space or a digit soon brings a zero.
 NARROW_LINES = re.compile(
+    rb'(?:\xef\xbb\xbf)?\{"[^\0]{2}|'  # a followed log has no end at which it would be noticed
     rb"[^\0]{1024}|[^\0]*\n(?:[^\0\n]*\Z|\0{4}|\xff\xfe|\xfe\xff|\0\0\xfe\xff|\0?(?:[^\0]\0){2})"
 )
 SWAPPED = re.compile("[\u0a00\ufffe]")  # no characters: a line feed or a mark with swapped bytes
@@ -148,7 +149,8 @@ class LineCleaner:
         for index, line in enumerate(lines):
             is_end = is_last and index == len(lines) - 1
             end = self._decoder.getstate()[0] if is_end else "\n".encode(self._encoding)
-            if SWAPPED.search(line) or NARROW_LINES.match(line.encode(self._encoding) + end):
+            written = line.lstrip("\0").encode(self._encoding) + end
+            if SWAPPED.search(line) or NARROW_LINES.match(written):
                 raise self._error(self._number + index)
 
     def _error(self, number: int) -> UsageError:

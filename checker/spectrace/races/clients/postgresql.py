@@ -36,9 +36,10 @@ from typing import Any
 from weakref import WeakKeyDictionary, WeakSet
 
 from spectrace.core.interface.machine import graphs
+from spectrace.drivers.aio.server_time import find_use_of_time
 from spectrace.drivers.aio.watchdog import deferring_interrupt
 from spectrace.races.clients.postgresql_statements import ASK_CATALOGUE, CHANGES_ROWS, Catalogue
-from spectrace.races.findings import Limit, find_use_of_time
+from spectrace.races.findings import Limit
 from spectrace.races.statements import describe
 from spectrace.races.tasks import (
     DATABASE_WAITS,
