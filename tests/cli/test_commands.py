@@ -63,7 +63,10 @@ def test_states_are_counted_without_symmetry_and_orbits_with_it(cli, tmp_path):
         .split("instance ")[0]
     )
     text = re.sub(r"liveness .*\n", "", text)  # no fairness is declared here
-    spec.write_text(text + "instance five: RM = 5\n    expect holds, states 8832, orbits 314\n")
+    spec.write_text(
+        text
+        + 'instance five: RM = 5\n    not_checked "fairness of atomic_commit"\n    expect holds, states 8832, orbits 314\n'
+    )
     outcome = cli("test", spec, "--json")
     assert outcome.code == 0, outcome.out
     (row,) = outcome.json["instances"]

@@ -342,7 +342,7 @@ def test_the_audit_notices_a_missed_violation(
         ("SYMMETRY Both VIEW Seen", "the VIEW with the SYMMETRY"),
     ],
 )
-def test_the_audit_warns_of_a_violation_that_merging_hides(merging: str, cause: str) -> None:
+def test_the_audit_reports_a_violation_that_merging_hides(merging: str, cause: str) -> None:
     Path("Pick.tla").write_text(
         r"""---- MODULE Pick ----
 EXTENDS TLC
@@ -358,10 +358,9 @@ Both == Permutations(P)
     config = f"CONSTANT P = {{a, b}} INIT Init NEXT Next INVARIANT First {merging}"
     Path("Pick.cfg").write_text(config)
     result = spectrace.check("Pick.tla", engine="compiled")
-    warning = f"{cause} hides a violation: without it, First is false"
-    assert result.verdict == "holds" and warning in result.warnings
+    assert (result.verdict, result.property) == ("violated", "First") and cause in str(result)
     with thresholds.lowered(thresholds.DIVIDED_AUDIT):
-        assert warning in spectrace.check("Pick.tla", engine="compiled", threads=7).warnings
+        assert spectrace.check("Pick.tla", engine="compiled", threads=7).verdict == "violated"
 
 
 def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -49,7 +49,7 @@ def drive(tmp_path, monkeypatch):
             def observe(self):
                 return {"made": self.made}
 
-        return spectrace.drive(Calls, code_leads=True, saved=False, steps=12, tour=False)
+        return spectrace.drive(Calls, code_leads=True, saved=False, steps=30, tour=False)
 
     return run
 
@@ -141,7 +141,7 @@ def test_code_that_reads_only_sqlites_clock_gets_pauses(drive):
         database = sqlite3.connect(":memory:")
         (now,) = database.execute("select julianday('now') * 86400").fetchone()
         database.close()
-        assert now - vars(driver).setdefault("first", now) < 30
+        assert now - vars(driver).setdefault("first", now) < 0.5
 
     assert drive(call).verdict == "reject"
 

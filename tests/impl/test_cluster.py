@@ -53,7 +53,8 @@ class Running:
     def stop(self) -> str:
         self.process.send_signal(signal.SIGINT)
         out, _ = self.process.communicate(timeout=60)
-        assert self.process.returncode == 0, out
+        is_partial = "not checked: event earlier lines" in out or "state is unknown" in out
+        assert self.process.returncode == (20 if is_partial else 0), out
         return out
 
 

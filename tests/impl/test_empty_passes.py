@@ -155,7 +155,7 @@ def test_a_flaw_beyond_a_bound_is_no_pass_and_no_verdict(tmp_path):
     result = spectrace.run(spec, record=tmp_path / "run.ndjson")
     assert "run.ndjson has the timed run, which does not have this failure" in str(result)
     assert "but a failure with -D visits=5" in result.lines()[1] and "also with" not in str(result)
-    assert (result.exit, result.verdict, result.raised) == (20, "nothing_found", {"visits": 5})
+    assert (result.exit, result.verdict, result.raised) == (20, "unknown", {"visits": 5})
     assert "with -D visits=5, Fair is violated" in str(result)
     repeated = spectrace.run(spec, sizes=result.raised)
     assert repeated.exit == 12 and repeated.data()["trace"] == result.data()["beyond"]["trace"]
@@ -174,7 +174,7 @@ def test_a_flaw_beyond_a_bound_is_no_pass_and_no_verdict(tmp_path):
 )
 def test_no_doubt_beyond_a_bound_is_dropped(flaw, tmp_path):
     result = spectrace.run(write_desk(tmp_path, **flaw))
-    assert result.verdict == "nothing_found"
+    assert (result.provisional, result.verdict) == ("nothing_found", "unknown")
     assert [x.subject for x in result.not_checked if not x.intended] == ["beyond visits"]
 
 

@@ -115,7 +115,7 @@ def run(folder, text, settings="", instance=None, **options):
 
 @pytest.mark.parametrize(
     ("claims", "verdict", "code"),
-    [(LIVE, "violated", 13), ("terminal: opened", "deadlock", 11), ("", "nothing_found", 20)],
+    [(LIVE, "violated", 13), ("terminal: opened", "deadlock", 11), ("", "unknown", 20)],
     ids=["liveness", "terminal", "neither"],
 )
 def test_a_hang_has_the_exit_code_of_check(tmp_path, claims, verdict, code):
@@ -123,12 +123,12 @@ def test_a_hang_has_the_exit_code_of_check(tmp_path, claims, verdict, code):
     result = run(tmp_path, text)
     assert (result.verdict, result.exit) == (verdict, code) and result.progress.stalls
     assert "satisfied" not in str(result)
-    assert run(tmp_path, text, not_checked=["deadlock stall"]).exit == 0
+    assert run(tmp_path, text, not_checked=["deadlock stall"]).exit == (code if claims else 0)
 
 
-def test_to_accept_deadlocks_is_not_to_give_up_liveness(tmp_path):
+def test_a_declaration_excuses_no_hang_that_was_seen(tmp_path):
     declared = {"not_checked": ["deadlock"]}
-    assert run(tmp_path, DOOR.format(claims="terminal: opened"), **declared).exit == 0
+    assert run(tmp_path, DOOR.format(claims="terminal: opened"), **declared).exit == 11
     text = DOOR.format(claims="liveness Admits: knocked leads_to opened")
     assert run(tmp_path, text, **declared).exit == 13
 

@@ -261,7 +261,7 @@ def test_a_torn_line_before_a_restart_is_a_gap(network, tmp_path):
     for rest in (lines[last][:40] + b"\n", b"\n", bytes(200)):
         file.write_bytes(b"".join([*lines[:last], rest, *lines[last + 1 :]]))
         result = spectrace.validate(spec, sorted(data.glob("*.ndjson")))
-        assert result.verdict == "accept", str(result)
+        assert result.provisional == "accept", str(result)
         assert f"lost after {file}:{last}" in list_reasons(result)["missing lines"]
 
 

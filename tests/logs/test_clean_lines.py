@@ -201,7 +201,7 @@ def test_other_bytes_are_refused_until_the_encoding_is_named(kind, word, encodin
 
 
 def test_each_command_that_reads_a_log_takes_its_encoding():
-    Path("s.spec").write_text("protocol s\nvar n: 0..1 = 0\naction Tick:\n    n = 1 - n\n")
+    Path("s.spec").write_text("protocol s\nvar n: 0..1 = 0\naction Tick\n    n := 1 - n\n")
     Path("binding.toml").write_text("[[event]]\ndo = 'Tick'\n")
     Path("s.log").write_text('{"ev": "née"}\n' * 2, encoding="cp1252")
     Path("h.csv").write_text("client,op,start,end,value\nzoë,write,0,10,7\n", encoding="cp1252")
@@ -277,10 +277,10 @@ def test_lines_that_a_container_has_split_anywhere_are_joined():
             Path(name).write_text("".join(part), encoding="latin-1")
         found = spectrace.extract("rules.toml", list(files))
         assert sorted(x["n"] for x in found.events) == list(range(100, 110)), rows
-        assert [x.subject for x in found.not_checked if not x.intended] == ["truncated"] * is_cut
+        assert [x.subject for x in found.not_checked if x.is_gap] == ["truncated"] * is_cut
 
 
-JOURNAL = """{"MESSAGE": "free=1;", "_SYSTEMD_UNIT": "a.service"}
+JOURNAL = """{"time": 1, "MESSAGE": "free=1;", "_SYSTEMD_UNIT": "a.service"}
 {"MESSAGE": "Suppressed 9 messages from %s.service", "N_DROPPED": "9"}"""
 
 

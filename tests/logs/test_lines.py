@@ -105,7 +105,7 @@ def test_nan_repeated_fields_and_a_truncated_line(tmp_path: Path) -> None:
         ('[{"ev": "up"}, 3]', "1: not a JSON object: 3", "one object"),
         ('{"ev": "up"}\n{"ev": NaN,}\n', "2: not JSON", ""),
         ("ev,n\nup,1\nup,1,2\n", ":3: 3 cells", ""),
-        ('{"ev": "\udcfc"}\n', "1: not JSON", ""),
+        ('{"ev": "\udcfc"}\n', "1: this line is not UTF-8", ""),
     ],
 )
 def test_a_file_that_is_not_a_log(tmp_path: Path, text: str, said: str, hint: str) -> None:

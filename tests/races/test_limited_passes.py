@@ -217,7 +217,7 @@ def test_sqlites_clock_is_listed_unless_it_is_only_stored(statement, is_listed, 
 
 
 @pytest.mark.parametrize("reads_back", [False, True])
-@pytest.mark.parametrize("read_date", [bool, datetime.now, lambda: time.time()])
+@pytest.mark.parametrize("read_date", [bool, lambda: datetime.now(), lambda: time.time()])
 @pytest.mark.parametrize("sleeps_first", [False, True])
 def test_a_stamp_is_listed_if_the_code_may_compare_it_with_a_date(
     sleeps_first, read_date, reads_back

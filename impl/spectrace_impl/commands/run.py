@@ -224,7 +224,8 @@ def command(
     idle += list_idle((key, True, "--simulate") for key in plan.protocol.network_keys)
     entries = [] if summary.exit else summary.check.not_checked + idle
     # A user who runs only some nodes, or switches the check off, has not asked for a verdict.
-    is_checked = options.check and options.max_record_bytes and not options.only
+    is_whole = options.max_record_bytes and not options.only
+    is_checked = options.check and (is_whole or keywords["strict"])
     declared = keywords.get("not_checked", ()) if is_checked else [x.title for x in entries]
     entries = mark_intended(entries, declared, DeclaredIn.FLAG)
     judged = _ClusterResult(summary, entries)

@@ -7,6 +7,7 @@ from typing import Any
 
 from spectrace.core.interface.commands import (
     REPORT_FLAGS,
+    SHARED,
     Flag,
     Printer,
     derive_flags,
@@ -37,6 +38,7 @@ FLAGS: list[Flag | str] = [
     Flag("--explain", "Also print the steps of the spec that explain the log."),
     Flag("--coverage", "Also report what was exercised and compared."),
     "How to read the log",
+    SHARED["encoding"],
     Flag("--per SORT", "Check each identity of this sort in an instance of its own."),
     Flag("--follow -f", "Wait for more lines of a pipe or a rotating file."),
     Flag("--history", "Read LOG as a history, and check that it is linearizable against SPEC."),

@@ -347,9 +347,10 @@ class _LogReader:
             self.file = file
             records = TextRecords(self.rules, left_open, file is not self.files[-1])
             own = list(self._file_events(records))
-            times = [x.time for x in own if x.written_time is not None]
+            # A line that the file before has begun has its time from there.
+            times = [x.time for x in own[len(left_open) :] if x.written_time is not None]
             file.span = (times[0], times[-1]) if times else None
-            file.has_events = bool(own)
+            file.has_events = len(own) > len(left_open)
             events += own
             left_open = records.left_open
         if events and events[-1].time > FIRST_DATE:  # the next program may count in another unit

@@ -138,7 +138,7 @@ class LineGroups:
                 self.loss = "truncated", "long lines that the journal has split"
             elif name == "log" and as_text(text).endswith("\n"):
                 self._has_line_ends = True
-            elif self._has_line_ends:
+            elif name == "log" and self._has_line_ends:
                 self.loss = "truncated", "lines that Docker has got without a line end"
             if isinstance(text, list):  # the journal's bytes of a text with control characters
                 with suppress(TypeError, ValueError):

@@ -207,12 +207,12 @@ class Log(metaclass=_LogType):
         except DAMAGED as why:
             raise UsageError(f"{self.name}: {describe_error(why)}") from None
 
-    def decode(self, data: Raw) -> str:
-        """The content as text, without a last character that is cut off. Raises UsageError."""
+    def decode(self, data: Raw, first: int = 1) -> str:
+        """Some lines as text, without a last character that is cut off. Raises UsageError."""
         try:
             return codecs.utf_8_decode(data)[0]
         except UnicodeDecodeError as why:
-            number = data.count(b"\n", 0, why.start) + 1
+            number = first + data.count(b"\n", 0, why.start)
             raise encoding_error(f"{self.name}:{number}", self.encoding) from None
 
     def limit_json(self, content: Raw) -> Raw:
@@ -311,14 +311,13 @@ class Log(metaclass=_LogType):
             before = self.at
             self.at = number
             prefix = b""
+            if not raw.startswith(b"{"):
+                self.decode(raw, number)
+                prefix, raw = split_prefix(raw)
             try:
-                if not raw.startswith(b"{"):
-                    codecs.utf_8_decode(raw)
-                    prefix, raw = split_prefix(raw)
                 data = decode_line(raw)
-            except UnicodeError:
-                raise encoding_error(f"{self.name}:{number}", self.encoding) from None
-            except msgspec.DecodeError as why:
+            except (msgspec.DecodeError, UnicodeError) as why:
+                self.decode(raw, number)
                 if number == 1 or raw.endswith(b"\n"):
                     text = f"{self.name}:{number}: not JSON: {why}"
                     raise UsageError(text, self._hint(number)) from None

@@ -404,7 +404,7 @@ class Run(JudgedResult):
             case "nothing_found":
                 scope = f" in {self._describe_evidence(seconds)} (not a proof)"
                 scope += f", but a failure with {self.format_raised()}" if self.beyond else ""
-                if self.gaps and not self.beyond:
+                if self.gaps and not (self.beyond or self.replayed):
                     return Text.assemble(("unknown:", report.DOUBT), f" {self.describe_gaps()}")
                 return Text.assemble(("no violation", report.DOUBT), scope)
             case "violated":
