@@ -7,18 +7,26 @@ from __future__ import annotations
 
 import random
 import re
+import signal
 from pathlib import Path
+from unittest import mock
 
 import pytest
 from exports import tlc
 from skips import expect_failure
-from test_tla_machine_code import LIBRARY, compare, explore
+from test_tla_machine_code import LIBRARY, compare, evaluator_for, explore
 from tiers import split_seeds
 from tla_text import module_text
 
 import spectrace
+from spectrace.core.base.deadline import ACTIVE_LIMITS
+from spectrace.core.base.meter import Meter
+from spectrace.core.checking.tla.narrowing import replaying
 from spectrace.core.engines.native.tla import selecting
 from spectrace.core.engines.native.tla.machine import Tuning
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.tla.replay import Inspector
+from spectrace.core.tla.semantics.evaluator import Evaluator
 
 pytestmark = pytest.mark.verdict
 
@@ -130,12 +138,87 @@ def draw_model(rng: random.Random) -> str:
 @pytest.fixture
 def low_thresholds(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(selecting, "MANY", 0)
+    monkeypatch.setattr(selecting, "FEW", 0)
 
 
 def compare_seeds(seeds: range) -> None:
     for seed in seeds:
         rng = random.Random(seed)
-        compare(draw_model(rng), CONFIG, Tuning(busy_runs=0) if seed % 4 == 0 else None)
+        module = draw_model(rng)
+        compare(module, CONFIG, Tuning(busy_runs=0) if seed % 4 == 0 else None)
+        if "turn" in module.partition("[1..")[2].partition("]")[0]:
+            # The size is known only at run time, and lies on either side of these.
+            with mock.patch.multiple(selecting, MANY=30, FEW=5):
+                compare(module, CONFIG, Tuning(busy_runs=0) if seed % 2 else None)
+
+
+def describe_search(evaluator: Evaluator) -> object:
+    found = search(evaluator, TlaSearchOptions(keep_graph=True))
+    return found.states, found.generated, found.outcome, found.error and found.error.text
+
+
+@pytest.mark.usefixtures("low_thresholds")
+@pytest.mark.parametrize(
+    "seeds", [range(10), pytest.param(range(10, 300), marks=pytest.mark.slow)], ids=str
+)
+def test_a_replay_has_the_steps_and_errors_of_the_reference(seeds: range) -> None:
+    for seed in seeds:
+        module = draw_model(random.Random(seed))
+        evaluator = evaluator_for(module, CONFIG)
+        with replaying(evaluator):
+            found = describe_search(evaluator)
+        assert found == describe_search(evaluator_for(module, CONFIG)), module
+
+
+LARGE_STEPS = {
+    "functions": r"x' \in [1..9 -> 1..9] /\ \A i \in 1..9 : x'[i] \in {9, 10 - i} \ {2, 3, 4, 5}",
+    "subsets": r"\E s \in SUBSET (1..28) : Cardinality(s) = 27 /\ x' = s",
+    "subseteq": r"x' \subseteq 1..28 /\ Cardinality(x') = 27",
+    "choose": r"x' = CHOOSE f \in [1..20 -> 1..9] : \A i \in 1..20 : f[i] > 7",
+    "filter": r"x' \in {s \in SUBSET (1..28) : \A e \in s : e > 25}",
+}
+
+
+@pytest.mark.parametrize("name", LARGE_STEPS)
+def test_a_step_is_replayed_without_listing_the_set(name: str) -> None:
+    body = f"VARIABLE x\nInit == x = 0\nNext == {LARGE_STEPS[name]}"
+    evaluator = evaluator_for(module_text(body), CONFIG)
+    with replaying(evaluator), Meter(20_000).running():
+        steps = evaluator.successors((0,))
+    expected = {"functions": 2**4, "subsets": 28, "subseteq": 28, "choose": 1, "filter": 8}
+    assert len({step.state for step in steps}) == expected[name]
+
+
+@pytest.mark.parametrize(
+    ("keys", "test", "is_listed"),
+    [(5, "f[i] <= 2", True), (5, "f[i] = 2", False), (2, "f[i] = 2", True)],
+)
+def test_a_small_set_of_functions_is_listed_unless_few_pass(
+    keys: int, test: str, is_listed: bool
+) -> None:
+    formula = rf"\E f \in [x -> 0..2] : (\A i \in x : {test}) /\ f[1] >= 0"
+    body = f"VARIABLE x\nInit == x = 1..{keys}\nNext == UNCHANGED x\nInv == {formula}"
+    counts = []
+    for config in (CONFIG, f"{CONFIG} INVARIANT Inv"):
+        with explore(module_text(body), config) as (exploration, outcome):
+            assert outcome.kind is None
+            counts.append(exploration.machine.heap.count_objects())
+    assert (counts[1] - counts[0] >= 3**keys) == is_listed
+
+
+@pytest.mark.slow
+def test_a_replay_obeys_the_time_limit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def replay_forever(*_: object) -> None:
+        ACTIVE_LIMITS[-1].end = 0  # the time is up
+        signal.raise_signal(signal.SIGALRM)
+        raise AssertionError
+
+    monkeypatch.setattr(Inspector, "replay", replay_forever)
+    module = tmp_path / "Test.tla"
+    module.write_text(module_text("VARIABLE x\nInit == x = 0\nNext == x' = 1\nLow == x < 1"))
+    module.with_suffix(".cfg").write_text(f"{CONFIG} INVARIANT Low")
+    result = spectrace.check(module, engine="compiled", time_limit=600)
+    assert (result.verdict, result.stopped_by, result.property) == ("unknown", "time", "Low")
 
 
 @pytest.mark.usefixtures("low_thresholds")

@@ -32,6 +32,7 @@ from spectrace.core.system.memory import memory_in_use
 RETRY_SECONDS = 0.02  # until the next alarm, if the block continues after its limit
 DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its exception
 MIN_LOADING_SECONDS = 5
+MIN_REPLAY_SECONDS = 2
 CO_GENERATOR = 0x20  # as in `inspect`, which is slow to import
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
@@ -123,6 +124,11 @@ def limit_loading(seconds: float | None) -> AbstractContextManager[None]:
     A very short limit is left to that work, which can return a result."""
     end = None if seconds is None else perf_counter() + max(seconds, MIN_LOADING_SECONDS)
     return enforce_deadline(end)
+
+
+def limit_replay(end: float | None) -> AbstractContextManager[None]:
+    """Like `enforce_deadline`, but a failure that was found just in time can still be confirmed."""
+    return enforce_deadline(None if end is None else max(end, perf_counter() + MIN_REPLAY_SECONDS))
 
 
 @contextmanager

@@ -27,6 +27,7 @@ from itertools import count
 from math import inf
 from typing import TYPE_CHECKING, Any
 
+from spectrace.core.base.deadline import TimeLimitExceeded, limit_replay
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits, Progress
@@ -188,7 +189,10 @@ class BackgroundWalks:
     def _receive(self, _kind: str, failure: SwarmFailure) -> None:
         """Takes note of a failure from the process. A confirmed one becomes `discovery`."""
         self._allowance = inf  # the check will fail, so minimising is the most useful work
-        if not (discovery := self.model.confirm_walk(failure.content)):
+        discovery = None
+        with suppress(TimeLimitExceeded), limit_replay(self.end):
+            discovery = self.model.confirm_walk(failure.content)
+        if not discovery:
             return
         if (known := self.discovery) and (known.is_hang, known.steps) < (
             discovery.is_hang,

@@ -14,10 +14,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import replace
 
-from spectrace.core.base.deadline import seconds_left
+from spectrace.core.base.deadline import TimeLimitExceeded, limit_replay, seconds_left
 from spectrace.core.base.errors import Disagreement
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
@@ -26,6 +26,7 @@ from spectrace.core.checking.tla.audit import audit_model
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.growth import GrowthWatch, report_growth
 from spectrace.core.checking.tla.liveness import check_liveness
+from spectrace.core.checking.tla.narrowing import replaying
 from spectrace.core.checking.tla.possibilities import track_witnesses
 from spectrace.core.checking.tla.vacuity import start_vacuity_check
 from spectrace.core.engines.native.search_runner import mark_untraced
@@ -137,8 +138,11 @@ class NativeModelSearch:
         if not self.inspector.is_repeatable() or any(map(is_level, self.inspector.walk_terms())):
             return "a property"  # the state alone does not show which
         inspector = Inspector(replace(self.model, initial_properties=()), self.evaluator)
-        with rehearse(self.evaluator):
-            failure = inspector.check_last(Behaviour(state, ()))
+        try:
+            with limit_replay(self.end), replaying(self.evaluator):
+                failure = inspector.check_last(Behaviour(state, ()))
+        except TimeLimitExceeded:
+            return "a property"
         if failure is None:
             return None
         if failure.error:
@@ -241,12 +245,15 @@ class NativeModelSearch:
         """Replays the states of the search's failure, and returns what the reference finds there.
 
         Raises Disagreement if that is nothing, or NotCompilable if the model is not repeatable.
+        Raises TimeLimitExceeded.
         """
         try:
-            with rehearse(self.evaluator):
-                failure = self.inspector.find_failure(outcome.states)
+            with replaying(self.evaluator):
+                with limit_replay(self.end):
+                    failure = self.inspector.find_failure(outcome.states)
                 if self.inspector.is_repeatable():
-                    failure = self.inspector.find_first(failure)
+                    with suppress(TimeLimitExceeded), limit_replay(self.end):
+                        failure = self.inspector.find_first(failure)
             # The replay reads the statistics of the search's end, so a spec that uses them may fail
             # for another reason than it did in the search.
             is_other = failure.kind != outcome.kind

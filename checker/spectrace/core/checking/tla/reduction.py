@@ -198,8 +198,10 @@ class ReducedSearch:
 
     def _restore_terms(self, failure: Failure, states: list[State], guarded: Model) -> Failure:
         """Returns a violation or deadlock with the user's unguarded formula and actions."""
+        from spectrace.core.checking.tla.narrowing import replaying
+
         try:
-            with rehearse(self._evaluator):
+            with replaying(self._evaluator):
                 behaviour = self._inspector.replay(states)
         except (ReplayError, EvaluationError) as error:
             raise Disagreement(f"--reduce has found a counterexample, but {error}") from None

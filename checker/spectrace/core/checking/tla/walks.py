@@ -28,7 +28,12 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING
 
-from spectrace.core.base.deadline import enforce_deadline, enforce_limits, memory_limit
+from spectrace.core.base.deadline import (
+    enforce_deadline,
+    enforce_limits,
+    limit_replay,
+    memory_limit,
+)
 from spectrace.core.base.errors import Disagreement
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.stops import STOPS, name_stop
@@ -174,6 +179,7 @@ def _walk_as_swarm(inspector: Inspector, options: WalkOptions, end: float | None
     (periodic.py)."""
     if inspector.model.periodic or not _is_pure(inspector):
         return None
+    from spectrace.core.checking.tla.narrowing import replaying
     from spectrace.core.checking.tla.swarm import ModelSwarm
     from spectrace.core.engines.native.swarm.crew import Pace
 
@@ -187,13 +193,13 @@ def _walk_as_swarm(inspector: Inspector, options: WalkOptions, end: float | None
         walks.result.stopped_by = name_stop(stop)
     conclusion = TlaConclusion(walks.result)
     if states is not None:
-        with rehearse(evaluator):
+        with conclusion.catch_limits(), limit_replay(end), replaying(evaluator):
             conclusion.failure = inspector.find_failure(states)
     if liveness:
         liveness.conclude(conclusion, walks.take_unchecked)
 
     def replay(_: int) -> Behaviour:
-        with rehearse(evaluator):
+        with replaying(evaluator):
             return inspector.replay(walks.sample)
 
     return conclusion, _show(inspector, int(bool(walks.sample)), replay)

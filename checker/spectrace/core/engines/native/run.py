@@ -29,6 +29,7 @@ from spectrace.core.base.deadline import (
     TimeLimitExceeded,
     enforce_deadline,
     enforce_limits,
+    limit_replay,
     memory_limit,
     seconds_left,
 )
@@ -318,7 +319,8 @@ class Exploration(NativeInstance):
         if outcome.stopped_by == StopCause.MEMORY and self._graph_property:
             result.message = f"{self._graph_property} needs all states in memory"
         if outcome.events:
-            return self._report_events(result, outcome.events)
+            with limit_replay(self.end):
+                return self._report_events(result, outcome.events)
         # It was found in memory, and the search was stopped before it came there again on disk.
         if self._failure and outcome.stopped_by:
             return mark_untraced(result, self._failure)

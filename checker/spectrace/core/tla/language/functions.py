@@ -120,7 +120,7 @@ def _apply(application: Term, function: Term, argument: Term) -> Term:
         return terms.with_operands(application, [function, argument])
     domain, body = function.operands
     is_defined = make(Kind.IN, argument, domain, location=location)
-    message = "the argument is not in the domain of the function"
+    message = "the domain of the function does not contain"
     failure = make(Kind.FAIL, argument, data=message, location=location)
     value = _put_argument(body, function.data, argument, {})
     return make(Kind.IF, is_defined, value, failure, location=location)

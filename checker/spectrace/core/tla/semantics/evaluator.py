@@ -21,7 +21,7 @@ from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.meter import active_meter
 from spectrace.core.base.thread_stack import limit_call_depth
 from spectrace.core.tla.semantics.actions import ACTION, TARGETS, Actions, incomplete_state
-from spectrace.core.tla.semantics.closures import FAILURES, Environment, locate
+from spectrace.core.tla.semantics.closures import FAILURES, Environment, Test, locate
 from spectrace.core.tla.semantics.comparison import forget_sets
 from spectrace.core.tla.semantics.context import Context, EvaluatorOptions, Statistics
 from spectrace.core.tla.semantics.errors import EvaluationError
@@ -66,7 +66,7 @@ class Evaluator:
         self.model = model
         self.order = order or Order(model.strings)
         self.context = Context(model, options or EvaluatorOptions(), self.order)
-        self.expressions = Expressions(self.context, lambda term: self._actions.search_test(term))
+        self.expressions = Expressions(self.context, self.search_test)
         self._initial = Actions(self.expressions, Kind.VARIABLE)
         self._actions: Actions = Actions(self.expressions, Kind.NEXT)
         self.unprimed = [make(Kind.VARIABLE, data=variable) for variable in model.variables]
@@ -112,6 +112,22 @@ class Evaluator:
                 yield
         finally:
             self._in_session = outer
+
+    @contextmanager
+    def translating(self, expressions: Expressions, actions: type[Actions]) -> Iterator[None]:
+        """Uses other translators in a `with` block."""
+        outer = self.expressions, self._initial, self._actions
+        self.expressions = expressions
+        self._initial = actions(expressions, Kind.VARIABLE)
+        self._actions = actions(expressions, Kind.NEXT)
+        try:
+            yield
+        finally:
+            self.expressions, self._initial, self._actions = outer
+
+    def search_test(self, term: Term) -> Test:
+        r"""Translates ENABLED and `\cdot` for the expressions."""
+        return self._actions.search_test(term)
 
     def forget(self) -> None:
         """Empties the caches, which along one long behaviour fill with values that never return."""

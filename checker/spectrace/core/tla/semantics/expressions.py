@@ -302,6 +302,10 @@ class Expressions:
 
     # Binders
 
+    def binder_set(self, binder: Term) -> Code:
+        """The code for a binder's set. A replay may narrow it (checking/tla/narrowing.py)."""
+        return self.value(binder.operands[0])
+
     def _search(self, term: Term, wanted: bool) -> Code:
         """Returns code that finds the first element of a binder's set whose body is `wanted`.
 
@@ -309,7 +313,7 @@ class Expressions:
         always picks the same one.
         """
         name = term.data
-        collection = self.value(term.operands[0])
+        collection = self.binder_set(term)
         test = self.test(term.operands[1])
         elements = self.context.elements
 
@@ -352,7 +356,7 @@ class Expressions:
         must not run within another; `_lazy_function` is for that case.
         """
         name = term.data
-        collection = self.value(term.operands[0])
+        collection = self.binder_set(term)
 
         def over_set(env: Environment) -> Value:
             inner = env.copy()

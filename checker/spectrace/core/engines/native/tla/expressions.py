@@ -18,10 +18,12 @@ such as a CHOOSE without a witness, the code calls `doubt`, and the reference ev
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from ctypes import addressof
 from functools import partial
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla import selecting
 from spectrace.core.engines.native.tla.analysis import (
     are_parallel_tuples,
     find_written_part,
@@ -30,7 +32,7 @@ from spectrace.core.engines.native.tla.analysis import (
 from spectrace.core.engines.native.tla.emitter import Emitter, Rule
 from spectrace.core.engines.native.tla.units import Mode
 from spectrace.core.engines.native.tla.writer import Code, Operand
-from spectrace.core.tla.semantics.terms import Kind, Term, make, number, string
+from spectrace.core.tla.semantics.terms import Kind, Term, make, number, string, with_operands
 
 _ATOMS = frozenset({Kind.BOOLEAN, Kind.STRING, Kind.MODEL_VALUE})
 
@@ -184,18 +186,88 @@ def _find_function(code: Emitter, term: Term, factors: Operand) -> Operand:
     return code.load(witness)
 
 
+def _multiply(code: Emitter, count: Operand, factor: Callable[[Operand], Operand]) -> Operand:
+    """Emits the product of `count` sizes, or MANY if that is less."""
+    product = code.cell(1)
+
+    def visit(index: Operand) -> None:
+        larger = code.compute(f"mul i64 {code.load(product)}, {factor(index)}")
+        is_less = code.compare("slt", larger, selecting.MANY)
+        code.store(product, code.select(is_less, larger, selecting.MANY))
+
+    code.loop(count, visit)
+    return code.load(product)
+
+
+def _select_functions(
+    code: Emitter,
+    term: Term,
+    use_factors: Callable[[Operand], Operand],
+    use_all: Callable[[Term], Operand],
+) -> Operand:
+    """Emits a binder over `[S -> T]` with a condition on each entry, in the way that is faster.
+
+    Building a function takes longer than testing one of a cached set. So `use_all` gets an equal
+    binder if the set is small, and the condition leaves much of it. Only the run can tell.
+    """
+    selector = code.units.selector
+    pointwise = selector.find_pointwise(term)
+    assert pointwise
+    list_factors = partial(_list_factors, code, term, *pointwise)
+    if selector.find_pointwise(pointwise[1]) or selector.rewrite(pointwise[1]):
+        return use_factors(list_factors())  # not even T is listed
+    keys, count = list_set(code, term.operands[0].operands[0])
+    # Without keys, T need not be finite.
+    has_keys = code.compare("ne", count, 0)
+    values = code.choose(has_keys, partial(code.value, term.operands[0].operands[1]), lambda: keys)
+    size = code.call("count_elements", values)
+    total = _multiply(code, count, lambda _: size)
+
+    def keep_if_faster() -> Operand:
+        factors = list_factors()
+        left = _multiply(
+            code, count, lambda at: code.call("count_elements", code.call("item", factors, at))
+        )
+        work = code.compute(f"mul i64 {left}, {selecting.BUILDING_COST}")
+        is_large = partial(code.compare, "sge", total, selecting.MANY)
+        pays = code.any_of([is_large, partial(code.compare, "slt", work, total)])
+        return code.select(pays, factors, 0)
+
+    def list_all() -> Operand:
+        # As a constant, the set would be listed while compiling, however large it is.
+        names = [code.units.name_for((Kind.FUNCTION_SET, term, position)) for position in (0, 1)]
+        with code.bind(dict(zip(names, (keys, values), strict=True))):
+            return use_all(with_operands(term, (make(Kind.FUNCTION_SET, *names), term.operands[1])))
+
+    is_tiny = code.all_of([lambda: has_keys, partial(code.compare, "slt", total, selecting.FEW)])
+    factors = code.choose(is_tiny, lambda: 0, keep_if_faster)
+    return code.choose(code.compare("ne", factors, 0), partial(use_factors, factors), list_all)
+
+
 def _test_exists(code: Emitter, term: Term) -> Operand:
-    if pointwise := code.units.selector.find_pointwise(term):
-        factors = _list_factors(code, term, *pointwise)
-        return code.compare("ne", _find_function(code, term, factors), 0)
+    if code.units.selector.find_pointwise(term):
+        found = _select_functions(
+            code,
+            term,
+            partial(_find_function, code, term),
+            lambda plain: code.select(_find_witness(code, plain)[2], 1, 0),
+        )
+        return code.compare("ne", found, 0)
     tests = code.divide(term, code.test)
     return code.any_of(tests) if tests else _find_witness(code, term)[2]
 
 
 def _evaluate_choose(code: Emitter, term: Term) -> Operand:
-    if pointwise := code.units.selector.find_pointwise(term):
-        found = _find_function(code, term, _list_factors(code, term, *pointwise))
+    def use_factors(factors: Operand) -> Operand:
+        found = _find_function(code, term, factors)
         return code.choose(code.compare("ne", found, 0), lambda: found, partial(code.call, "doubt"))
+
+    if code.units.selector.find_pointwise(term):
+        return _select_functions(code, term, use_factors, partial(_choose_from_all, code))
+    return _choose_from_all(code, term)
+
+
+def _choose_from_all(code: Emitter, term: Term) -> Operand:
     elements, index, is_found = _find_witness(code, term)
     witness = partial(code.call, "item", elements, index)
     return code.choose(is_found, witness, partial(code.call, "doubt"))
@@ -218,18 +290,24 @@ def push_matches(
 def _evaluate_filter(code: Emitter, term: Term) -> Operand:
     if parts := code.divide(term, code.value):
         return code.build("join_pushed", [part() for part in parts], len(parts))
-    if pointwise := code.units.selector.find_pointwise(term):
-        factors = _list_factors(code, term, *pointwise)
+
+    def keep_matches(elements: Operand, size: Operand) -> Operand:
+        first = push_matches(code, term.data, elements, size, term.operands[1])
+        return code.make_subset(first, elements)
+
+    def use_factors(factors: Operand) -> Operand:
         first = code.mark()
         code.call("push_values", factors)
         elements = code.call("product", first, code.call("domain", factors))
-        size = code.call("count_elements", elements)
-    elif faster := code.units.selector.rewrite(term):
-        return code.value(faster)
-    else:
-        elements, size = code.list_candidates(term)
-    first = push_matches(code, term.data, elements, size, term.operands[1])
-    return code.make_subset(first, elements)
+        return keep_matches(elements, code.call("count_elements", elements))
+
+    def use_all(plain: Term) -> Operand:
+        return keep_matches(*code.list_candidates(plain))
+
+    if code.units.selector.find_pointwise(term):
+        return _select_functions(code, term, use_factors, use_all)
+    faster = code.units.selector.rewrite(term)
+    return code.value(faster) if faster else use_all(term)
 
 
 def _evaluate_map(code: Emitter, term: Term) -> Operand:

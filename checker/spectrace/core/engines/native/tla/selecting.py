@@ -42,6 +42,8 @@ from spectrace.core.tla.semantics.terms import (
 )
 
 MANY = 1 << 16  # elements, from which the further code of a rewritten filter pays
+FEW = 32  # functions, below which testing all is faster than testing their entries
+BUILDING_COST = 3  # of building and testing a function, over that of testing a cached one
 TOO_MANY = 1 << 30  # only the reference evaluator may cope, by stopping at a first element
 CARDINALITY = "FiniteSets!Cardinality"
 EMPTY = make(Kind.SET)
