@@ -32,6 +32,7 @@ from pathlib import Path
 
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.tla.language import errors, syntax
+from spectrace.core.tla.language.cases import Arm, join_arms
 from spectrace.core.tla.language.config import Assignment
 from spectrace.core.tla.language.constants import is_draw, is_random
 from spectrace.core.tla.language.frames import Closure, Context, Frame, Value
@@ -231,20 +232,12 @@ class Expander:
 
     def expand_case(self, case: syntax.Case, frame: Frame) -> Term:
         """Expands a CASE into nested IFs, so that the first true condition wins."""
-        message = "no condition of this CASE is true, and it has no OTHER"
-        result = make(Kind.FAIL, data=message, location=case.location)
-        arms = [each.location for arm in case.arms for each in arm if each]
-        has_other = case.arms[-1][0] is None
-        # The location lists each condition and value, and then OTHER. Without an OTHER, the last
-        # value fills that position.
-        case.location.arms = tuple(arms if has_other else [*arms, arms[-1]])
+        arms = []
         for condition, value in reversed(case.arms):
             term = self.expand(value, frame)
-            if condition is not None:
-                test = self.expand(condition, frame)
-                term = make(Kind.IF, test, term, result, location=case.location)
-            result = term
-        return result
+            test = self.expand(condition, frame) if condition else None
+            arms.append(Arm(test, term, [each.location for each in (condition, value) if each]))
+        return join_arms(arms[::-1], case.location)
 
     def expand_update(self, old: Term, update: syntax.Update, depth: int, frame: Frame) -> Term:
         """Expands one update of an EXCEPT, from the key at `depth` of its path on.

@@ -17,7 +17,7 @@ from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.nesting import MAX_NESTING
 from spectrace.core.tla.language import errors
-from spectrace.core.tla.language.text import STRING, Code
+from spectrace.core.tla.language.text import STRING, Code, may_open_list
 from spectrace.core.tla.semantics.terms import Location
 
 MAX_LISTS = 200
@@ -28,21 +28,12 @@ _TOKEN = compile_on_use(
     | (?P<keyword>PROOF) | <(?P<level>\d+|[+*])>[\w.]*\s*(?P<end>QED\b)?""",
     re.VERBOSE,
 )
-# The end of a text after which `/\` is no infix operator
-_BEFORE_BULLET = compile_on_use(
-    r"""( [^\w)\]}>⟩〉"'@′ℕℤℝ] | [^>]> | @@ | \\[a-zA-Z]+ | \[\] | \([-+./]\) | \(\\X\)
-    | <[\d+*]+>\w*
-    | \b(IF|THEN|ELSE|IN|CASE|ENABLED|UNCHANGED|SUBSET|UNION|DOMAIN|PROVE|SUFFICES|HAVE|TAKE|BY|USE
-        |HIDE|ONLY|WITNESS|ASSUME|ASSUMPTION|AXIOM|THEOREM|LEMMA|PROPOSITION|COROLLARY) )\Z""",
-    re.VERBOSE,
-)
 # What may begin a bracket, a list and a step of a proof, with the limit for each
 _STARTS = (
     (("(", "[", "{", "⟨", "〈", "<<"), MAX_NESTING),
     (("/\\", "\\/", "∧", "∨"), MAX_LISTS),
     ([f"<{level}" for level in "0123456789+*"], MAX_PROOFS),
 )
-_LOOK_BACK = 16  # characters
 _MOST_DIGITS = 9  # of a level that the scanner reads correctly
 
 
@@ -73,7 +64,7 @@ def check_nesting(code: Code) -> bytes | None:
             column = token.start() - text.rfind("\n", 0, token.start())
             columns.add(column)
             before = text[previous : token.start()]
-            is_first = _BEFORE_BULLET.search(f"~{before}".rstrip()[-_LOOK_BACK:])
+            is_first = may_open_list(before)
             if is_first:
                 # A list in this column ends those in the same column or to its right.
                 lists = [*(entry for entry in lists if entry[0] < column), (column, brackets)]

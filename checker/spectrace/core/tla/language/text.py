@@ -36,7 +36,21 @@ _LANDMARK = re.compile(rf"{STRING}|\\\*.*|\(\*|-{{4,}}\s*MODULE\b|={{4,}}")
 _COMMENT_MARK = re.compile(r"\(\*|\*\)")
 _NOT_LAYOUT = re.compile(r"[^\n\t]")
 _STRING = compile_on_use(STRING)
-_COMMA_OR_BULLET = compile_on_use(rf"{STRING}|(,)|(/\\|\\/|\\land|\\lor|[∧∨])")
+# A gap is a place after a token, at which a line may be broken.
+_GAP_OR_BULLET = compile_on_use(
+    rf"""{STRING} | (?P<bullet>/\\|\\/|\\land|\\lor|[∧∨])
+    | (?P<gap>, | (?<=\S)[ ] | (?<=[\w)])(?=[-+*=]))""",
+    re.VERBOSE,
+)
+# The end of a text after which `/\` is no infix operator
+_BEFORE_BULLET = compile_on_use(
+    r"""( [^\w)\]}>⟩〉"'@′ℕℤℝ] | [^>]> | @@ | \\[a-zA-Z]+ | \[\] | \([-+./]\) | \(\\X\)
+    | <[\d+*]+>\w*
+    | \b(IF|THEN|ELSE|IN|CASE|ENABLED|UNCHANGED|SUBSET|UNION|DOMAIN|PROVE|SUFFICES|HAVE|TAKE|BY|USE
+        |HIDE|ONLY|WITNESS|ASSUME|ASSUMPTION|AXIOM|THEOREM|LEMMA|PROPOSITION|COROLLARY) )\Z""",
+    re.VERBOSE,
+)
+_LOOK_BACK = 16  # characters
 _LONGEST_LINE = 400
 _LAST_NARROW = "\uffff"  # later characters have two units in Java, and so two columns in SANY
 _MOST_DIGITS = 1000  # Python refuses to convert many more
@@ -238,27 +252,38 @@ class Code:
         return row + 1, column + 1
 
 
-def _wrap(line: str) -> Iterator[tuple[int, str]]:
-    """Breaks a long line at commas, and yields (shift, text) for each piece.
+def may_open_list(before: str) -> bool:
+    r"""May a `/\` or `\/` after this text be a bullet, and not an infix operator?"""
+    return bool(_BEFORE_BULLET.search(f"~{before}".rstrip()[-_LOOK_BACK:]))
 
+
+def _wrap(line: str) -> Iterator[tuple[int, str]]:
+    """Breaks a long line between tokens, and yields (shift, text) for each piece.
+
+    The parser finds the column of a token by reading its line again, which takes quadratic time.
     Each piece is indented so that it stays in its bulleted list, and bullets keep their columns.
     The shift is what to add to a column of the piece to get that of the line, in bytes.
     """
     breaks = [(0, 0)]  # a position, and the indentation of the piece that starts there
-    first_comma = None  # since the last bullet
-    for token in _COMMA_OR_BULLET.finditer(line):
+    first_gap = None  # since the last bullet
+    previous = 0  # the end of the last `/\` or `\/`
+    for token in _GAP_OR_BULLET.finditer(line) if len(line) > _LONGEST_LINE else ():
         position = token.start()
         start, indent = breaks[-1]
-        if token[2]:
-            first_comma = None
+        if token["bullet"]:
+            before, previous = line[previous:position], token.end()
+            if not may_open_list(before):
+                continue
+            first_gap = None
             # This piece has been moved to the left, so the bullet needs a piece of its own.
             if start != indent:
                 breaks.append((position, position))
-        # The column of this comma is to the right of the bullet, so it serves as the indentation.
-        elif token[1] and first_comma is None:
-            first_comma = position
-        elif token[1] and first_comma and position - start > _LONGEST_LINE + 2 * first_comma:
-            breaks.append((position, first_comma))
+        elif token["gap"] is None:  # a string
+            continue
+        elif first_gap is None:
+            first_gap = position  # it is to the right of the bullet, so it is the indentation
+        elif first_gap and position - start > _LONGEST_LINE + 2 * first_gap:
+            breaks.append((position, first_gap))
     offset = 0
     for (start, indent), (end, _) in pairwise([*breaks, (len(line), 0)]):
         yield offset - indent, " " * indent + line[start:end]

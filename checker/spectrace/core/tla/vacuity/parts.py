@@ -38,7 +38,7 @@ from __future__ import annotations
 import re
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterator, Sequence
-from functools import cache
+from functools import cache, lru_cache
 
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.tla.semantics.model import Formula, Model
@@ -580,8 +580,13 @@ def _for_some(quantifier: Term, body: Term) -> Term:
 
 def _add_condition(term: Term, position: int, route: Term) -> Term:
     """The route through a branch of an IF, or through the right side of an implication."""
+    condition, location = _read_condition(term, position)
+    return make(Kind.AND, condition, route, location=location)
+
+
+@lru_cache(maxsize=1)  # the routes through a branch are made one after the other
+def _read_condition(term: Term, position: int) -> tuple[Term, Location | None]:
     condition = term.operands[0] if position == 1 else make(Kind.NOT, term.operands[0])
     written, branch = (locate_operands(term)[n] for n in (0, position))
     # With this location, switches.py can quote the condition as it is written.
-    location = written and branch and replace(written, parts=(written, branch))
-    return make(Kind.AND, condition, route, location=location)
+    return condition, written and branch and replace(written, parts=(written, branch))

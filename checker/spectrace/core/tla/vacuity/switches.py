@@ -100,6 +100,8 @@ class Switches:
         self._written = {*_list_written(taken), *(x for x in walk([init]) if x.kind in _LABELS)}
         # For each variable or label that only switched-off actions write, their switch.
         self._causes: dict[Term, str] = {}
+        # What `_refute` has found for negations, since the routes into a CASE share many.
+        self._negations: dict[tuple[Term, Location | None], str | None] = {}
         self._fixed: Values = {}  # the variables that keep their only initial value
         self._budgets: set[Term] = set()  # those of them that a constant initialises
         for term in conjuncts(init):
@@ -164,8 +166,9 @@ class Switches:
     def switch_off(self, actions: Iterable[Term], switch: str) -> None:
         """Notes the switch of some actions, so that `find` also explains what waits for them."""
         for name in _list_written(walk(actions)):
-            if name not in self._written:
-                self._causes.setdefault(name, switch)
+            if name not in self._written and name not in self._causes:
+                self._causes[name] = switch
+                self._negations.clear()
 
     def _refute(self, term: Term, wanted: bool, at: Location | None, values: Values) -> str | None:
         """Returns the switch that keeps a formula from having the wanted truth value.
@@ -178,6 +181,10 @@ class Switches:
         """
         kind = term.kind
         operands = term.operands
+        if kind is Kind.NOT and wanted and values is self._fixed:
+            if (term, at) not in self._negations:
+                self._negations[term, at] = self._refute(operands[0], False, at, values)
+            return self._negations[term, at]
         # NOT flips the wanted value. ACTION, which only names its operand, and ENABLED are looked
         # through if they have to be true: what rules out A also rules out `ENABLED A`.
         if kind in (Kind.NOT, Kind.ACTION, Kind.ENABLED) and (wanted or kind is Kind.NOT):
