@@ -120,7 +120,7 @@ def test_another_kind_of_failure_may_be_due_to_the_final_statistics() -> None:
     text = module_text(RING + 'Early == TLCGet("generated") < 0')
     evaluator = evaluator_for(text, "SPECIFICATION Spec INVARIANT Early")
     search: Any = SimpleNamespace(
-        evaluator=evaluator, inspector=Inspector(evaluator.model, evaluator)
+        evaluator=evaluator, inspector=Inspector(evaluator.model, evaluator), end=None
     )
     outcome: Any = SimpleNamespace(kind="invariant", states=[(0,)])
     assert NativeModelSearch._replay(search, outcome, True).kind == "invariant"

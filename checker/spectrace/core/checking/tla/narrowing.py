@@ -78,7 +78,8 @@ def _has_rule(selector: _Selector, term: Term) -> bool:
 def _can_preselect(selector: _Selector, name: Term, elements: Term, rest: Term) -> bool:
     """Can guards narrow the set, if no other variable lacks a value, or if all do?"""
     others = frozenset(x for x in rest.free if x.kind is not Kind.BOUND)
-    choices = (frozenset(), others, frozenset(x for x in others if x.kind is Kind.NEXT))
+    primed = frozenset(x for x in others if x.kind is Kind.NEXT)
+    choices: list[frozenset[Term]] = [frozenset(), primed, others]
     return any(selector.preselect(name, elements, rest, x) is not elements for x in choices)
 
 
