@@ -276,6 +276,7 @@ terminal: true
 
 instance small: n = 2, rows = 1, Command = 1
     not_checked "on Accept", not_checked "on AcceptOK"
+    not_checked "Related"  # by `run`, in which there are endlessly many pairs of instances
     expect holds
     states 514 by "TLC"
 

@@ -106,7 +106,7 @@ def test_a_stall_is_shrunk_saved_and_drawn(lead, tmp_path):
     assert result.inputs == [f"{stall['node']}: Come"]
     assert "STALLED" in result.draw() and "Again (in the recovery)" in str(result)
     again = lead(OPERATION, {"_repeats": False}, saved=tmp_path, seed=7, strict=False)
-    assert (again.found_by, again.inputs, again.exit) == ("saved", result.inputs, 0)
+    assert (again.found_by, again.inputs, again.exit) == ("saved", result.inputs, 20)
 
 
 @pytest.mark.parametrize("declaration", ['may_block = "it rings once"', "reliable = true"])

@@ -72,7 +72,7 @@ def test_comparing_nothing_is_an_error(drive_shelf, name, language):
 def test_a_blind_replay_does_not_show_a_bug(drive_shelf):
     with pytest.raises(DriverError, match="nothing was checked"):
         drive_shelf(BLIND["unknown"], replay=["Put(0)"])
-    assert "has no step" in only_warning(drive_shelf({}, replay=["expect true"]))
+    assert "has no step" in only_warning(drive_shelf({}, replay=["expect true"]), "inconclusive")
     assert "compared: stock" in str(drive_shelf({}, replay=["Put(0)"]))
 
 

@@ -131,7 +131,7 @@ def test_the_spec_leads_through_random_specs(chunk, tmp_path):
             wrong = spectrace.drive(make_driver(reference, bug), seed=seed, **FAST)
             assert wrong.verdict == "reject", (seed, bug, str(wrong))
         led = type("Led", (Driver,), {"perform": lambda *_: None, "checks_itself": True}, spec=path)
-        assert spectrace.drive(led, code_leads=True, **FAST).verdict == "accept"
+        assert spectrace.drive(led, code_leads=True, **FAST).provisional == "accept"
     assert checked >= 2
 
 

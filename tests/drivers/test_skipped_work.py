@@ -119,7 +119,7 @@ def compare(spec, seed, seen):
         rows = [x.row for nodes, shown in seen if "row" in shown for x in nodes]
         is_listed = any("`row` leaves its type" in x.reason for x in result.not_checked)
         assert is_listed == any(len(row) > 4 or 4 in row for row in rows), seed
-    return result.violation or result.verdict
+    return result.violation or result.provisional
 
 
 @pytest.mark.slow

@@ -364,7 +364,7 @@ action Agree(p: P)
     agreed := log[p]
 action Done(p: P, n: 0..4)
     done[p] := n
-def part(p: P) = log[p][0:done[p]]
+def part(p: P) = log[p][1:done[p]]
 def alike(a: seq[Item, 3], b: seq[Item, 3]) = forall i in indices(a). i < len(b) implies a[i] == b[i]
 def held(i: Item) = {p for p in P if i in elems(log[p])}
 invariant Same: forall p: P, i in indices(part(p)), j in indices(agreed). part(p)[i] == agreed[j] implies i == j

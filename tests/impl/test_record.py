@@ -508,7 +508,7 @@ def test_real_nodes_always_do_what_the_spec_says(tmp_path: Path, name: str) -> N
 
 
 @pytest.mark.slow
-def test_an_invariant_that_is_only_sampled_is_named(
+def test_a_costly_invariant_is_evaluated_in_each_state(
     simulate: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "run.ndjson"
@@ -517,6 +517,4 @@ def test_an_invariant_that_is_only_sampled_is_named(
     monkeypatch.setattr("spectrace_impl.records.follower.FREE_WORK", 0)
     monkeypatch.setattr("spectrace_impl.records.follower.WORK_PER_STEP", 1)
     answer = validate("paxos", file)
-    sampled = answer.data()["sampled"]
-    assert sampled and f"not checked: property {sampled[0]}" in str(answer)
-    assert "only some states, as it is costly" in str(answer)
+    assert answer.data()["sampled"] == [] and "only some states" not in str(answer)

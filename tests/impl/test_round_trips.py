@@ -196,10 +196,10 @@ def check_round_trip(spec, record, monkeypatch, **options):
             return {n: shapes[n].to_plain(x.get(None, Map(x))) for n, x in cells.items()}
 
     Nodes.choices = [name for ready in steps for name, _ in ready.choices]
-    is_clean = run.verdict == "nothing_found"
+    is_clean = run.provisional == "nothing_found"
     assert run.verdict != "diverged", run
     validated = spectrace.validate(spec, record)
-    assert validated.verdict == ("accept" if is_clean else "reject"), validated
+    assert validated.provisional == ("accept" if is_clean else "reject"), validated
     if is_clean:
         result = spectrace.drive(Nodes, replay=record, saved=False)
         assert result.reproduced and result.verdict != "reject" and not steps, result

@@ -11,7 +11,8 @@ from written import write
 
 import spectrace
 from spectrace.core.interface.runtime import TimeLimitExceeded
-from spectrace.proofs import any_size, false_lemmas, induction, shares
+from spectrace.proofs import any_size, induction, shares
+from spectrace.proofs.lemmas import false_lemmas
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Answered, ProofPlan

@@ -9,8 +9,9 @@ from written import check_both, write
 
 import spectrace
 from spectrace.core.interface.runtime import TimeLimitExceeded
-from spectrace.proofs import false_lemmas, shares, tcp_failures
+from spectrace.proofs import shares, tcp_failures
 from spectrace.proofs.export_api import export_smt2
+from spectrace.proofs.lemmas import false_lemmas
 
 # A watcher's subscription ends with its connection.
 FEED = """sort Watcher

@@ -354,7 +354,7 @@ def _run_and_refute(
 
 def _refute_lemmas(options: ProveArguments, instance: Instance) -> Inductive | None:
     """Returns the result of a proof that a false lemma or a low parameter makes needless."""
-    from spectrace.proofs.false_lemmas import find_false_lemma
+    from spectrace.proofs.lemmas.false_lemmas import find_false_lemma
     from spectrace.proofs.lemmas.parameters import find_low_parameter
     from spectrace.proofs.lemmas.result import VIOLATED, FoundLemmas
     from spectrace.proofs.proof import make_unencoded_proof

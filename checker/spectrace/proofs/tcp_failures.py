@@ -24,7 +24,7 @@ from spectrace.core.interface.spec import (
 )
 from spectrace.proofs import shares
 from spectrace.proofs.abstraction import find_artefact
-from spectrace.proofs.false_lemmas import explain_sample
+from spectrace.proofs.lemmas.false_lemmas import explain_sample
 from spectrace.proofs.lemmas.result import ARTEFACT, OUT_OF_TIME, VIOLATED, FoundLemmas
 from spectrace.proofs.proof import Proof, Reachability, Settings
 from spectrace.proofs.reachability import search_counterexample

@@ -43,6 +43,7 @@ from spectrace_impl.records.conditions import Condition, Evaluator
 from spectrace_impl.records.follower import FREE_WORK, WORK_PER_STEP
 from spectrace_impl.records.incremental import Change, IncrementalCondition
 
+LIFTED = "which the settings change"
 STABLE = "eventually always"
 LASTING = ("always eventually", STABLE)  # no single state satisfies these
 KINDS = ("leads_to", "eventually", *LASTING)
@@ -228,7 +229,7 @@ class Obligations:
                 nodes = walk_with_definitions(model, prop.then or prop.first)
                 named = (x for x in nodes if isinstance(x, ir.Param | ir.Size) or _is_type(x))
                 for size in sorted(used_sizes(tuple(named), {}).intersection(sizes)):
-                    return f"it depends on `{size}`, which the settings change"
+                    return f"it depends on `{size}`, {LIFTED}"
         return None
 
     def find_unjudged(self) -> dict[str, str]:
@@ -244,7 +245,10 @@ class Obligations:
             if entry.kind is not Unchecked.PROPERTY or entry.subject not in names:
                 yield entry
             elif reason := unjudged.get(entry.subject):
-                yield replace(entry, reason=reason, remedy=USE_CHECK, intended=False)
+                # A goal for which nothing was left to wait has been evaluated, to little effect,
+                # and one about a bound claims nothing of a run without that bound.
+                gap = entry.subject in self.gaps and not reason.endswith(LIFTED)
+                yield replace(entry, reason=reason, remedy=USE_CHECK, intended=False, gap=gap)
 
 
 def _is_type(e: ir.Node) -> bool:

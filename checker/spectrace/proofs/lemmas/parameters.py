@@ -30,7 +30,7 @@ from spectrace.core.interface.spec import (
     types,
 )
 from spectrace.proofs import shares
-from spectrace.proofs.false_lemmas import explain_sample
+from spectrace.proofs.lemmas.false_lemmas import explain_sample
 from spectrace.proofs.lemmas.samples import Violated, Walker
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.reachability import search_counterexample
