@@ -102,7 +102,7 @@ def check_silent_faults(rng, reference, transitions):
 
     hurried = spectrace.drive(make_driver(reference, True), time_limit=1e-9, depth=2, **FAST)
     is_little = 2 * hurried.transitions_taken < len(transitions)
-    assert hurried.verdict == ("inconclusive" if is_little else "accept"), hurried
+    assert hurried.provisional == ("inconclusive" if is_little else "accept"), hurried
 
 
 def check_instance(path, instance, rng):
