@@ -71,7 +71,7 @@ def render_overview() -> str:
 
 def take_screenshot(chromium: Browser, html: str, page: Path, height: int = 800) -> None:
     page.write_text(html, encoding="utf-8")
-    chromium.look(1100, height)
+    chromium.look(1280, height)
     chromium.open(page)
     assert not chromium.errors, chromium.errors
     image = chromium.ask("Page.captureScreenshot")["data"]

@@ -71,6 +71,8 @@ def _structure(form: str, text: str) -> object:
         page = Page(text)
         json.loads(page.scripts[0])
         tags = [tag for tag, _ in page.tags if tag not in ("span", *text_tags)]
+        # A longer text makes its row taller, and then fewer arrows reach into the next one.
+        tags = [tag for n, tag in enumerate(tags) if not tag == tags[n - 1] == "path"]
         return tags, page.scripts[1:]
     if form == "svg":
         elements = ElementTree.fromstring(text).iter()

@@ -224,7 +224,7 @@ def test_twenty_steps_fit_into_a_window(
     open_page: Callable[..., Browser], lanes: int, loop: int | None, dark: bool
 ) -> None:
     diagram = behaviour(lanes, 20, loop=loop)
-    diagram.why = [f"line {n} of the reason" for n in range(30)]
+    diagram.why = [f"line {n} of the reason" for n in range(4)]
     diagram.facts = ["a fact"] * 100
     window = open_page(diagram, dark=dark)
     window.look(1440, 850, dark)
@@ -236,6 +236,7 @@ def test_the_overview_has_what_the_property_reads(open_page: Callable[..., Brows
     diagram = behaviour(3, 30)
     diagram.focus = {"term"}
     window = open_page(diagram, "#0")
+    window.press("a")
     shown = "[...rows[current].querySelectorAll('[data-v]')]"
     shown += ".filter(x => x.dataset.v)"
     shown += ".filter(x => x.offsetWidth).map(x => x.textContent)"
@@ -258,8 +259,9 @@ def test_the_overview_shows_the_vote_and_the_panel_what_is_new(
         diagram_from_trace(spectrace.bind("paxos", "free_value"), result.trace, title=""), "#16"
     )
     lines = window.run("[...document.querySelectorAll('td.told')].map(x => x.innerText)")
-    assert any(x.startswith("(bal = 1, vote = Vote(0, ") for x in lines)
-    assert not any("receives" in x or "acc = " in x for x in lines)
+    assert any(x.startswith("receives Promise(bal = 1, vote = Vote(0, ") for x in lines)
+    assert any("promises: gains Acceptor" in x for x in lines)
+    assert not any("acc = " in x for x in lines)
     cards = window.run("[...document.querySelectorAll('#state section')].map(x => x.innerText)")
     assert cards[-1].startswith("in the network:") and "\nPrepare(0),\n" in cards[-1]
     marked = window.run("[...document.querySelectorAll('.item .new')].map(x => x.innerText)")
@@ -267,6 +269,20 @@ def test_the_overview_shows_the_vote_and_the_panel_what_is_new(
     window.press("/")
     window.ask("Input.insertText", text="phase: proposed")
     assert window.run("$('found').textContent") == "2 found"
+
+
+@pytest.mark.parametrize(("spec", "instance"), [("paxos", "amnesia"), ("raft", "figure_8")])
+def test_no_row_is_cut(chromium: Browser, tmp_path: Path, spec: str, instance: str) -> None:
+    (file := tmp_path / "page.html").write_text(spectrace.check(spec, instance).html(), "utf-8")
+    chromium.look(1366, 768)
+    chromium.open(file, "#99")
+    assert chromium.run("$('found').textContent") == "there is no step 99"
+    is_whole = "x => x.scrollWidth <= x.clientWidth && x.scrollHeight <= x.clientHeight"
+    assert chromium.run(f"[...document.querySelectorAll('td.told, .why')].every({is_whole})")
+    assert chromium.run("rows.every(r => r.offsetHeight === r.querySelector('svg').clientHeight)")
+    assert chromium.run("main.scrollWidth <= main.clientWidth")
+    assert chromium.run(f"({IS_IN_VIEW})('tr.wrong', 'main')")
+    assert chromium.run(f"({IS_IN_VIEW})('#state .on h2', '#panel')")
 
 
 def test_searching_and_hiding_with_the_keyboard(open_page: Callable[..., Browser]) -> None:

@@ -77,7 +77,7 @@ def test_clicks_and_keys(open_explorer: Callable[..., Browser]) -> None:
     b.click("#reach")
     assert steps(b)[-1] == "TM: DecideCommit" and b.run("$('said').textContent") == "6 steps"
     b.click("#scenario")
-    assert "scenario as_explored\n    RM1: Prepare\n" in b.run("$('text').textContent")
+    assert "scenario as_explored in three\n    RM1: Prepare\n" in b.run("$('text').textContent")
     b.run("location.hash = '#0.1'")
     b.run("new Promise(done => setTimeout(done, 50))")
     assert steps(b) == ["RM1: Prepare"]
@@ -93,6 +93,28 @@ def test_violations_and_unreachable_goals_are_shown(open_explorer: Callable[...,
         len(steps(b)) == 3
         and b.run("$('said').textContent") == "no such state is reachable from here"
     )
+
+
+def test_a_violation_stays_in_view(open_explorer: Callable[..., Browser]) -> None:
+    run = spectrace.explorer("two_phase_commit", "hasty")
+    run.take("TM: DecideCommit").take("RM1: ChooseToAbort")
+    b = open_explorer(run)
+    assert b.run("$('failures').hidden")
+    b.click(f"[data-m='{run.next.index('RM2 receives Commit')}']")
+    assert len(steps(b)) == 3 and "Consistent is false" in b.run("$('failures').innerText")
+    assert b.run("$('failures').getBoundingClientRect().bottom < main.getBoundingClientRect().top")
+    b.run("$('next').firstChild.dispatchEvent(new MouseEvent('click', {detail: 2}))")
+    assert len(steps(b)) == 3
+
+
+@pytest.mark.parametrize(("address", "error"), [("0.1.1.99", "not possible"), ("0.x", "numbers")])
+def test_an_address_that_does_not_apply(
+    open_explorer: Callable[..., Browser], address: str, error: str
+) -> None:
+    b = open_explorer(spectrace.explorer("two_phase_commit"))
+    b.visit(b.run("location.href").partition("#")[0] + f"#{address}")
+    assert steps(b) == [] and error in b.run("$('said').textContent")
+    b.errors = [x for x in b.errors if "status of 422" not in x]
 
 
 def test_text_is_escaped(open_explorer: Callable[..., Browser]) -> None:

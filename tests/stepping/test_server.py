@@ -86,7 +86,8 @@ def test_other_pages_are_refused(
     actual_status, text, _ = ask(server, "POST", "/view", {"choices": [0]}, **headers)
     assert actual_status == status and set(json.loads(text)) == {"error"}
     token = headers.get("X_Token", server.token)
-    assert ask(server, "GET", f"/?token={token}", **headers)[0] == status
+    actual_status, _, answered = ask(server, "GET", f"/?token={token}", **headers)
+    assert actual_status == status and answered["content-type"].startswith("text/plain")
 
 
 @pytest.mark.parametrize(

@@ -131,7 +131,7 @@ def test_an_exported_lasso_has_its_loop():
     assert itf["loop"] == trace.loop < len(trace) == len(itf["states"])
     ending = f"then back to state {trace.loop}, and repeat forever"
     assert ending in spectrace.show("lasso.itf.json").lines()
-    assert len(spectrace.explorer("Dial.tla", start="lasso.itf.json")) == len(trace) - 1
+    assert len(spectrace.explorer("Dial.tla", start="lasso.itf.json")) == len(trace)
 
 
 def test_the_outline_has_the_declarations():

@@ -64,6 +64,8 @@ class RecordDiagramBuilder:
             self.nodes += [node for node in as_dict(line.get("nodes")) if node not in self.nodes]
             self.is_tcp = line.get("network") == "tcp"
             return
+        if "event" not in line and not self.step_count:  # a comment before the header
+            return
         self.step_count += 1
         self.steps.append(self._read_step(line))
         if len(self.steps) > MAX_STEPS:

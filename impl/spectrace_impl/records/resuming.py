@@ -30,6 +30,7 @@ from spectrace.core.interface.spec import (
 from spectrace.logs.files.lines import Log
 from spectrace.logs.spec.instance import without_capacity
 from spectrace.logs.spec.resuming import Resumption, describe_start
+from spectrace.logs.validation.explanation import RECORDED_KEY, write_instance
 from spectrace_impl.records.checks import LineRejected
 from spectrace_impl.records.record import read_in_order
 from spectrace_impl.records.replay import Replay
@@ -65,7 +66,10 @@ def resume_record(model: Model, log: Log, line: int | None) -> Resumption:
         name = None
     sizes = sizes_from_json(model, header.data["sizes"])
     instance, state = _shrink_instance(model, name, sizes, replay)
-    return Resumption(present_instance(instance), [state], describe_start(log, last_line, rejected))
+    plain = {key: x for key, x in instance.sizes.items() if type(x) in (int, bool, str)}
+    origin = write_instance({"instance": name, "sizes": plain}) | {RECORDED_KEY: True}
+    position = describe_start(log, last_line, rejected)
+    return Resumption(present_instance(instance), [state], position, origin)
 
 
 def _shrink_instance(
@@ -100,7 +104,16 @@ def _restrict_maps(value: Value, t: types.Type) -> Value:
     """Restricts the maps in a value to the keys of type t."""
     if isinstance(value, Map) and isinstance(t, types.MapOf) and not types.is_sparse(t):
         return Map((key, _restrict_maps(value[key], t.val)) for key in types.values(t.key))
-    return value
+    if isinstance(value, Rec) and isinstance(t, types.Record | types.Union):
+        record = t if isinstance(t, types.Record) else t.variants[t.index(value.name)]
+        fields = zip(value.values, record.fields, strict=True)
+        return Rec(value.name, tuple(_restrict_maps(x, of) for x, (_, of) in fields))
+    if isinstance(t, types.Set | types.Seq):
+        elements = [_restrict_maps(x, t.elem) for x in value]
+        return frozenset(elements) if isinstance(t, types.Set) else tuple(elements)
+    if isinstance(t, types.BagOf):
+        return Bag({_restrict_maps(x, t.elem): value[x] for x in value})
+    return _restrict_maps(value, t.elem) if isinstance(t, types.Option) else value
 
 
 def _network_state(instance: Instance, replay: Replay) -> State:

@@ -18,7 +18,7 @@ failure that machine code finds, and *audits* a `holds` by trying to refute it.
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar, cast
 
@@ -219,6 +219,9 @@ class ModelLoader(ABC):
 
     @abstractmethod
     def load_for_walks(self, options: WalkOptions) -> CheckedModel[Any]: ...
+
+    def adopt_instance(self, meta: Mapping[str, Any]) -> None:  # noqa: B027  # TLA+ names none
+        """Selects the instance in the `#meta` of an ITF file, as far as the user has not chosen."""
 
     @abstractmethod
     def open_presenter(self, compiled: bool = False) -> Presenter:

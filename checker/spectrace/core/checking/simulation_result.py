@@ -203,6 +203,9 @@ class Simulation(JudgedResult):
         diagram = self.report.picture()
         diagram.claim = str(self.lines()[1])
         diagram.facts = [self.report.format_sizes()]
+        diagram.is_alarming = bool(self.exit)
+        if not diagram.wrong:
+            diagram.why = self.format_not_checked() if self.blocking else []
         return render_diagram(diagram, form)
 
     def pictured(self) -> bool:

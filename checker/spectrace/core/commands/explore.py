@@ -8,7 +8,7 @@ import sys
 import webbrowser
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.commands.deriving import derive_flags
@@ -20,6 +20,9 @@ from spectrace.core.spec.language.settings import format_size
 from spectrace.core.system import IS_MACOS, IS_WINDOWS
 from spectrace.core.system.shell import join_words
 
+if TYPE_CHECKING:
+    from spectrace.core.report.search import SearchReport
+
 
 def _get_counterexample(result: Result) -> Trace:
     """The trace of a result. Raises UsageError if the check found no counterexample."""
@@ -27,6 +30,13 @@ def _get_counterexample(result: Result) -> Trace:
         text = f"there is no counterexample: {result.message or result.verdict}"
         raise UsageError(text, "omit --counterexample to start in an initial state")
     return result.trace
+
+
+def _explain(result: Result) -> list[str]:
+    """The lines with which `check` explains its counterexample."""
+    assert result.reporter
+    report = cast("SearchReport", result.reporter(result))
+    return [line.plain for line in report.format_explanation()]
 
 
 def _has_browser() -> bool:
@@ -104,7 +114,7 @@ def command(
     if counterexample and start:
         raise UsageError("--counterexample and --from cannot be combined")
     file: str | Trace | None = start
-    step = None
+    step = result = None
     # `--from FILE:N` names a step, unless a file has that whole name.
     if start and not Path(start).exists() and (parts := re.fullmatch(r"(.+):(\d{1,15})", start)):
         file = parts[1]
@@ -112,8 +122,10 @@ def command(
     if counterexample:
         from spectrace.core.checking.api import check  # slow to import
 
-        file = _get_counterexample(check(spec, **selection))
+        file = _get_counterexample(result := check(spec, **selection))
     run = explorer(spec, start=file, step=step, binding=binding, **selection)
+    if result is not None and result.verdict == "violated" and result.property:
+        run._note_violation(result.property, _explain(result))
     if at:
         run.go(_parse_choices(at))
     if json:
@@ -128,6 +140,7 @@ def command(
     from spectrace.core.explorer.server import ExplorerServer
 
     again = _format_command_line(spec, {**selection, "start": start, "binding": binding})
+    again += " --counterexample" if counterexample else ""
     with ExplorerServer(run, again, port) as server:
         print_lines([server.address, "Press Ctrl-C to stop."])
         if opens:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, Unpack
 
@@ -13,12 +14,13 @@ from spectrace.core.base.toml_file import TomlFile
 from spectrace.core.checking.any_spec import AnySpec
 from spectrace.core.checking.loading import choose_loader
 from spectrace.core.engines.results import State, Trace
-from spectrace.core.explorer.session import Explorer
+from spectrace.core.explorer.session import BEGIN, Explorer
 from spectrace.core.models.loading.instances import locating_errors
 from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.models.spec.presenter import SpecPresenter
 from spectrace.core.report.trace import read_itf
+from spectrace.core.report.trace.states import cut_trace
 
 
 @arguments.validate_arguments
@@ -63,7 +65,10 @@ def explorer(
         explained = hooks.open_explanation(spec, loading, str(start))
         if explained:
             return _follow_explanation(*explained, str(start), step)
-    presenter = choose_loader(spec, loading, binding=binding).open_presenter()
+    loader = choose_loader(spec, loading, binding=binding)
+    if isinstance(start, str | Path) and not binding:
+        loader.adopt_instance(_read_header(Path(start)))
+    presenter = loader.open_presenter()
     if start is None:
         return Explorer(presenter)
     if isinstance(start, Trace):
@@ -75,23 +80,41 @@ def explorer(
             if resumption := hooks.resume_log(model, str(start), step, rules, instance):
                 return Explorer(*resumption)
     data = read_itf(load_bytes(Path(start)), str(start))
-    if step is not None:
-        data |= {"states": data["states"][: step + 1], "loop": None}
-    return Explorer(presenter).replay(data)
+    return Explorer(presenter).replay(_resume_at(data, step))
+
+
+def _resume_at(document: dict[str, Any], step: int | None) -> dict[str, Any]:
+    """The steps to take. The last state of a lasso is one step before the end of its cycle."""
+    is_before_end = step is not None and step < len(document["states"])
+    return cut_trace(document, step) | ({"loop": None} if is_before_end else {})
+
+
+def _read_header(file: Path) -> dict[str, Any]:
+    """The `#meta` of an ITF file; empty for any other, which may be a huge log."""
+    with suppress(OSError, UsageError):  # the error is reported when the file is read for its steps
+        if file.is_file():
+            with file.open("rb") as stream:
+                is_itf = b'"#meta"' in stream.read(64)
+            meta = read_itf(load_bytes(file), str(file)).get("#meta") if is_itf else None
+            return meta if isinstance(meta, dict) else {}
+    return {}
 
 
 def _follow_explanation(
-    document: dict[str, Any], start: tuple[Presenter, State] | None, file: str, step: int | None
+    document: dict[str, Any],
+    start: tuple[Presenter, State, dict[str, Any]] | None,
+    file: str,
+    step: int | None,
 ) -> Explorer:
     """Takes the steps of a file in the spec or, failing that, shows the file's own states."""
     from spectrace.core.explorer.recorded import RecordedExplorer  # slow to import
 
     if start is None:
         return RecordedExplorer(document, file, step, "no spec is run for this file")
-    presenter, first = start
-    states = document["states"][: None if step is None else step + 1]
+    presenter, first, origin = start
+    begin = str(document["#meta"].get(BEGIN, "initially"))
     try:
-        return Explorer(presenter, [first]).replay(document | {"states": states, "loop": None})
+        return Explorer(presenter, [first], begin, origin).replay(_resume_at(document, step))
     except UsageError as error:
         return RecordedExplorer(document, file, step, f"without its log, {error.text}")
 

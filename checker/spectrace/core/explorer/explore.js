@@ -71,14 +71,26 @@ const save = () => runExclusively(async () => {
 function show(newView, redo) {
   view = newView;
   redoChoices = redo;
+  showFailures();  // first, as it changes the space for the trace
   showTrace();
   showState();
   showEnabledSteps();
   showProperties();
   showDisabledActions();
-  const scenario = ['scenario as_explored', ...view.labels.map(label => '    ' + label)].join('\n');
-  $('text').textContent = `${scenario}\n\n${data.call} --at ${view.choices.join('.')}`;
+  document.querySelector('aside').scrollTop = 0;
+  $('text').textContent = view.scenario;
+  $('call').textContent = `${data.call} --at ${view.choices.join('.')}`;
   history.replaceState(null, '', '#' + view.choices.join('.'));
+}
+
+// These are above all that scrolls, and so stay in view.
+function showFailures() {
+  $('failures').hidden = !view.failures.length;
+  $('failures').replaceChildren(...view.failures.flatMap(({ claim, why }) => [
+    element('div', claim, 'b x'), element('div', why.join('\n')),
+  ]));
+  $('remarks').hidden = !view.remarks.length;
+  $('remarks').textContent = view.remarks.join('\n');
 }
 
 function showTrace() {
@@ -109,7 +121,8 @@ function showEnabledSteps() {
   const items = view.next.map((step, n) => {
     const button = element('button', `${n}  ${step.label}`, step.fault ? 'fault' : '');
     button.append(...step.told.map(text => element('small', text)));
-    button.onclick = () => go([...view.choices, n]);
+    // The second click of a double click would hit a step of the next state.
+    button.onclick = event => event.detail > 1 || go([...view.choices, n]);
     button.disabled = step.fault;
     button.dataset.m = n;
     return button;
@@ -125,19 +138,13 @@ function showEnabledSteps() {
   $('next').replaceChildren(...items);
 }
 
-// False properties are listed with their reason, the others only by name.
 function showProperties() {
   const reachable = view.properties.filter(p => p.kind === 'reachable');
   const safety = view.properties.filter(p => p.kind !== 'reachable');
-  const items = safety.filter(p => !p.holds).map(({ kind, name, holds, why }) => {
-    const verdict = holds === null ? `${name} cannot be evaluated` : `${name} is false`;
-    const item = element('div');
-    item.append(element('span', kind === 'deadlock' ? 'deadlock' : verdict, 'no'));
-    item.append(element('pre', why.join('\n')));
-    return item;
-  });
+  const items = view.failures.map(({ claim }) => element('div', claim, 'b x'));
   const groups = [
-    ['hold', safety.filter(p => p.holds), ''],
+    ['hold', safety, ''],
+    ['not checked here', view.undecided.map(name => ({ name })), ''],
     ['reached here', reachable.filter(p => p.holds), ''],
     ['not reached here', reachable.filter(p => !p.holds), 'd'],
   ];
@@ -172,7 +179,16 @@ function forward() {
   if (redoChoices.length) go([...view.choices, redoChoices[0]], redoChoices.slice(1));
 }
 
-const choicesInAddress = () => location.hash.slice(1).split('.').filter(x => /^\d+$/.test(x)).map(Number);
+// An address that does not apply leaves its error on the page, beside the last or the first view.
+async function followAddress() {
+  const address = location.hash.slice(1);
+  if (/^(\d{1,9}(\.\d{1,9})*)?$/.test(address)) await go(address ? address.split('.').map(Number) : []);
+  else showStatus('expected numbers separated by dots', true);
+  if (!$('said').className) return;
+  const error = $('said').textContent;
+  if (!view) await go([]);
+  showStatus(`#${address}: ${error}`, true);
+}
 
 $('first').onclick = first;
 $('back').onclick = back;
@@ -180,8 +196,8 @@ $('forth').onclick = forward;
 $('reach').onclick = reach;
 $('save').onclick = save;
 $('scenario').onclick = () => {
-  $('text').hidden = !$('text').hidden;
-  $('state').hidden = !$('text').hidden;
+  $('texts').hidden = !$('texts').hidden;
+  $('state').hidden = !$('texts').hidden;
 };
 $('goal').addEventListener('keydown', event => {
   if (event.key === 'Enter') reach();
@@ -195,5 +211,5 @@ for (let digit = 0; digit <= 9; digit++) {
   keys[digit] = () => $('next').querySelector(`[data-m="${digit}"]`)?.click();
 }
 bindKeys(keys);
-addEventListener('hashchange', () => go(choicesInAddress()));
-go(choicesInAddress()).then(() => view ?? go([]));
+addEventListener('hashchange', followAddress);
+followAddress();

@@ -5,10 +5,12 @@ All text from specs and traces is escaped here, or sent as JSON and set as text 
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from spectrace.core.explorer.session import EnabledStep, Explorer, PropertyValue
+from spectrace.core.models.spec.machine import SpecMachine
 from spectrace.core.report.diagrams.document import html_document, render_header
 from spectrace.core.report.diagrams.layout import SCREEN_WIDTH, DiagramLayout
 from spectrace.core.report.diagrams.page import render_table, script_data
@@ -18,7 +20,8 @@ from spectrace.core.report.units import truncate
 STEP_LIST_WIDTH = 370  # pixels
 MAX_CHANGE_LENGTH = 400  # characters of a change in the list of steps
 
-BODY = """<div id="ask">
+BODY = """<div id="failures" class="why" role="alert" hidden></div>
+<div id="remarks" role="status" hidden></div><div id="ask">
 <input id="goal" size="48" spellcheck="false" autocomplete="off" aria-label="condition"
  placeholder="shortest path to …"><button id="reach">go</button>
 <span id="said" role="status"></span>
@@ -32,7 +35,8 @@ BODY = """<div id="ask">
 <button id="first" title="restart (Home)">«</button><button id="back" title="back (←)">‹</button>
 <button id="forth" title="forward (→)">›</button><span id="now" aria-live="polite"></span>
 <button id="scenario">as scenario</button><button id="save">save</button>
-</nav><div id="state"></div><pre id="text" hidden></pre></footer>"""
+</nav><div id="state"></div>
+<div id="texts" hidden><pre id="text"></pre><pre id="call"></pre></div></footer>"""
 
 
 def render_page(explorer: Explorer, token: str, command: str) -> str:
@@ -58,7 +62,11 @@ def render_page(explorer: Explorer, token: str, command: str) -> str:
 
 def render_view(explorer: Explorer) -> dict[str, Any]:
     """What the page shows: the trace so far, the state, and the steps that are enabled in it."""
-    diagram = explorer.diagram(title="", begin=explorer.begin)
+    failures = explorer._list_failures()
+    is_wrong = any(failure.step is None for failure in failures)
+    diagram = explorer.diagram(title="", begin=explorer.begin, wrong=is_wrong)
+    failed = {failure.name for failure in failures}
+    undecided = [name for name in explorer._list_undecided() if name not in failed]
     layout = DiagramLayout(diagram, SCREEN_WIDTH - STEP_LIST_WIDTH)
     trace = script_data(layout)
     blocked = [(", ".join(row.who), row.action, row.why) for row in explorer.blocked]
@@ -74,10 +82,26 @@ def render_view(explorer: Explorer) -> dict[str, Any]:
         "network": [tuple(map(escape_invisible, row)) for row in explorer.network()],
         "next": [_step_data(step) for step in explorer.moves],
         "complete": explorer.complete,
-        "properties": [_property_data(value) for value in explorer.properties],
+        "properties": [_property_data(x) for x in explorer.properties if x.name not in failed],
+        "failures": list(map(_property_data, failures)),
+        "undecided": list(map(escape_invisible, undecided)),
+        "remarks": list(map(escape_invisible, explorer._list_remarks())),
         "blocked": [tuple(map(escape_invisible, row)) for row in blocked],
         "labels": [escape_invisible(label) for label in explorer.labels],
+        "scenario": "\n".join(map(escape_invisible, _write_scenario(explorer))),
     }
+
+
+def _write_scenario(explorer: Explorer) -> Iterator[str]:
+    """The trace as a declaration that can be pasted into the spec."""
+    instance = explorer.names[1]
+    is_declared = isinstance(machine := getattr(explorer, "machine", None), SpecMachine) and (
+        instance in machine.instance.model.instances
+    )
+    yield "scenario as_explored" + (f" in {instance}" if is_declared else "")
+    if explorer.begin != "initially":
+        yield f"    ...  # {explorer.begin}"
+    yield from (f"    {label}" for label in explorer.labels or ["expect true"])
 
 
 def _step_data(step: EnabledStep) -> dict[str, Any]:
@@ -88,7 +112,7 @@ def _step_data(step: EnabledStep) -> dict[str, Any]:
         details.append("beyond the bound")
     details += [effect.text for effect in step.list_effects()]
     return {
-        "label": escape_invisible(step.label),
+        "label": escape_invisible(step.caption),
         "told": [escape_invisible(truncate(text, MAX_CHANGE_LENGTH)) for text in details],
         "fault": bool(step.fault),
     }
@@ -99,5 +123,6 @@ def _property_data(value: PropertyValue) -> dict[str, Any]:
         "kind": value.kind,
         "name": escape_invisible(value.name),
         "holds": value.holds,
+        "claim": escape_invisible(value.claim),
         "why": [escape_invisible(line) for line in value.why],
     }

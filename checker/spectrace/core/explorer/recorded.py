@@ -15,6 +15,7 @@ from spectrace.core.explorer.session import EnabledStep, Explorer, PropertyValue
 from spectrace.core.report.diagrams.diagram import Diagram, diagram_from_itf
 from spectrace.core.report.explanations.reasons import BlockedAction
 from spectrace.core.report.trace import read_frames
+from spectrace.core.report.trace.states import cut_trace
 
 
 class RecordedExplorer(Explorer):
@@ -26,6 +27,7 @@ class RecordedExplorer(Explorer):
         if not self._frames:
             raise UsageError(f"{file} has no states")
         self._why = why
+        self._files = {}
         self.title = file
         self.names = "trace", ""
         self._start([self._frames[0].values], "initially")
@@ -33,7 +35,7 @@ class RecordedExplorer(Explorer):
             self.take(0)
 
     def _list_enabled(self) -> tuple[list[EnabledStep], bool]:
-        if len(self) + 1 == len(self._frames):
+        if self._is_at_end:
             return [], True
         frame = self._frames[len(self) + 1]
         step = Step(frame.label, "action", None, (), None, (), frame.values)
@@ -57,7 +59,19 @@ class RecordedExplorer(Explorer):
 
     @property
     def properties(self) -> list[PropertyValue]:
-        return []
+        """The failure at the end of the file, if it records one."""
+        why = diagram_from_itf(self._document, "").why if self._is_at_end else ()
+        return [PropertyValue("check", "as the file says", False, tuple(why))] if why else []
+
+    @property
+    def _is_at_end(self) -> bool:
+        return len(self) + 1 == len(self._frames)
+
+    def _list_failures(self) -> list[PropertyValue]:
+        return self.properties
+
+    def _list_undecided(self) -> list[str]:
+        return ["all properties"]
 
     @property
     def presenter(self) -> Any:  # type: ignore[override]
@@ -79,5 +93,4 @@ class RecordedExplorer(Explorer):
         return self.state
 
     def _encode_trace(self) -> dict[str, Any]:
-        states = self._document["states"][: len(self) + 1]
-        return {key: x for key, x in self._document.items() if key != "loop"} | {"states": states}
+        return cut_trace(self._document, len(self))

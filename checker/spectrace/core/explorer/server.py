@@ -131,8 +131,9 @@ class ExplorerHandler(BaseHTTPRequestHandler):
         except RequestError as error:
             self.close_connection = True  # the body of the request may not have been read
             status = error.status
-            content_type = JSON
-            body = msgspec.json.encode({"error": error.text})
+            content_type, body = JSON, msgspec.json.encode({"error": error.text})
+            if self.command == "GET":  # a person reads this, and not the page's script
+                content_type, body = "text/plain; charset=utf-8", error.text.encode()
         self.send_response(status)
         for name, value in SECURITY_HEADERS.items():
             self.send_header(name, value)
@@ -151,6 +152,7 @@ class ExplorerHandler(BaseHTTPRequestHandler):
             raise RequestError(HTTPStatus.FORBIDDEN, "requests from other pages are not allowed")
         if not secrets.compare_digest(token.encode(), self.server.token.encode()):
             text = "the token is missing or wrong: use the URL that `spectrace explore` printed"
+            text += ", which changes with each start"
             raise RequestError(HTTPStatus.FORBIDDEN, text)
 
     def _explain_wrong_host(self, host: str) -> str:

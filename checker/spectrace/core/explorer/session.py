@@ -15,7 +15,8 @@ Quint. An *identity* is a member of one of the spec's sorts, such as the node `R
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from itertools import islice
 from pathlib import Path
@@ -37,7 +38,7 @@ from spectrace.core.base.spec_files import write
 from spectrace.core.base.thread_stack import deepen_methods
 from spectrace.core.engines import results
 from spectrace.core.engines.results import Limits, State, Trace
-from spectrace.core.models.machine import ModelError, Property, Step
+from spectrace.core.models.machine import EMPTY, ModelError, Property, Step
 from spectrace.core.models.presenter import Presenter, ShownTrace
 from spectrace.core.models.spec.machine import SpecMachine
 from spectrace.core.report.changes import StepDescription
@@ -45,6 +46,7 @@ from spectrace.core.report.explanations.lassos import describe_cycle
 from spectrace.core.report.explanations.reasons import BlockedAction
 from spectrace.core.report.text import format_count, format_reason
 from spectrace.core.report.trace import loop_of
+from spectrace.core.report.trace.states import REPORTED, find_renewed_loop
 from spectrace.core.system.clocks import perf_counter
 
 if TYPE_CHECKING:
@@ -57,6 +59,9 @@ MAX_SUGGESTED_STEPS = 5  # in the hint for a step that is not enabled
 # The limits for each of these in one state: enabled steps, disabled actions, properties.
 EVALUATION_SECONDS = 2.0
 MAX_MEMORY = 1 << 30
+TOO_SLOW = ("evaluation takes too long",)
+
+BEGIN = "begin"  # in the `#meta` of a saved trace: describes the first state after a log
 
 
 @dataclass(frozen=True)
@@ -71,6 +76,12 @@ class EnabledStep(StepDescription):
     """Whether the next state is outside the instance's bound."""
     is_own: bool = True
     """Whether the protocol takes it, and not a fault. Only such a step ends a deadlock."""
+    place: str = ""
+    """Where its action is declared, if a step of another action has the same label."""
+
+    @property
+    def caption(self) -> str:
+        return f"{self.label}  ({self.place})" if self.place else self.label
 
 
 @dataclass(frozen=True)
@@ -83,6 +94,26 @@ class PropertyValue:
     """None if it could not be evaluated."""
     why: tuple[str, ...] = ()
     """The lines that explain why it does not hold."""
+    step: int | None = None
+    """For a failure earlier in the trace, the number of steps up to it."""
+
+    @property
+    def is_failure(self) -> bool:
+        return self.holds is None or not (self.holds or self.kind == "reachable")
+
+    @property
+    def claim(self) -> str:
+        """The line that announces a failure."""
+        text = f"{self.kind} {self.name} {'has no value' if self.holds is None else 'is false'}"
+        if self.kind == "deadlock":
+            text = "deadlock"
+        elif self.kind == "action":
+            text = f"evaluation error in {self.name}"
+        elif self.kind in ("refinement", "check") and self.holds is False:
+            text = f"violated: {self.name}"
+        if self.step is None:
+            return text
+        return f"{text} (at step {self.step})" if self.step else f"{text} (in the first state)"
 
 
 class Explorer:
@@ -101,8 +132,13 @@ class Explorer:
     """
 
     def __init__(
-        self, presenter: Presenter, starts: Sequence[State] | None = None, begin: str = "initially"
+        self,
+        presenter: Presenter,
+        starts: Sequence[State] | None = None,
+        begin: str = "initially",
+        origin: Mapping[str, Any] = EMPTY,
     ) -> None:
+        self._origin = origin  # entries of `#meta` from which the instance of a log is made again
         self.presenter = presenter
         self.machine = presenter.machine
         self.title = presenter.title
@@ -110,6 +146,8 @@ class Explorer:
         if starts is None:
             starts = list(islice(self._iterate_initial(), MAX_LISTED))
         self._start(starts, begin)
+        # The files of the spec, as they were at the start.
+        self._files = {name: _read_file(name) for name in presenter.list_files()}
 
     def _start(self, starts: Sequence[State], begin: str) -> None:
         self.begin = begin
@@ -125,6 +163,11 @@ class Explorer:
         self._enabled_cache: dict[tuple[int, ...], tuple[list[EnabledStep], bool]] = {}
         # The lasso that was followed, by the choices that lead to its end.
         self._lassos: dict[tuple[int, ...], Trace] = {}
+        # Likewise, a violation that `check` has reported, and that the trace alone does not show.
+        self._reported: dict[tuple[int, ...], PropertyValue] = {}
+        # The values of the properties in the first of `_states`, as far as they are known.
+        self._values: list[list[PropertyValue]] = []
+        self._remarks: list[str] = []
 
     def _iterate_initial(self) -> Iterator[State]:
         return map(self.presenter.export_state, self.machine.initial_states())
@@ -156,7 +199,7 @@ class Explorer:
     @property
     def _trace(self) -> Trace:
         lasso = self._lassos.get(tuple(self.choices))
-        loop = lasso.loop if lasso is not None and len(lasso) == len(self) else None
+        loop = None if lasso is None else lasso.loop
         return Trace(self._states[0], tuple(self._steps), loop=loop)
 
     @property
@@ -191,12 +234,19 @@ class Explorer:
             if len(self._enabled_cache) >= MAX_CACHED_STATES:
                 self._enabled_cache.clear()
             steps: list[EnabledStep] = []
+            places: list[str] = []
             complete = False
             with _stopping_at_limits():
                 found = self.machine.distinct_steps(self._state, len(self) + 1)
                 for step in islice(found, MAX_LISTED):
+                    places.append(self.presenter.locate(step.action))
                     steps.append(self._describe_step(step))
                 complete = len(steps) < MAX_LISTED
+            labels = [label for label, _ in {(x.label, at) for x, at in zip(steps, places)}]
+            shared = {label for label, count in Counter(labels).items() if count > 1}
+            steps = [
+                replace(x, place=at) if x.label in shared else x for x, at in zip(steps, places)
+            ]
             self._enabled_cache[key] = (steps, complete)
         return self._enabled_cache[key]
 
@@ -227,20 +277,20 @@ class Explorer:
     def properties(self) -> list[PropertyValue]:
         """The value of each property here. A deadlock is listed as a false property.
 
-        `step` properties refer to the last step. At the end of a lasso, the temporal properties
-        that it violates are listed too.
+        `step` properties and refinements refer to the last step. At the end of a lasso, the
+        temporal properties that it violates are listed too. So is an enabled step, or another
+        condition, that has an evaluation error.
         """
-        # A property of initial states applies only before the first step, and one of steps only
-        # after it.
-        skipped = "initial" if self._steps else "step"
-        properties = [p for p in self.machine.properties if p.kind != skipped]
         values = []
         with _stopping_at_limits():
-            for prop in properties:
-                values.append(self._evaluate_property(prop))
+            for value in self._evaluate_state(len(self)):
+                values.append(value)
+            values += self._list_errors()
         # These properties are left over if a limit has ended the loop above.
-        for prop in properties[len(values) :]:
-            values.append(PropertyValue(prop.kind, prop.name, None, ("evaluation takes too long",)))
+        for prop in self._list_applicable(len(self))[len(values) :]:
+            values.append(PropertyValue(prop.kind, prop.name, None, TOO_SLOW))
+        if move := next((move for move in self.moves if move.fault), None):
+            values.append(PropertyValue("action", move.label, None, (move.fault,)))
         if self._is_deadlocked():
             values.append(PropertyValue("deadlock", "deadlock", False, ("no action is enabled",)))
         lasso = self._lassos.get(tuple(self.choices))
@@ -248,18 +298,76 @@ class Explorer:
             cycle = f"in this behaviour, {describe_cycle(lasso.loop, len(lasso))}"
             with _stopping_at_limits():
                 for name, why in self.presenter.explain_lasso(lasso):
+                    values = [x for x in values if x.name != name or x.is_failure]
                     values.append(PropertyValue("liveness", name, False, (*why, cycle)))
+        if reported := self._reported.get(tuple(self.choices)):
+            values = [*(x for x in values if x.name != reported.name), reported]
         return values
 
-    def _evaluate_property(self, prop: Property) -> PropertyValue:
-        before = self.presenter.import_state(self._states[-2]) if prop.kind == "step" else None
-        try:
-            holds = prop.holds(before, self._state, len(self) + 1)
-        except ModelError as error:
-            return PropertyValue(prop.kind, prop.name, None, (error.message,))
-        reason = None if holds else self.presenter.explain(prop, self._trace)
-        why = tuple(line.plain for line in format_reason(reason)) if reason else ()
-        return PropertyValue(prop.kind, prop.name, holds, why)
+    def _list_failures(self) -> list[PropertyValue]:
+        """What fails here, and then the first failure of each other property along the trace."""
+        failures = {x.name: x for x in self.properties if x.is_failure}
+        with _stopping_at_limits():
+            while (count := len(self._values)) < len(self):
+                self._values.append(list(self._evaluate_state(count)))
+        for step, values in enumerate(self._values[: len(self)]):
+            for value in values:
+                if value.is_failure:
+                    failures.setdefault(value.name, replace(value, step=step))
+        return list(failures.values())
+
+    def _list_undecided(self) -> list[str]:
+        """What `check` decides, and neither `properties` nor `_list_failures` does."""
+        names = [*self.machine.liveness, *(x.subject for x in self.presenter.omissions)]
+        if len(self._values) < len(self):
+            names.append(f"the states from step {len(self._values)} to the last but one")
+        return names
+
+    def _list_applicable(self, steps: int) -> list[Property]:
+        # A property of initial states applies only before the first step, and one of steps only
+        # after it.
+        skipped = "initial" if steps else "step"
+        properties = (*self.machine.properties, *self.machine.refinements)
+        return [prop for prop in properties if prop.kind != skipped]
+
+    def _evaluate_state(self, steps: int) -> Iterator[PropertyValue]:
+        """The values of the properties after so many steps."""
+        presenter = self.presenter
+        before = presenter.import_state(self._states[steps - 1]) if steps else None
+        state = presenter.import_state(self._states[steps])
+        for prop in self._list_applicable(steps):
+            try:
+                holds = prop.holds(before, state, steps + 1)
+            except ModelError as error:
+                yield PropertyValue(prop.kind, prop.name, None, (error.message,))
+                continue
+            why: Sequence[str] = ()
+            if not holds:
+                trace = Trace(self._states[0], tuple(self._steps[:steps]))
+                if prop.kind == "refinement":
+                    why = presenter.explain_refinement(prop.name, trace)
+                elif reason := presenter.explain(prop, trace):
+                    why = [line.plain for line in format_reason(reason)]
+            yield PropertyValue(prop.kind, prop.name, holds, tuple(why))
+
+    def _list_errors(self) -> Iterator[PropertyValue]:
+        """The conditions that need not hold here, but lack a value."""
+        for prop in (*self.machine.conditions, *self.machine.bounds):
+            try:
+                prop.holds(None, self._state, len(self) + 1)
+            except ModelError as error:
+                yield PropertyValue("condition", prop.name, None, (error.message,))
+
+    def _note_violation(self, name: str, why: Sequence[str]) -> None:
+        """Shows what `check` has reported for this trace, unless `properties` has it already."""
+        if not any(x.name == name and x.is_failure for x in self.properties):
+            self._reported[tuple(self.choices)] = PropertyValue("check", name, False, tuple(why))
+
+    def _list_remarks(self) -> list[str]:
+        """Says where the explorer does not show what the user's files have."""
+        edited = [name for name, content in self._files.items() if _read_file(name) != content]
+        advice = "has changed; restart `spectrace explore` to see that"
+        return [*self._remarks, *(f"{name} {advice}" for name in edited)]
 
     def _is_deadlocked(self) -> bool:
         """Is it certain that only faults are enabled, where the spec does not allow stopping?"""
@@ -327,12 +435,14 @@ class Explorer:
                 raise UsageError(f"there is no initial state {start}", hint)
             self.choices = [start]
             self._states = [self.starts[start]]
+            self._values = []
         # Keep the common prefix, which need not be replayed.
         kept = 1
         while kept < min(len(wanted), len(self.choices)) and wanted[kept] == self.choices[kept]:
             kept += 1
         del self.choices[kept:]
         del self._states[kept:]
+        del self._values[kept:]
         del self._steps[kept - 1 :]
         for choice in wanted[kept:]:
             self.take(choice)
@@ -362,20 +472,25 @@ class Explorer:
     @arguments.validate_arguments
     def replay(self, data: dict[str, Any]) -> Explorer:
         """Takes the steps of an ITF object. Raises UsageError if the instance has no such trace."""
+        from spectrace.core.report.diagrams.diagram import as_dict  # slow to import
+
         arguments.convert_argument('data["states"]', data.get("states"), list[dict[str, Any]])
         states = self.presenter.read_states(data)
         self._begin(states[0] if states else {})
         for state, encoded in zip(states[1:], data["states"][1:], strict=True):
-            meta = encoded.get("#meta")
-            label = meta.get("label") if isinstance(meta, dict) else None
-            self._follow(state, label if isinstance(label, str) else None)
+            self._follow(state, _read_label(encoded.get("#meta")))
+        header = as_dict(data.get("#meta"))
         if (loop := loop_of(data)) is not None:
-            end = list(self.choices)
-            with suppress(UsageError):  # without a step that closes it, it is a plain trace
-                if states[loop] != states[-1]:  # ITF leaves that step out
-                    self._follow(states[loop], None)
-                self._lassos[tuple(end)] = self._close_cycle(loop)
-            self.go(end)
+            try:
+                if "closing" in header or states[loop] != states[-1]:  # ITF leaves that step out
+                    self._follow(states[loop], _read_label(header.get("closing")))
+                self._close_cycle(loop)
+            except UsageError:
+                self._remarks.append(f"the trace's loop is left out: no step leads to state {loop}")
+        elif (loop := find_renewed_loop(data)) is not None:
+            self._close_cycle(loop)
+        if name := header.get(REPORTED):
+            self._note_violation(str(name), ["`check` had reported this when the trace was saved"])
         return self
 
     def _close_cycle(self, loop: int) -> Trace:
@@ -433,7 +548,14 @@ class Explorer:
         return self.presenter.encode_state(self._state)
 
     def _encode_trace(self) -> dict[str, Any]:
-        return self._shown.itf()
+        document = self._shown.itf()
+        meta = {**self._origin, **document["#meta"]}  # readers look for the origin at the start
+        meta["why"] = _format_failures([x for x in self.properties if x.is_failure])
+        if self._origin:
+            meta[BEGIN] = self.begin
+        if reported := self._reported.get(tuple(self.choices)):
+            meta[REPORTED] = reported.name
+        return document | {"#meta": meta}
 
     @arguments.validate_arguments
     def save(self, file: str | Path) -> None:
@@ -479,14 +601,9 @@ class Explorer:
         sizes = self.sizes_text()
         lines = [f"{self.title} ({sizes})" if sizes else self.title]
         lines.append(f"after {format_count(len(self), 'step')}" if self._steps else self.begin)
-        violated = [p for p in self.properties if p.kind != "reachable" and not p.holds]
-        for prop in violated:
-            claim = "has no value" if prop.holds is None else "is false"
-            is_deadlock = prop.kind == "deadlock"
-            lines.append("deadlock" if is_deadlock else f"{prop.kind} {prop.name} {claim}")
-        lines += [f"    {line}" for prop in violated for line in prop.why]
-        if violated:  # it comes first, since a state can fill the screen
-            lines.append("in the state")
+        lines += self._list_remarks()
+        if failures := self._list_failures():  # they come first, since a state can fill the screen
+            lines += [*_format_failures(failures), "in the state"]
         for name, value in (*self._format_state(), *self.network()):
             lines.append(f"    {name}: {value}")
 
@@ -494,7 +611,7 @@ class Explorer:
             lines.append("next")
             digits = len(str(len(moves)))
             for index, move in enumerate(moves):
-                lines.append(f"    {index:>{digits}}  {move.label}  ({_summarise_effect(move)})")
+                lines.append(f"    {index:>{digits}}  {move.caption}  ({_summarise_effect(move)})")
         if not self.complete:
             lines.append("    … and more: there are too many to list")
         if blocked := self.blocked:
@@ -505,7 +622,9 @@ class Explorer:
         """A page that shows the trace so far."""
         from spectrace.core.report.diagrams.page import render_html
 
-        return render_html(self.diagram(title=self.title))
+        why = _format_failures(failures := self._list_failures())
+        is_wrong = any(failure.step is None for failure in failures)
+        return render_html(self.diagram(title=self.title, why=why, wrong=is_wrong))
 
     def __str__(self) -> str:
         return "\n".join(self.lines())
@@ -531,6 +650,23 @@ def _stopping_at_limits() -> Iterator[None]:
         enforce_limits(deadline, memory_limit(MAX_MEMORY)),
     ):
         yield
+
+
+def _format_failures(failures: list[PropertyValue]) -> list[str]:
+    return [line for x in failures for line in (x.claim, *(f"    {why}" for why in x.why))]
+
+
+def _read_label(meta: object) -> str | None:
+    """The label in the `#meta` of a state."""
+    label = meta.get("label") if isinstance(meta, dict) else None
+    return label if isinstance(label, str) else None
+
+
+def _read_file(name: str) -> bytes | None:
+    """None if it is not a file, as for a spec that was given as text."""
+    with suppress(OSError, ValueError):
+        return Path(name).read_bytes() if Path(name).is_file() else None
+    return None
 
 
 def _has_values(state: State, values: State) -> bool:

@@ -73,6 +73,14 @@ class Presenter(ABC):
     omissions: Sequence[NotChecked] = ()
     """The parts of the files that no step depends on, which reports list as not checked."""
 
+    @abstractmethod
+    def list_files(self) -> list[str]:
+        """The names of the files from which the model was read."""
+
+    def locate(self, action: Action) -> str:
+        """The file and line of an action, if several can have the same name."""
+        return ""
+
     # ── traces ──
 
     @abstractmethod
@@ -104,6 +112,10 @@ class Presenter(ABC):
     @abstractmethod
     def explain(self, prop: Property, trace: Trace) -> Reason | None:
         """Why a property is false at the end of a trace."""
+
+    def explain_refinement(self, name: str, trace: Trace) -> list[str]:
+        """Why an abstract spec does not allow the last step of a trace, or its only state."""
+        return []
 
     @abstractmethod
     def explain_lasso(self, trace: Trace) -> Iterator[tuple[str, list[str]]]:

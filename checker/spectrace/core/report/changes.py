@@ -36,6 +36,8 @@ class StateChange:
     new: str
     short: str | None = None
     """For a long set or sequence: only the difference."""
+    difference: str | None = field(default=None, compare=False)
+    """What a collection of any length loses and gains."""
 
     def format(self, style: str = "n", is_brief: bool = False) -> Line:
         """`term[N1]: 1 → 2`, or in brief `term[N1]: 2`. style: that of the new value."""

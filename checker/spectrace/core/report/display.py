@@ -15,7 +15,8 @@ process and no identities, so its `ident` is None. A *handler* is an action that
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from functools import partial
 from itertools import islice
 from typing import Any
 
@@ -24,6 +25,7 @@ from spectrace.core.report.changes import (
     MAX_LINE_LENGTH,
     StateChange,
     StepDescription,
+    compare_sequences,
     format_difference,
     join_sorted,
 )
@@ -578,8 +580,22 @@ class Display:
             old_text = self.value(old, t)
             new_text = self.value(new, t)
             is_long = len(old_text) + len(new_text) > MAX_LINE_LENGTH
-            difference = self._difference(old, new, t) if is_long else None
-            yield StateChange(path, old_text, new_text, difference)
+            difference = self._difference(old, new, t)
+            short = difference if is_long else None
+            yield StateChange(
+                path, old_text, new_text, short, difference or self._loss(old, new, t)
+            )
+
+    def _loss(self, old: Value, new: Value, t: Type) -> str | None:
+        """What a bag or a shrinking sequence loses and gains; None for other changes."""
+        parts: Mapping[str, Iterable[Value]] = {}
+        if isinstance(old, Bag) and isinstance(new, Bag):
+            had, has = (Counter({x: bag[x] for x in bag}) for bag in (old, new))
+            parts = {"loses": (had - has).elements(), "gains": (has - had).elements()}
+        elif type(old) is tuple and type(new) is tuple and len(new) < len(old):
+            parts = compare_sequences(old, new)
+        show = partial(self.value, t=getattr(t, "elem", None))
+        return format_difference({verb: map(show, values) for verb, values in parts.items()})
 
     def _difference(self, old: Value, new: Value, t: Type) -> str | None:
         """What a set loses and gains, or what a sequence appends; None for other changes."""

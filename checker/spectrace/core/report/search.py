@@ -17,7 +17,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.command_result import JudgedResult, to_lines
-from spectrace.core.base.exits import StopCause
+from spectrace.core.base.exits import Exit, StopCause
 from spectrace.core.base.fast_dataclass import asdict
 from spectrace.core.base.not_checked import (
     DeclaredIn,
@@ -229,9 +229,7 @@ class SearchReport(JudgedResult, ABC):
         return to_lines(self._format(verbose=True))
 
     def _format(self, verbose: bool) -> text.Lines:
-        # `others` are the further violations of a check that goes on after the first.
-        others = [other.reporter(other) for other in self.result.others if other.reporter]
-        reports = [report for report in others if isinstance(report, SearchReport)]
+        reports = self._list_others()
         behaviour = self.behaviour() if verbose else self.summarise_behaviour()
         body = paragraph(behaviour) + self.why() + self.format_appendix()
         body += self.format_footer()
@@ -248,6 +246,11 @@ class SearchReport(JudgedResult, ABC):
         lines += self.format_warnings()
         lines += [Text("  also ") + report.headline() for report in reports]
         return lines + body + [Text(f"  {line}") for line in self.format_declarations()]
+
+    def _list_others(self) -> list[SearchReport]:
+        """The further violations of a check that goes on after the first."""
+        others = [other.reporter(other) for other in self.result.others if other.reporter]
+        return [report for report in others if isinstance(report, SearchReport)]
 
     def _list_shown_entries(self, verbose: bool) -> list[NotChecked]:
         if self.has_failed and not verbose:  # intended entries only qualify a pass
@@ -354,7 +357,13 @@ class SearchReport(JudgedResult, ABC):
         """The texts above a diagram."""
         facts = [self.format_sizes(), *self._list_scope(True), ", ".join(self.list_counts())]
         facts += self.format_not_checked(verbose=True)
+        others = [
+            [Text("also ") + x.headline(), *x.behaviour(), *x.why()] for x in self._list_others()
+        ]
         return {
+            "is_alarming": self.exit != Exit.OK,
+            "others": [[line.plain for line in lines] for lines in others],
+            "why": self.format_not_checked() if self.blocking else [],
             "title": " · ".join(self.names),
             "claim": self.headline().plain,
             "facts": [fact for fact in facts if fact],

@@ -375,10 +375,12 @@ class SpecReport(SearchReport):
         instance = self.instance
         result = self.result
         heading = self.make_captions()
+        if self.cross and self.cross.disagreements:
+            heading["why"] += [line.plain for line in self.cross.lines(instance)[1:]]
+        heading["why"] += [line.plain for line in self.why()[1:]]  # without the empty first line
         if result.trace is not None and result.stopped_by == StopCause.EVENT:
-            why = [line.plain for line in self.why()[1:]]  # without the empty first line
             variables, messages = find_read(instance, result.property or "deadlock")
-            heading |= {"wrong": True, "why": why, "focus": variables | messages}
+            heading |= {"wrong": True, "focus": variables | messages}
             return diagram_from_trace(instance, result.trace, self.watched, **heading)
         for name in self.witnesses:
             if (trace := result.witness_traces.get(name)) is not None:

@@ -245,7 +245,8 @@ class LogReport(Validated):
                 f"{self.result.explanations:,} traces match the preceding events; "
                 "the values shown are from one of them"
             )
-        why = _explain(self.diagnosis)[1:]  # without the empty first line
+        line = [] if result.stopped.event.is_end else [json_text(self.diagnosis.line)]
+        why = (section("the event:", line) + _explain(self.diagnosis))[1:]  # the first is empty
         steps = [*diagram.steps, _draw_rejected(result, explanation, diagram)]
         diagram = replace(diagram, claim=claim, facts=facts, why=why, steps=steps, wrong=True)
         return _add_blamed(diagram, result, explanation, self.diagnosis).fold_lanes()

@@ -25,6 +25,7 @@ def place_rejected(
     itself = next((values[name] for name in parameters if name in values), None)
     name = str(event.node) if itself is None else display.value(itself)
     lanes = [p for p in actors.names() if name.lower() in (p.lower(), p.partition(" ")[2])]
+    lanes = lanes if len(lanes) == 1 else _find_callers(event, rules, display)
     drawn = replace(drawn, process=lanes[0]) if len(lanes) == 1 else drawn
     received = None
     with suppress(UsageError):
@@ -40,3 +41,17 @@ def place_rejected(
             if display.receiver(message) in (None, drawn.process):
                 taken = replace(taken, text=display.message(message, ends=False), at=number)
     return TraceEvent(drawn.process, "handler", pattern.message.name, taken)
+
+
+def _find_callers(event: LogEvent, rules: SpecRules, display: Display) -> list[str]:
+    """The processes to which the event's rule gives its steps, as in `Begin(self = int(node))`."""
+    callers = set[str | None]()
+    with suppress(UsageError):
+        if kind := rules.kind(event):
+            decoded = rules.decode(event, kind)
+            for call in (x for plan in kind.plans for item in plan for x in item.calls):
+                if not call.only_received or rules.handles(call, decoded):
+                    with suppress(UsageError):  # `self` is of another kind of process
+                        itself = rules.arguments(decoded, call, 0).get("self")
+                        callers.add(display.process(call.action.process, itself))
+    return [name for name in display.processes() if name in callers]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UsageError
@@ -15,6 +15,7 @@ from spectrace.logs.spec.instance import NETWORKS
 from spectrace.logs.spec.itf import is_itf
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.binding_files import find_binding
+from spectrace.logs.validation.explanation import write_instance
 
 
 class Resumption(NamedTuple):
@@ -23,6 +24,8 @@ class Resumption(NamedTuple):
     """All that match the log so far."""
     position: str
     """Where in the log that is, in words."""
+    origin: dict[str, Any]
+    """The entries of `#meta` with which `open_explanation` makes the instance again."""
 
 
 def resume_log(
@@ -56,9 +59,9 @@ def resume_log(
     rejected = result.stopped is not None
     states = [dict(config.state) for config in result.search.frontier]
     distinct = list({frozenset(state.items()): state for state in states}.values())
-    return Resumption(
-        present_instance(validation.instance), distinct, describe_start(log, last_line, rejected)
-    )
+    position = describe_start(log, last_line, rejected)
+    origin = write_instance(validation.list_instance_keys())
+    return Resumption(present_instance(validation.instance), distinct, position, origin)
 
 
 def describe_start(log: Log, last_line: int, rejected: bool) -> str:

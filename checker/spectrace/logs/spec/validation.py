@@ -410,12 +410,17 @@ class SpecValidation(Validation):
 
         return SpecPresenter(SpecMachine(self.instance))
 
+    def list_instance_keys(self) -> dict[str, Any]:
+        """The keys of a binding that give this instance without a log."""
+        instance = self.instance
+        sizes = {x: list(instance.names.get(x, ())) or n for x, n in instance.sizes.items()}
+        keys = {key: getattr(self.binding, key) for key in INSTANCE_KEYS}
+        return keys | {"instance": self.chosen, "sizes": sizes}
+
     def explain(self, search: SpecSearch) -> Explanation | None:
         instance = self.instance
         if explanation := super().explain(search):
-            sizes = {x: list(instance.names.get(x, ())) or n for x, n in instance.sizes.items()}
-            explanation.instance = {key: getattr(self.binding, key) for key in INSTANCE_KEYS}
-            explanation.instance |= {"instance": self.chosen, "sizes": sizes}
+            explanation.instance = self.list_instance_keys()
             if search.delivery.inferred:
                 search.delivery.inferred.insert_steps(explanation)
             if search.machine.network_outside:

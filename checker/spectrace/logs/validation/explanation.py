@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
 # In the `#meta` of ITF: the keys of a binding that give the instance; null if there is no binding.
 INSTANCE_KEY = "validatedIn"
+RECORDED_KEY = "afterRecord"  # true if that instance has the faults of `check`, and no log's
 
 
 @dataclass(repr=False, eq=False)
@@ -64,8 +65,7 @@ class Explanation:
 
     def itf(self) -> dict[str, Any]:
         document = self._shown.itf()
-        keys = {key: value for key, value in self.instance.items() if value}
-        document["#meta"] = {INSTANCE_KEY: keys if self.instance else None, **document["#meta"]}
+        document["#meta"] = write_instance(self.instance) | document["#meta"]
         document["vars"] = [x for x in document["vars"] if x not in self.unknown_variables]
         kept = ["#meta", *document["vars"]]
         document["states"] = [{key: state[key] for key in kept} for state in document["states"]]
@@ -79,6 +79,11 @@ class Explanation:
         diagram = self._shown.diagram(**fields)
         steps = [replace(step, label=label) for step, label in zip(diagram.steps, self.labels)]
         return replace(diagram, steps=steps)
+
+
+def write_instance(keys: dict[str, Any]) -> dict[str, Any]:
+    """The entry of `#meta` for these keys of a binding."""
+    return {INSTANCE_KEY: {key: value for key, value in keys.items() if value} if keys else None}
 
 
 def read_instance(document: dict[str, Any], file: str) -> Binding | None:

@@ -362,6 +362,8 @@ class TlaProof(JudgedResult):
         diagram = (self.counterexample or self.cti or self.configured).picture()
         diagram.claim = self.lines()[1]  # the line with the verdict, after the title
         diagram.facts = [*self._list_scope(), *self.format_not_checked(verbose=True)]
+        diagram.is_alarming = bool(self.exit)
+        diagram.why = diagram.why if diagram.wrong else []
         if self.cti and not self.counterexample:
             diagram.begin = CTI_HEADING
             diagram.facts = [typed_report.MAY_BE_UNREACHABLE, *diagram.facts]

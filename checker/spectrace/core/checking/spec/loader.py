@@ -10,6 +10,7 @@ What a plain check does not need is imported on demand, to keep start-up fast.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -85,6 +86,21 @@ class SpecLoader(ModelLoader):
 
     def load_for_walks(self, options: WalkOptions) -> SpecModel:
         return SpecModel(self._bind())
+
+    def adopt_instance(self, meta: Mapping[str, Any]) -> None:
+        import msgspec  # slow to import
+
+        if isinstance(self.spec, Instance) or "spec" not in meta:
+            return
+        model, name = self._load(), str(meta.get("instance"))
+        if meta["spec"] != model.name or self.instance not in (None, name):
+            return
+        if name in model.instances:
+            self.instance = name
+        with suppress(msgspec.ValidationError):  # then the trace's states show what does not fit
+            sizes = msgspec.convert(meta.get("sizes", {}), dict[str, int | bool | str])
+            self.sizes = sizes | dict(self.sizes or {})
+            self.faults = self.faults or msgspec.convert(meta.get("faults", ""), str)
 
     def open_presenter(self, compiled: bool = False) -> Presenter:
         from spectrace.core.models.spec.presenter import present_instance

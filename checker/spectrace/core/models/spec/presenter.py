@@ -16,6 +16,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import islice
+from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.errors import UnsupportedError
@@ -29,6 +30,7 @@ from spectrace.core.models.spec.machine import MESSAGE_FAULTS, SpecMachine
 from spectrace.core.report import text
 from spectrace.core.report.changes import StateChange, StepDescription
 from spectrace.core.report.display import Display
+from spectrace.core.report.explanations import refinement
 from spectrace.core.report.explanations.explain import Explainer, find_read
 from spectrace.core.report.explanations.reasons import BlockedAction, Reason
 from spectrace.core.report.explanations.stuck import StuckStateExplainer, obstacle, run_action
@@ -37,6 +39,7 @@ from spectrace.core.report.names import TraceNamer
 from spectrace.core.report.trace import JsonEncoder, states_from_itf, to_itf
 from spectrace.core.sizing.exploring import reporting_unsupported
 from spectrace.core.sizing.widening import with_unlimited_capacities
+from spectrace.core.spec.semantics.refinement import find_broken_fairness
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.operators.table import TRUE
@@ -71,6 +74,14 @@ class SpecPresenter(Presenter):
         self.file = instance.model.source.name
         self.display = Display(instance)
         self._labels: dict[tuple[object, ...], str] = {}
+
+    def list_files(self) -> list[str]:
+        model = self.instance.model
+        others = (*model.source.imported, *(x.source for x in model.dependencies))
+        return [self.file, *(source.name for source in others)]
+
+    def locate(self, action: Action) -> str:
+        return PurePath(self.instance.model.place(action.origin)).name
 
     # ── traces ──
 
@@ -117,12 +128,22 @@ class SpecPresenter(Presenter):
     def explain(self, prop: Property, trace: Trace) -> Reason | None:
         return Explainer(self.instance).property(prop.name, trace)
 
+    def explain_refinement(self, name: str, trace: Trace) -> list[str]:
+        mismatch = refinement.find_refinement_mismatch(self.instance, name, trace)
+        assert mismatch
+        lines = text.format_refinement_mismatch(self.instance, mismatch, len(trace))
+        return [line.plain for line in lines]
+
     def explain_lasso(self, trace: Trace) -> Iterator[tuple[str, list[str]]]:
         from spectrace.core.report.explanations.liveness import list_causes  # rarely needed
 
         for prop in self.instance.temporal:
             if lines := list_causes(self.instance, prop, trace):
                 yield prop.name, lines
+        for claim in self.instance.refinements if self.instance.refines_fairly else ():
+            if find_broken_fairness(self.instance, claim, trace.states[trace.loop :]):
+                why = refinement.explain_abstract_fairness(self.instance, claim.name, trace)
+                yield claim.name, [why]
 
     def list_blocked(self, state: State, level: int) -> list[BlockedAction]:
         return StuckStateExplainer(self.instance).blocked(state)
@@ -258,7 +279,13 @@ class SpecTrace:
         return JsonEncoder(self.presenter.instance).trace(self.plain)
 
     def itf(self) -> dict[str, Any]:
-        return to_itf(self.presenter.instance, self.plain)
+        from spectrace.core.models.loading.given_faults import describe_added  # slow to import
+
+        instance = self.presenter.instance
+        document = to_itf(instance, self.plain)
+        if faults := describe_added(instance.model, instance.name):
+            document["#meta"]["faults"] = faults
+        return document
 
     def diagram(self, **fields: Any) -> Diagram:
         from spectrace.core.report.diagrams.diagram import diagram_from_trace

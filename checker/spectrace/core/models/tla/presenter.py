@@ -118,6 +118,9 @@ class TlaPresenter(Presenter):
         ]
         return mark_intended([*entries, *model.omissions], model.intended, DeclaredIn.CONFIGURATION)
 
+    def list_files(self) -> list[str]:
+        return [source.name for source in self._model.sources]
+
     # ── traces ──
 
     def export_state(self, state: State) -> TlaState:

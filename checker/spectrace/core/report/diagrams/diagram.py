@@ -141,6 +141,10 @@ class Diagram:
     """The variables and messages that the violated property reads."""
     marked: Collection[str] = ()
     """The variables that get a star in the first state."""
+    is_alarming: bool = False
+    """Whether the verdict is no pass, even if the steps show no failure."""
+    others: Sequence[Sequence[str]] = ()
+    """Further violations, each as a headline and the lines of its trace and its reason."""
     lanes: list[str] = field(init=False)
     arrows: list[Arrow] = field(init=False)
 
@@ -192,6 +196,11 @@ class Diagram:
         head = path.partition("[")[0]
         known = (x for x in (*self.focus, *self.owners) if f"{head}.".startswith(f"{x}."))
         return next(known, head.partition(".")[0])
+
+    def list_locations(self) -> list[str]:
+        """All locations that have a value in some state."""
+        changed = (change.path for step in self.steps for change in step.list_updates())
+        return list(dict.fromkeys([*(path for path, _ in self.first), *changed]))
 
     def mark(self, path: str) -> str:
         return "* " if self.find_variable(path) in self.marked else ""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 import hashlib
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -18,6 +18,7 @@ from spectrace.core.report.diagrams.text import Line, escape_markup, render_line
 # Printable width and height in pixels, and the name in CSS.
 PAPERS = ((700, 1000, "portrait"), (1020, 660, "landscape"), (1500, 990, "A3 landscape"))
 MIN_PRINT_SCALE = 0.6  # below this scale, larger paper is used
+LONG_REASON = 14  # with more lines, it is set in columns
 SVG_STYLE = """.told { font-size: 13px } .title { font-size: 16px; font-weight: 600 }
 .canvas { fill: var(--back) } .cycle-bar { stroke: var(--byz); stroke-width: 3 }"""
 
@@ -91,9 +92,13 @@ def render_header(
     *,
     claim: str = "",
     is_failure: bool = False,
-    reason: Iterable[str] = (),
+    reason: Sequence[str] = (),
+    others: Iterable[Sequence[str]] = (),
 ) -> Iterator[str]:
-    """Renders the top of a page, which stays in view: the verdict and the reason for it."""
+    """Renders the top of a page, which stays in view: the verdict and the reason for it.
+
+    others: further failures, which are folded to their first line.
+    """
     yield f"<header><h1>{escape_markup(title)}</h1>"
     if claim:
         css_class = "claim bad" if is_failure else "claim"
@@ -101,7 +106,12 @@ def render_header(
     if spans := [f"<span>{escape_markup(fact)}</span>" for fact in facts]:
         yield f'<p class="d">{" · ".join(spans)}</p>'
     if text := "\n".join(map(escape_markup, reason)):
+        text = f'<div class="long">{text}</div>' if len(reason) > LONG_REASON else text
         yield f'<div class="why">{text}</div>'
+    for headline, *lines in others:
+        text = "\n".join(map(escape_markup, lines))
+        yield f'<details><summary class="b x">{escape_markup(headline)}</summary>'
+        yield f'<div class="why">{text}</div></details>'
     yield "</header>"
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.report.diagrams.diagram import Diagram
 from spectrace.core.report.diagrams.mermaid import render_mermaid
 from spectrace.core.report.diagrams.page import render_html
@@ -23,4 +24,7 @@ def render_diagram(diagram: Diagram, form: str) -> str:
     if not isinstance(form, str) or form not in FORMATS:
         hint = suggest_name(str(form), FORMATS) or f"the formats are {', '.join(FORMATS)}"
         raise UsageError(f"unknown diagram format `{form}`", hint)
+    if diagram.others and form != "html":  # only a page can fold them
+        further = (line for other in diagram.others for line in ("", *other))
+        diagram = replace(diagram, why=[*diagram.why, *further])
     return FORMATS[form](diagram)

@@ -129,8 +129,12 @@ class Chart:
         for top in self.row_tops.values():
             path = f"M{self.left:g} {top + BAR_HEIGHT / 2:g}H{self.right:g}"
             yield f'<path class="lane" d="{path}"/>'
+        # The line passes behind the bars, and its points are on their edge, clear of the text.
+        points = [(x, self.row_tops[op.process]) for op, x in self.linearization_points()]
+        if path := "L".join(f"{x:g} {y:g}" for x, y in points):
+            yield f'<path class="msg" d="M{path}"/>'
         yield from map(self._draw_bar, self.timeline.operations)
-        yield from self._draw_linearization()
+        yield from (f'<circle class="dot" cx="{x:g}" cy="{y:g}" r="3"/>' for x, y in points)
         yield from self._draw_states()
 
     def _draw_bar(self, op: OperationBar) -> str:
@@ -153,16 +157,6 @@ class Chart:
         box = f'<rect x="{x:g}" y="{y}" width="{right - x:g}" height="{BAR_HEIGHT}" rx="4"/>'
         caption = f'<text x="{x + 13:g}" y="{y + 14}">{escape_markup(op.caption)}</text>'
         return f"<g {attributes}><title>{title}</title>{box}{caption}</g>"
-
-    def _draw_linearization(self) -> Iterator[str]:
-        points = [
-            (x, self.row_tops[op.process] + BAR_HEIGHT / 2) for op, x in self.linearization_points()
-        ]
-        if points:
-            path = "L".join(f"{x:g} {y:g}" for x, y in points)
-            yield f'<path class="msg" d="M{path}"/>'
-        for x, y in points:
-            yield f'<circle class="dot" cx="{x:g}" cy="{y:g}" r="3"/>'
 
     def _draw_states(self) -> Iterator[str]:
         """Draws the state above each point at which it changes, if there is enough space."""

@@ -7,7 +7,7 @@ Each actor has a vertical *lane*, and each step is a *row*; row 0 is the first s
     1   |          o Prepare     RM1: Prepare
         |          |               rm_state[RM1]: working → prepared
 
-In an *overview*, each row has one line, and the page writes what is beside the lanes.
+In an *overview* (overview.py), a caption has one line, and the details are a summary.
 
 The distance between the lanes is chosen first, then the captions are wrapped to it, and the details
 get the width that remains. All text is monospaced, so its size is known without a browser. A `Line`
@@ -95,10 +95,9 @@ class DiagramLayout:
     row. `stopped_at` has the number of the step at which a lane's process stops.
     """
 
-    def __init__(
-        self, diagram: Diagram, screen_width: int = SCREEN_WIDTH, is_overview: bool = False
-    ) -> None:
-        self.is_overview = is_overview
+    is_overview = False
+
+    def __init__(self, diagram: Diagram, screen_width: int = SCREEN_WIDTH) -> None:
         self.diagram = diagram
         self.lane_index: dict[str | None, int] = {lane: i for i, lane in enumerate(diagram.lanes)}
         self.stopped_at = {
@@ -119,10 +118,11 @@ class DiagramLayout:
         self.width = round(self.left + self.right + max(0, len(diagram.lanes) - 1) * self.gap)
 
         free_columns = int((screen_width - GUTTER - self.width - 30) / CHAR_WIDTH)
-        columns = min(max(free_columns, MIN_WRAP_COLUMNS), MAX_WRAP_COLUMNS)
+        least = MIN_COLUMNS if self.is_overview else MIN_WRAP_COLUMNS
+        columns = min(max(free_columns, least), MAX_WRAP_COLUMNS)
         self.rows = self._stack_rows(columns)
         self.height = self.rows[-1].bottom if self.rows else 0
-        line_widths = [_line_width(line) for row in self.rows for line in row.lines]
+        line_widths = [line_width(line) for row in self.rows for line in row.lines]
         self.columns = min(columns, max([MIN_COLUMNS, *line_widths]))
 
     @property
@@ -185,9 +185,10 @@ class DiagramLayout:
             captions = [*names, *(x for x in captions if x <= MAX_OVERVIEW_CAPTION)]
         half_names = [display_width(lane) / 2 for lane in self.diagram.lanes]
         wanted = max([9, *captions, *half_names]) * SMALL_CHAR_WIDTH + 34
-        widths = [_line_width(line) for row in self._wrap_details(MIN_WRAP_COLUMNS) for line in row]
-        columns = min(max([MIN_COLUMNS, *widths]), MIN_WRAP_COLUMNS)
-        columns = OVERVIEW_COLUMNS if self.is_overview else columns
+        columns = OVERVIEW_COLUMNS
+        if not self.is_overview:
+            widths = [line_width(x) for row in self._wrap_details(MIN_WRAP_COLUMNS) for x in row]
+            columns = min(max([MIN_COLUMNS, *widths]), MIN_WRAP_COLUMNS)
         for_lanes = screen_width - GUTTER - columns * CHAR_WIDTH - 30
         gaps = max(1, len(self.diagram.lanes)) + 0.6  # with the margins
         return round(min(wanted, max(for_lanes / gaps, MIN_LANE_GAP), MAX_LANE_GAP))
@@ -223,13 +224,11 @@ class DiagramLayout:
         widest = 0
         for number, step in enumerate(self.diagram.steps, 1):
             if step.event.process == self.diagram.lanes[lane] and self.side(number) == side:
-                widest = max([widest, *map(_line_width, self.captions[number])])
+                widest = max([widest, *map(line_width, self.captions[number])])
         half_name = max(map(display_width, self.names[lane])) * SMALL_CHAR_WIDTH / 2
         return max(half_name + 6, widest * SMALL_CHAR_WIDTH + 18)
 
     def _wrap_details(self, columns: int) -> list[list[Line]]:
-        if self.is_overview:
-            return [[] for _ in range(len(self.diagram.steps) + 1)]
         steps = [step_text(step, columns) for step in self.diagram.steps]
         return [_first_state_text(self.diagram, columns), *steps]
 
@@ -277,7 +276,7 @@ def is_long(arrow: Arrow) -> bool:
     return arrow.end - arrow.start > MAX_ARROW_ROWS
 
 
-def _line_width(line: Line) -> int:
+def line_width(line: Line) -> int:
     return sum(display_width(text) for _, text in line)
 
 

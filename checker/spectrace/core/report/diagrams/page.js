@@ -109,8 +109,11 @@ const next = () => select(current === last && hasCycle ? data.loop + 1 : current
 const end = () => select(last);
 
 function selectFromAddress() {
-  const n = parseInt(location.hash.slice(1), 10);
-  select(Number.isNaN(n) ? data.start : n);
+  const address = location.hash.slice(1);
+  const isStep = /^\d+$/.test(address) && Number(address) <= last;
+  if (address && !isStep) $('found').textContent = `there is no step ${address}`;
+  else search();
+  select(isStep ? Number(address) : data.start);
 }
 
 if (rows.length) {

@@ -1,6 +1,6 @@
 """Renders a sequence diagram as an HTML page on which one can step through the trace.
 
-The page is a table with one line for each step: its number, its slice of the actors' lanes, and a
+The page is a table with one row for each step: its number, its slice of the actors' lanes, and a
 summary. A panel beside it has the details of the selected step, and the state after it, which
 page.js computes from the first state and the changes in `script_data`. A *location* is one line of
 that state, such as `log[N1].term`. What a reader can hide has its variable in `data-v`.
@@ -9,19 +9,16 @@ that state, such as `log[N1].term`. What a reader can hide has its variable in `
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Iterator
 from html import escape
 from itertools import takewhile
 from operator import eq
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.report.changes import (
     LOOP_HEADING,
     REMOVED,
     Effect,
-    StateChange,
-    StepDescription,
 )
 from spectrace.core.report.diagrams import lanes
 from spectrace.core.report.diagrams.diagram import Diagram
@@ -32,55 +29,50 @@ from spectrace.core.report.diagrams.document import (
     render_header,
 )
 from spectrace.core.report.diagrams.layout import GUTTER, DiagramLayout, shorten
+from spectrace.core.report.diagrams.overview import Overview
 from spectrace.core.report.diagrams.text import escape_invisible, escape_markup, render_line
-from spectrace.core.report.trace.events import split_call
 
-TABLE_WIDTH = 1030  # leaves room for the panel in a window of 1440 pixels
+TABLE_WIDTH = 950  # leaves room for the panel and a scroll bar in a window of 1366 pixels
 LOOP_ROW_HEIGHT = 22
-OTHER_HEIGHT = 200  # of the title, the buttons, and the rows around a cycle
-MAX_SUMMARY_LENGTH = 200  # characters of a value in the overview
-CAPTIONED = ("action", "handler", "crash", "stop")  # steps whose label says no more than a lane
 SEPARATOR = ", "  # a value is stored by what changes between these
 
 TOOLS = """<nav>
 <button id="first" title="first (Home)">«</button><button id="back" title="back (←)">‹</button>
 <button id="next" title="next (→)">›</button><button id="last" title="last (End)">»</button>
 <span id="now" aria-live="polite"></span><span id="found" role="status"></span>
-<label><input id="more" type="checkbox">all changes (a)</label>
+<label><input id="more" type="checkbox" checked>all changes (a)</label>
 <input id="search" type="search" placeholder="search (/)" aria-label="search the steps"></nav>"""
 
 
 def render_html(diagram: Diagram) -> str:
     """Renders the page. It opens at a failure, or at the first state if its values are marked."""
-    layout = DiagramLayout(diagram, TABLE_WIDTH, is_overview=True)
+    layout = Overview(diagram, TABLE_WIDTH)
     facts = list(diagram.facts)
     if diagram.idle and diagram.steps:
         others = "process is" if diagram.idle == 1 else "processes are"
         facts.append(f"{diagram.idle} other {others} not drawn")
     body = [
         *render_header(
-            diagram.title, facts, claim=diagram.claim, is_failure=diagram.wrong, reason=diagram.why
+            diagram.title,
+            facts,
+            claim=diagram.claim,
+            is_failure=diagram.wrong or diagram.is_alarming,
+            reason=diagram.why,
+            others=diagram.others,
         ),
     ]
     if layout.rows:
         table = ['<main tabindex="0">', *render_table(layout), "</main>"]
         body += [TOOLS, '<div id="all">', *table, *_render_panel(diagram), "</div>"]
-    rows = layout.height + layout.header_height + OTHER_HEIGHT  # the reason may take what is left
-    style = f":root{{--wide:{layout.total_width}px;--rows:{rows:g}px}}"
+    style = f":root{{--wide:{layout.total_width}px}}"
     style += print_css(layout.total_width)
     return html_document(diagram.title, style, body, script_data(layout), read_asset("page.js"))
-
-
-def _list_locations(diagram: Diagram) -> list[str]:
-    """All locations that have a value in some state of the diagram."""
-    changed = (change.path for step in diagram.steps for change in step.list_updates())
-    return list(dict.fromkeys([*(path for path, _ in diagram.first), *changed]))
 
 
 def _render_panel(diagram: Diagram) -> Iterator[str]:
     """Renders a switch for each variable, and the details of all steps, of which one is shown."""
     yield '<aside id="panel" tabindex="0"><details id="variables"><summary>variables (v)</summary>'
-    for name in dict.fromkeys(map(diagram.find_variable, _list_locations(diagram))):
+    for name in dict.fromkeys(map(diagram.find_variable, diagram.list_locations())):
         box = f'<input type="checkbox" checked value="{escape(escape_invisible(name))}">'
         yield f"<label>{box}{escape_markup(name)}</label>"
     yield f'</details><div class="detail"><h2>{escape_markup(diagram.begin)}</h2>'
@@ -91,82 +83,21 @@ def _render_panel(diagram: Diagram) -> Iterator[str]:
     for number, step in enumerate(diagram.steps, 1):
         yield '</div><div class="detail">'
         yield f"<h2>{render_line(shorten([('', f'{number}  {step.label}')]), 'span')}</h2>"
-        yield from (_render_effect(diagram, effect, "p", 1_000) for effect in step.list_effects())
+        yield from (_render_effect(diagram, effect, "p") for effect in step.list_effects())
     yield '</div><div id="state"></div></aside>'
 
 
-def _render_effect(diagram: Diagram, effect: Effect, tag: str, length: int) -> str:
+def _render_effect(diagram: Diagram, effect: Effect, tag: str, css_class: str = "") -> str:
     variable = escape(escape_invisible(diagram.find_variable(effect.location)))
-    return f'<{tag} data-v="{variable}">{render_line(shorten(effect.line, length), "span")}</{tag}>'
+    attributes = f'data-v="{variable}"' + (f' class="{css_class}"' if css_class else "")
+    return f"<{tag} {attributes}>{render_line(shorten(effect.line), 'span')}</{tag}>"
 
 
-def _summarise_first(diagram: Diagram) -> str:
-    """The first line of the overview: the values that are marked, or that the property reads."""
-    parts = [] if diagram.marked else [render_line([("b", diagram.begin)], "span")]
-    for path, value in diagram.summarise_first():
-        if (
-            path.startswith("* ")
-            if diagram.marked
-            else diagram.find_variable(path) in diagram.focus
-        ):
-            effect = Effect([("", path), ("d", ": "), ("", value)], path.removeprefix("* "))
-            parts.append(_render_effect(diagram, effect, "span", MAX_SUMMARY_LENGTH))
-    return "".join(parts)
-
-
-def _summarise(layout: DiagramLayout, number: int, locations: Collection[str]) -> str:
-    """The line of a step in the overview, without what its lane and its arrows show.
-
-    First come its watched values and what the property reads, then what it receives. Other
-    changes fill a line that has none of the first kind.
-    """
-    diagram = layout.diagram
-    step, focus = diagram.steps[number - 1], diagram.focus
-    event = step.event
-    sent = tuple((layout.omit_ends(text), to) for text, to in step.sent)
-    changes: list[StateChange] = []
-    others: list[StateChange] = []
-    for change in sorted(step.changes, key=lambda x: diagram.owner(x.path)[0] != event.process):
-        actor, name = diagram.owner(change.path)  # the lane already shows its own key
-        is_own = actor == event.process and "[" not in name and change.path in locations
-        is_read = not focus or diagram.find_variable(change.path) in focus
-        (changes if is_read else others).append(replace(change, path=name) if is_own else change)
-
-    def render(effects: Iterable[Effect]) -> str:
-        return "".join(_render_effect(diagram, x, "span", MAX_SUMMARY_LENGTH) for x in effects)
-
-    def render_parts(**parts: Any) -> str:
-        effects = StepDescription("", **parts).list_effects(is_brief=True)
-        return render(sorted(effects, key=lambda x: not x.is_watched))
-
-    read = tuple(x for x in sent if split_call(x[0])[0] in focus)
-    first = render_parts(sent=read, closes=step.closes, changes=changes, watched=step.watched)
-    more = render_parts(changes=others)
-    has_label = event.process is None or step.is_blamed or event.kind not in CAPTIONED
-    inputs = "" if has_label else render(_list_inputs(layout, number))
-    rest = f'<span class="more">{more}</span>' if first and more else more
-    rest = rest if first or more else render_parts(sent=sent, is_idle=step.is_idle)
-    line = first + inputs + rest if focus else inputs + first + rest
-    if has_label or not line:
-        label = [("x" if step.is_blamed or step.wrong else "d", step.label)]
-        line = f"<span>{render_line(shorten(label, MAX_SUMMARY_LENGTH), 'span')}</span>{line}"
-    return line
-
-
-def _list_inputs(layout: DiagramLayout, number: int) -> Iterator[Effect]:
-    """What a step receives and its arguments, as far as they are not in its caption."""
-    step = layout.diagram.steps[number - 1]
-    message = step.event.message
-    arguments = layout.shorten_arguments(step)
-    shown = "".join(text for line in layout.captions[number] for _, text in line)
-    if arguments and not shown.endswith(escape_invisible(arguments)):
-        yield Effect([("m" if message else "d", arguments.strip())])
-    tag = arguments.partition("← ")[2]
-    for taken in step.event.inferred:
-        if (text := layout.omit_ends(taken.text, tag)) not in (tag, "[]"):
-            yield Effect([("d", "" if tag else "← "), ("m", text)])
-    if message and message.connection is not None:
-        yield Effect([("d", f"on connection {message.connection}")])
+def _render_summary(layout: Overview, number: int) -> str:
+    """The parts of a row of the overview, which the browser wraps as `Overview` has foreseen."""
+    main, more = layout.summaries[number]
+    parts = [_render_effect(layout.diagram, x, "span") for x in main]
+    return "".join(parts + [_render_effect(layout.diagram, x, "span", "more") for x in more])
 
 
 def render_table(layout: DiagramLayout) -> Iterator[str]:
@@ -182,7 +113,6 @@ def render_table(layout: DiagramLayout) -> Iterator[str]:
     yield f'<th><svg {size} role="img" aria-label="processes">{names}</svg></th>'
     yield "<th></th></tr></thead><tbody>"
     shapes = _shapes_by_row(layout)
-    locations = set(_list_locations(diagram))
     for number, row in enumerate(layout.rows):
         classes = []
         if diagram.loop is not None and number > diagram.loop:
@@ -192,10 +122,8 @@ def render_table(layout: DiagramLayout) -> Iterator[str]:
         if number > 0 and diagram.steps[number - 1].wrong:
             classes.append("wrong")
         details = "\n".join(render_line(line, "span") for line in row.lines)
-        if layout.is_overview and number:
-            details = _summarise(layout, number, locations)
-        elif layout.is_overview:
-            details = _summarise_first(diagram)
+        if isinstance(layout, Overview):
+            details = _render_summary(layout, number)
         yield f'<tr data-n="{number}" class="{" ".join(classes)}">'
         yield f'<td class="no">{number or ""}</td>'
         yield f"<td>{_render_slice(layout, row.top, row.height, shapes[number])}</td>"
@@ -244,7 +172,7 @@ def script_data(layout: DiagramLayout) -> dict[str, Any]:
         start: The step at which the page opens.
     """
     diagram = layout.diagram
-    index_of = {path: i for i, path in enumerate(_list_locations(diagram))}
+    index_of = {path: i for i, path in enumerate(diagram.list_locations())}
 
     groups: dict[str, list[tuple[int, str, str]]] = {
         actor: [] for actor in (*diagram.processes, *diagram.lanes, "")

@@ -61,6 +61,6 @@ def render_svg(diagram: Diagram) -> str:
 def _heading(diagram: Diagram, columns: int) -> list[Line]:
     pieces = [("b", diagram.title)]
     if diagram.claim:
-        pieces.append(("x" if diagram.wrong else "b", diagram.claim))
+        pieces.append(("x" if diagram.wrong or diagram.is_alarming else "b", diagram.claim))
     pieces += [("d", fact) for fact in diagram.facts]
     return [line for piece in pieces for line in wrap_pieces([piece], columns)]

@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from itertools import count
+from math import inf
 
 from spectrace.core.report.export import helpers, words
 from spectrace.core.spec.typed.instance import Instance
@@ -45,11 +46,13 @@ def identity_name(instance: Instance, identity: Id) -> str:
 class Naming:
     """Hands out the names in the module of one instance."""
 
-    def __init__(self, instance: Instance) -> None:
+    def __init__(self, instance: Instance, max_size: float = inf) -> None:
+        """max_size: the identities of a larger sort get no names."""
         self.used: set[str] = set()
         self.vars = {var: self.name(var) for var in instance.vars}
         self.sorts = {sort: self.name(sort) for sort in instance.sorts}
-        identities = [Id(sort, i) for sort, size in instance.sorts.items() for i in range(size)]
+        sizes = {sort: size for sort, size in instance.sorts.items() if size <= max_size}
+        identities = [Id(sort, i) for sort, size in sizes.items() for i in range(size)]
         self.identities = {x: self.model_value(identity_name(instance, x)) for x in identities}
         self.locals: dict[str, str] = {}
 

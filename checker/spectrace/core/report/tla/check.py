@@ -480,7 +480,7 @@ class TlaReport(SearchReport):
 
         heading = self.make_captions()
         heading["wrong"] = self.failure is not None
-        heading["why"] = [line.plain for line in self.format_explanation()]
+        heading["why"] += [line.plain for line in self.format_explanation()]
         if self.failure and self.failure.formula and not self.model.alias:
             heading["focus"] = find_variables([self.failure.formula.term])
         return self.shown.diagram(**heading) if self.shown else Diagram(**heading)

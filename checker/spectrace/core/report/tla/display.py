@@ -141,9 +141,8 @@ class TlaDisplay:
             new_text = self.value(new)
             is_long = len(old_text) + len(new_text) > MAX_LINE_LENGTH
             is_long = is_long or len(old_text) > MAX_REPEATED
-            yield StateChange(
-                path, old_text, new_text, self._shorten(old, new) if is_long else None
-            )
+            difference = self._shorten(old, new)
+            yield StateChange(path, old_text, new_text, difference if is_long else None, difference)
 
     def _shorten(self, old: Value, new: Value) -> str | None:
         """What a set, a bag or a sequence loses and gains; None for other changes."""

@@ -74,18 +74,17 @@ def store_effects(step: StepDescription) -> dict[str, Any]:
 
 
 def _shorten(change: StateChange, old: Any, new: Any) -> StateChange:
-    """Adds to the change of a long set or sequence what it loses and gains."""
-    if len(change.old) + len(change.new) <= MAX_LINE_LENGTH:
-        return change
+    """Adds to the change of a set or sequence what it loses and gains."""
+    difference = None
     match old, new:
         case {"#set": [*before]}, {"#set": [*after]}:
             had, has = Counter(map(itf_text, before)), Counter(map(itf_text, after))
-            parts = {"loses": had - has, "gains": has - had}
-            return replace(change, short=format_difference(parts))
+            difference = format_difference({"loses": had - has, "gains": has - had})
         case [*before], [*after] if len(before) != len(after):
             texts = [list(map(itf_text, elements)) for elements in (before, after)]
-            return replace(change, short=format_difference(compare_sequences(*texts)))
-    return change
+            difference = format_difference(compare_sequences(*texts))
+    is_long = len(change.old) + len(change.new) > MAX_LINE_LENGTH
+    return replace(change, short=difference if is_long else None, difference=difference)
 
 
 def _list_texts(value: Any) -> tuple[str, ...]:

@@ -27,6 +27,7 @@ HINT = "select another instance with --instance"
 TOOL_PREFIXES = ("mbt::", "q::", "__")  # prefixes of variables that Quint and Apalache add
 
 REPEATS = "repeats"  # in `#meta`, in place of `loop`
+REPORTED = "reported"  # in `#meta`: the name of a violation that only a search can find
 
 
 def behaviour_from_itf(
@@ -78,6 +79,17 @@ def find_renewed_loop(data: dict[str, Any]) -> int | None:
     """The state after which a trace repeats on new connections. Raises UsageError."""
     meta = data.get("#meta")
     return loop_of({**data, "loop": meta.get(REPEATS)}) if isinstance(meta, dict) else None
+
+
+def cut_trace(data: dict[str, Any], steps: int | None) -> dict[str, Any]:
+    """The first steps of an ITF object, without what it says about its end. None keeps all."""
+    if steps is None or steps + 1 >= len(data["states"]):
+        return data
+    kept = {key: value for key, value in data.items() if key != "loop"}
+    if isinstance(meta := data.get("#meta"), dict):
+        ending = (REPEATS, REPORTED, "closing", "why")
+        kept["#meta"] = {key: value for key, value in meta.items() if key not in ending}
+    return kept | {"states": data["states"][: steps + 1]}
 
 
 def _declared_names(data: dict[str, Any], key: str) -> list[str]:

@@ -17,6 +17,7 @@ such as `None`.
 
 from __future__ import annotations
 
+import json
 import re
 from typing import Any
 
@@ -27,6 +28,7 @@ from spectrace.core.report.display import Display
 from spectrace.core.report.trace.tla import parse_tla_value
 from spectrace.core.report.units import format_count, truncate
 from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.data import make_identity
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
@@ -34,6 +36,7 @@ UNIT = "U_OF_UNIT"  # Apalache's empty value: its records and tuples have at lea
 ITF_NONE = {"tag": "None", "value": UNIT}
 ELSE = "else"  # the field of a sparse map that holds its default value
 KEYS = "keys"  # the field that holds its other entries
+MAX_LISTED = 1 << 20  # the identities of a larger sort are not enumerated
 
 NONE_NAMES = ("none", "null", "nil")  # common names for "no value" in TLA+ modules
 
@@ -138,6 +141,8 @@ class ItfCodec:
     def _members(self, t: types.Sort | types.Enum) -> list[str]:
         if isinstance(t, types.Enum):
             return list(t.members)
+        if (t.size or 0) > MAX_LISTED:
+            return ["too large to list"]
         return [self.display.identity(Id(t.name, i)) for i in range(t.size or 0)]
 
     def _decode(self, t: types.Type, data: Any) -> Value:
@@ -181,17 +186,31 @@ class ItfCodec:
 
         The name may have Apalache's suffix for its type, as in `n1_OF_NODE`.
         """
+        if (t.size or 0) > MAX_LISTED:
+            return self._decode_unlisted(t, name)
         if t.name not in self.identities:
             from spectrace.core.report.export.names import Naming
 
             members = [Id(t.name, i) for i in range(t.size or 0)]
-            exported_names = Naming(self.instance).identities
+            exported_names = Naming(self.instance, MAX_LISTED).identities
             self.identities[t.name] = {exported_names[x]: x for x in members}
             self.identities[t.name] |= {self.display.identity(x): x for x in members}
         by_name = self.identities[t.name]
         if name not in by_name:
             name = re.sub("_OF_[A-Z_][A-Z0-9_]*$", "", name)
         return by_name[name]
+
+    def _decode_unlisted(self, t: types.Sort, name: str) -> Id:
+        """The inverse of `Display.identity`, for a huge sort such as that of a cluster's data."""
+        if name in (declared := self.instance.names.get(t.name, ())):
+            return Id(t.name, declared.index(name))
+        if number := re.fullmatch(rf"{re.escape(t.name)}([1-9]\d*)", name):
+            identity = Id(t.name, int(number[1]) - 1)
+        else:
+            identity = make_identity(t.name, json.loads(name))
+        if identity.index >= (t.size or 0):
+            raise KeyError(name)
+        return identity
 
     def _decode_option(self, t: types.Option, data: Any) -> Value:
         """Decodes an option in any of these forms, here for an optional integer:

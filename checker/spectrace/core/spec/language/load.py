@@ -547,6 +547,11 @@ def parse_steps(
             model.instances,
         )
         reader.given = given
+        reader.conditions = {
+            p.name: p.expr
+            for p in model.properties
+            if p.kind != "step" and not loader.names.declares(p.name)
+        }
         reader.networks = {model.network.kind}
         tree = loader.imports.qualify(tree)
         events = tuple(

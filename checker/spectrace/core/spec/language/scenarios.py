@@ -64,6 +64,7 @@ class ScenarioTyping(Infer):
     """Types expressions in which identities have names."""
 
     given: IdentityNames = MappingProxyType({})  # the names that the instance gives
+    conditions: Mapping[str, ir.Expr] = MappingProxyType({})  # properties of states, by name
     expected: Mapping[int, Type] = MappingProxyType({})  # by the id() of a syntax node
 
     def expr(self, e: s.Expr) -> ir.Expr:
@@ -77,6 +78,8 @@ class ScenarioTyping(Infer):
         ):
             self.refer(e.place, identity)
             return ir.Const(Sort(identity.sort), identity, span=e.span)
+        if isinstance(e, s.Name) and e.name in self.conditions and e.name not in self.scope.locals:
+            return self.conditions[e.name]
         return super().expr(e)
 
     def _map(self, e: s.Listing, t: types.MapOf) -> ir.Expr:
@@ -145,6 +148,7 @@ class ScenarioReader:
         self.messages = messages
         self.instances = instances
         self.given: IdentityNames = {}
+        self.conditions: Mapping[str, ir.Expr] = {}
         self.networks = {names.network}  # of the instances that the current scenario is about
 
     def read(self, d: s.ScenarioDecl) -> m.Scenario:
@@ -168,6 +172,7 @@ class ScenarioReader:
     def infer(self) -> ScenarioTyping:
         typing = ScenarioTyping(self.names, self.types, Scope("property"))
         typing.given = self.given
+        typing.conditions = self.conditions
         return typing
 
     def event(self, e: s.Event) -> m.ScenarioEvent:
