@@ -65,6 +65,7 @@ class Check(msgspec.Struct, forbid_unknown_fields=True):
     threads: int
     seconds: Seconds
     cpu_seconds: float
+    phase_seconds: dict[str, dict[str, float]]
     states_per_second: float | None
     peak_memory_bytes: int
     bytes_per_state: float
@@ -125,6 +126,8 @@ def test_counts(cli):
     )
     assert data.exhaustive and not data.symmetry and data.cut == 0 and data.stopped_by is None
     assert data.seconds.total >= data.seconds.explore
+    assert list(data.phase_seconds)[:2] == ["start", "load"]
+    assert data.seconds.total >= sum(phase["wall"] for phase in data.phase_seconds.values()) - 1e-3
     assert sum(data.fired.values()) == data.transitions
     with_symmetry = read(cli("check", "two_phase_commit", "-i", "three", "--json").out)
     assert (with_symmetry.distinct_states, with_symmetry.symmetric_sorts) == (80, ["RM"])

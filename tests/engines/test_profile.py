@@ -1,12 +1,15 @@
 """`check --profile`. Times are not tested, but the parts that have one, and the counts."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
 
 import numpy as np
 import pytest
 from agreement import instance_of
 
 import spectrace
+from spectrace.core.base import phases
 from spectrace.core.engines.native.searching import projections
 from spectrace.core.engines.python.explore import ReferenceSearch
 from spectrace.core.engines.results import Limits
@@ -76,3 +79,40 @@ def test_large_counts_are_estimated():
     (low, high), _ = projections.count_projections([rows[:9], rows], [[1], [(1 << 64) - 2]])
     assert (low.count(), low.is_exact, high.is_exact) == (2, True, False)
     assert high.count() == pytest.approx(200_000, rel=0.02)
+
+
+def test_each_moment_counts_for_the_innermost_phase(monkeypatch):
+    now = [0.0]
+    monkeypatch.setattr(phases, "perf_counter", lambda: now[0])
+
+    @phases.phase("compile")
+    def fail():
+        now[0] += 4
+        raise KeyError
+
+    clock = phases.PhaseClock()
+    now[0] += 1
+    with clock.running():
+        with phases.phase("search"), pytest.raises(KeyError):
+            now[0] += 2
+            fail()
+        now[0] += 8
+        with ThreadPoolExecutor() as pool:  # another thread has no phases
+            pool.submit(copy_context().run, fail).exception()
+    walls = {name: seconds["wall"] for name, seconds in clock.read().items()}
+    assert walls == {"load": 1, "search": 2, "compile": 4, "other": 12}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["spec", "tla"])
+def test_the_phases_add_up_to_the_check(language, spec):
+    if language == "tla":
+        spec = spec.with_name("Bit.tla")
+        body = "VARIABLE x\nSpec == x = 0 /\\ [][x' = 1]_x /\\ WF_x(x' = 1)\nSet == <>(x = 1)"
+        spec.write_text(f"---- MODULE Bit ----\n{body}\n====")
+        spec.with_suffix(".cfg").write_text("SPECIFICATION Spec PROPERTY Set")
+    result = spectrace.check(spec, profile=True)
+    seconds = result.data()["phase_seconds"]
+    assert seconds.keys() >= {"load", "compile", "search", "liveness", "audit", "profile"}
+    assert sum(phase["wall"] for phase in seconds.values()) == pytest.approx(result.total)
+    assert "seconds, by phase:" in result.lines()

@@ -15,11 +15,11 @@ from spectrace.core.base import arguments
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.errors import AuditError, UsageError
 from spectrace.core.base.limits import Limits
+from spectrace.core.base.phases import PhaseClock
 from spectrace.core.base.spec_files import is_tla
 from spectrace.core.checking.auditing.budget import parse_budget
 from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.checking.options import SearchOptions, find_end, loading_within
-from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import choose_threads
 
 if TYPE_CHECKING:
@@ -90,7 +90,7 @@ def check(
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
     AuditError if the reference interpreter refutes the verdict.
     """
-    started = perf_counter()
+    clock = PhaseClock()
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
     arguments.check_numbers(1, threads=threads)
     if depth_first:
@@ -116,10 +116,10 @@ def check(
     )
     loading = LoadOptions(instance, sizes, faults, allow_writes, on_print, **tla)
     loader = choose_loader(spec, loading, witnesses=options.witnesses, crosscheck=crosscheck)
-    return _load_and_check(loader, options, started)
+    return _load_and_check(loader, options, clock)
 
 
-def _load_and_check(loader: ModelLoader, options: SearchOptions, started: float) -> Result:
+def _load_and_check(loader: ModelLoader, options: SearchOptions, clock: PhaseClock) -> Result:
     from spectrace.core.checking.search import check_model
     from spectrace.core.engines.results import Result, Verdict
 
@@ -137,14 +137,16 @@ def _load_and_check(loader: ModelLoader, options: SearchOptions, started: float)
             reporter=partial(_report_limit, limit),
         )
     try:
-        result = check_model(model, options, end)
+        with clock.running():
+            result = check_model(model, options, end)
     except AuditError as error:
         from spectrace.core.checking.auditing.disagreement import add_reproducer
 
         add_reproducer(error, ["check", *model.flags(), *options.flags()])
         raise
     result = result.weigh_gaps()
-    result.total = perf_counter() - started
+    result.phase_seconds = clock.read()
+    result.total = sum(seconds["wall"] for seconds in result.phase_seconds.values())
     return result
 
 

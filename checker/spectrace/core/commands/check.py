@@ -8,6 +8,7 @@ flags.py, and passes their values as `keywords`.
 from __future__ import annotations
 
 import sys
+import time
 from functools import partial
 from typing import Any
 
@@ -23,6 +24,7 @@ from spectrace.core.commands.flags import (
     reword,
 )
 from spectrace.core.commands.printing import Printer
+from spectrace.core.report.output import process_seconds
 from spectrace.core.report.text import ProgressLine
 from spectrace.core.system.files import is_terminal
 
@@ -61,7 +63,7 @@ FLAGS: list[Flag | str] = [
     Flag("--depth-first", "TLA+: expand the newest state first, for trace specs."),
     Flag(
         "--profile",
-        "Show which actions take the time, and which variables multiply the states.",
+        "Show which phases and actions take the time, and which variables multiply the states.",
     ),
     "Beside a long search",
     Flag(
@@ -106,8 +108,11 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     keywords.setdefault("engine", "native" if describes_engine else "auto")
 
     def search(progress: ProgressLine) -> CommandResult:
+        start = {"wall": process_seconds(), "cpu": time.process_time()}
         with printer.relay_prints() as on_print:
-            return check(**keywords, progress=progress, on_print=on_print)
+            result = check(**keywords, progress=progress, on_print=on_print)
+        result.phase_seconds = {"start": start, **result.phase_seconds}
+        return result
 
     run = partial(printer.run, search)
     if not follow:

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.phases import phase
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.spec.typed.instance import Instance
 
@@ -24,6 +25,7 @@ def nothing_failed(result: Result) -> bool:
     return result.verdict is Verdict.HOLDS
 
 
+@phase("liveness")
 def check_state_graph(
     instance: Instance, result: Result, refinement: Check, liveness: Check, fairness: Check
 ) -> Result:

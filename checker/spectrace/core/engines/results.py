@@ -279,9 +279,11 @@ class Result(LazilyReported):
     warnings: list[str] = field(default_factory=list)
     """Hints that the spec may not say what was meant, such as an action that never happens."""
     seconds: dict[str, float] = field(default_factory=dict)
-    """The duration of each phase."""
+    """The duration of compiling and of the search."""
     cpu_seconds: float = 0.0
     """The processor time of the search."""
+    phase_seconds: dict[str, dict[str, float]] = field(default_factory=dict)
+    """The "wall" and "cpu" time of each phase of `check`. They add up to the whole."""
     peak_memory_bytes: int = 0
     """The most memory that the search used."""
     bytes_per_state: int = 0

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from spectrace.core.base.phases import PhaseSeconds
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.profiles import Profile
 from spectrace.core.report import text
@@ -40,6 +41,15 @@ def format_profile(profile: Profile, states: int) -> text.Lines:
         Text(f"states, by variable{estimated}:", text.BOLD),
         *_format_table(variables, len(profile.variables)),
     ]
+
+
+def format_phases(phases: PhaseSeconds) -> text.Lines:
+    """A table of the wall and CPU time of each phase, and their sums."""
+    total = {clock: sum(each[clock] for each in phases.values()) for clock in ("wall", "cpu")}
+    rows = [("wall", "CPU", "")]
+    for name, seconds in (phases | {"in all": total}).items():
+        rows.append((f"{seconds['wall']:,.2f}", f"{seconds['cpu']:,.2f}", name))
+    return [Text("seconds, by phase:", text.BOLD), *_format_table(rows, 0)]
 
 
 def _format_table(rows: Sequence[tuple[str, ...]], total: int) -> text.Lines:

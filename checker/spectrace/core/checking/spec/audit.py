@@ -27,6 +27,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from spectrace.core.base.meter import Meter
+from spectrace.core.base.phases import phase
 from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.checking.auditing.division import make_audit
 from spectrace.core.checking.auditing.interface import Refuted
@@ -61,6 +62,7 @@ MIN_MACRO_SECONDS = 5.0
 EXPAND = ctypes.CFUNCTYPE(*[ctypes.c_int64] * 6)
 
 
+@phase("audit")
 def audit_instance(
     instance: Instance, exploration: Exploration, result: Result, budget: Budget, limits: Limits
 ) -> Result:

@@ -31,6 +31,7 @@ from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.errors import Disagreement, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.not_checked import describe_saved_search
+from spectrace.core.base.phases import phase
 from spectrace.core.base.source import Source
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.checking.options import SearchOptions, shorten_limits
@@ -324,6 +325,7 @@ class PythonSearch:
         return result
 
 
+@phase("vacuity")
 def add_vacuous(result: Result, instance: Instance, may_be_true: Callable[[Expr], bool]) -> None:
     """Records in `result` the properties that hold vacuously, for a search without machine code.
 

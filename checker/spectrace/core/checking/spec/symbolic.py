@@ -23,6 +23,7 @@ from spectrace.core.base.errors import Disagreement, UnsupportedError, UsageErro
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.phases import phase
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.options import SearchOptions
@@ -118,6 +119,7 @@ class SymbolicCheck:
         self._memory_before = memory_in_use()
 
     @with_deep_stack
+    @phase("search")
     def run(self) -> SpecConclusion:
         cpu_started = time.thread_time()
         try:

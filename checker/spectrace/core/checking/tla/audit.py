@@ -30,6 +30,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from spectrace.core.base.meter import Meter
+from spectrace.core.base.phases import phase
 from spectrace.core.checking.auditing.budget import UNITS_PER_SECOND, Budget
 from spectrace.core.checking.auditing.division import make_audit
 from spectrace.core.checking.auditing.interface import AuditedModel, Refuted
@@ -65,6 +66,7 @@ ITEMS_PER_UNIT = 16  # of the collections in an archived state that is converted
 LONG_COLLECTION = 64  # items; looking into each of more would take as long as converting them
 
 
+@phase("audit")
 def audit_model(
     inspector: Inspector,
     exploration: TlaExploration,

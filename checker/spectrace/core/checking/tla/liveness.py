@@ -24,6 +24,7 @@ from spectrace.core.base.errors import AuditError, Disagreement
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.phases import phase
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.checking.auditing.budget import FINISHING_FACTOR, deadline
 from spectrace.core.checking.options import SearchOptions, shorten_limits
@@ -127,6 +128,7 @@ def check_and_audit_liveness(
         audit(is_alone=False)
 
 
+@phase("audit")
 def _audit_cycles(
     evaluator: Evaluator,
     searched: TlaSearchResult,

@@ -20,6 +20,7 @@ from dataclasses import replace
 from spectrace.core.base.deadline import TimeLimitExceeded, limit_replay, seconds_left
 from spectrace.core.base.errors import Disagreement
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.phases import phase
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.audit import audit_model
@@ -241,6 +242,7 @@ class NativeModelSearch:
                     self.inspector, exploration, conclusion.result, budget, self.options.limits
                 )
 
+    @phase("replay")
     def _replay(self, outcome: TlaOutcome, is_sequential: bool) -> Failure:
         """Replays the states of the search's failure, and returns what the reference finds there.
 

@@ -32,6 +32,7 @@ from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.phases import phase
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.paging import repeat_with_paging
 from spectrace.core.checking.tla.conclusion import TlaConclusion
@@ -172,7 +173,8 @@ class ModelSearch:
         folders = open_folders(self.model.name, text, self._describe, self._list_code, options)
         if options.engine == "python":
             return self._search_with_reference(self.end)
-        from spectrace.core.checking.tla.native import NativeModelSearch, NotCompilable
+        with phase("load"):  # NumPy and LLVM
+            from spectrace.core.checking.tla.native import NativeModelSearch, NotCompilable
 
         context = self.evaluator.context
         registers = dict(context.registers)

@@ -47,6 +47,7 @@ from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.meter import active_meter
 from spectrace.core.base.not_checked import NotChecked
+from spectrace.core.base.phases import phase
 from spectrace.core.base.temporal.evaluation import holds_on_lasso
 from spectrace.core.base.temporal.formulas import (
     FALSE,
@@ -212,6 +213,7 @@ class TemporalCheck:
         self.caveats: list[str] = []
         self.current: Property | None = None  # the property that is being checked
 
+    @phase("liveness")
     def catch_stops(self, check: Callable[[], TemporalOutcome]) -> TemporalOutcome:
         """The outcome of a check, also if an error, a limit or Ctrl-C ends it."""
         try:

@@ -34,6 +34,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked
+from spectrace.core.base.phases import phase
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.tla.conclusion import TlaConclusion
@@ -88,6 +89,7 @@ With `is_sample`, it looks only at a sample, so those predicates may still be tr
 """
 
 
+@phase("vacuity")
 def check_vacuity(
     evaluator: Evaluator, states: Sequence[State], conclusion: TlaConclusion, end: float | None
 ) -> None:
@@ -121,6 +123,7 @@ def start_vacuity_check(
         is_clean = conclusion.holds and not conclusion.result.internal_errors
         return (conclusion.untaken, conclusion.result.omissions) if is_clean else None
 
+    @phase("vacuity")
     def finish(wait: Callable[[], Any]) -> None:
         if conclusion.holds and (found := wait()):
             conclusion.untaken, omissions = found
@@ -152,6 +155,7 @@ def _prepare_fork(exploration: TlaExploration) -> bool:
     return has_idle_core()
 
 
+@phase("vacuity")
 def check_vacuity_natively(exploration: TlaExploration, conclusion: TlaConclusion) -> None:
     """Adds the unused parts to the conclusion of a search by machine code."""
     from spectrace.core.base.side_task import map_halves

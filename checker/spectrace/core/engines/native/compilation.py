@@ -26,6 +26,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
+from spectrace.core.base.phases import phase
 from spectrace.core.engines.native import vacuous
 from spectrace.core.engines.native.codegen.llvm.shortcuts import ALL, Shortcuts
 from spectrace.core.engines.native.codegen.property_bits import (
@@ -124,6 +125,7 @@ class NativeInstance(SearchRunner):
         return list(vacuous.find_antecedents(self.instance))
 
     @cached_property
+    @phase("compile")
     def compiled(self) -> MachineCode:
         """The machine code. Raises TooWide, if a value needs too many bits.
 

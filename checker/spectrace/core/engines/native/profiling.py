@@ -17,6 +17,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
+from spectrace.core.base.phases import phase
 from spectrace.core.engines.native.codegen.timing import TimingCompiler
 from spectrace.core.engines.native.jit.compiled import find_halt_flags
 from spectrace.core.engines.native.jit.machine import Effort
@@ -43,6 +44,7 @@ from spectrace.core.spec.semantics.bounds import describes_cut
 from spectrace.core.system.clocks import perf_counter
 
 
+@phase("profile")
 def measure_profile(exploration: Exploration, result: Result) -> Profile | None:
     """Profiles a search whose states are still stored. Returns None without any, or at Ctrl-C."""
     if exploration.search is None or not result.distinct_states:

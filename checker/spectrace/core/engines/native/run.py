@@ -34,6 +34,7 @@ from spectrace.core.base.deadline import (
     seconds_left,
 )
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.phases import phase
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.engines.native import vacuous
 from spectrace.core.engines.native.codegen.property_bits import (
@@ -142,6 +143,7 @@ class Exploration(NativeInstance):
 
     # the search
 
+    @phase("search")
     def run(
         self,
         limits: Limits | None = None,
@@ -374,6 +376,7 @@ class Exploration(NativeInstance):
             },
         )
 
+    @phase("replay")
     def _report_events(self, result: Result, events: Sequence[SearchEvent]) -> Result:
         return self._make_reporter().report(result, events)
 
@@ -386,6 +389,7 @@ class Exploration(NativeInstance):
         elif all(event.kind != "fault" for event in events):  # their numbers name no property
             self._failure = "a property"
 
+    @phase("vacuity")
     def _add_warnings(self, result: Result) -> None:
         """Warns about actions that never happened and properties that hold vacuously."""
         unused = [name for name, count in result.fired.items() if count == 0]

@@ -21,6 +21,7 @@ from spectrace.core.base.deadline import (
     memory_limit,
 )
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.phases import phase
 from spectrace.core.engines.replay import as_step
 from spectrace.core.engines.results import (
     Finding,
@@ -109,6 +110,7 @@ class ReferenceSearch:
         except EvaluationError:
             return frozenset()
 
+    @phase("search")
     def run(self) -> Result:
         """Explores until there are no new states, a property fails, or a limit is reached."""
         started = perf_counter()

@@ -17,6 +17,7 @@ from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.limits import Progress
 from spectrace.core.base.meter import WorkLimitExceeded
+from spectrace.core.base.phases import phase
 from spectrace.core.system.memory import memory_in_use
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
@@ -114,6 +115,7 @@ class TlaSearchResult:
         return replace(self, states=self.states[:count], edges=edges)
 
 
+@phase("search")
 def search(evaluator: Evaluator, options: TlaSearchOptions | None = None) -> TlaSearchResult:
     """Checks everything but assumptions, temporal properties and postconditions."""
     return _Search(evaluator, options or TlaSearchOptions()).run()

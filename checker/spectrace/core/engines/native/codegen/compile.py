@@ -28,6 +28,7 @@ from contextlib import contextmanager
 from itertools import pairwise
 
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.phases import phase
 from spectrace.core.engines.native.codegen.actions import ActionEmitter, ActionOptions, Block
 from spectrace.core.engines.native.codegen.canonical.symmetry import (
     Identities,
@@ -425,6 +426,7 @@ def _find_sites(program: Program) -> Iterator[ErrorSite]:
         yield from (ErrorSite.of(s) for s in statements(body) if isinstance(s, ir.Check))
 
 
+@phase("compile")
 def compile_program(
     program: Program,
     symmetry: bool,

@@ -45,6 +45,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.base.deadline import MemoryLimitExceeded
+from spectrace.core.base.phases import phase
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.kernels.heap.archive_fields import MEMO_ARCHIVE
 from spectrace.core.engines.native.kernels.heap.register_fields import BANK, RANDOM
@@ -164,6 +165,7 @@ class Machine:
     may_flatten = True
     """Is flat code allowed? It needs the kernel `generate`, which can start a state again."""
 
+    @phase("compile")
     def __init__(
         self,
         model: Model,
@@ -408,6 +410,7 @@ class Machine:
         layout = FORMAT_VERSION, names, self.layout, *partitions, *forms
         return hashlib.sha256(repr(layout).encode()).hexdigest()
 
+    @phase("compile")
     def compile(self) -> None:
         """Compiles the model. The heap must already have the values of a saved search."""
         variables = self.model.variables
@@ -537,6 +540,7 @@ class Machine:
         is_id = kernel not in ("search", "contains", "is_subset", "check_pair", "find_part")
         return result if is_valid and (not is_id or self._shapes.embed(result)) else None
 
+    @phase("compile")
     def add_formulas(self, terms: Iterable[Term]) -> list[int]:
         """Compiles more formulas without free bound names. Returns the numbers of their units."""
         units = [self.units.get(Mode.FORMULA, self._rewriter.rewrite(term)) for term in terms]
@@ -596,6 +600,7 @@ class Machine:
             context.samples[:] = rows[sample, self.key_words :]
         self.optimise(share)
 
+    @phase("compile")
     def optimise(self, share: float = 1) -> None:
         """Optimises the code that has been busy, if there is enough of it.
 
@@ -617,6 +622,7 @@ class Machine:
                 self._linker.optimise(records, busy_runs)
                 self.optimising_seconds += time.thread_time() - started
 
+    @phase("compile")
     def wait_for_optimiser(self) -> None:
         self._linker.wait()
 

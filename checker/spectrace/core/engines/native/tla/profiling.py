@@ -19,6 +19,7 @@ from contextlib import contextmanager, suppress
 import numpy as np
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.phases import phase
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.memory import address_of
@@ -44,6 +45,7 @@ Part = tuple[str, str, float]  # its kind, its name, and its seconds for one sto
 
 
 @with_deep_stack
+@phase("profile")
 def measure_profile(exploration: TlaExploration, result: Result) -> Profile | None:
     """Returns the profile of a search whose states are still stored.
 

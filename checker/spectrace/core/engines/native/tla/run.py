@@ -43,6 +43,7 @@ from spectrace.core.base.deadline import enforce_deadline
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import MEMORY_LEFT, Limits, Progress
+from spectrace.core.base.phases import phase
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
@@ -160,6 +161,7 @@ class TlaExploration(SearchRunner):
         self.failing_state: State | None = None  # it is known before the path to it
 
     @with_deep_stack
+    @phase("search")
     def run(
         self,
         limits: Limits | None = None,
