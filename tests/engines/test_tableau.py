@@ -25,6 +25,8 @@ from spectrace.core.base.temporal.formulas import (
 )
 from spectrace.core.base.temporal.tableau import FormulaTooLarge
 from spectrace.core.checking.tla.audit_temporal import BehaviourSearch
+from spectrace.core.engines.native.liveness import endings
+from spectrace.core.engines.native.liveness import graph as graphs
 from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 
 ATOMS = 3  # of each kind
@@ -189,3 +191,35 @@ def test_a_huge_tableau_is_refused(monkeypatch):
     choices = [Eventually(Always(choice)) for choice in choices]
     with pytest.raises(FormulaTooLarge):
         FormulaSearch(graph).find_counterexample(Not(And(tuple(choices))))
+
+
+@pytest.mark.verdict
+@pytest.mark.mostly_slow(every=10)
+@pytest.mark.parametrize("first", range(0, 400, 20))
+def test_pieces_samples_and_shared_components_change_nothing(first, monkeypatch):
+    """One search checks several formulas on a larger graph, as for those under a quantifier."""
+    for seed in range(first, first + 20):
+        random = Random(seed)
+        count = random.randint(5, 25)
+        successors = [
+            [random.randrange(-1, count) for _ in range(random.randrange(5))] for _ in range(count)
+        ]
+        steps = [(a, b) for a, row in enumerate(successors) for b in row if a != b]
+        graph = Graph(
+            successors,
+            [0],
+            [{state for state in range(count) if random.random() < 0.7} for _ in range(ATOMS)],
+            [{step for step in steps if random.random() < share} for share in (0.1, 0.3, 0.8)],
+        )
+        moves = Always(Eventually(Atom(random.randrange(ATOMS), is_action=True)))
+        assumption = And((moves, draw_fairness(random), draw_fairness(random)))
+        formulas = [draw_formula(random, 2) for _ in range(3)]
+        expected = [FormulaSearch(graph, assumption).find_counterexample(f) for f in formulas]
+        plain = [graph.search_plainly().is_violated(formula, assumption) for formula in formulas]
+        assert [lasso is not None for lasso in expected] == plain, seed
+        with monkeypatch.context() as patch:
+            patch.setattr(endings, "PIECE_EDGES", random.choice([1, 3, 8]))
+            patch.setattr(endings, "SAMPLE_STRIDES", (7, 2, 1))
+            patch.setattr(graphs, "DENSE_SHARE", random.choice([0, 0.5, 100]))
+            shared = FormulaSearch(graph, assumption)
+            assert list(map(shared.find_counterexample, formulas)) == expected, seed

@@ -160,3 +160,28 @@ def test_edges_count_as_memory_but_never_stop_a_search() -> None:
         peaks.append(outcome.search.peak_memory_bytes)
         exploration.close()
     assert peaks[0] > edge_bytes > peaks[1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("fairness", "verdict"), [("SF", "holds"), ("WF", "violated")])
+def test_liveness_for_each_process_does_not_depend_on_the_threads(
+    fairness: str, verdict: str, tmp_path: Path
+) -> None:
+    body = rf"""
+VARIABLES open, waiting
+vars == <<open, waiting>>
+Gates == 1..5
+Toggle == open' \in SUBSET Gates /\ UNCHANGED waiting
+Arrive(g) == waiting' = waiting \cup {{g}} /\ UNCHANGED open
+Pass(g) == g \in open \cap waiting /\ waiting' = waiting \ {{g}} /\ UNCHANGED open
+Next == Toggle \/ \E g \in Gates : Arrive(g) \/ Pass(g)
+Spec == open = {{}} /\ waiting = {{}} /\ [][Next]_vars /\ \A g \in Gates : {fairness}_vars(Pass(g))
+Served == \A g \in Gates : []<>(g \in open) => (g \in waiting ~> g \notin waiting)
+"""
+    module = tmp_path / "Test.tla"
+    module.write_text(module_text(body))
+    module.with_suffix(".cfg").write_text("SPECIFICATION Spec PROPERTY Served")
+    one, many = (spectrace.check(module, engine="compiled", threads=n) for n in (1, 4))
+    assert (one.verdict, one.distinct_states, many.threads) == (verdict, 1024, 4)
+    for key in ("verdict", "distinct_states", "trace", "loop"):
+        assert one.data()[key] == many.data()[key]

@@ -28,7 +28,7 @@ from itertools import compress
 
 import numpy as np
 
-from spectrace.core.base.temporal.formulas import And, Formula, Not, has_action
+from spectrace.core.base.temporal.formulas import And, Formula, Not, Or, has_action
 from spectrace.core.base.temporal.tableau import Ending
 from spectrace.core.engines.native.kernels.kernel_code import get_kernels
 from spectrace.core.engines.native.kernels.liveness.graph_fields import Components, Graph, Stack
@@ -37,11 +37,56 @@ from spectrace.core.spec.semantics.lasso import Conditions, CycleSearch
 from spectrace.core.spec.semantics.liveness import FairnessCondition
 
 CYCLE_KERNELS = get_kernels("liveness/cycles")
+EDGE_KERNELS = get_kernels("liveness/inner_edges")
 
 NO_COMPONENT = -1
 # A witness in a large component is usually found in a sample, which saves evaluating the rest.
 SAMPLE_STRIDES = (2048, 32, 1)
+PIECE_EDGES = 1 << 17  # that are listed at once
+KEPT_REGIONS = 2
 BLOCK_STATES = 128  # states whose conditions are evaluated together while a cycle is built
+
+
+def _split(ends: Array, targets: Array, states: Array) -> tuple[Array, int]:
+    """The component of each state in the subgraph of `states`, and the number of components."""
+    size = len(ends) - 1
+    zone = np.zeros(size, np.int32)
+    zone[states] = 1
+    low, pending, members, path, indices = (np.empty(size, np.int32) for _ in range(5))
+    bounds = np.empty(size + 2, np.int64)
+    count = CYCLE_KERNELS.components(
+        Graph(ends, targets, NO_PERMS, NO_MOVES),
+        Components(zone, low, members, bounds),
+        Stack(pending, path, indices, np.empty(size, np.int64)),
+        1,
+        states,
+    )
+    component = np.full(size, NO_COMPONENT, np.int32)
+    sizes = np.diff(bounds[: count + 1])
+    component[members[: bounds[count]]] = np.repeat(np.arange(count, dtype=np.int32), sizes)
+    return component, count
+
+
+class Regions:
+    """The components of the part of a graph in which a proposition about states is true.
+
+    Many endings have the same `stay`, in one formula and in those under one quantifier. So the
+    latest results are kept. Nobody may change their arrays.
+    """
+
+    def __init__(self, truths: Truths) -> None:
+        self.truths = truths
+        self._kept: dict[Formula, tuple[Array, Array, int]] = {}
+
+    def split(self, stay: Formula) -> tuple[Array, Array, int]:
+        """The states in which `stay` is true, the component of each state, and their number."""
+        if (found := self._kept.pop(stay, None)) is None:
+            graph = self.truths.graph
+            states = np.arange(self.truths.count, dtype=np.int32)
+            states = states[self.truths.in_states(stay, states)]
+            found = states, *_split(graph.ends, graph.targets, states)
+        self._kept = dict([*self._kept.items(), (stay, found)][-KEPT_REGIONS:])
+        return found
 
 
 class EndingCycles:
@@ -51,9 +96,9 @@ class EndingCycles:
     """
 
     def __init__(
-        self, truths: Truths, ending: Ending, is_entry: Array, only_stutters: bool = False
+        self, regions: Regions, ending: Ending, is_entry: Array, only_stutters: bool = False
     ) -> None:
-        self.truths = truths
+        self.truths = truths = regions.truths
         self.ending = ending
         self.targets = truths.graph.targets
         self.component = np.full(truths.count, NO_COMPONENT, np.int32)
@@ -74,7 +119,7 @@ class EndingCycles:
         """The entries at which such a cycle, or stuttering, can begin."""
         if len(entries):
             if not only_stutters:
-                self._find_components(entries)
+                self._find_components(regions, entries)
             self.is_start[entries] = self.component[entries] != NO_COMPONENT
             # Stuttering forever satisfies the ending where no condition is enabled.
             for _, enabled, _ in self._conditions:
@@ -87,34 +132,34 @@ class EndingCycles:
 
     # ── components ──
 
-    def _find_components(self, entries: Array) -> None:
+    def _find_components(self, regions: Regions, entries: Array) -> None:
         """Fills `component`. Each pass splits the remaining `states`, and accepts or drops some."""
         truths = self.truths
-        states = np.arange(truths.count, dtype=np.int32)
-        states = states[truths.in_states(self.ending.stay, states)]
+        states, component, count = regions.split(self.ending.stay)
         must_filter_edges = has_action(self.ending.stay)
         numbered = 0
         while len(states):
-            component, count = self._split(states)
             is_candidate = np.zeros(count + 1, bool)  # the last entry is for NO_COMPONENT
             is_candidate[component[entries]] = True
             is_candidate[NO_COMPONENT] = False
             states = states[is_candidate[component[states]]]
             if not len(states):
                 return
-            edges = self._inner_edges(component, is_candidate)
             # If `stay` is about steps too, remove the edges on which it is false, and split again.
             # This waits for the first pass, which leaves fewer to evaluate.
             if must_filter_edges:
                 must_filter_edges = False
                 self.targets = self.targets.copy()
-                self.targets[edges[~truths.on_edges(self.ending.stay, edges)]] = -1
+                for piece in self._divide(states):
+                    edges = self._list_inner_edges(component, piece)
+                    self.targets[edges[~truths.on_edges(self.ending.stay, edges)]] = -1
+                component, count = _split(truths.graph.ends, self.targets, states)
                 continue
             for visit in self.ending.visits:
-                is_candidate &= ~self._lacks(visit, component, is_candidate, states, edges)
+                is_candidate &= ~self._lacks(visit, component, is_candidate, states)
             is_unfair = np.zeros(truths.count, bool)
             for pair in self.ending.pairs:
-                is_untaken = self._lacks(pair.taken, component, is_candidate, states, edges)
+                is_untaken = self._lacks(pair.taken, component, is_candidate, states)
                 suspects = states[is_untaken[component[states]]]
                 is_unfair[suspects[truths.in_states(pair.enabled, suspects)]] = True
             states = states[is_candidate[component[states]]]
@@ -126,48 +171,36 @@ class EndingCycles:
             self.component[fair] = numbered + component[fair]
             numbered += count
             states = states[must_refine[component[states]] & ~is_unfair[states]]
+            if len(states):
+                component, count = _split(truths.graph.ends, self.targets, states)
 
-    def _split(self, states: Array) -> tuple[Array, int]:
-        """The component of each state in the subgraph of `states`, and the number of components."""
-        size = self.truths.count
-        zone = np.zeros(size, np.int32)
-        zone[states] = 1
-        low, pending, members, path, indices = (np.empty(size, np.int32) for _ in range(5))
-        bounds = np.empty(size + 2, np.int64)
-        count = CYCLE_KERNELS.components(
-            Graph(self.truths.graph.ends, self.targets, NO_PERMS, NO_MOVES),
-            Components(zone, low, members, bounds),
-            Stack(pending, path, indices, np.empty(size, np.int64)),
-            1,
-            states,
-        )
-        component = np.full(size, NO_COMPONENT, np.int32)
-        sizes = np.diff(bounds[: count + 1])
-        component[members[: bounds[count]]] = np.repeat(np.arange(count, dtype=np.int32), sizes)
-        return component, count
+    def _list_inner_edges(self, component: Array, states: Array) -> Array:
+        """The edges from these states that stay in their components."""
+        ends = self.truths.graph.ends
+        edges = np.empty((ends[states + 1] - ends[states]).sum(), np.int64)
+        return edges[: EDGE_KERNELS.list_inner_edges(ends, self.targets, component, states, edges)]
 
-    def _inner_edges(self, component: Array, is_candidate: Array) -> Array:
-        """The edges within the components that are candidates."""
-        of_source = component[self.truths.sources]
-        is_inner = is_candidate[of_source] & (self.targets >= 0)
-        is_inner &= of_source == component[self.targets]
-        return np.flatnonzero(is_inner)
+    def _divide(self, states: Array) -> list[Array]:
+        """Divides states into pieces with about PIECE_EDGES edges, which limits the memory."""
+        ends = self.truths.graph.ends
+        edges = np.cumsum(ends[states + 1] - ends[states])
+        bounds = np.searchsorted(edges, np.arange(PIECE_EDGES, edges.max(initial=0), PIECE_EDGES))
+        return np.split(states, bounds)
 
-    def _lacks(
-        self, goal: Formula, component: Array, is_candidate: Array, states: Array, edges: Array
-    ) -> Array:
+    def _lacks(self, goal: Formula, component: Array, is_candidate: Array, states: Array) -> Array:
         """For each component, whether it is a candidate in which `goal` is true nowhere."""
         truths = self.truths
         lacks = is_candidate.copy()
+        # Edges are tried only from states in which the goal is false, as then are these operands.
+        on_steps = Or(tuple(filter(has_action, goal.operands))) if isinstance(goal, Or) else goal
         for stride in SAMPLE_STRIDES:
             if lacks.any():
                 sample = states[::stride]
                 sample = sample[lacks[component[sample]]]
                 lacks[component[sample[truths.in_states(goal, sample)]]] = False
-            if lacks.any() and has_action(goal):
-                sample = edges[::stride]
-                sample = sample[lacks[component[self.targets[sample]]]]
-                lacks[component[self.targets[sample[truths.on_edges(goal, sample)]]]] = False
+                for piece in self._divide(sample) if has_action(goal) else ():
+                    edges = self._list_inner_edges(component, piece[lacks[component[piece]]])
+                    lacks[component[self.targets[edges[truths.on_edges(on_steps, edges)]]]] = False
         return lacks
 
     # ── one cycle ──
@@ -209,18 +242,14 @@ class EndingCycles:
         truths = self.truths
         first = state - state % BLOCK_STATES
         last = min(first + BLOCK_STATES, truths.count)
-        states = np.arange(first, last)
+        states = np.arange(first, last, dtype=np.int32)
         states = states[self.component[states] != NO_COMPONENT]
-        edges = np.arange(*truths.graph.ends[[first, last]])
-        edges = edges[self.targets[edges] >= 0]
-        of_target = self.component[self.targets[edges]]
-        is_inner = of_target == self.component[truths.sources[edges]]
-        edges = edges[is_inner & (of_target != NO_COMPONENT)]
+        edges = self._list_inner_edges(self.component, states)
         enabled = [truths.in_states(formula, states) for _, formula, _ in self._conditions]
         taken = [truths.on_edges(formula, edges) for _, _, formula in self._conditions]
         self._enabled.update(zip(states.tolist(), self._gather(enabled, len(states)), strict=True))
         self._steps.update((number, []) for number in range(first, last))
-        sources = truths.sources[edges].tolist()
+        sources = truths.find_sources(edges).tolist()
         targets = self.targets[edges].tolist()
         for source, target, met in zip(
             sources, targets, self._gather(taken, len(edges)), strict=True

@@ -24,7 +24,7 @@ from spectrace.core.base.temporal.formulas import TRUE, Atom, Formula
 from spectrace.core.base.temporal.normal_form import conjoin, normalize, split_violations
 from spectrace.core.base.temporal.tableau import Tableau
 from spectrace.core.engines.native.kernels.liveness.graph_fields import Graph
-from spectrace.core.engines.native.liveness.endings import EndingCycles
+from spectrace.core.engines.native.liveness.endings import EndingCycles, Regions
 from spectrace.core.engines.native.liveness.graph import (
     NO_MOVES,
     NO_PERMS,
@@ -42,6 +42,7 @@ class FormulaSearch:
     def __init__(self, graph: StateGraph, assumption: Formula = TRUE) -> None:
         self.graph = graph
         self.truths = Truths(graph)
+        self.regions = Regions(self.truths)
         self.assumption = normalize(assumption)
 
     def find_counterexample(self, formula: Formula) -> Lasso | None:
@@ -76,7 +77,7 @@ class FormulaSearch:
         letters = self._collect_stem_letters(tableau)
         product = Product(tableau, edges, graph.initial, first_letters, letters)
         for ending, nodes in tableau.endings().items():
-            cycles = EndingCycles(self.truths, ending, product.reached(nodes), only_stutters)
+            cycles = EndingCycles(self.regions, ending, product.reached(nodes), only_stutters)
             if cycles.is_start.any():
                 yield cycles, product.stems(nodes, cycles.is_start)
 

@@ -11,8 +11,8 @@ only where they are needed, and remembered. An action atom counts as false on a 
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable
-from functools import cached_property
 from typing import Any, Protocol
 
 import numpy as np
@@ -29,6 +29,9 @@ NO_PERMS = np.zeros(1, np.int32)  # not empty, so that the kernel `components` c
 UNKNOWN = 0  # the entries of a cache of truth values
 IS_FALSE = 1
 IS_TRUE = IS_FALSE + 1
+# An action gets a cache over all edges only once it was evaluated on this share of them. For most,
+# a sample is enough.
+DENSE_SHARE = 1 / 32
 
 
 class StateGraph(Protocol):
@@ -67,33 +70,46 @@ def evaluate_in_bulk(
 
 
 class Truths:
-    """The values of propositions in a graph. Atoms are evaluated on demand, and only once."""
+    """The values of propositions in a graph. Atoms are evaluated on demand, and remembered."""
 
     def __init__(self, graph: StateGraph) -> None:
         self.graph = graph
         self.count = len(graph.ends) - 1
         self._known: dict[Atom, Array] = {}
+        self._asked: Counter[Atom] = Counter()  # on how many edges each action was evaluated
 
-    @cached_property
-    def sources(self) -> Array:
-        """The source state of each edge."""
-        return np.repeat(np.arange(self.count, dtype=np.int32), np.diff(self.graph.ends))
+    def find_sources(self, edges: Array) -> Array:
+        """The source state of each of these edges, which are in ascending order."""
+        ends = self.graph.ends
+        if len(edges):
+            first, last = np.searchsorted(ends, edges[[0, -1]], "right") - 1
+            if last - first < len(edges):  # then it is faster to look for the states
+                counts = np.diff(np.searchsorted(edges, ends[first : last + 2]))
+                return np.repeat(np.arange(first, last + 1, dtype=np.int32), counts)
+        return (np.searchsorted(ends, edges, "right") - 1).astype(np.int32)
 
     def in_states(self, proposition: Formula, states: Array) -> Array:
         """The values of a proposition on the stuttering steps of these states."""
         return evaluate_in_bulk(proposition, states, self._atom_in_states)
 
     def on_edges(self, proposition: Formula, edges: Array) -> Array:
-        """The values of a proposition on these edges, which must not leave the graph."""
+        """The values of a proposition on ascending edges, which must not leave the graph."""
         return evaluate_in_bulk(proposition, edges, self._atom_on_edges)
 
     def _atom_in_states(self, atom: Atom, states: Array) -> Array:
         return np.zeros(len(states), bool) if atom.is_action else self._look_up(atom, states)
 
     def _atom_on_edges(self, atom: Atom, edges: Array) -> Array:
-        return self._look_up(atom, edges if atom.is_action else self.sources[edges])
+        if not atom.is_action:
+            return self._look_up(atom, self.find_sources(edges))
+        self._asked[atom] += len(edges)
+        if len(edges) and self._asked[atom] < DENSE_SHARE * len(self.graph.targets):
+            return self.graph.step_truth(atom.number, self.find_sources(edges), edges)
+        return self._look_up(atom, edges)
 
     def _look_up(self, atom: Atom, places: Array) -> Array:
+        if not len(places):
+            return np.zeros(0, bool)
         if atom not in self._known:
             size = len(self.graph.targets) if atom.is_action else self.count
             self._known[atom] = np.zeros(size, np.uint8)
@@ -104,10 +120,12 @@ class Truths:
             is_missing[1:] &= places[1:] != places[:-1]  # the sources of consecutive edges repeat
             missing = places if is_missing.all() else places[is_missing]
             if atom.is_action:
-                values = self.graph.step_truth(atom.number, self.sources[missing], missing)
+                values = self.graph.step_truth(atom.number, self.find_sources(missing), missing)
             else:
                 values = self.graph.state_truth(atom.number, missing.astype(np.int32))
             known[missing] = IS_FALSE + values.astype(np.uint8)
+            if missing is places:
+                return values.astype(bool, copy=False)
             entries = known.take(places)
         values_here: Array = entries == IS_TRUE
         return values_here

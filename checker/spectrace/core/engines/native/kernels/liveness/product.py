@@ -37,7 +37,25 @@ def explore_product(graph, letters, by_edge, rows, successors, before, queue, ta
         node = pair - tableau_node * count
         state = node // cases
         case = node - state * cases
-        for edge in range(ends[state], ends[state + 1]):
+        first, last = ends[state], ends[state + 1]
+        if not by_edge and cases == 1:
+            # All edges have the same letter. It mostly allows at most two nodes, which this loop
+            # keeps in registers. It finds the pairs in the same order as the general one.
+            low, high = rows[tableau_node, letters[node]], rows[tableau_node, letters[node] + 1]
+            if high == low:
+                continue
+            if high - low <= 2:
+                one, other = successors[low] * count, successors[high - 1] * count
+                for edge in range(first, last):
+                    target = np.int64(targets[edge])
+                    if target >= 0 and not (before[one + target] and before[other + target]):
+                        for following in (one + target, other + target):
+                            if not before[following]:
+                                before[following] = pair + 1
+                                queue[tail] = following
+                                tail += 1
+                continue
+        for edge in range(first, last):
             target = node_after(targets, edge_perms, moves, edge, case)
             if target < 0:
                 continue
