@@ -76,7 +76,8 @@ def test_an_infinite_model_yields_its_lasso(tmp_path, eager, engine):
 
 @pytest.mark.parametrize("engine", ENGINES)
 def test_checks_do_not_change_a_search_that_holds(tmp_path, eager, engine):
-    module = write(tmp_path, SENDER.replace("3000", "90"), STRONG, PROGRESS, "CONSTRAINT Short")
+    config = "CONSTRAINT Short\n\\* not_checked: property Claim"  # no behaviour in it is fair
+    module = write(tmp_path, SENDER.replace("3000", "90"), STRONG, PROGRESS, config)
     early, final = (
         spectrace.check(module, engine=engine, early_liveness=is_on) for is_on in (True, False)
     )

@@ -145,7 +145,7 @@ def _load_and_check(loader: ModelLoader, options: SearchOptions, clock: PhaseClo
         add_reproducer(error, ["check", *model.flags(), *options.flags()])
         raise
     result = result.weigh_gaps()
-    result.phase_seconds = clock.read()
+    result.note_phases(clock.read())
     result.total = sum(seconds["wall"] for seconds in result.phase_seconds.values())
     return result
 

@@ -111,7 +111,7 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
         start = {"wall": process_seconds(), "cpu": time.process_time()}
         with printer.relay_prints() as on_print:
             result = check(**keywords, progress=progress, on_print=on_print)
-        result.phase_seconds = {"start": start, **result.phase_seconds}
+        result.note_phases({"start": start, **result.phase_seconds})
         return result
 
     run = partial(printer.run, search)

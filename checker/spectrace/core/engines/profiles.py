@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, field
 
 SAMPLE = 2048  # the most states on which the parts are timed
 STEPS_PER_STATE = 4  # the most successors of each that are used for properties and symmetry
@@ -56,6 +56,8 @@ class Profile:
     """The number of states on which the time was measured."""
     exact: bool
     """Were values and states counted? Otherwise large numbers are estimates, within about 1%."""
+    phases: dict[str, dict[str, float]] = field(default_factory=dict)
+    """The result's `phase_seconds`."""
 
 
 @dataclass(frozen=True)

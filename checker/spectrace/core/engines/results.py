@@ -380,6 +380,15 @@ class Result(LazilyReported):
     def with_(self, **changes: Any) -> Result:
         return replace(self, **changes)
 
+    def note_phases(self, phases: dict[str, dict[str, float]]) -> None:
+        """Sets `phase_seconds`, which a profile shows too."""
+        self.phase_seconds = phases
+        if self.profile:
+            self.profile = replace(self.profile, phases=phases)
+
+    def data(self) -> dict[str, Any]:
+        return super().data() | {"phase_seconds": self.phase_seconds}
+
     def omit(self, *entries: NotChecked) -> None:
         """Records what the verdict does not cover."""
         self.omissions = [*self.omissions, *entries]

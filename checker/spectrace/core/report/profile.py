@@ -17,7 +17,7 @@ SHOWN_ROWS = 10  # of each table; the JSON has all
 
 
 def format_profile(profile: Profile, states: int) -> text.Lines:
-    """Two tables: the time of actions and properties, and the states that variables add."""
+    """Three tables: the time of actions and properties, the states of variables, and the phases."""
     parts = [("share", "µs a state", "")]
     for part in profile.time[:SHOWN_ROWS]:
         name = part.name if part.kind == "symmetry" else f"{part.kind} {part.name}"
@@ -33,17 +33,19 @@ def format_profile(profile: Profile, states: int) -> text.Lines:
         Text(f"time, measured on {sample}:", text.BOLD),
         *_format_table(parts, len(profile.time)),
     ]
+    phases = [Text(""), *_format_phases(profile.phases)]
     if not profile.variables:
-        return times
+        return times + phases
     return [
         *times,
         Text(""),
         Text(f"states, by variable{estimated}:", text.BOLD),
         *_format_table(variables, len(profile.variables)),
+        *phases,
     ]
 
 
-def format_phases(phases: PhaseSeconds) -> text.Lines:
+def _format_phases(phases: PhaseSeconds) -> text.Lines:
     """A table of the wall and CPU time of each phase, and their sums."""
     total = {clock: sum(each[clock] for each in phases.values()) for clock in ("wall", "cpu")}
     rows = [("wall", "CPU", "")]

@@ -208,10 +208,9 @@ class SearchReport(JudgedResult, ABC):
         """What follows the explanation, such as witnesses and hints."""
         if self.result.profile is None:
             return []
-        from spectrace.core.report.profile import format_phases, format_profile
+        from spectrace.core.report.profile import format_profile
 
-        tables = format_profile(self.result.profile, self.result.distinct_states)
-        return paragraph(tables) + paragraph(format_phases(self.result.phase_seconds))
+        return paragraph(format_profile(self.result.profile, self.result.distinct_states))
 
     # ── text ──
 
@@ -405,7 +404,6 @@ class SearchReport(JudgedResult, ABC):
             "threads": self.threads,
             "seconds": {"compile": compiling, "explore": exploring, "total": self.total},
             "cpu_seconds": result.cpu_seconds,
-            "phase_seconds": result.phase_seconds,
             "states_per_second": min(result.distinct_states, 1e300) / exploring
             if exploring
             else None,
