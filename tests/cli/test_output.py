@@ -59,13 +59,17 @@ def test_a_dash_as_output_file_is_refused_with_json(cli: Command) -> None:
 
 
 @pytest.mark.slow
-def test_tables_on_standard_output(cli: Command, tmp_path: Path) -> None:
+def test_tables_on_standard_output(
+    cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """With `-o -`, standard output has only the table, as CSV.
 
     Everything else goes to standard error.
     """
     (tmp_path / "small.toml").write_text('measure = ["orbits"]\n[[run]]\nspec = "die_hard"\n')
+    monkeypatch.chdir(tmp_path)
     outcome = cli("sweep", tmp_path / "small.toml", "-o", "-")
+    assert outcome.code == 0, outcome.err
     head, row = outcome.out.splitlines()
     assert (
         head.startswith("command,spec,")

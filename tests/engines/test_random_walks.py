@@ -44,10 +44,12 @@ def compare(text: str) -> None:
     explorer = ReferenceSearch(instance, Limits(max_states=STATES), True)
     whole = explorer.run()
     result = spectrace.simulate(instance, traces=30, depth=8, seed=len(text))
-    if whole.verdict is Verdict.HOLDS or (
+    if result.verdict == "deadlock" and whole.trace is None:  # an idle state has steps
+        assert spectrace.check(instance).verdict == "deadlock", text
+    elif whole.verdict is Verdict.HOLDS or (
         whole.verdict is Verdict.VIOLATED and whole.trace is None
     ):
-        assert result.verdict == "nothing_found", text
+        assert result.verdict_exit == 0, text
         assert all(whole.fired[name] for name, n in result.result.fired.items() if n), text
         assert all(
             result.result.witnesses[name] >= n

@@ -146,7 +146,7 @@ def test_shipped_instances_have_their_declared_counts():
             holds = declared.get("expect", ["holds"])[0] == "holds"
             if holds and 0 < states <= 1000 and not spectrace.bind(path, name).view:
                 result = check(path, instance=name, audit=False)
-                assert (result.verdict, result.distinct_states) == ("holds", states), (path, name)
+                assert (result.verdict_exit, result.distinct_states) == (0, states), (path, name)
                 compared += 1
     assert compared > 10
 

@@ -75,7 +75,7 @@ def test_a_disk_that_fills(tmp_path: Path) -> None:
     )
     program = """
 import resource
-resource.setrlimit(resource.RLIMIT_FSIZE, (24_000, 24_000))
+resource.setrlimit(resource.RLIMIT_FSIZE, (40_000, 40_000))
 from spectrace.start import main
 main()
 """

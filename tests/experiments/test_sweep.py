@@ -188,7 +188,7 @@ worker.measure_run = measure_run
         f"crashed: {result.rows[0]['message']}\n  spectrace check two_phase_commit -i three"
         in str(result)
     )
-    assert result.lines()[-1] == "3 runs, 1 failed"
+    assert result.lines()[-2] == "3 runs, 1 failed" and result.exit == 70
     with RunStore(tmp_path / "runs.sqlite") as store:
         rows = [store.rows(result.plan.runs)[key] for key in result.plan.runs]
     assert [is_done(run, row, retry=True) for run, row in zip(result.plan.runs.values(), rows)] == [

@@ -31,6 +31,7 @@ from tlc import TIMEOUT_SECONDS, jar, printed, skip_if_out_of_resources
 import spectrace
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.checking.spec.idle_states import IDLE_DEADLOCK
 from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.report.export import Exporter, export
@@ -130,7 +131,8 @@ def agree(result: Result, tlc: Tlc) -> None:
     """Asserts equal counts and depth if the instance holds, else equally long counterexamples."""
     # `reachable` is not exported
     no_witness = result.verdict == Verdict.VIOLATED and result.trace is None
-    if result.verdict == Verdict.HOLDS or no_witness:
+    is_idle = result.message == IDLE_DEADLOCK  # in TLC, old messages can still be received
+    if result.verdict_exit == 0 or no_witness or is_idle:
         assert tlc.holds
         assert (tlc.distinct, tlc.depth) == (result.distinct_states, result.depth)
         return

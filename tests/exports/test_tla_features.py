@@ -118,7 +118,7 @@ def test_features_combine(name: str) -> None:
     native, reference = (
         spectrace.check(model, engine=engine, symmetry=False) for engine in ("native", "python")
     )
-    assert native.verdict == reference.verdict == "holds"
+    assert native.verdict == reference.verdict and native.verdict_exit == 0
     assert native.distinct_states == reference.distinct_states > 30
 
 

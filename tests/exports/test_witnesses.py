@@ -17,6 +17,7 @@ import pytest
 from tlc import jar, printed
 
 import spectrace
+from spectrace.core.checking.spec.idle_states import IDLE_DEADLOCK
 from spectrace.core.spec.typed.instance import Instance
 
 MODULES = Path(__file__).parent / "witnesses"
@@ -224,7 +225,8 @@ def explore_all(
         result = spectrace.explore(
             instance, symmetry=False, deadlock=DEADLOCK not in failures, engine=engine
         )
-        if result.verdict_exit == 0:
+        # A module has no deadlock while old messages can be received.
+        if result.verdict_exit == 0 or result.message == IDLE_DEADLOCK:
             return (result.distinct_states, result.transitions, result.depth), failures
         assert result.trace is not None
         if result.verdict == "spec_fault":

@@ -143,7 +143,9 @@ def _crash(error: Exception) -> Finding:
 
 
 def outcome_of(result: object, text: str = "") -> Outcome:
-    outcome = Outcome(str(result.verdict), text, result=result)
+    # The modes differ in their gaps, so what each has found is compared.
+    found = "holds" if getattr(result, "is_withheld", False) else result.verdict
+    outcome = Outcome(str(getattr(result, "provisional", found)), text, result=result)
     trace = getattr(result, "trace", None)
     if trace is not None and trace.loop is None:
         outcome.length = len(trace)

@@ -121,7 +121,7 @@ def test_walks_and_proofs_find_the_failure_of_the_milder_world(seeds, tmp_path):
 @pytest.mark.slow(drafts=True)
 @pytest.mark.parametrize("seeds", split_seeds(10, 30, in_ci=6), ids=str)
 def test_a_repeated_delivery_hides_no_deadlock_silently(seeds, tmp_path):
-    """With `terminal` false in some idle states, a report passes `strict` only if none is left."""
+    """With `terminal` false in some idle states, a report passes only if none is left."""
     for seed in seeds:
         drawn = map(Protocol, count(100 * seed))
         protocol = next(x for x in drawn if x.style != "once")
@@ -142,7 +142,8 @@ def test_a_repeated_delivery_hides_no_deadlock_silently(seeds, tmp_path):
         for result in results:
             gaps = [x for x in result.not_checked if x.kind == "deadlock" and not x.intended]
             if result.verdict == "holds" or result is not results[-1]:
-                assert bool(gaps) == (avoided != [-1]), path.read_text()
+                is_reported = bool(gaps) or result.verdict == "deadlock"
+                assert is_reported == (avoided != [-1]), path.read_text()
             assert not (gaps and "no deadlock" in str(result))
         assert ("no deadlock" in str(results[0])) == (avoided == [-1])
 
@@ -203,7 +204,7 @@ def test_a_proof_lists_a_deadlock_that_no_lemma_can_exclude(tmp_path):
     text = VOTES.replace("Node = 4", "Node = 3").replace(">= 3", ">= 2")
     path.write_text(text.replace("Asked: done implies exists", "Asked: true or exists"))
     proof = spectrace.prove(path)
-    assert proof.verdict == "holds" and "no deadlock" not in str(proof)
+    assert proof.verdict == "unknown" and "no deadlock" not in str(proof)
     assert [x.kind for x in proof.not_checked if not x.intended] == ["deadlock"]
 
 

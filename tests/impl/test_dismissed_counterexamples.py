@@ -97,3 +97,24 @@ def test_with_each_every_value_has_a_deadline(tmp_path):
     timers = 'Call = { after = "100ms", each = true }\n'
     run = simulate(tmp_path, PINGS, timers + 'Despair = { after = "2s", resets = "on Ping" }')
     assert run.exit == 0 and "Reached" in run.outcome.exploration.dismissed
+
+
+def test_a_forgery_is_searched_for_hangs_without_a_terminal(tmp_path):
+    text = """protocol jam
+sort Sensor
+message Jam
+process Sensor
+    action Warn
+        require false
+        send Jam
+single process Radio
+    var jammed: bool = false
+    var hums: bool = false
+    on Jam
+        jammed := true
+    fair action Hum
+        hums := not hums
+liveness Free: always eventually not jammed
+instance one: Sensor = 1, fault byzantine(Sensor) <= 1
+"""
+    assert simulate(tmp_path, text, "", explore=20).property == "Free"

@@ -67,9 +67,12 @@ class Case:
 
     def check_verdict(self) -> None:
         verdicts = ["accept" if self.strict.explains() else "reject"]
-        if self.answer.verdict not in verdicts and self.brute_force(handles_kept=True).explains():
+        if (
+            self.answer.provisional not in verdicts
+            and self.brute_force(handles_kept=True).explains()
+        ):
             verdicts.append("accept")  # it tries kept messages only where nothing else fits
-        assert self.answer.verdict in verdicts
+        assert self.answer.provisional in verdicts
 
     def check_duplications(self, seen: Counter[str]) -> None:
         """With its inferred duplications, the explanation is a behaviour of the spec."""
@@ -276,13 +279,13 @@ def compare(seed: int, folder: Path, seen: Counter[Any], **changes: Any) -> None
         try:
             case.check_verdict()
             case.check_duplications(seen)
-            if case.answer.verdict == "reject":
+            if case.answer.provisional == "reject":
                 case.check_diagnosis(seen)
         except Exception as error:
             error.add_note(f"seed {seed}\n{case}")
             raise
-        seen[case.answer.verdict, case.answer.result.thorough] += 1
-        seen[case.answer.verdict, "solved"] += case.answer.result.is_solved
+        seen[case.answer.provisional, case.answer.result.thorough] += 1
+        seen[case.answer.provisional, "solved"] += case.answer.result.is_solved
         seen.update(map(frozenset, combinations(setup.features(), 2)))
 
 

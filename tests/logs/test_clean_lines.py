@@ -244,6 +244,23 @@ def test_wrong_bytes_matter_only_in_a_line_that_may_be_used(pattern, line, is_re
         assert len(spectrace.extract("rules.toml", "app.log").events) == 1
 
 
+@pytest.mark.parametrize(
+    ("rule", "line", "is_gap"),
+    [
+        ("match.text = '^take \\d$'", '  File "shop.py", line 3, in take', False),
+        ("match.text = '^take \\d$'", "[10:00:01] take 2", True),
+        ("when = 'true'", "KeyError", True),
+    ],
+)
+def test_an_unreadable_line_is_a_gap_if_a_rule_could_use_it(rule, line, is_gap):
+    Path("rules.toml").write_text(
+        f"line = '^INFO (?P<text>.*)'\n[[event]]\n{rule}\ngive.ev = 'text'"
+    )
+    Path("app.log").write_text(f"INFO take 1\n{line}\n")
+    found = spectrace.extract("rules.toml", "app.log")
+    assert [(x.subject, x.is_gap) for x in found.not_checked] == [("unreadable", is_gap)]
+
+
 def test_a_part_of_docker_goes_on_in_the_next_file():
     Path("rules.toml").write_text("[[event]]\nmatch.log = '^x+ free=(?P<n>\\d)$'\ngive.n = 'n'")
     Path("c.log.1").write_text(wrap("x" * 16_384) + "\n")
@@ -336,6 +353,7 @@ def wrap(*texts, **fields):
             [],
         ),
         ("json = 'line'", JOURNAL % "b", 1, []),
+        ("json = 'line'", JOURNAL.replace("%s.service", "a.slice"), 1, ["dropped a.slice"]),
         ("json = 'line'", JOURNAL % "a", 1, ["dropped a.service"]),
         ("", "a free=1;\nimjournal: 31 messages lost due to rate-limiting", 1, ["dropped"]),
         ("", "a free=1;\nlast message repeated 3 times", 1, ["dropped"]),

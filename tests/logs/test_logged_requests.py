@@ -121,7 +121,7 @@ def test_a_call_without_a_reply_is_kept_for_a_step_that_needs_it(validate):
     given_up = ["write 99 a, stored, copied, acked, unknown 99"] * 6
     for steps, verdict in ((18, "accept"), (19, "reject")):
         log = ", ".join([*lost, *given_up, *["stored, copied, acked"] * (steps - 6)])
-        assert validate(log).verdict == verdict
+        assert validate(log).provisional == verdict
 
 
 def test_requests_that_match_no_line_need_a_declaration(validate):

@@ -23,6 +23,7 @@ NAMES = [
     (["app-2026-07-01.0.log", "app-2026-07-01.1.log", "app-2026-07-01.2.log", "app.log"], True),
     (["app-2026-07-01-1.log", "app-2026-07-01-2.log", "app-2026-07-01-3.log", "app.log"], True),
     ([f"app.log.2026-07-0{n}" for n in range(1, 5)], False),
+    ([f"messages-2026070{n}" for n in range(1, 5)], False),
     ([f"app.2026-07-01_1{n}.log" for n in range(1, 5)], False),
 ]
 
@@ -65,3 +66,16 @@ def test_threads_may_write_slightly_out_of_order():
 def test_numbered_files_stay_nodes_if_the_rules_read_their_names():
     Path("rules.toml").write_text(RULES.replace("before = ", "node = 'node', before = "))
     assert extract(random.Random(0), {"n.1.log": [0], "n.3.log": [1]}) == ([(-1, 0), (-1, 1)], [])
+
+
+@pytest.mark.parametrize(
+    ("older", "before", "listed"), [("n-1.log", -1, []), ("n.1.log", 0, ["one log"])]
+)
+def test_a_name_that_may_be_a_nodes_is_never_joined_silently(older, before, listed):
+    Path("rules.toml").write_text(RULES.replace("before = ", "node = 'node', before = "))
+    assert extract(random.Random(0), {older: [0], "n.log": [1]}) == ([(-1, 0), (before, 1)], listed)
+
+
+def test_a_clock_that_was_set_back_hides_no_missing_file():
+    files = {"app.log.3": [0, 9], "app.log.1": [20, 30], "app.log": [27, 40]}
+    assert set(extract(random.Random(0), files)[1]) == {"one log", "rotated", "earlier"}

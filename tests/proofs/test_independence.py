@@ -38,7 +38,7 @@ def test_a_deadlock_that_the_audit_meets_is_reported():
         assert (proof.exit, len(proof.data()["trace"])) == (11, 5)
         assert "deadlock: no action" in str(proof)
     assert spectrace.prove(STOCK, deadlock=False).verdict == "holds"
-    assert "after 4 steps; use" in str(spectrace.prove(STOCK, unbounded=True))
+    assert spectrace.prove(STOCK, unbounded=True).exit == 11
 
 
 @pytest.mark.verdict
@@ -95,7 +95,7 @@ reachable High: exists n: Node. [false, true][level[n]]
 invariant Same: forall n: Node. level[n] == level[n]
 instance i: Node = 2
 """
-    assert spectrace.prove(text, unbounded=True, jobs=1).verdict == "holds"
+    assert spectrace.prove(text, unbounded=True, jobs=1).provisional == "holds"
 
 
 def test_reachability_by_no_pairs_is_refused_like_any_other():

@@ -1,6 +1,8 @@
 """The memory limit of a proof ends a query, and never breaks the calls of Z3 that follow."""
 
+import sys
 import threading
+from unittest import mock
 from unittest.mock import Mock
 
 import pytest
@@ -58,3 +60,11 @@ def test_a_tight_limit_is_not_spent_on_compiling_walks(tmp_path, monkeypatch, me
     options = {"unbounded": True, "find_lemmas": True, "max_memory": megabytes << 20}
     assert spectrace.prove(tmp_path / "relay.spec", jobs=1, **options).verdict == "holds"
     assert find.find_violation.call_count == walks
+
+
+def test_a_lost_interrupt_is_repeated_through_the_context(monkeypatch):
+    module, solver = sys.modules[solve.interrupt_solver.__module__], mock.Mock()
+    for seconds, is_repeated in (1e9, False), (-1, True):
+        monkeypatch.setattr(module, "LOST_AFTER", seconds)
+        module.run_solver(solver, 1, lambda: [solve.interrupt_solver() for _ in range(2)])
+        assert solver.interrupt.called and solver.ctx.interrupt.called == is_repeated

@@ -159,7 +159,7 @@ def test_a_proof_names_scenarios_and_what_reads_a_hidden_ghost(mode, network):
     text += f"invariant Claim: {'b <= most or most < 0' if 'find_lemmas' in mode else 'b <= a'}\n"
     text += "invariant Wrong: not g\nscenario Early\n    B\ninstance i: most = 2, hide g\n"
     result = spectrace.prove(spectrace.load(text), jobs=1, audit=False, **mode)
-    assert result.verdict == "holds"
+    assert (result.provisional, result.verdict) == ("holds", "unknown")
     assert {"Wrong", "Early"} <= list_named(result)
     assert "not checked: property Wrong" in str(result)
 

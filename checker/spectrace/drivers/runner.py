@@ -173,7 +173,7 @@ class Runner:
     def _list_clock_doubt(self) -> None:
         if doubt := self.player.runtime.clock_doubt:
             reason = f"the test's time differs from a clock that it cannot move, in {doubt}"
-            remedy = "let the code take all its times from Python"
+            remedy = "let the code take all its times from Python, and leave out any `patch_time()`"
             entry = NotChecked(Unchecked.CLOCK, "server", reason, remedy, gap=True)
             self.result.add_not_checked(entry, warns=True)
 

@@ -258,17 +258,21 @@ def list_leaves(error: BaseException) -> list[BaseException]:
     return [error]
 
 
-def is_caused_by(error: BaseException | None, kinds: tuple[type[BaseException], ...]) -> bool:
+def is_caused_by(
+    error: BaseException | None,
+    kinds: tuple[type[BaseException], ...],
+    before: Sequence[BaseException] = (),
+) -> bool:
     """Is the error, or one in its chain of `__cause__`, of one of these kinds?
 
     A group is if all of its exceptions are.
     """
-    seen = []
+    seen = list(before)
     while error is not None and error not in seen and not isinstance(error, DriverError):
         if isinstance(error, kinds):
             return True
         if isinstance(error, BaseExceptionGroup):
-            return all(is_caused_by(leaf, kinds) for leaf in list_leaves(error))
+            return all(is_caused_by(leaf, kinds, [*seen, error]) for leaf in list_leaves(error))
         if isinstance(error, AssertionError):  # the driver objects to the abort
             return False
         seen.append(error)

@@ -32,6 +32,7 @@ import sys
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import combinations
 
 from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import NotChecked, Unchecked
@@ -105,6 +106,7 @@ class ConcurrentRunner:
         self._rng = random.Random(options.seed)
         self._waiting: Counter[str] = Counter()  # by action, the calls that have stayed waiting
         self._begun: set[str] = set()  # the actions of which any call has begun
+        self._pairs: dict[tuple[str, ...], bool] = {}  # of actions; were their accesses traced?
         self._returned: set[str] = set()  # and those of which one has returned
         # These say whether in any run so far an executor's jobs would have run at once, work was
         # done outside the event loop of async actions, and time passed while a thread could go on.
@@ -229,6 +231,12 @@ class ConcurrentRunner:
 
     def _count(self, run: Run) -> None:
         """Adds a run to the statistics, and marks the spec's steps that explain it as covered."""
+        names = sorted(
+            input.signature.name for _, input in run.scenario.calls[run.scenario.prefix :]
+        )
+        self._pairs |= dict.fromkeys(
+            combinations(names, 2), self.searcher.findings.sees_all_accesses
+        )
         result = self.result
         result.behaviours += 1
         if run.warnings or run.not_checked:
@@ -371,7 +379,7 @@ class ConcurrentRunner:
             raise DriverError(text, "write its name as in `import`")
         # If all accesses to memory are traced, calls that need no switch are known to be atomic, so
         # it is no gap that they never overlapped.
-        is_all_seen = findings.sees_all_accesses and (self._has_threads or self._has_delays)
+        is_all_seen = self._has_seen_all_accesses() and (self._has_threads or self._has_delays)
         if not (result.overlapping or is_all_seen):
             raise self._describe_no_overlap()
         self._judge_comparisons()
@@ -399,6 +407,10 @@ class ConcurrentRunner:
                 NotChecked(Unchecked.SWITCH, name, reason, remedy, warning=reason)
             )
 
+    def _has_seen_all_accesses(self) -> bool:
+        """Has each pair of actions that was in one scenario been there while they were traced?"""
+        return self.searcher.findings.sees_all_accesses and all(self._pairs.values())
+
     def _omit(
         self, kind: Unchecked, subject: str, reason: str, remedy: str, gap: bool = False
     ) -> None:
@@ -420,7 +432,7 @@ class ConcurrentRunner:
     def _judge_jobs(self) -> None:
         """Adds a limit if an executor's jobs could overlap, but none had a place to switch at."""
         is_seen = any(x.kind is not Kind.AWAIT and not x.is_unrelated for x in self._sites)
-        if self._has_parallel_jobs and not (is_seen or self.searcher.findings.sees_all_accesses):
+        if self._has_parallel_jobs and not (is_seen or self._has_seen_all_accesses()):
             reason = "hands jobs to several threads, but no job has reached a switch"
             self.searcher.findings.add_limit(reason, "name the modules of the jobs in `switch_in`")
 

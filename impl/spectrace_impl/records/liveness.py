@@ -245,10 +245,16 @@ class Obligations:
             if entry.kind is not Unchecked.PROPERTY or entry.subject not in names:
                 yield entry
             elif reason := unjudged.get(entry.subject):
-                # A goal for which nothing was left to wait has been evaluated, to little effect,
-                # and one about a bound claims nothing of a run without that bound.
-                gap = entry.subject in self.gaps and not reason.endswith(LIFTED)
+                gap = not self.is_remark(entry.subject)
                 yield replace(entry, reason=reason, remedy=USE_CHECK, intended=False, gap=gap)
+
+    def is_remark(self, name: str) -> bool:
+        """Is an unjudged goal no gap?
+
+        One for which nothing was left to wait has been evaluated, to little effect. One about a
+        bound claims nothing of a run without that bound.
+        """
+        return self.gaps.get(name, LIFTED).endswith(LIFTED)
 
 
 def _is_type(e: ir.Node) -> bool:

@@ -418,6 +418,9 @@ class _LogReader:
             self.report.note(*self.groups.loss, place)
         if objects is None:
             self.report.unreadable.add(place, record.lines)
+            self.report.has_unread_event = self.report.has_unread_event or self.rules.may_be_event(
+                record.text
+            )
         is_used = is_read = False
         for number, groups in enumerate(objects or (), 1):
             if objects and len(objects) > 1:

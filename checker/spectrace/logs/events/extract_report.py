@@ -22,22 +22,21 @@ from spectrace.core.interface.reports import (
 from spectrace.logs.events.extract_rules import ExtractionRules
 from spectrace.logs.events.loss_notices import DROPPED, LossNotices
 from spectrace.logs.events.tally import Tally
+from spectrace.logs.files.lines import is_remark
 
 REMEDIES = {
     "midnight": "log the dates",
     "autumn": "log the offsets",
     "rotated": "give that file too, even if it is empty",
-    "one log": "give the events a time, or the files names that differ otherwise",
+    "one log": "declare it if they are one log, and otherwise rename them",
     "sorted": "set `sort` in the rules",
 }
 REMEDIES |= dict.fromkeys(("zeros", "null", "joined", "truncated", "dropped"), "correct the log")
-# These problems lose no event, and neither does a field without a value ("without NAME").
-REMARKS = ("autumn", "earlier", "midnight", "order", "own at", "pair", "sorted")
 CUT_OFF = "last lines that are cut off, and match no rule"
 
 
 def _is_loss(subject: str, problem: str) -> bool:
-    return not (subject in REMARKS or subject.startswith("without ") or problem.startswith(CUT_OFF))
+    return not (is_remark(subject) or problem.startswith(CUT_OFF))
 
 
 @dataclass
@@ -52,6 +51,7 @@ class ExtractionReport:
     problems: dict[tuple[str, str], Tally] = field(default_factory=dict)  # by subject and text
     empty_logs: list[str] = field(default_factory=list)
     open_lines: Tally = field(default_factory=Tally)  # last ones without an end, which match a rule
+    has_unread_event: bool = False  # may one of the `unreadable` lines be an event?
     notices: LossNotices = field(default_factory=LossNotices)
 
     def clear(self) -> None:
@@ -103,7 +103,9 @@ class ExtractionReport:
                     entries.append(NotChecked(Unchecked.FIELD, name, reason, remedy, place))
         if self.unreadable.count:
             reason = f"not in the format of a line: {self.unreadable}"
-            entries.append(NotChecked(Unchecked.EVENT, "unreadable", reason, remedy))
+            entries.append(
+                NotChecked(Unchecked.EVENT, "unreadable", reason, remedy, gap=self.has_unread_event)
+            )
         if self.open_lines.count:
             reason = f"last lines without a line end, which may be cut off: {self.open_lines}"
             entries.append(NotChecked(Unchecked.EVENT, "line end", reason, "end it", intended=True))

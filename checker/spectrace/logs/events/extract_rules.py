@@ -127,6 +127,13 @@ class ExtractionRules:
     def has_time_key(self) -> bool:
         return "time" in self.source.data()
 
+    def may_be_event(self, text: str) -> bool:
+        """Could a rule use this line if it had the right format? That of a traceback has not."""
+        used = [rule for rule in self.events if rule.give or rule.learn]
+        if all(rule.match for rule in used):
+            return any(_search_anywhere(p, text) for rule in used for _, p in rule.match)
+        return not (self.json or self.logfmt) or bool(self.csv or {*text} & {*"{}="})
+
     @cached_property
     def is_ascii(self) -> bool:
         return str(self.source.data()).isascii()
@@ -389,3 +396,10 @@ def _names_in(expression: Any, reader: FieldCompiler) -> set[str]:
     defined = reader.names.uses
     names = names.union(*(defined[name] for name in names & defined.keys()))
     return names - defined.keys() - reader.budget.functions.keys() - BUILT_IN
+
+
+def _search_anywhere(pattern: Pattern, text: str) -> bool:
+    try:
+        return bool(re.search(re.sub(r"(?<![\\[])[$^]|\\[AZ]", "", pattern.pattern), text))
+    except re.error:
+        return True

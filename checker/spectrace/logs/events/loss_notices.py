@@ -54,6 +54,8 @@ class LossNotices:
     def list_losses(self) -> Iterator[tuple[str, str]]:
         """Yields the subject and the place of each notice that may stand for events."""
         for source, place in self._notices:
-            is_told_apart = source == KERNEL or ("." in source and ANY_PROCESS not in self._used)
+            is_told_apart = source == KERNEL or (
+                source.endswith((".service", ".scope")) and ANY_PROCESS not in self._used
+            )
             if not (is_told_apart and self._used.isdisjoint((None, source))):
                 yield f"{DROPPED} {source}".strip(), place

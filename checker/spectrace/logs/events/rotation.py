@@ -39,6 +39,7 @@ class LogFile:
     number: int | None = None
     date: str = ""
     may_be_node: bool = False  # as `node.1` and `node.2.log` may
+    is_doubtful: bool = False  # it is joined, although its name may be meant as that of a node
     span: tuple[float, float] | None = None  # the times of its first and last event, once read
     has_events: bool = False
 
@@ -78,8 +79,10 @@ def group_by_name(rules: ExtractionRules, files: list[LogFile]) -> list[list[Log
                 continue
             log = path.with_name(match["log"] + match["ext"])
             is_archive = match["date"] or (not match["ext"] and log.suffix[1:].isalpha())
-            if current := by_plain_name.get(log):
+            current = by_plain_name.get(log)
+            if current and (is_archive or match["sign"] == "." or not rules.reads_file):
                 key = file.log = current
+                file.is_doubtful = bool(match["ext"] and not is_archive and rules.reads_file)
             elif is_archive or (match["sign"] == "." and not rules.reads_file):
                 # `file` may tell two nodes apart. By default it only takes the whole name.
                 own = _match_file(rules, path)
@@ -109,11 +112,12 @@ def group_by_time(files: list[LogFile]) -> list[list[LogFile]]:
     if _follow(files) and not (files[0].may_be_node and _is_undecided(files)):
         return [files]
     by_time = sorted(files, key=lambda x: x.span or ())
-    return (
-        [by_time]
-        if by_time != files and not _is_undecided(files) and _follow(by_time)
-        else _separate(files)
-    )
+    if not _is_undecided(files) and _follow(by_time):
+        return [by_time]
+    # If only some overlap, a clock may have been set back. `list_doubts` asks about that.
+    pairs = pairwise(x for x in files if x.span)
+    is_partly_rotated = files[-1].is_current and any(_follow([*pair]) for pair in pairs)
+    return [files] if is_partly_rotated else _separate(files)
 
 
 def _follow(files: list[LogFile]) -> bool:
@@ -131,7 +135,7 @@ def _is_undecided(files: list[LogFile]) -> bool:
 
 def list_doubts(files: list[LogFile]) -> Iterator[tuple[str, str]]:
     """Yields the subject and the problem of each reason why these files may not be a whole log."""
-    if _is_undecided(files):
+    if _is_undecided(files) or not _follow(files) or any(x.is_doubtful for x in files):
         yield "one log", "files that are joined by their names alone, since their times do not tell"
     for date in dict.fromkeys(x.date for x in files):
         numbers = [x.number for x in files if x.date == date and x.number is not None]

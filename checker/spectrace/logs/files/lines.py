@@ -72,11 +72,17 @@ START_BYTES = 4096  # that tell the layout of a file
 PREFIX = "prefix"  # the field for the text before the JSON of a line
 NOT_EXTRACTED = "not_extracted"  # the field in which `extract` says what it has left out
 NO_LOSSES = "no_losses"  # and that with the subjects for which it has lost no event
+REMARKS = ("autumn", "earlier", "midnight", "order", "own at", "pair", "sorted")
 ADDED_FIELDS = frozenset(["i", "ts", "at"])  # by `extract`
 GIVEN = "given"  # the field of its header that lists those of them which its rules give instead
 TIED_LOGS = "tied_logs"  # and the one with the files of each log, if two logs share a time
 FINAL_COLOURS = re.compile(rb"(?:\x1b\[[\d;]*m){1,8}(?=\s*$)")
 OBJECT_START = re.compile(rb"""\{\s*["']""")
+
+
+def is_remark(subject: str) -> bool:
+    """Does this problem of `extract` never lose an event? "without NAME" loses only a field."""
+    return subject in REMARKS or subject.startswith("without ")
 
 
 @dataclass(slots=True)
@@ -146,7 +152,7 @@ class Log(metaclass=_LogType):
         self.gaps = Counter[str]()  # what the spans and log records of OTLP lack
         self.warnings: dict[str, str] = {}  # about what was not compared: cause → its first report
         self.not_extracted: dict[str, Any] = {}  # from the headers of `extract`: subject → reason
-        self.no_losses: list[Any] = []
+        self._losses: set[str] = set()  # the subjects for which an event may have been lost
         self.added_fields = frozenset[str]()  # those that `extract` has added to each line
         self.name = "<stdin>" if name == "-" else name
         self.path = self._locate(name)
@@ -172,7 +178,7 @@ class Log(metaclass=_LogType):
         """
         remedy = "correct its rules"
         for subject, reason in self.not_extracted.items():
-            text, gap = f"in `extract`, {reason}", subject not in self.no_losses
+            text, gap = f"in `extract`, {reason}", subject in self._losses
             yield NotChecked(Unchecked.EVENT, subject, text, remedy, self.name, gap=gap)
 
     def _locate(self, name: str) -> Path:
@@ -330,9 +336,9 @@ class Log(metaclass=_LogType):
             if number > self._read_before and raw.count(b":") != len(data):
                 self.warn_of_repeated_fields(raw, data, number)
             if NOT_EXTRACTED in data and type(data[NOT_EXTRACTED]) is dict:
-                self.not_extracted |= data.pop(NOT_EXTRACTED)
-                if type(data.get(NO_LOSSES)) is list:
-                    self.no_losses += data.pop(NO_LOSSES)
+                self.not_extracted |= (left_out := data.pop(NOT_EXTRACTED))
+                harmless = data.pop(NO_LOSSES) if type(data.get(NO_LOSSES)) is list else []
+                self._losses.update(x for x in left_out if not (x in harmless or is_remark(x)))
             if prefix:
                 name = f"_{PREFIX}" if PREFIX in data else PREFIX
                 data[name] = prefix.decode()

@@ -621,8 +621,11 @@ def result_of(
         gaps[missed] = "the cluster can hang without satisfying it"
     local = plan.nodes.instance
     judged = shadow.obligations.judged if shadow and shadow.obligations else set()
+    remarks = set[str]()
     if shadow and shadow.obligations:
-        gaps = shadow.obligations.find_unjudged() | gaps
+        unjudged = shadow.obligations.find_unjudged()
+        remarks = set(filter(shadow.obligations.is_remark, unjudged)) - gaps.keys()
+        gaps = unjudged | gaps
     # The walks skip a liveness property that is declared, and a stall that misses it passes.
     skipped = find_declared((x.name for x in local.temporal), [*intended, *local.intended])
     gaps = dict.fromkeys(skipped, "it is skipped, as declared") | gaps
@@ -633,6 +636,7 @@ def result_of(
     )
     sought = {x.name for x in local.properties if x.kind == "reachable"}  # phases.py lists these
     omissions = [x for x in omissions if x.subject not in sought]
+    omissions = [replace(x, gap=False) if x.subject in remarks else x for x in omissions]
     omissions = mark_intended(
         omissions, intended if shadow else [x.title for x in omissions], DeclaredIn.FLAG
     )
