@@ -106,7 +106,7 @@ def validate(
             rules.append(f'[[event]]\nwhen = "step == \'{step}\'"\ndo = "{step}"')
         Path("binding.toml").write_text("\n".join(rules))
         Path("log").write_text("".join(json.dumps(line) + "\n" for line in lines))
-        return spectrace.validate(spec, "log", "binding.toml").verdict
+        return spectrace.validate(spec, "log", "binding.toml").provisional
 
     return call
 

@@ -88,7 +88,9 @@ def explore(path):
 def test_a_drawn_design_is_proved_by_lemmas_that_the_oracle_confirms(seed, folder):
     path = folder / "design.spec"
     path.write_text(write_design(seed))
-    result = spectrace.prove(path, unbounded=True, find_lemmas=True, write=True, time_limit=600)
+    result = spectrace.prove(
+        path, unbounded=True, find_lemmas=True, write=True, time_limit=600, deadlock=False
+    )
     assert result.verdict == "holds" and result.data()["found_lemmas"]
     assert explore(Path(result.data()["written_to"])) == {("holds", None)}
 

@@ -33,7 +33,7 @@ from spectrace.core.interface.spec import (
     ir,
     walk_with_definitions,
 )
-from spectrace.proofs.tcp import is_added_step
+from spectrace.proofs.smt.plan import is_added_step
 
 if TYPE_CHECKING:
     from spectrace.core.interface.spec import SpecReport

@@ -53,7 +53,7 @@ from spectrace.core.interface.spec import (
     types,
     walk_with_definitions,
 )
-from spectrace.proofs.smt.plan import LAST_CONNECTION
+from spectrace.proofs.smt.plan import DROP, LAST_CONNECTION, MISS
 from spectrace.proofs.smt.unbounded.encoding import list_temporal_conditions
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
@@ -69,7 +69,6 @@ ENDED_COUNT = f"len({ENDED})"
 HAVE_TALKED = "have_talked({}, {})"  # at a server's end
 FUNCTIONS = "connection|ended_connections|have_talked"
 VARIABLE = re.compile(rf"(len\()?\b({FUNCTIONS})\(([\w.]+), ([\w.]+)\)(?(1)\))")
-MISS, DROP = "miss a connection of ", "drop the unread "  # begin the names of added steps
 HAS_RESTARTED = ir.Local(types.BOOL, "#restarted")
 
 Block = tuple[ir.Stmt, ...]
@@ -145,11 +144,6 @@ def write_as_source(model: Model, text: str) -> str:
         + (f"len({call})" if found[1] else call)
         + write_as_source(model, rest)
     )
-
-
-def is_added_step(name: str) -> bool:
-    """Is this the name of a step that only the lowered spec has?"""
-    return name.rpartition(": ")[2].startswith((MISS, DROP))
 
 
 def reword_scope(lines: Iterable[str], model: Model) -> Iterator[str]:

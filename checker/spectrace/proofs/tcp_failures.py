@@ -28,8 +28,7 @@ from spectrace.proofs.lemmas.false_lemmas import explain_sample
 from spectrace.proofs.lemmas.result import ARTEFACT, OUT_OF_TIME, VIOLATED, FoundLemmas
 from spectrace.proofs.proof import Proof, Reachability, Settings
 from spectrace.proofs.reachability import search_counterexample
-from spectrace.proofs.smt.plan import LAST_CONNECTION
-from spectrace.proofs.tcp import DROP
+from spectrace.proofs.smt.plan import DROP, LAST_CONNECTION
 from spectrace.proofs.walks import find_violation
 
 OF_LOWERING = "if connections can break any number of times, as a proof for any size assumes"

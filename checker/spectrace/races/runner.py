@@ -231,9 +231,8 @@ class ConcurrentRunner:
 
     def _count(self, run: Run) -> None:
         """Adds a run to the statistics, and marks the spec's steps that explain it as covered."""
-        names = sorted(
-            input.signature.name for _, input in run.scenario.calls[run.scenario.prefix :]
-        )
+        calls = run.scenario.calls[run.scenario.prefix :]
+        names = sorted(input.signature.name for _, input in calls if input.signature)
         self._pairs |= dict.fromkeys(
             combinations(names, 2), self.searcher.findings.sees_all_accesses
         )

@@ -27,6 +27,7 @@ POSSIBLE = "possible"  # an action is enabled; the only query that should be sat
 
 STEP_BOUND = "the bound of steps"  # the name of a bound with primes, which is not a property
 LAST_CONNECTION = "last connection"  # the parameter that a lowered `network tcp` has (../tcp.py)
+MISS, DROP = "miss a connection of ", "drop the unread "  # begin the names of the steps it adds
 
 # Why a proof is vacuous, in the words of `check`.
 NO_START = "there is no initial state"
@@ -136,3 +137,8 @@ def make_plan(program: Program, deadlock: bool) -> ProofPlan:
     return ProofPlan(
         names("lemma"), names("invariant"), names("step"), partial, actions, deadlock, start
     )
+
+
+def is_added_step(name: str) -> bool:
+    """Is this the name of a step that only the lowered spec of tcp.py has?"""
+    return name.rpartition(": ")[2].startswith((MISS, DROP))
