@@ -201,16 +201,16 @@ def compare(seeds, monkeypatch):
                 continue
             expected = "accept" if case.is_behaviour() else "reject"
             result = case.validate()
-            assert result.verdict == expected, seed
+            assert result.provisional == expected, seed
             seen[expected, result.result.thorough] += 1
             with monkeypatch.context() as patch:
                 patch.setattr(Validation, "_search_deferred", lambda *_: None)
                 if result.result.thorough and seen.total() % 2:
-                    assert case.validate().verdict == expected, seed
+                    assert case.validate().provisional == expected, seed
                 elif result.result.thorough:
                     patch.setattr(TlaSearch, "make_footprints", make_no_footprints)
                     patch.setattr(TlaSearch, "_note_refusal", lambda *_: None)
-                    assert case.validate().verdict == expected, seed
+                    assert case.validate().provisional == expected, seed
     return seen
 
 

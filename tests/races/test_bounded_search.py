@@ -167,7 +167,7 @@ def compare_with_brute_force(seed, folder):
         assert result.failure_switches >= (fewest or 0), seed
         if not any(line.operation == "acquire" for call in calls for line in call):
             assert result.failure_switches == (fewest or 0), seed
-    return result.verdict
+    return result.provisional
 
 
 @pytest.mark.slow

@@ -489,7 +489,7 @@ def test_logging_imports_and_resources_are_no_switch(drive, tmp_path, monkeypatc
 
     handler = logging.FileHandler(tmp_path / "log", delay=True)
     with closing(handler), pytest.raises(DriverError, match="no calls could overlap"):
-        drive(add=add)
+        drive(3, add=add)  # too few for a schedule that traces accesses
 
 
 @pytest.mark.slow
@@ -593,7 +593,8 @@ def test_clocks_that_were_kept_before_the_run_follow_and_are_restored(drive):
     def add(self):
         readings = [(clock, clock()) for clock in cache.list_clocks()]
         pause(1000)
-        self.n += all(clock() > before + 999 for clock, before in readings)
+        has_passed = all(clock() > before + 999 for clock, before in readings)
+        self.n += has_passed
 
     cache = Cache()
     originals = cache.list_clocks()

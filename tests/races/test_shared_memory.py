@@ -74,7 +74,7 @@ class Box:
 
 
 def list_subjects(result):
-    assert result.verdict == "accept", result
+    assert result.provisional == "accept", result
     return [entry.subject for entry in result.not_checked]
 
 

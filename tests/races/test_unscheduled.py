@@ -81,8 +81,12 @@ def list_entries(result):
 
 @pytest.mark.slow
 def test_strict_needs_the_lines_to_be_switched_or_declared(drive):
-    assert drive(strict=True).exit == 20
-    assert drive(strict=True, not_checked=["lines"]).exit == 0
+    assert drive(strict=True).exit == 0
+    few = {"strict": True, "schedules": 3}  # none of them traces accesses
+    assert "lines" in [x.subject for x in drive(**few).not_checked if not x.intended]
+    assert "lines" not in [
+        x.subject for x in drive(**few, not_checked=["lines"]).not_checked if not x.intended
+    ]
     assert drive(strict=True, switch_in=[__name__], Add=add_atomically).exit == 0
 
 
@@ -115,7 +119,7 @@ def test_an_async_driver_lacks_lines_only_if_it_uses_a_thread(drive, uses_thread
         await (asyncio.to_thread(switch, "job") if uses_thread else asyncio.sleep(0))
         self.n += 1
 
-    assert ("no switches at lines" in str(drive(Add=add))) == uses_thread
+    assert ("no switches at lines" in str(drive(Add=add, schedules=3))) == uses_thread
 
 
 @pytest.mark.slow

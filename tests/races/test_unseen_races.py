@@ -10,7 +10,6 @@ import pytest
 from test_limited_passes import Counter, list_subjects, race
 
 import spectrace
-from spectrace.races.specless import orders
 from spectrace.testing import Driver, action
 from spectrace.testing.concurrent import switch
 
@@ -66,7 +65,7 @@ def test_a_bound_is_not_claimed_beyond_a_call_that_was_interrupted_unasked(monke
         for _ in range(2):
             counter.add()
 
-    monkeypatch.setattr(orders, "LONG_STREAK", 2)
+    monkeypatch.setattr("spectrace.races.searching.LONG_STREAK", 2)
     result = race(Counter, add_often, Counter.add, observe=Counter.read, schedules=8)
     assert result.preemption_bound is None and "schedules" in list_subjects(result)
 

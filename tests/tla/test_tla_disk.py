@@ -306,7 +306,7 @@ def test_the_audit_reads_from_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr(run, "TlaExploration", Cramped)
     monkeypatch.setattr(Cramped, "heap_bytes", 1 << 20)
     result = spectrace.check(module, disk=tmp_path / "disk", profile=True)
-    assert result.exit == 0 and result.audit.rechecked and not result.audit.stopped_by
+    assert result.verdict_exit == 0 and result.audit.rechecked and not result.audit.stopped_by
     assert "action Send" in str(result) and "by variable" not in str(result)
     assert not (tmp_path / "disk").exists()
 

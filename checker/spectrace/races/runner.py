@@ -187,21 +187,20 @@ class ConcurrentRunner:
                 yield from self.searcher.play_random(scenario, random.Random(0), RANDOM_SCHEDULES)
 
     def _play_new(self) -> Iterator[Run]:
-        """Without `switch_in`, the last schedules also switch at conflicting accesses to memory.
+        """Without `switch_in`, further schedules also switch at conflicting accesses to memory.
 
-        The first do not, since tracing is slow, and more switches make each one less likely.
+        The others do not, since tracing is slow, and more switches make each one less likely.
         """
         traced = 0 if self.searcher.tracer else int(TRACED_SHARE * self._schedules)
         end, limit = self._stopwatch.end, self.options.time_limit
-        played = 0
-        for played, run in enumerate(self._play_random(self._schedules), 1):
+        for run in self._play_random(self._schedules):
             yield run
             is_late = end and limit and perf_counter() > end - TRACED_SHARE * limit
-            if traced and self._has_threads and (is_late or played >= self._schedules - traced):
+            if traced and self._has_threads and is_late:
                 break
         if traced and self._has_threads:
             self.searcher.trace_accesses()
-            yield from self._play_random(max(traced, self._schedules - played))
+            yield from self._play_random(traced)
 
     def _play_random(self, remaining: int) -> Iterator[Run]:
         """Yields up to `remaining` runs of new scenarios. A draw that finds none gives None."""

@@ -328,9 +328,9 @@ def test_spans_in_files(
         files[1].write_bytes(gzip.compress(json.dumps(request(spans[1::2])).encode()))
         monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(text.encode())))
         verdicts = [
-            spectrace.validate(model, files, binding).verdict,
-            spectrace.validate(model, files, binding, per="Order").verdict,
-            spectrace.validate(model, "-", binding, per="Order", follow=True).verdict,
+            spectrace.validate(model, files, binding).provisional,
+            spectrace.validate(model, files, binding, per="Order").provisional,
+            spectrace.validate(model, "-", binding, per="Order", follow=True).provisional,
         ]
         assert verdicts == [expected] * 3, spans
 
