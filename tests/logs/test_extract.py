@@ -72,7 +72,7 @@ def events(folder: Path, *logs: str) -> list[dict[str, Any]]:
 def test_events_of_two_logs(folder: Path) -> None:
     first, *rest = events(folder, "b.log.gz", "a.log")
     assert list(first.pop("not_extracted")) == ["without to", "unreadable"]
-    assert first.pop("no_losses") == ["without to"]
+    assert first.pop("no_losses") == ["unreadable", "without to"]
     assert first.pop("tied_logs") == [["a.log"], ["b.log.gz"]]
     assert first == {"i": 1, "ev": "meta", "impl": "toy", "nodes": ["a", "b"]}
     summaries = [
@@ -90,7 +90,7 @@ def test_events_of_two_logs(folder: Path) -> None:
 
 def test_the_command(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     args = ["extract", str(folder / "rules.toml"), str(folder / "a.log")]
-    assert run(args) == 20  # for the unreadable line
+    assert run(args) == 0
     lines = [json.loads(x) for x in capsys.readouterr().out.splitlines()]
     assert lines == events(folder, "a.log")
     out = folder / "out.ndjson.gz"
@@ -125,7 +125,7 @@ def test_errors(folder: Path, old: str, new: str, expected: str) -> None:
 
 def test_a_date_in_the_header(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (folder / "rules.toml").write_text(RULES.replace('impl = "toy"', "day = 2026-03-04"))
-    assert run(["extract", str(folder / "rules.toml"), str(folder / "a.log")]) == 20
+    assert run(["extract", str(folder / "rules.toml"), str(folder / "a.log")]) == 0
     assert json.loads(capsys.readouterr().out.splitlines()[0])["day"] == "2026-03-04"
 
 

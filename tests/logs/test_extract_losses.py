@@ -42,7 +42,7 @@ def test_every_line_is_counted(extract: Any, capsys: pytest.CaptureFixture[str])
     rules = [{"line": 4, "matches": 2, "events": 2}, {"line": 7, "matches": 0, "events": 0}]
     assert result.data()["counts"] == {"lines": 4, "unreadable": 1, "unmatched": 1, "rules": rules}
     assert result.warnings == []
-    assert run(["extract", "r.toml", "a"]) == 20
+    assert run(["extract", "r.toml", "a"]) == 0
     printed = capsys.readouterr()
     assert printed.out == result.text
     assert "r.toml:7: 0 events" in printed.err and "(first: a:3)" in printed.err

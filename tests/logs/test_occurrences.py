@@ -294,7 +294,9 @@ def test_a_prefix_may_precede_any_readable_line(line):
     assert spectrace.validate("Desk.tla", "log").data()["explained"] == 2
 
 
-@pytest.mark.parametrize(("last", "subject"), [("y sleeps", "naps"), ("y naps\n???", "unreadable")])
+@pytest.mark.parametrize(
+    ("last", "subject"), [("y sleeps", "naps"), ("y naps\nz naps", "unreadable")]
+)
 def test_what_extract_leaves_out_reaches_validate(cli, last, subject):
     rules = """line = '(?P<who>[xy]) (?P<what>.*)'\ngive.node = "who"\n"""
     for word in ("rests", "naps"):

@@ -28,8 +28,8 @@ from spectrace.core.spec.semantics.interpreter import EvaluationScope
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.lemmas.parameters import fails_in_sample
 from spectrace.proofs.proof import Settings
-from spectrace.proofs.smt.plan import LAST_CONNECTION
-from spectrace.proofs.tcp import is_added_step, lower_tcp
+from spectrace.proofs.smt.plan import LAST_CONNECTION, is_added_step
+from spectrace.proofs.tcp import lower_tcp
 
 pytestmark = pytest.mark.verdict
 STEPS = 12  # of a walk

@@ -129,7 +129,7 @@ def test_a_lost_update_is_shrunk_and_shown(drive, spec):
 @pytest.mark.parametrize("lock", [EARLY_LOCK, threading.RLock(), EARLY_CONDITION])
 def test_locks_from_before_the_run_are_scheduled(drive, lock):
     result = drive(Tickets, {"guard": lambda self: lock})
-    assert (result.verdict, result.schedules, result.warnings) == ("accept", 60, [])
+    assert (result.verdict, result.schedules, result.warnings) == ("accept", 75, [])
     assert f"in 75 schedules with {result.switches} switches" in str(result)
     assert result.switches and result.result_count == result.steps
 
