@@ -45,7 +45,7 @@ def compare(text: str) -> None:
     whole = explorer.run()
     result = spectrace.simulate(instance, traces=30, depth=8, seed=len(text))
     if result.verdict == "deadlock" and whole.trace is None:  # an idle state has steps
-        assert spectrace.check(instance).verdict == "deadlock", text
+        assert spectrace.check(instance.model).verdict == "deadlock", text
     elif whole.verdict is Verdict.HOLDS or (
         whole.verdict is Verdict.VIOLATED and whole.trace is None
     ):

@@ -94,7 +94,7 @@ def test_the_command(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     lines = [json.loads(x) for x in capsys.readouterr().out.splitlines()]
     assert lines == events(folder, "a.log")
     out = folder / "out.ndjson.gz"
-    assert run([*args, "-o", str(out), "--json"]) == 20
+    assert run([*args, "-o", str(out), "--json"]) == 0
     assert json.loads(capsys.readouterr().out)["events"] == len(lines) - 1
     assert [json.loads(x) for x in gzip.decompress(out.read_bytes()).splitlines()] == lines
 

@@ -75,6 +75,12 @@ def drive(tmp_path_factory):
     return drive
 
 
+@pytest.fixture(autouse=True)
+def without_tracing(monkeypatch):
+    """These tests are about other switches than those at accesses to memory."""
+    monkeypatch.setattr("spectrace.races.runner.TRACED_SHARE", 0)
+
+
 @pytest.fixture
 def check_race(drive):
     """The update is lost without the guard, and not with it."""
@@ -489,7 +495,7 @@ def test_logging_imports_and_resources_are_no_switch(drive, tmp_path, monkeypatc
 
     handler = logging.FileHandler(tmp_path / "log", delay=True)
     with closing(handler), pytest.raises(DriverError, match="no calls could overlap"):
-        drive(3, add=add)  # too few for a schedule that traces accesses
+        drive(add=add)
 
 
 @pytest.mark.slow
@@ -593,8 +599,7 @@ def test_clocks_that_were_kept_before_the_run_follow_and_are_restored(drive):
     def add(self):
         readings = [(clock, clock()) for clock in cache.list_clocks()]
         pause(1000)
-        has_passed = all(clock() > before + 999 for clock, before in readings)
-        self.n += has_passed
+        self.n += all(clock() > before + 999 for clock, before in readings)
 
     cache = Cache()
     originals = cache.list_clocks()

@@ -114,12 +114,14 @@ def test_a_module_that_runs_and_is_not_in_switch_in_is_listed(drive, tmp_path):
 
 @pytest.mark.mostly_slow(every=2)
 @pytest.mark.parametrize("uses_thread", [False, True])
-def test_an_async_driver_lacks_lines_only_if_it_uses_a_thread(drive, uses_thread):
+def test_an_async_driver_lacks_lines_only_if_it_uses_a_thread(drive, uses_thread, monkeypatch):
+    monkeypatch.setattr("spectrace.races.runner.TRACED_SHARE", 0)
+
     async def add(self):
         await (asyncio.to_thread(switch, "job") if uses_thread else asyncio.sleep(0))
         self.n += 1
 
-    assert ("no switches at lines" in str(drive(Add=add, schedules=3))) == uses_thread
+    assert ("no switches at lines" in str(drive(Add=add))) == uses_thread
 
 
 @pytest.mark.slow

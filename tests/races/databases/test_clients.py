@@ -120,13 +120,15 @@ def test_a_race_is_shown_with_its_statements(drive, counter) -> None:
     assert "acquire" not in str(result)
 
 
-def test_a_transaction_waits_for_a_row_lock(drive, counter) -> None:
+def test_a_transaction_waits_for_a_row_lock(drive, counter, monkeypatch) -> None:
     class Locking(counter):
         def add(self, db, first):
             add_one(db, " FOR UPDATE")
 
     assert drive(Locking).verdict == "accept"
     # Of two statements that wait, the server chooses which goes first.
+    # The accesses of the library to its caches vary, so they are not traced.
+    monkeypatch.setattr("spectrace.races.runner.TRACED_SHARE", 0)
     first, second = (drive(Locking, schedules=20, threads=2) for _ in range(2))
     assert first.switches == second.switches
 
