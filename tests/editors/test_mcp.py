@@ -160,7 +160,7 @@ def make_caller(*readable: Path) -> Any:
     return lambda tool, arguments: asyncio.run(server.call_tool(tool, arguments))
 
 
-@pytest.mark.mostly_slow(every=5)
+@pytest.mark.slow  # the default tests run without `mcp`
 @pytest.mark.parametrize("case", READING)
 def test_only_allowed_folders_are_read(case: str, private: Path) -> None:
     refused = make_caller()(*READING[case])
@@ -179,6 +179,7 @@ def test_an_expression_reads_only_allowed_folders(private: Path) -> None:
     assert other.is_error and "outside the folders" in other.content[0].text
 
 
+@pytest.mark.slow
 def test_an_error_fits_the_schema_of_its_tool() -> None:
     call = make_caller()
     arguments = {"spec": "EXTENDS Naturals\nVARIABLE x"}
