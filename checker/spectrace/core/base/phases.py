@@ -12,13 +12,16 @@ from __future__ import annotations
 import os
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Literal
+from functools import partial, wraps
+from typing import Literal, ParamSpec, TypeVar
 
 from spectrace.core.system.clocks import perf_counter
 
+P = ParamSpec("P")
+R = TypeVar("R")
 Phase = Literal[
     "load", "compile", "search", "liveness", "replay", "audit", "vacuity", "profile", "other"
 ]
@@ -65,18 +68,31 @@ class PhaseClock:
 _RUNNING: ContextVar[PhaseClock | None] = ContextVar("phase_clock", default=None)
 
 
-@contextmanager
-def phase(name: Phase) -> Iterator[None]:
-    """Counts the time of a block, or of a decorated function, for a phase."""
-    clock = _RUNNING.get()
-    if clock is None or clock.thread != threading.get_ident():
-        yield
-        return
-    outer = clock.switch(name)
-    try:
-        yield
-    finally:
-        clock.switch(outer)
+class phase:
+    """Counts the time of a block, or of a decorated function, for a phase.
+
+    As a decorator, `contextmanager` would import `inspect` in Python 3.15, which is slow.
+    """
+
+    def __init__(self, name: Phase) -> None:
+        self._name = name
+
+    def __enter__(self) -> None:
+        clock = _RUNNING.get()
+        is_own = clock is not None and clock.thread == threading.get_ident()
+        self._leave = partial(clock.switch, clock.switch(self._name)) if clock and is_own else None
+
+    def __exit__(self, *exception: object) -> None:
+        if self._leave:
+            self._leave()
+
+    def __call__(self, function: Callable[P, R]) -> Callable[P, R]:
+        @wraps(function)
+        def call(*args: P.args, **options: P.kwargs) -> R:
+            with phase(self._name):
+                return function(*args, **options)
+
+        return call
 
 
 def _measure_children() -> float:
