@@ -83,6 +83,11 @@ def test_a_dictionary_becomes_a_map_of_options():
     assert check(write("d[red] := 1", "d[amber] == none") + f"var d: {right}\n") == "holds"
 
 
+def test_a_dictionary_with_each_key_keeps_its_values():
+    (right,) = read_hint(write("pass") + "var d: dict[Light, 0..3] = {k: 2 for k in Light}\n")
+    assert check(write("d[red] := 1", "d[amber] == 2") + f"var d: {right}\n") == "holds"
+
+
 def test_a_conditional_message_becomes_two_sends():
     messages = "message Yes(k: int)\nmessage No\n"
     test, yes, otherwise, no = read_hint(write("send Yes(1) if q != [] else No") + messages)

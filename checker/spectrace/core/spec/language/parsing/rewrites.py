@@ -39,6 +39,11 @@ LINES = [
         r"write `(none if \1 == none else \1\2)`",
     ),
     (
+        r"(?:var|durable|ghost) \w+: *(?:[Dd]ict|[Mm]ap)\[(\w+), *(.+)\] *= *(\{.+ in \1\}).*",
+        "the type of a map has an arrow",
+        r"write `map \1 -> \2 = \3`",
+    ),
+    (
         r"(?:var|durable|ghost) \w+: *(?:[Dd]ict|[Mm]ap)\[(\w+), *(.+)\] *=.*",
         "a map has a value for every key, and `none` stands for a missing one",
         r"write `map \1 -> (\2)? = {k: none for k in \1}`",
