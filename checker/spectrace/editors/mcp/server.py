@@ -131,7 +131,8 @@ def create_server(
         code, output, errors = await runner.run("check", inputs, limit)
         text = "\n".join(shorten_trace((output + errors).splitlines()))
         if code not in RESULT_CODES or not output:
-            return cast(str, error_result(text))
+            # `mcp` 2.0 validates a returned error against the tool's schema.
+            return cast(str, error_result(text, {"result": text}))
         return text
 
     @server.tool(annotations=READ_ONLY)
