@@ -87,6 +87,54 @@ def test_the_maximum_of_an_empty_set_is_still_an_error(place):
     assert list_unproved(write_shelf(body)) == {FAULT}
 
 
+COPIES = """param most: int
+assume most >= 1
+sort Node
+type Version = 0..most
+var has: map Node -> set[Version] = {x: {1} for x in Node}
+var newest: map Node -> Version = {x: 1 for x in Node}
+var is_read: map Version -> bool = {v: v <= 1 for v in Version}
+action Fetch(x: Node, v: Version)
+    require v >= 1
+    has[x] += {v}
+    is_read[v] := true
+    is_read[v - 1] := true
+lemma Read: forall x in Node, v in has[x]. v >= 1 and is_read[v] and is_read[v - 1]
+lemma First: forall x in Node. 1 in has[x]
+lemma Newest: forall x in Node. newest[x] == 1
+instance small: most = 2, Node = 2
+invariant Claim: forall x in Node. """
+CLAIMS = {
+    "key": "is_read[max(has[x])]",
+    "least": "is_read[min(has[x])]",
+    "before": "is_read[max(has[x]) - 1]",
+    "default": "is_read[max(has[x]) if has[x] != {} else 0]",
+    "computed": "max(newest[y] for y in Node) + min(newest[y] for y in Node) == 2",
+}
+
+
+@pytest.mark.mostly_slow(every=5)
+@pytest.mark.parametrize("claim", CLAIMS)
+def test_an_extreme_in_a_claim_has_a_term(claim):
+    assert prove(COPIES + CLAIMS[claim] + "\n").verdict == "holds"
+
+
+FALSE_CLAIMS = {
+    "two ranks": "min(v for v in has[x]) + min(0 - v for v in has[x]) == 0",
+    "greatest": "max(has[x]) + 0 == 1",
+    "least": "min(0 - v for v in has[x]) + 1 == 0",
+    "before": "(max(has[x]) - 1) + 0 == 0",
+    "default": "(max(has[x]) if has[x] != {} else 1) + 0 == 1",
+    "nested": "max(max(has[y]) for y in Node) + 0 == 1",
+}
+
+
+@pytest.mark.mostly_slow(every=5)
+@pytest.mark.parametrize("claim", FALSE_CLAIMS)
+def test_a_false_claim_about_an_extreme_is_not_proved(claim):
+    assert list_unproved(COPIES + FALSE_CLAIMS[claim] + "\n") == {PRESERVED}
+
+
 def draw_extremes(random):
     pick = random.choice
 
@@ -103,7 +151,12 @@ def draw_extremes(random):
         f"for y in Level\n        marks[y] := seen != {{}} and y == {extreme('y')}",
         "seen += {n}",
     ]
-    claim = pick(["top <= 1", "seen == {} implies top == 0", "not marks[most]", "top <= most"])
+    claims = ["top <= 1", "seen == {} implies top == 0", "not marks[most]", "top <= most"]
+    claims += [
+        f"forall n in Level. n > 0 and seen != {{}} implies {x}"
+        for x in (f"not marks[{extreme()}]", f"{extreme()} + n >= top", f"{extreme()} in seen")
+    ]
+    claim = pick(claims)
     lines = ["param most: int", "assume most >= 2", "type Level = 0..most"]
     lines += ["var seen: set[Level] = {}", "var top: Level = 0"]
     lines += ["var marks: map Level -> bool = {x: false for x in Level}"]

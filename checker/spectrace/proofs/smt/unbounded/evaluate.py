@@ -28,6 +28,7 @@ arithmetic raises `NeedsIntegers`, and the encoding starts again with integers.
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from functools import cache, partial, reduce
 from typing import Any, Self
@@ -472,10 +473,30 @@ class Evaluator(UnboundedOperators):
         # that it is above x.
         extreme = Cut(sort, partial(exceeds, self.theory.ge), partial(exceeds, self.theory.gt))
         if not isinstance(e.type, types.Option):
+            if self.theory.numbers:
+                with suppress(NotEncodable):
+                    term = self._find_extreme_term(e, env)
+                    return replace(extreme, with_term=lambda body: body(term))
             return extreme
         # By the same rule, a maximum is not none if some element is not, and a minimum if no
         # element is none.
         return Opt(self._for_selected(e, env, kind, lambda v: as_option(v).present), extreme)
+
+    def _find_extreme_term(self, e: ir.Fold, env: Env) -> Any:
+        """The value of the body for an element at which it is least or greatest.
+
+        Raises NotEncodable unless the elements are known to be finitely many, and give terms.
+        """
+
+        def rank(x: Value) -> Any:
+            value = self.theory.to_sort(self.value(e.body, {**env, e.name: x}), z3.IntSort())
+            if not isinstance(value, Term):
+                raise NotEncodable("the maximum of such numbers")
+            return value.term
+
+        t = element_type(e.domain)
+        selected = ir.SetOf(types.Set(t), e.name, e.domain, e.where, ir.Local(t, e.name))
+        return rank(choose_element(self.theory, self._set_of(selected, env), e.kind, rank))
 
     def _unroll(self, e: ir.Reduce, env: Env) -> tuple[Value, list[tuple[Formula, Env]], Formula]:
         """Returns the result of a fold, its rounds, and the condition that these are all.

@@ -6,7 +6,8 @@ with which to instantiate a lemma. The statement keeps its evaluation errors:
     if ok: x := a[max(S)]      becomes      if ok: x := a[let _ = max(S) in top]
 
 The caller assumes `top == max(S)` wherever that is defined. A `max` that depends on the variable of
-a quantifier or loop has many values, and stays.
+a quantifier or loop has many values, and stays. Like one in a claim, it gets a term only where one
+is needed (`Cut.with_term`).
 """
 
 from __future__ import annotations

@@ -68,12 +68,14 @@ class Term:
 class Cut:
     """A value v of an ordered sort, given by two predicates instead of a term.
 
-    ge(x): x <= v; gt(x): x < v.
+    ge(x): x <= v; gt(x): x < v. The solver cannot deduce from these that a maximum exists. So that
+    also has `with_term`, which applies a function to a term for v.
     """
 
     sort: Any
     ge: Callable[[Any], Formula]
     gt: Callable[[Any], Formula]
+    with_term: Callable[[Callable[[Any], Any]], Any] | None = None
 
 
 @dataclass(frozen=True, eq=False)

@@ -99,9 +99,12 @@ class ValueOperations(Comparisons):
         if isinstance(a, Numeral) and isinstance(b, Numeral):
             return Numeral(a.n - b.n)
         if isinstance(a, Cut) and isinstance(b, Numeral) and a.sort == z3.IntSort():
-            # The cut is shifted: x <= a - n is x + n <= a. `with_integers` would need a term for a,
-            # but a may be a maximum, and the solver cannot prove that one exists.
-            return Cut(a.sort, lambda x: a.ge(x + b.n), lambda x: a.gt(x + b.n))
+            # The cut is shifted, so that comparisons need no term for a: x <= a - n is x + n <= a.
+            def shift(body: Callable[[Any], Value]) -> Value:
+                return self.with_term(a, lambda x: body(x - b.n))
+
+            with_term = shift if a.with_term else None
+            return Cut(a.sort, lambda x: a.ge(x + b.n), lambda x: a.gt(x + b.n), with_term)
         return self.with_integers([a, b], lambda xs: Term(xs[0] - xs[1]))
 
     def one_if(self, condition: Formula) -> Value:
@@ -203,10 +206,15 @@ class ValueOperations(Comparisons):
             if c.plain and (self.numbers or sort.kind() != z3.Z3_UNINTERPRETED_SORT):
                 return Term(z3.If(c.pos, a.term, b.term))
         if self._is_ordered(sort):
+
+            def split(body: Callable[[Any], Value]) -> Value:
+                return self.merge(c, self.with_term(a, body), self.with_term(b, body))
+
             return Cut(
                 sort,
                 lambda x: choose(c, self.ge(a, x), self.ge(b, x)),
                 lambda x: choose(c, self.gt(a, x), self.gt(b, x)),
+                split if any(isinstance(v, Cut) and v.with_term for v in (a, b)) else None,
             )
         return Pick(sort, lambda x: choose(c, self.equals_term(a, x), self.equals_term(b, x)))
 
@@ -219,6 +227,8 @@ class ValueOperations(Comparisons):
             return self._split_on(v, body)
         if isinstance(v, Term):
             return body(v.term)
+        if isinstance(v, Cut) and v.with_term:
+            return v.with_term(body)
         return self._eliminate(v, body, body(fresh_const(v.sort)))
 
     def _split_on(self, v: Formula, body: Callable[[Any], Value]) -> Value:

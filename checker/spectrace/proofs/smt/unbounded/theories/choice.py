@@ -24,8 +24,13 @@ from spectrace.proofs.smt.unbounded.theories.theory import Theory
 HINT = "in an action, choose it: `choose x in S where forall y in S. y <= x`"
 
 
-def choose_element(theory: Theory, members: Members, kind: str) -> Value:
-    """Returns an element of a set, if it has one. kind: "min", "max" or "any"."""
+def choose_element(
+    theory: Theory, members: Members, kind: str, rank: Callable[[Value], Any] | None = None
+) -> Value:
+    """Returns an element of a set, if it has one. kind: "min", "max" or "any".
+
+    rank: the integer term by which elements are compared, if not by their own order.
+    """
     t = members.elem
     if theory.has_fixed_sizes:  # a bounded check needs a model, which the axioms prevent
         raise NotEncodable(f"a single element of a set of {types.show(t)}", HINT)
@@ -36,7 +41,9 @@ def choose_element(theory: Theory, members: Members, kind: str) -> Value:
     cases = [(xs, value, members.has(value).pos) for xs, value in bound]
     variables = [x for xs, _ in bound for x in xs]
     about = z3.And([condition for *_, condition in cases])
-    family = theory.definitions.family(f"{kind} of {t!r}", about, *variables)
+    ranks = [rank(value) >= 0 for _, value in bound] if rank else []  # only to tell them apart
+    text = z3.And(about, *ranks) if ranks else about
+    family = theory.definitions.family(f"{kind} of {t!r}", text, *variables)
 
     chosen: Value = None
     is_member = z3.BoolVal(False)
@@ -54,7 +61,8 @@ def choose_element(theory: Theory, members: Members, kind: str) -> Value:
         return [every(xs, implies(lift(has), claim(value))).pos for xs, value, has in cases]
 
     def is_no_better(x: Value) -> Formula:
-        return negation(theory.less(t, x, chosen) if kind == "min" else theory.less(t, chosen, x))
+        low, high = (chosen, x) if kind == "min" else (x, chosen)
+        return lift(rank(low) <= rank(high)) if rank else negation(theory.less(t, high, low))
 
     family.axiom([], [], *for_members(lambda _: lift(is_member)))
     if kind == "any":
