@@ -2,16 +2,19 @@
 
 import asyncio
 import os
+import re
 import shutil
 import sqlite3
 import subprocess
 import sys
 import time
+from contextlib import closing
 from io import StringIO
 from types import ModuleType
 from unittest.mock import MagicMock
 
 import pytest
+from servers import run_postgresql
 
 import spectrace
 from spectrace.drivers.aio import sqlite_clock
@@ -78,7 +81,12 @@ STAMP = "insert into leases values (now())"
         ([STAMP, "select at from leases"], 60, True, True),
         ([STAMP, "select at from leases"], 60, False, False),
         ([STAMP], 60, True, False),
-        (["insert into leases values (7)", "select at from leases"], 60, True, False),
+        (["select at from leases"], 60, True, False),
+        ([STAMP, "delete from leases where at < %s"], 60, True, True),
+        ([STAMP, "delete from leases where id = %s"], 60, True, False),
+        (["select from leases where at - begun > interval '1 s'", STAMP], 60, False, True),
+        # This server does not tell its defaults.
+        (["insert into leases values (7)", "select at from leases"], 60, True, True),
     ],
 )
 def test_a_pass_has_a_gap_if_a_servers_clock_matters(
@@ -134,6 +142,98 @@ def test_sqlite_counts_as_a_server_for_fixed_clocks(drive):
 
     assert drive(call).verdict == "accept"
     assert drive(call, is_fixed=True).verdict == "inconclusive"
+
+
+PLAIN = "create table leases (id int, at timestamp);"
+STAMPED = "create table leases (id int, at timestamp default current_timestamp);"
+ALL_ROWS = "create view live as select * from leases;"
+YOUNG_ROWS = "create view live as select * from leases where at > current_timestamp;"
+TRIGGERS = {
+    "sqlite3": """create trigger touch after insert on leases
+        begin update leases set at = current_timestamp; end;""",
+    "postgresql": """create function touch() returns trigger language plpgsql
+            as 'begin new.at := now(); return new; end';
+        create trigger touch before insert on leases for each row execute function touch();""",
+}
+# A schema, whether the code reads its own date, and whether the server's clock then matters.
+SCHEMAS = {
+    "no clock": (PLAIN + ALL_ROWS, True, False),
+    "default": (STAMPED + ALL_ROWS, True, True),
+    "default without a date": (STAMPED + ALL_ROWS, False, False),
+    "trigger": (PLAIN + "TRIGGER" + ALL_ROWS, True, True),
+    "view": (PLAIN + YOUNG_ROWS, False, True),
+}
+
+
+@pytest.fixture(scope="module")
+def postgresql():
+    with run_postgresql() as url:
+        yield url
+
+
+@pytest.mark.parametrize("schema", SCHEMAS)
+@pytest.mark.parametrize("command", ["drive", "race"])
+@pytest.mark.parametrize(
+    "library",
+    ["sqlite3", *(pytest.param(x, marks=pytest.mark.slow) for x in ("psycopg", "psycopg2"))],
+)
+def test_a_schema_from_before_the_run_counts(drive, request, library, command, schema):
+    text, reads_date, matters = SCHEMAS[schema]
+    if library == "sqlite3":
+        database = sqlite3.connect("data.db", isolation_level=None, check_same_thread=False)
+        database.executescript(
+            "pragma synchronous = 0;" + text.replace("TRIGGER", TRIGGERS[library])
+        )
+    else:
+        database = pytest.importorskip(library).connect(request.getfixturevalue("postgresql"))
+        database.autocommit = True
+        text = text.replace("TRIGGER", TRIGGERS["postgresql"])
+        database.cursor().execute(f"drop schema public cascade; create schema public; {text}")
+
+    def take_lease(_):
+        time.sleep(60)
+        database.cursor().execute("insert into leases (id) values (1)")
+        database.cursor().execute("select at from live limit 0")
+        if reads_date:
+            time.time()
+
+    async def call(driver):
+        take_lease(driver)
+
+    with closing(database):
+        if command == "drive":
+            result = drive(call, is_fixed=library == "sqlite3")
+        else:
+            result = spectrace.race(list, take_lease, len, observe=len, schedules=1, saved=False)
+    reasons = [x.reason for x in result.not_checked if x.subject == "server"]
+    assert [bool(re.search("`(insert into leases|select at)", x)) for x in reasons] == [
+        True
+    ] * matters
+    assert result.verdict == "inconclusive" if matters else not result.failure
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["drive", "race"])
+@pytest.mark.parametrize("has_bug", [False, True])
+def test_a_failure_between_two_stamps_is_tried_in_real_time(drive, command, has_bug):
+    def visit_twice(_):
+        with closing(sqlite3.connect(":memory:")) as database:
+            database.execute("create table visits (at default (julianday('now')))")
+            database.execute("insert into visits default values")
+            time.sleep(0.3)
+            database.execute("insert into visits default values")
+            (first,), (second,) = database.execute("select at * 86400 from visits").fetchall()
+        assert second - first > 0.29 and not has_bug
+
+    async def call(driver):
+        visit_twice(driver)
+
+    if command == "drive":
+        result = drive(call, is_fixed=True)
+    else:
+        options = {"invariant": lambda _: True, "schedules": 1, "saved": False}
+        result = spectrace.race(list, visit_twice, len, **options)
+    assert (result.verdict == "reject") == has_bug, result
 
 
 def test_code_that_reads_only_sqlites_clock_gets_pauses(drive):

@@ -183,8 +183,9 @@ class Runner:
         if not (runtime.watch_clients() or runtime.may_doubt_failure):
             return
         repeat(self.player, failure.plan)  # the clients are watched only from now on, perhaps
-        doubt = runtime.scope.clock_use.find_doubt(has_failed=True)
-        if doubt and runtime.now <= min(REAL_SECONDS, (runtime.watchdog.seconds or math.inf) / 2):
+        can_wait = runtime.now <= min(REAL_SECONDS, (runtime.watchdog.seconds or math.inf) / 2)
+        doubt = runtime.scope.clock_use.find_doubt(has_failed=True, can_wait=can_wait)
+        if doubt and can_wait:
             runtime.uses_real_time = True
             doubt = doubt if repeat(self.player, failure.plan).error is None else ""
         if doubt:

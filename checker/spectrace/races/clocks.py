@@ -23,7 +23,7 @@ from typing import Any, cast
 
 from spectrace.drivers.aio.clock import CALENDAR, patching_dates
 from spectrace.drivers.aio.patches import SharedContext
-from spectrace.drivers.aio.server_time import StampUse
+from spectrace.drivers.aio.server_time import ServerClock
 from spectrace.races.patching import Replacement
 from spectrace.races.primitives import find_site
 from spectrace.races.tasks import local
@@ -37,8 +37,8 @@ class _Skipped:
     """Each schedule starts at the real date, with which fixtures, files and servers agree."""
 
     def __init__(self) -> None:
-        self.stamp_use = StampUse()
-        """That of the current schedule."""
+        self.server = ServerClock()
+        """That of the current test."""
         self.files: dict[object, float] = {}
         """By device and inode: how far the date was ahead when the file was last changed."""
 
@@ -50,7 +50,7 @@ class _Skipped:
     def add(self, seconds: float) -> None:
         self.monotonic += seconds
         self.wall += seconds
-        self.stamp_use.is_date_ahead = self.wall > 0
+        self.server.is_date_ahead = self.wall > 0
 
 
 SKIPPED = _Skipped()
@@ -69,7 +69,7 @@ def _read_clock(is_wall: bool, original: Callable[..., float], *args: int) -> fl
     if local.task is None:
         return now
     if is_wall:
-        SKIPPED.stamp_use.note_reading(sys._getframe(1))
+        SKIPPED.server.note_reading(sys._getframe(1))
     skipped = SKIPPED.wall if is_wall else SKIPPED.monotonic
     return now + (int(skipped * 10**9) if isinstance(now, int) else skipped)
 
@@ -112,7 +112,7 @@ def wrap_clocks() -> dict[str, Replacement]:
 def _note_date() -> bool:
     """Notes that `datetime` is asked for the date, and returns whether that is ahead."""
     if local.task:
-        SKIPPED.stamp_use.note_reading(sys._getframe(2))
+        SKIPPED.server.note_reading(sys._getframe(2))
     return bool(local.task and SKIPPED.wall)
 
 

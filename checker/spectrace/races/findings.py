@@ -23,7 +23,7 @@ from types import CodeType
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
-from spectrace.drivers.aio.server_time import REAL_SECONDS, StampUse, UseOfTime, find_use_of_time
+from spectrace.drivers.aio.server_time import REAL_SECONDS, ServerClock
 from spectrace.drivers.result import shorten_path
 from spectrace.races.events import CALL, Timeout, classify_file, find_package
 from spectrace.races.schedules import SWITCHES, Event, Kind, Origin, Place
@@ -95,18 +95,9 @@ class Findings:
         """The timeouts under which a call has waited, and whether each has ever fired."""
         self.tries_locks = False
         """Does the code ask whether a lock is held, or give up waiting for one?"""
-        self.server_clock: str | None = None
-        """A statement that depends on a server's clock."""
-        self.stamp: str | None = None
-        """A statement that stores a server's time."""
-        self.stamp_use = StampUse()
-        """That of the current schedule."""
-        self.has_tried_stamp = False
-        """Has a failure been repeated in real time for the sake of `stamp`?"""
+        self.clock = ServerClock()
         self.has_omitted_parts = False
         """Was a request one step, although the server may interleave others with it?"""
-        self.has_server_timeout = False
-        """May a server end a wait by itself, as with `lock_timeout`?"""
         self.real_seconds = REAL_SECONDS
         """How much real sleep is left."""
 
@@ -156,18 +147,10 @@ class Findings:
             unfired.setdefault(f"timeout:{package}" if package else "timeout", []).append(timeout)
         return [_describe_unfired(subject, timeouts) for subject, timeouts in unfired.items()]
 
-    def note_statement(self, text: str) -> None:
-        use = find_use_of_time(text)
-        self.has_server_timeout |= use.has_timeout
-        self.note_use_of_time(use, text)
-        if self.stamp:
-            self.stamp_use.note_statement(text)
-
-    def note_use_of_time(self, use: UseOfTime, text: str) -> None:
-        if use.mentions_clock and self.stamp is None:
-            self.stamp = text
-        if use.has_timeout or use.needs_clock or (use.compares_times and self.stamp is not None):
-            self.server_clock = self.server_clock or text
+    def note_statement(self, text: str, definitions: str = "") -> None:
+        self.clock.note_statement(text, definitions)
+        if self.clock.has_timeout:  # it has to pass really, or no wait would ever reach it
+            self.clock.cause = self.clock.cause or text
 
     def note_wait(self, seconds: float) -> None:
         """Notes a helper's sleep, beyond the patience, that a call has waited for.
@@ -179,7 +162,7 @@ class Findings:
 
     def spend_real_time(self, seconds: float) -> bool:
         """Should these seconds really pass, for a server's clock? If so, they are deducted."""
-        if self.server_clock is None or seconds > self.real_seconds:
+        if not self.clock.cause or seconds > self.real_seconds:
             return False
         self.real_seconds -= seconds
         return True

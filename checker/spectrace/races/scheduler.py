@@ -547,7 +547,7 @@ class Scheduler:
             self.findings.note_wait(waited)
         # Before a wait counts as a failure, a server's own timeout may still end it, and so may
         # input for a background thread.
-        if not woken and self._must_persist() and self.findings.has_server_timeout:
+        if not woken and self._must_persist() and self.findings.clock.has_timeout:
             return self._poll(seconds)
         if not woken and self._must_persist() and self.sockets.readers:
             return self._poll(OUTSIDE_SECONDS)

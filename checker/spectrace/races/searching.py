@@ -32,7 +32,7 @@ from dataclasses import replace
 from types import ModuleType
 
 from spectrace.core.interface.reports import Unchecked
-from spectrace.drivers.aio.server_time import REAL_SECONDS, StampUse
+from spectrace.drivers.aio.server_time import REAL_SECONDS
 from spectrace.drivers.driver import MARKS
 from spectrace.drivers.errors import DriverError, describe_exception, suggest
 from spectrace.drivers.methods import list_members
@@ -112,6 +112,7 @@ class Searcher:
         # `_identify`. For a thread outside any call, the key is the thread's number.
         self._lengths: Counter[object] = Counter()
         self._has_tried_grace = False
+        self._has_bug = False  # has a failure been repeated in real time?
         self.not_waiting: set[str] = set()
         """The actions whose guards may be preconditions, so that a failure proves nothing."""
         self._probes: dict[object, Run] = {}
@@ -235,13 +236,13 @@ class Searcher:
         # `SKIPPED.wall` is how far the date is ahead of the real one. It grows as the run skips
         # sleeps.
         SKIPPED.set_date(self.most_skipped if is_ahead or self.stays_ahead else 0.0)
-        findings.stamp_use = SKIPPED.stamp_use = StampUse(is_date_ahead=SKIPPED.wall > 0)
+        SKIPPED.server = findings.clock
+        findings.clock.begin_run(is_date_ahead=SKIPPED.wall > 0)
         try:
             run.play()
         finally:
             findings.is_profiling = False
-        if SKIPPED.stamp_use.matters:
-            findings.server_clock = findings.server_clock or findings.stamp
+        findings.clock.cause = findings.clock.find_cause()
         for (thread, call), length in schedule.lengths.items():
             worker = thread if call == NO_CALL else self._identify(scenario, call)
             self._lengths[worker] = max(self._lengths[worker], length)
@@ -261,12 +262,16 @@ class Searcher:
             the replay, which passes   skipped time is the cause, as the failure returns with it
             `failure` with a `limit`   the replay passes, but the failure is sporadic
         """
-        # `statement` is one that depends on a server's clock. Sleeps really pass as long as they
-        # fit into what is left of `real_seconds`.
-        statement = self.findings.server_clock
-        self.findings.real_seconds = REAL_SECONDS
+        findings, clock = self.findings, self.findings.clock
+        statement = clock.find_cause(can_try=SKIPPED.wall < REAL_SECONDS and not self._has_bug)
+        if not statement:
+            return failure
+        # Sleeps really pass as long as there is a cause, and they fit into `real_seconds`.
+        known, left = clock.cause, findings.real_seconds
+        clock.cause, findings.real_seconds = statement, REAL_SECONDS
         run = self._replay(failure)
-        self.findings.real_seconds = 0
+        self._list_skipped_time()
+        findings.real_seconds = 0
         # If the date is ahead even now, the sleeps did not fit into REAL_SECONDS.
         if run.error is not None and SKIPPED.wall:
             reason = f"sleeps too long for the server's clock in `{statement}`"
@@ -275,30 +280,18 @@ class Searcher:
             reason = f"has failed in a schedule that does not repeat, perhaps for `{statement}`"
             failure.limit = Limit(reason, SHORTER_SLEEPS, True)
             return failure
+        elif run.error is not None:  # so a mere stamp need not slow the shrinking down
+            self._has_bug, clock.cause = True, known
+        findings.real_seconds = left
         return run
 
-    def _suspect_stamp(self, failure: Run) -> Run:
-        """Tries real sleeps once, since Python may compare a stored time with its own clock.
-
-        If they cure a failure that repeats without them, the server's clock matters from now on.
-        """
-        findings = self.findings
-        stamp, findings.has_tried_stamp = findings.stamp, True
-        findings.server_clock, findings.real_seconds = stamp, REAL_SECONDS
-        run = self._replay(failure)
-        findings.server_clock = None
-        if run.error is not None and SKIPPED.wall:  # the sleeps did not fit into REAL_SECONDS
-            self._list_server_clock(stamp)
-        if run.error is not None or not all(self._replay(failure).error for _ in range(REPEATS)):
-            return failure
-        findings.server_clock = stamp
-        return run
-
-    def _list_server_clock(self, statement: str | None) -> None:
-        reason = "skipped time was not applied to the server's clock, which matters in"
-        self.findings.omit(
-            Unchecked.CLOCK, "server", f"{reason} `{statement}`", SHORTER_SLEEPS, gap=True
-        )
+    def _list_skipped_time(self) -> None:
+        """Adds a gap if the last run has skipped time although a server's clock matters."""
+        if SKIPPED.wall and (statement := self.findings.clock.cause):
+            reason = "skipped time was not applied to the server's clock, which matters in"
+            self.findings.omit(
+                Unchecked.CLOCK, "server", f"{reason} `{statement}`", SHORTER_SLEEPS, gap=True
+            )
 
     def _excuse(self, run: Run) -> None:
         """Turns a failure with a `limit` into an inconclusive verdict that still shows it."""
@@ -331,9 +324,9 @@ class Searcher:
 
         A run that has neither an `error` nor an `order` broke a precondition, or met a limit.
         """
-        was_known = self.findings.server_clock
+        was_known = self.findings.clock.cause
         run = self._play(scenario, schedule)
-        if self.findings.server_clock != was_known and SKIPPED.wall and run.error is None:
+        if self.findings.clock.cause != was_known and SKIPPED.wall and run.error is None:
             run = self._replay(run)  # it has skipped time before it was known that this matters
         run = self._confirm(run)
         if run.limit:
@@ -359,13 +352,10 @@ class Searcher:
         earlier run; it waits for a thread that the scheduler does not control.
         """
         findings = self.findings
-        is_untried = findings.stamp and not (findings.server_clock or findings.has_tried_stamp)
-        if is_untried and SKIPPED.wall and run.error is not None:
-            run = run if run.is_hanging else self._suspect_stamp(run)
-        elif findings.server_clock and SKIPPED.wall:
-            self._list_server_clock(findings.server_clock)
-            if run.error is not None and not run.is_hanging:
-                run = self._play_in_real_time(run)
+        if SKIPPED.wall and run.error is not None and not run.is_hanging:
+            run = self._play_in_real_time(run)
+        else:
+            self._list_skipped_time()
         # A hang that recurs when all calls are made one after another is reported in that form.
         if run.is_hanging and run.limit and not run.limit.is_final:
             alone = self._play(replace(run.scenario, prefix=len(run.scenario.calls)), Schedule())

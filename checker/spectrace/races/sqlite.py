@@ -173,10 +173,21 @@ def _run_statement(
     commits_late = RETURNS_ROWS.match(str(sql)) and _commits_each_row(connection)
     if commits_late:
         statement = partial(_run_exclusively, connection, statement)
-    cursor = _run(task, connection, text, statement)
+    cursor = _run(task, connection, text, partial(_look_up_after, statement, task, connection, sql))
     if commits_late:
         _book_late_commit(cursor)
     _switch_after_first_row(cursor)
+    return cursor
+
+
+def _look_up_after(
+    statement: Callable[[], Any], task: Task, connection: sqlite3.Connection, sql: str
+) -> Any:
+    """Also notes the defaults, triggers and views behind `sql`, which may use SQLite's clock."""
+    cursor = statement()
+    findings = task.scheduler.findings
+    if definitions := findings.clock.schemas.look_up("sqlite3", connection, sql):
+        findings.note_statement(describe(sql), definitions)
     return cursor
 
 
@@ -238,7 +249,7 @@ def _list_rows(task: Task, connection: sqlite3.Connection, text: str, rows: Any)
 
     def probe() -> None:
         if not connection.in_transaction:
-            _ask(connection, "begin exclusive")
+            _look_up_after(partial(_ask, connection, "begin exclusive"), task, connection, text)
             _ask(connection, "commit")
 
     for row in switch_at_rows(text, rows):

@@ -15,6 +15,7 @@ from numbers import Number
 from typing import Any
 from uuid import UUID
 
+from spectrace.drivers.aio import real_clocks
 from spectrace.races.tasks import is_controlled, switch, uncontrolled
 
 # The libraries that have an adapter, and so switch by themselves.
@@ -35,12 +36,8 @@ def describe(statement: object, values: object = None, connection: object = None
 
 
 def spell_out(statement: object, connection: object) -> str:
-    if isinstance(statement, bytes):
-        return statement.decode(errors="replace")
-    if hasattr(statement, "as_string"):  # composed with `psycopg.sql`
-        with uncontrolled():
-            return str(statement.as_string(connection))
-    return str(statement)
+    with uncontrolled():
+        return real_clocks.spell_out(statement, connection)
 
 
 def _describe(statement: object, values: object, connection: object) -> str:

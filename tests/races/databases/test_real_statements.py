@@ -17,8 +17,8 @@ import pytest
 from tiers import chunks
 
 import spectrace
+from spectrace.drivers.aio.catalogues import ASK_CATALOGUE, Catalogue
 from spectrace.drivers.aio.server_time import find_use_of_time
-from spectrace.races.clients.postgresql_statements import ASK_CATALOGUE, Catalogue
 
 pytestmark = pytest.mark.verdict
 CLAIM = "INSERT INTO claims SELECT 1 WHERE NOT EXISTS (SELECT FROM claims)"

@@ -197,7 +197,7 @@ def _read(name: str, unit: str, real: Callable[[], float]) -> float:
     else:  # a real event loop in a thread waits for real I/O, which no skipped time may cut short
         return real()
     if name == "time" and (use := find_clock_use()):
-        use.stamps.note_reading(sys._getframe(1))
+        use.server.note_reading(sys._getframe(1))
     if clock.loop.uses_real_time:
         return real()
     offset = clock.offsets.get(name, 0)

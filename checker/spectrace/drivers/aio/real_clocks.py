@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import sys
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import partial
 from operator import attrgetter
 from typing import Any
@@ -16,14 +16,15 @@ from typing import Any
 from spectrace.core.interface.reports import truncate
 from spectrace.drivers.aio.background import find_scope
 from spectrace.drivers.aio.patches import SharedContext, replacing_builtin
-from spectrace.drivers.aio.server_time import StampUse, find_use_of_time
+from spectrace.drivers.aio.schemas import is_asking
+from spectrace.drivers.aio.server_time import ServerClock
 
 MAX_QUOTED = 60  # characters of a statement
 SQLITE = "sqlite3"
 # For each library, its classes and their methods that get a statement.
 CLIENTS = {
-    "psycopg": ("Cursor AsyncCursor ServerCursor", "execute executemany stream"),
-    "psycopg2": ("extensions.cursor", "execute executemany"),
+    "psycopg": ("Cursor AsyncCursor ServerCursor", "execute executemany stream copy"),
+    "psycopg2": ("extensions.cursor", "execute executemany copy_expert"),
     "pymysql": ("cursors.Cursor", "execute"),
     "pg8000": ("core.CoreConnection", "execute_simple execute_unnamed prepare_statement"),
     "redis": ("client.Redis client.Pipeline", "execute_command"),
@@ -33,36 +34,26 @@ CLIENTS = {
 
 @dataclass
 class ClockUse:
-    """What one behaviour does with clocks. The texts name a statement, a file or a program."""
+    """What one behaviour does with clocks. The texts name a file or a program."""
 
-    stamp: str = ""  # stores a server's time, perhaps as a default from an earlier behaviour
+    server: ServerClock
     is_fixed: bool = False  # by `patch_time()`
     has_skipped: bool = False
-    condition: str = ""  # lets a server compare times
     file: str = ""
     child: str = ""
-    stamps: StampUse = field(default_factory=StampUse)
 
-    def note_statement(self, text: str) -> None:
-        use = find_use_of_time(text)
-        if use.mentions_clock:
-            self.stamp = self.stamp or _quote(text)
-        if use.needs_clock or (use.compares_times and self.stamp):
-            self.condition = self.condition or _quote(text)
-        if self.stamp:
-            self.stamps.note_statement(text)
-
-    def find_doubt(self, has_failed: bool) -> str:
+    def find_doubt(self, has_failed: bool = False, can_wait: bool = False) -> str:
         """Why the outcome may be that of clocks which disagree; empty if it cannot be.
 
         Even before any skip, the code's date is slightly ahead, which can only cause a failure.
         """
-        is_date_off = self.stamps.has_read_date and (self.is_fixed or has_failed)
-        differs = self.has_skipped or is_date_off
-        stamp = self.stamp if self.stamps.matters else ""
-        file = self.file if self.stamps.has_read_date else ""
-        child = self.child if has_failed and (self.has_skipped or self.is_fixed) else ""
-        return (self.condition or stamp or file or child) if differs else ""
+        has_read_date = self.server.has_read_date
+        if not (self.has_skipped or (has_read_date and (self.is_fixed or has_failed))):
+            return ""
+        if statement := self.server.find_cause(can_wait):
+            return f"`{truncate(' '.join(statement.split()), MAX_QUOTED)}`"
+        file = self.file if has_read_date else ""
+        return file or (self.child if has_failed and (self.has_skipped or self.is_fixed) else "")
 
 
 def find_clock_use() -> ClockUse | None:
@@ -71,19 +62,24 @@ def find_clock_use() -> ClockUse | None:
     return scope.clock_use if scope else None
 
 
-def _quote(text: str) -> str:
-    return f"`{truncate(' '.join(text.split()), MAX_QUOTED)}`"
+def spell_out(part: Any, client: object) -> str:
+    if hasattr(part, "as_string"):  # composed with `psycopg.sql`
+        return str(part.as_string(client))
+    return part.decode(errors="replace") if isinstance(part, bytes) else str(part)
 
 
 def _wrap(library: str, original: Any) -> Any:
     def call(client: object, /, *args: Any, **options: Any) -> Any:
         use = find_clock_use()
-        if use and (use.is_fixed or library != SQLITE):
-            parts = args if library == "redis" else (*args, *options.values())[:1]
-            use.note_statement(
-                " ".join(x.decode("latin-1") if type(x) is bytes else str(x) for x in parts)
-            )
-        return original(client, *args, **options)
+        if not use or is_asking() or (library == SQLITE and not use.is_fixed):
+            return original(client, *args, **options)
+        parts = args if library == "redis" else (*args, *options.values())[:1]
+        text = " ".join(spell_out(part, client) for part in parts)
+        try:
+            return original(client, *args, **options)
+        finally:
+            connection = getattr(client, "connection", client)
+            use.server.note_statement(text, use.server.schemas.look_up(library, connection, text))
 
     return call
 

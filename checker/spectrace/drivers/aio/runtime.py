@@ -38,6 +38,7 @@ from spectrace.drivers.aio.controls import AsyncControls, Scheduler
 from spectrace.drivers.aio.loop import INCARNATION, Timer, VirtualLoop, without_running_loop
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.drivers.aio.real_clocks import PATCHED_CLIENTS, SQLITE, ClockUse
+from spectrace.drivers.aio.server_time import ServerClock
 from spectrace.drivers.aio.sqlite_clock import IS_READ
 from spectrace.drivers.aio.watchdog import Interrupted, Watchdog
 from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
@@ -72,7 +73,7 @@ class Runtime:
         self._patches = ExitStack()
         self._skips_sleeps = True
         self._idled = 0.0  # the seconds that it has waited for threads, since they last ended
-        self._clock_use = ClockUse()
+        self._clock_use = ClockUse(ServerClock())
         self._watched: set[SharedContext] = set()
         self.clock_doubt = ""
         """The first reason why a behaviour that has passed may fail in real time."""
@@ -105,7 +106,9 @@ class Runtime:
         self.scope.has_cancelled = self._has_cancelled
         self._dropped_cancelled = False  # has a cancelled task been removed from `loop.tasks`?
         self._loop.uses_real_time = self.uses_real_time
-        self.scope.clock_use = self._clock_use = use = ClockUse(self._clock_use.stamp)
+        self.scope.clock_use = self._clock_use = use = ClockUse(self._clock_use.server)
+        use.server.cause = ""  # a behaviour without that statement still has a verdict
+        use.server.begin_run(is_date_ahead=True)
         self.watch_clients()
         self._scheduler = Scheduler(self._loop, self._is_in_code, self._watch_fixed_clocks)
         self.is_stepwise = False  # if so, calls do not settle the loop, whatever the driver says
@@ -123,9 +126,8 @@ class Runtime:
         finally:
             INCARNATION.reset(token)
             use.has_skipped = self._loop.now > 0
-            if use.stamp or use.condition or use.file or use.child:
-                self.clock_doubt = self.clock_doubt or use.find_doubt(has_failed=False)
-                self.may_doubt_failure = True
+            self.clock_doubt = self.clock_doubt or use.find_doubt()
+            self.may_doubt_failure |= bool(use.server.stamp or use.file or use.child)
             self._scheduler.restore_time()
             self._loop.close()
             # The scope outlives the behaviour, and must not keep the driver alive.

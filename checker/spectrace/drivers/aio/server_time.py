@@ -1,12 +1,23 @@
-"""Tells from the text of statements whether code depends on a server's clock, which cannot move."""
+"""The rule by which `drive` and `race` tell that code depends on a server's clock.
+
+That clock cannot move. It has an effect only where times are compared, and two parties can do so:
+
+- The server compares. Then a statement, or a definition behind it (schemas.py), does more with the
+  clock than to store it, or it compares spans between stored times.
+- The code compares. Then the server has stored a *stamp* while the clocks disagreed, a later
+  statement has read rows or ordered them, and the code has read its own date.
+
+From then on, a test really waits, or has no verdict once it has skipped time.
+"""
 
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from functools import lru_cache
 from types import FrameType
 from typing import NamedTuple
+
+from spectrace.drivers.aio.schemas import Schemas
 
 SERVER_TIMEOUT = re.compile(r"(lock|lock_wait|statement|transaction|session)_timeout", re.I)
 # SQL that mentions the time, and the commands of Redis for expiries, ages, scripts and modules.
@@ -46,8 +57,8 @@ COMPARISON = re.compile(
     r"|\b(timestamp(tz)?|date)_(lt|le|gt|ge)\w*\(",
     re.IGNORECASE,
 )
-WRITES = re.compile(r"\b(insert|update|replace|merge)\b", re.I)
-READS = re.compile(r"\b(select|returning)\b", re.I)
+WRITES = re.compile(r"\b(insert|update|replace|merge|copy)\b", re.I)
+READS = re.compile(rf"\b(select|returning)\b|\bwhere\b.*{ORDER}", re.I | re.DOTALL)
 # They read the date for purposes of their own, and compare it with no stored value.
 DATE_USERS = {"asyncio", "logging", "http", "sqlalchemy", "psycopg", "psycopg_pool", "redis"}
 REAL_SECONDS = 10.0  # how long a test may really sleep, for the sake of a server's clock
@@ -73,25 +84,42 @@ def find_use_of_time(statement: str) -> UseOfTime:
     )
 
 
-@dataclass
-class StampUse:
-    """What one run of the code does with *stamps*, the times that a server stores by its clock.
+class ServerClock:
+    """What a test does with the clocks of servers. A *run* is one behaviour or schedule."""
 
-    They matter if the code may compare one with its own date.
-    """
+    def __init__(self) -> None:
+        self.schemas = Schemas()
+        self.stamp = ""
+        """The first statement that mentions such a clock."""
+        self.cause = ""
+        """The first statement through which the code depends on one."""
+        self.has_timeout = False
+        """May a server end a wait by itself, as with `lock_timeout`?"""
+        self.begin_run(is_date_ahead=False)
 
-    is_date_ahead: bool = True
-    is_stored: bool = False  # while it was
-    is_read_back: bool = False
-    has_read_date: bool = False
+    def begin_run(self, is_date_ahead: bool) -> None:
+        self.is_date_ahead = is_date_ahead
+        self._is_stored = self._is_read_back = self.has_read_date = False
 
-    def note_statement(self, text: str) -> None:
-        self.is_stored = self.is_stored or bool(self.is_date_ahead and WRITES.search(text))
-        self.is_read_back = self.is_read_back or bool(self.is_stored and READS.search(text))
+    def note_statement(self, text: str, definitions: str = "") -> None:
+        use = find_use_of_time(f"{text};\n{definitions}" if definitions else text)
+        self.has_timeout |= use.has_timeout
+        if use.mentions_clock:
+            self.stamp = self.stamp or text
+        if use.needs_clock or (use.compares_times and self.stamp):
+            self.cause = self.cause or text
+        if self.stamp:
+            self._is_stored |= bool(self.is_date_ahead and WRITES.search(text))
+            self._is_read_back |= bool(self._is_stored and READS.search(text))
 
     def note_reading(self, caller: FrameType) -> None:
         self.has_read_date |= caller.f_globals.get("__name__", "").split(".")[0] not in DATE_USERS
 
-    @property
-    def matters(self) -> bool:
-        return self.is_read_back and self.has_read_date
+    def find_cause(self, can_try: bool = False) -> str:
+        """The statement for which the outcome of this run may be due to skipped time, if any.
+
+        can_try: the run has failed, and is short enough to be repeated in real time. That also
+        clears code which compares two stamps with each other.
+        """
+        may_compare = self._is_read_back and (self.has_read_date or can_try)
+        return self.cause or (self.stamp if may_compare else "")

@@ -13,7 +13,7 @@ same way, and the library raises `DeadlockDetected`.
 
 In autocommit mode, another statement can begin between a write and its commit. To switch there, the
 write is sent between BEGIN and COMMIT, which means the same to the server. Any statement but a
-plain read counts as one (postgresql_statements.py).
+plain read counts as one (drivers/aio/catalogues.py).
 
 The adapters for psycopg2, psycopg 3 and the async libraries subclass `Library` or `Server`. A
 blocking library sends a statement and then calls `Library.wait_for_answer`, where all this begins.
@@ -36,9 +36,8 @@ from typing import Any
 from weakref import WeakKeyDictionary, WeakSet
 
 from spectrace.core.interface.machine import graphs
-from spectrace.drivers.aio.server_time import find_use_of_time
+from spectrace.drivers.aio.catalogues import ASK_CATALOGUE, Catalogue
 from spectrace.drivers.aio.watchdog import deferring_interrupt
-from spectrace.races.clients.postgresql_statements import ASK_CATALOGUE, CHANGES_ROWS, Catalogue
 from spectrace.races.findings import Limit
 from spectrace.races.statements import describe
 from spectrace.races.tasks import (
@@ -222,10 +221,7 @@ class Server(ABC):
                 self._catalogues[database] = Catalogue(self._open_monitor(opened)(ASK_CATALOGUE))
         effects = self._catalogues[database].find_effects(text)
         if effects.definitions:
-            use = find_use_of_time(f"{text};\n{effects.definitions}")
-            findings.note_use_of_time(use, describe(text))
-        if effects.routines and not CHANGES_ROWS.search(text.lower()):  # its writes are unknown
-            findings.server_clock = findings.server_clock or describe(text)
+            findings.note_statement(describe(text), effects.definitions)
         for name in effects.routines:
             remedy = "send its statements one by one, or declare it if it holds a lock throughout"
             remedy += "; if it depends only on its arguments, make it IMMUTABLE"

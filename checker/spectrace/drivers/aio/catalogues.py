@@ -6,7 +6,7 @@ and the definitions of routines and views count as a part of the statement that 
 
 So do the policies of a table that it names, and for a write also the rules, defaults, constraints
 and the triggers that it can fire. A trigger is a routine like any other: each of its queries sees
-the latest commits.
+the latest commits. Definitions may also use the clock, for which schemas.py adds those of SQLite.
 """
 
 from __future__ import annotations
@@ -86,7 +86,9 @@ CONTROLS = {
     *("declare", "fetch", "move", "close", "checkpoint"),
 }
 LOCKS_OR_WRITES = re.compile(r"\b(into|update|share|insert|delete|merge)\b")
-CHANGES_ROWS = re.compile(r"\b(insert|delete|merge|truncate|copy|(?<!for )(?<!key )update)\b")
+CHANGES_ROWS = re.compile(
+    r"\b(insert|replace\s+into|delete|merge|truncate|copy|(?<!for )(?<!key )update)\b"
+)
 # One that only changes its row, as by `NEW.at := now()`, is a part of its statement.
 TRIGGER_WITHOUT_QUERY = re.compile(
     r"(?!.*(?<!')(?<!distinct )(?<!epoch )"
@@ -115,6 +117,7 @@ class Effects(NamedTuple):
     has_parts: bool
     """Does it have several statements that read or write?"""
     definitions: str
+    """Of all that it names or fires."""
 
 
 class Catalogue:
@@ -165,6 +168,8 @@ class Catalogue:
         named += [verb.upper() for verb in verbs if verb in ("do", "execute")]
         commits = "commit" in verbs or "end" in verbs
         has_parts = len(work) > 1
+        if named and not CHANGES_ROWS.search(statement):  # what its writes fire is unknown
+            definitions += "; now()"
         return Effects(
             may_write, commits, not is_alone, tuple(named), bool(may_commit), has_parts, definitions
         )

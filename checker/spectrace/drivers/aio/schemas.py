@@ -1,0 +1,92 @@
+"""Looks up what a statement runs without saying so: defaults, triggers, views and routines.
+
+They may use a server's clock, and are mostly older than the test.
+"""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Iterable
+from contextlib import closing
+from typing import Any
+
+from spectrace.drivers.aio.catalogues import ASK_CATALOGUE, Catalogue
+
+UNKNOWN = "default now()"  # stands for definitions that cannot be looked up
+CHANGES_SCHEMA = re.compile(r"(^|;)\s*(create|alter)\s", re.I)
+NAMES_TABLE = re.compile(r"\b(from|into|update|table|view|trigger)\b", re.I)
+ASK_SQLITE = """SELECT tbl_name, 0, sql || ';', CASE type WHEN 'view' THEN '' ELSE '.' END
+    FROM (SELECT * FROM sqlite_master UNION SELECT * FROM sqlite_temp_master) WHERE sql NOTNULL"""
+
+
+class Schemas:
+    """The definitions behind the statements of one test."""
+
+    def __init__(self) -> None:
+        self._catalogues: dict[str, Catalogue | None] = {}  # of PostgreSQL, by database
+        self._found: dict[tuple[str, str], str] = {}
+        self._changes: set[str] = set()
+
+    def look_up(self, library: str, connection: Any, text: str) -> str:
+        """Call it right after the statement, since SQLite then has the locks that it needs."""
+        if library == "redis" or (library == "sqlite3" and not NAMES_TABLE.search(text)):
+            return ""
+        key = str(getattr(getattr(connection, "info", None), "dbname", library)), text
+        if key not in self._found:
+            if library == "sqlite3" or key[0] not in self._catalogues:
+                self._catalogues[key[0]] = _read_catalogue(library, connection)
+            catalogue = self._catalogues[key[0]]
+            self._found[key] = catalogue.find_effects(text).definitions if catalogue else UNKNOWN
+        definitions = self._found[key]
+        # A change that each `setup` repeats costs only one new catalogue.
+        if CHANGES_SCHEMA.search(text) and text not in self._changes:
+            self._changes.add(text)
+            self._catalogues, self._found = {}, {}
+        return definitions
+
+
+def is_asking() -> bool:
+    """Was the function that calls this one called from here, and not by the code under test?"""
+    return sys._getframe(2).f_globals is globals()
+
+
+def _read_catalogue(library: str, connection: Any) -> Catalogue | None:
+    try:
+        return Catalogue(ASK[library](sys.modules[library], connection))
+    except Exception:
+        return None
+
+
+def _ask_sqlite(module: Any, connection: Any) -> Iterable[Any]:
+    cursor = module.Cursor(connection)  # it has no `row_factory`
+    # To read the schema of an attached database would lock it.
+    if max(row[0] for row in cursor.execute("PRAGMA database_list")) > 1:
+        raise LookupError
+    rows = cursor.execute(ASK_SQLITE).fetchall()
+    return [[x.encode() if isinstance(x, str) else x for x in row] for row in rows]
+
+
+# PostgreSQL is asked through a further connection, which disturbs no transaction of the code.
+def _ask_psycopg(module: Any, connection: Any) -> Iterable[Any]:
+    """Uses libpq alone, since psycopg's own waits would count as readings of the clock."""
+    address = module.conninfo.make_conninfo(connection.info.dsn, password=connection.info.password)
+    own = module.pq.PGconn.connect(address.encode())
+    try:
+        answer = own.exec_params(ASK_CATALOGUE.encode(), [], result_format=1)
+    finally:
+        own.finish()
+    if answer.status != module.pq.ExecStatus.TUPLES_OK:
+        raise LookupError
+    rows = ([answer.get_value(row, n) for n in range(4)] for row in range(answer.ntuples))
+    return [(name, is_volatile == b"\1", *rest) for name, is_volatile, *rest in rows]
+
+
+def _ask_psycopg2(module: Any, connection: Any) -> Iterable[Any]:
+    with closing(module.connect(connection.dsn, password=connection.info.password)) as own:
+        cursor = own.cursor()
+        cursor.execute(ASK_CATALOGUE)
+        return list(cursor)
+
+
+ASK = {"sqlite3": _ask_sqlite, "psycopg": _ask_psycopg, "psycopg2": _ask_psycopg2}
