@@ -76,7 +76,7 @@ def test_every_released_json_key_is_explained() -> None:
 
 def test_the_site_colours_specs_without_changing_them() -> None:
     lexer = runpy.run_path(str(ROOT / "tests" / "docs_lexers.py"))["SpecLexer"]()
-    (text,) = specs_in(ROOT / "README.md")
+    text, _ = specs_in(ROOT / "README.md")
     tokens = [(str(token), word) for token, word in lexer.get_tokens(text)]
     assert "".join(word for _, word in tokens) == text
     assert {("Token.Keyword", "invariant"), ("Token.Name.Function", "Unanimous")} <= set(tokens)
