@@ -8,13 +8,12 @@ error may uncover errors elsewhere.
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from spectrace.core.base.errors import Diagnostic, SpecErrors
 from spectrace.core.base.source import Source, Span
-from spectrace.core.spec.language.hints import FixableDiagnostic
+from spectrace.core.spec.language.hints import proposed_replacement
 from spectrace.core.spec.language.load import read_text
 from spectrace.core.spec.language.parsing.parts import parse_parts
 
@@ -37,29 +36,6 @@ def suggest_fixes(diagnostics: Iterable[Diagnostic]) -> Iterator[str | None]:
         if d.source.name not in errors_by_file:
             errors_by_file[d.source.name] = _errors(d.source)
         yield replacement if _removes_error(d, replacement, errors_by_file[d.source.name]) else None
-
-
-def proposed_replacement(d: Diagnostic) -> str | None:
-    """The replacement that the diagnostic proposes, if any."""
-    if not isinstance(d, FixableDiagnostic) or d.span.line != d.span.end_line:
-        return None
-    text = d.replacement
-    if not text:
-        return text
-    line = d.source.line(d.span.line)
-    before = line[: d.span.column - 1][-1:]
-    after = line[d.span.end_column - 1 :][:1]
-    # Keep words apart: `!a` becomes `not a`.
-    if _form_one_word(before, text[0]):
-        text = " " + text
-    if _form_one_word(text[-1], after):
-        text += " "
-    return text
-
-
-def _form_one_word(a: str, b: str) -> bool:
-    """Would two adjacent characters be read as parts of one word?"""
-    return bool(re.fullmatch(r"\w\w", a + b))
 
 
 def _removes_error(d: Diagnostic, text: str, before: list[Diagnostic]) -> bool:

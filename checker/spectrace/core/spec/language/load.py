@@ -19,6 +19,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from functools import partial
 from pathlib import Path, PurePath
 
 from spectrace.core.base import spec_files
@@ -91,9 +92,12 @@ def load_model(source: Source, above: tuple[Path, ...] = (), refined: bool = Tru
     above: the chain of specs that refine this one.
     refined: whether to read its *abstract specs*, the files that its `refines` declarations name.
     """
-    reading = read_text(source, above, load_file if refined else None)
+    read = partial(read_text, above=above, load=load_file if refined else None)
+    reading = read(source)
     if reading.errors:
-        raise SpecErrors(reading.errors)
+        from spectrace.core.spec.language.corrections import explain_errors
+
+        raise SpecErrors(explain_errors(reading, read))
     return reading.model
 
 

@@ -112,6 +112,8 @@ class Report:
             known = [x.removeprefix(prefix + dot) for x in known if x.startswith(prefix + dot)]
         hint = nearest(name, known) if len(self.errors) < MAX_COMPARED else None
         hint = FOREIGN_NAMES.get((kind, name), hint)
+        if kind == "variable" and not (of or hint):
+            hint = f"a local gets its value once, as in `let {name} = a if c else b`"
         if dot and last in self.not_imported:
             hint = "it needs the actions of its module, which are not imported"
         text = f"unknown {kind} `{name}`{f' of {of}' if of else ''}"
@@ -133,11 +135,8 @@ class Report:
         self.warning("W607", text, at, f"set it with a line `{name} = …`")
 
     def method_call(self, call: s.Call) -> None:
-        at = call.name.span
-        whole = Span(call.place.line, call.place.column, at.line, at.column - 1)
-        operands = [self.source.snippet(x) for x in (whole, *(a.span for a in call.args))]
-        hint = no_method(call.name.name.rpartition(".")[2], operands)
-        self.error("E103", "collections have no methods", at, None, hint)
+        hint = no_method(call.name.name.rpartition(".")[2])
+        self.error("E103", "collections have no methods", call.name.span, None, hint)
 
     @contextmanager
     def muted(self, part: Span) -> Iterator[None]:

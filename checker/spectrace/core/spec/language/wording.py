@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 
 from spectrace.core.spec.typed import subtyping, types
 
@@ -35,31 +35,10 @@ VALUE_KIND = {
 }
 
 
-# By name and number of arguments. `{0}` is the collection, and the others are the arguments.
-METHODS = {
-    ("append", 1): "write `{0} += [{1}]`",
-    ("extend", 1): "write `{0} += {1}`",
-    ("add", 1): "write `{0} += {{{1}}}`",
-    ("discard", 1): "write `{0} -= {{{1}}}`",
-    ("popleft", 0): "the item is `{0}[0]`; then write `{0} := {0}[1:]`",
-    ("pop", 0): "the item is `{0}[-1]`; then write `{0} := {0}[:-1]`",
-    ("pop", 1): "the item is `{0}[{1}]`; then write `{0} := {0}[:{1}] + {0}[{1} + 1:]`, "
-    "or in a `map K -> V?`, `{0}[{1}] := none`",
-    ("get", 1): "in a `map K -> V?`, write `{0}[{1}]`",
-    ("get", 2): "in a `map K -> V?`, write `({2} if {0}[{1}] == none else {0}[{1}])`",
-    ("keys", 0): "in a `map K -> V?`, write `{{k_ for k_ in keys({0}) if {0}[k_] != none}}`",
-    ("items", 0): "in a `map K -> V?`, write "
-    "`{{(k_, {0}[k_]) for k_ in keys({0}) if {0}[k_] != none}}`",
-    ("values", 0): "in a `map K -> V?`, use `{0}[k_] for k_ in keys({0}) if {0}[k_] != none`",
-}
-
-
-def no_method(name: str, operands: Sequence[str] = ()) -> str:
-    """The hint for a method call. operands: the texts of the collection and the arguments."""
+def no_method(name: str) -> str:
+    """The hint for a method call that habits.py cannot rewrite."""
     if name in ("size", "length", "len", "cardinality"):
         return "`len(s)` is the number of elements"
-    if template := METHODS.get((name, len(operands) - 1)):
-        return template.format(*operands)
     return "`x in s`, `s | {x}`, `s - {x}`, `q + [x]`, `m[k]`, `{f(x) for x in s if c}`"
 
 

@@ -176,7 +176,7 @@ class ExpressionRules(Children):
         name = ".".join(s.chain(member))
         if not name:
             name = member.name.name
-            hint = no_method(name, ["c", "x", "y"][: len(args) + 1])
+            hint = no_method(name)
             self.drop("collections have no methods", member.name.span, None, hint)
         return s.Call(
             Span(*start_of(member), *end_of(end)), s.Ident(member.name.span, name), args, generators

@@ -123,7 +123,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "`->` is only allowed in a map type",
         "write `implies`, or `==` for equivalence",
     ),
-    (r"", r"=>", "`=>` is not an operator", write_instead("implies")),
+    (r"", r"=>", "`=>` is not an operator", did_you_mean("implies")),
     (r"(<=)$", r">", "`<=>` is not an operator", write_instead("==")),
     (
         r"",
@@ -212,7 +212,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "the elements come from a set",
         write_instead("in", ": a type name is the set of its values"),
     ),
-    (r"", r"(\+\+|--)", "`++` and `--` are not operators", write_instead("x += 1")),
+    (r"", r"(\+\+|--)", "`++` and `--` are not operators", "write `x += 1`"),
     (
         r"^\s*(?:if|elif|for|while|action|on|steps|process|single|refines|import|scenario|impossible)\b.*$",
         r":\s*(#.*)?$",
@@ -222,7 +222,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
     (r"^\s*def\b[^=]*\)\s*$", r":\s*(#.*)?$", "no `:` is written before a block", DELETE_COLON),
     (r"^\s*(?:else|either|or)$", r":\s*(#.*)?$", "no `:` is written before a block", DELETE_COLON),
     (r"^\s*else\s+$", r"if\b", "`else if` is one word", write_instead("elif")),
-    (r"^\s*(?:elseif|elsif|elsewhen)\b.*$", r".*", "`else if` is one word", write_instead("elif")),
+    (r"^\s*(?:elseif|elsif|elsewhen)\b.*$", r".*", "`else if` is one word", "write `elif`"),
     (r"^\s*let\s+\w+\s*$", r":=", "`let` binds a name and does not assign", write_instead("=")),
     (
         r"^\s*(?:param|type|enum|var|durable|ghost|def)\b.*$",
@@ -337,7 +337,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "there is no such type",
         "`set[T]`, `seq[T, n]`, `map K -> V`",
     ),
-    (r"", r"\?(?=.*:)", "`c ? a : b` is not an operator", write_instead("a if c else b")),
+    (r"", r"\?(?=.*:)", "`c ? a : b` is not an operator", "write `a if c else b`"),
     (r"(//)[\w ]*\s$", r"\w+", *NO_COMMENT),  # its first word was read as a divisor
     (r"\bmap\s*$", r"[\[<]", "wrong syntax for a map type", "`map K -> V`"),
     (r"\bmap\s+\w+\s*$", r"(to\b|:|=>|,)", "wrong syntax for a map type", "`map K -> V`"),

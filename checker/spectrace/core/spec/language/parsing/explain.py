@@ -48,7 +48,7 @@ from spectrace.core.spec.language.parsing.common_errors import (
 from spectrace.core.spec.language.parsing.lalr import parser, run
 from spectrace.core.spec.language.parsing.layout import BadIndent
 from spectrace.core.spec.language.parsing.pasted import describe_character
-from spectrace.core.spec.language.parsing.raw_lines import open_before
+from spectrace.core.spec.language.parsing.raw_lines import line_span, open_before
 from spectrace.core.spec.language.parsing.rewrites import find_rewrite
 from spectrace.core.spec.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
 
@@ -129,6 +129,10 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
         return _explain_missing_block(
             source, _code_line_above(source, line if is_first else line + 1) or 1
         )
+    # `while (c)` is read as a call, which its block continues.
+    above = _code_line_above(source, line) if is_first and _may_assign(accepts) else 0
+    if re.match(r"\s*while\b", source.line(above)) and (found := find_rewrite(source, above, True)):
+        return Problem("E103", found[0], line_span(source, above), None, found[1])
     # The first word of a line, outside brackets.
     is_code = not re.match(FOREIGN_COMMENT, source.line(line)[column - 1 :])
     if is_first and is_code and token.type not in ("_NL", "$END") and not open_before(source, line):
@@ -136,7 +140,7 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
         misplaced = _explain_layout(source, token, at, accepts)
         return misplaced or _explain_first_word(token, at, accepts)
     if rewrite := find_rewrite(source, line, _may_assign(accepts)):
-        return Problem("E103", rewrite[0], _line_span(source, line), None, rewrite[1])
+        return Problem("E103", rewrite[0], line_span(source, line), None, rewrite[1])
     start = _line_end(source, line).column if token.type == "_NL" else column
     if common := _match_common_error(source, line, start):
         return common
@@ -161,15 +165,9 @@ def _code_line_above(source: Source, line: int) -> int:
     return next((n for n in range(line - 1, 0, -1) if _code(source, n)), 0)
 
 
-def _line_span(source: Source, line: int) -> Span:
-    """The span from the first word of a line to its last."""
-    text = _code(source, line)
-    return Span(line, len(text) - len(text.lstrip()) + 1, line, len(text) + 1)
-
-
 def _line_end(source: Source, line: int) -> Span:
     """The column after the last word of a line."""
-    end = _line_span(source, line).end_column
+    end = line_span(source, line).end_column
     return Span(line, end, line, end + 1)
 
 
@@ -182,7 +180,7 @@ def _explain_missing_block(source: Source, header_line: int) -> Problem:
         content, hint = "variables, actions and `on …`", None
     else:
         content, hint = "statements", "`pass` does nothing"
-    at = _line_span(source, header_line)
+    at = line_span(source, header_line)
     return Problem("E105", "the block is missing", at, f"indented {content} below it", hint)
 
 
@@ -195,7 +193,7 @@ def _explain_layout(
     indented line at the top level; `either` or `or` outside `steps`; and an unfinished line above.
     """
     above = _code_line_above(source, at.line)
-    indent = _line_span(source, above).column - 1 if above else 0
+    indent = line_span(source, above).column - 1 if above else 0
     top_level = "no spaces before a declaration"
     if at.column - 1 > indent and "_NL" in accepts:
         text = f"this line is indented deeper than line {above}, so it continues it"
@@ -211,7 +209,7 @@ def _explain_layout(
     word = _code(source, above).strip()
     if word in ("either", "or") and "WHILE" not in accepts:
         hint = "`choose` takes any element; `either` belongs inside `steps`"
-        return _cannot_begin(word, _line_span(source, above), None, hint)
+        return _cannot_begin(word, line_span(source, above), None, hint)
     # Here the parser can neither end a line or block, nor begin a new one.
     if not accepts & {"_NL", "_DEDENT", "SORT", "REQUIRE", "ON"}:
         text = f"line {above} is not finished"

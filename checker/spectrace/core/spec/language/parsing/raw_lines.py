@@ -4,13 +4,19 @@ from __future__ import annotations
 
 import re
 
-from spectrace.core.base.source import Source
+from spectrace.core.base.source import Source, Span
 
 
 def code(line: str) -> str:
     """A line without its comment; texts in quotes are blanked."""
     without = re.sub(r'"[^"]*"', lambda m: '"' + " " * (len(m.group(0)) - 2) + '"', line)
     return without.split("#", 1)[0].rstrip()
+
+
+def line_span(source: Source, line: int) -> Span:
+    """The span from the first word of a line to its last."""
+    text = code(source.line(line))
+    return Span(line, len(text) - len(text.lstrip()) + 1, line, len(text) + 1)
 
 
 def open_before(source: Source, line: int) -> bool:

@@ -1,4 +1,4 @@
-"""Hints that rewrite a line of Python which the spec language lacks, and keep its meaning."""
+"""Names the statements of Python that the spec language lacks; ../habits.py rewrites most."""
 
 from __future__ import annotations
 
@@ -8,17 +8,15 @@ from collections.abc import Iterator
 from spectrace.core.base.source import Source
 
 PLACE = r"[\w.]+(?:\[[^\[\]]*(?:\[[^\[\]]*\])?[^\[\]]*\]|\.\w+)*"  # such as `votes[u].sig`
-MESSAGE = r"\w+(?:\(.*\))?"
 # Each has a pattern for a line without its indentation, the message, and a template for the hint.
 # Those of the first table apply only where the first word was read as the name of a variable.
 STATEMENTS = [
     (
-        r"while (.+?):?",
+        r"while\b *(.+?):?",
         "a step has no `while`, since it must end",
-        r"write `for left in reversed(range(21))`, and begin its block with `if not (\1)`, "
-        "`break` below that, and `let _ = 1 // left`, which is an error after 20 rounds",
+        "`for` with `break` repeats statements; only `steps` repeat actions by `while`",
     ),
-    (rf"del ({PLACE})", "there is no `del`", r"in a `map K -> V?`, write `\1 := none`"),
+    (r"del .+", "there is no `del`", "`none` stands for a missing key of a `map K -> V?`"),
     (
         r"return (.+)",
         "`return` has no value",
@@ -26,28 +24,9 @@ STATEMENTS = [
     ),
 ]
 LINES = [
-    (r"((?:el)?if [^:]+|else): +(\w.*)", "a block begins below", r"write `\1`, and `\2` below it"),
-    (rf".*?({PLACE}) is (not |)[Nn]one.*", "there is no `is`", r"write `(\2\1 == none)`"),
-    (
-        rf"send ({MESSAGE}) if (.+) else ({MESSAGE})( to .+|)",
-        "a message is not a value",
-        r"write `if \2` with `send \1\4` below it, and `else` with `send \3\4`",
-    ),
-    (
-        rf".*?(?<![\w.])({PLACE})\?(\.\w+).*",
-        "`?.` is not an operator",
-        r"write `(none if \1 == none else \1\2)`",
-    ),
-    (
-        r"(?:var|durable|ghost) \w+: *(?:[Dd]ict|[Mm]ap)\[(\w+), *(.+)\] *= *(\{.+ in \1\}).*",
-        "the type of a map has an arrow",
-        r"write `map \1 -> \2 = \3`",
-    ),
-    (
-        r"(?:var|durable|ghost) \w+: *(?:[Dd]ict|[Mm]ap)\[(\w+), *(.+)\] *=.*",
-        "a map has a value for every key, and `none` stands for a missing one",
-        r"write `map \1 -> (\2)? = {k: none for k in \1}`",
-    ),
+    (r"((?:el)?if [^:]+|else): +\w.*", "a block begins below", "indent it on the next line"),
+    (r"send .+ if .+ else [A-Z].*", "a message is not a value", "`send` one in each branch"),
+    (r".*\?\.\w.*", "`?.` is not an operator", "compare with `none` first"),
 ]
 
 

@@ -46,7 +46,7 @@ from spectrace.core.spec.typed.types import (
     Unknown,
 )
 
-EMPTY: dict[type, str] = {Option: "none", Seq: "[]", Set: "{}"}  # false in Python
+EMPTY: dict[type, str] = {Option: "none", Seq: "[]", Set: "{}", Int: "0"}  # false in Python
 BAG_OPERATORS = ("count", "bag_add", "bag_remove")  # their second argument is an element
 
 
@@ -79,8 +79,10 @@ class TypeChecker(ABC):
         """Returns `value`, the IR of `e`, if it is a bool. Otherwise reports an error."""
         if not isinstance(value.type, Bool | Unknown):
             hint = None
-            if empty := EMPTY.get(type(value.type)):
-                comparison = f"{self.text(e)} != {empty}"
+            present = self.describe_present(self.text(e), value.type)
+            empty = "{}" if present else EMPTY.get(type(value.type))
+            if empty and not isinstance(e, s.Number):
+                comparison = f"{present or self.text(e)} != {empty}"
                 hint = with_fix(f"compare it: `{comparison}`", comparison)
             return self.reject(
                 "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint

@@ -25,6 +25,7 @@ from contextlib import contextmanager
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.hints import with_fix
 from spectrace.core.spec.language.names import Report
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.connections import name_connection
@@ -148,7 +149,8 @@ def check_ordered(checker: TypeChecker, loop: ComprehensionLoop, items: s.Expr, 
     """Reports a loop over a set. `hint` is for elements that have no order."""
     if not loop.ordered:
         if is_ordered(element(loop.domain.type)):
-            hint = f"in ascending order it is `sorted({checker.text(items)})`"
+            ordered = f"sorted({checker.text(items)})"
+            hint = with_fix(f"in ascending order it is `{ordered}`", ordered)
         expected = "a sequence, or a range of numbers"
         checker.report.error("E306", "a set has no order", items.span, expected, hint)
 

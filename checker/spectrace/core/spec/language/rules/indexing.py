@@ -54,7 +54,7 @@ def report_not_indexable(checker: TypeChecker, t: types.Type, base: s.Expr) -> N
             hint,
         )
         return
-    if isinstance(t, types.Option) and isinstance(t.elem, types.MapOf | types.Seq):
+    if isinstance(t, types.Option) and isinstance(t.elem, types.MapOf | types.Seq | types.Tuple):
         hint = unwrap_hint(text)
     if isinstance(t, types.BagOf):
         hint = f"the number of copies of x is `count({text}, x)`"

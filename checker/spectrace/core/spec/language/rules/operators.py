@@ -15,7 +15,7 @@ from __future__ import annotations
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.hints import write_instead
+from spectrace.core.spec.language.hints import with_fix, write_instead
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.coercion import retype_empty
 from spectrace.core.spec.language.rules.options import as_written
@@ -109,13 +109,14 @@ def _check_comparison(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
     left, right = retype_empty(left, right.type), retype_empty(right, left.type)
     t = _find_common_type(checker, left, right, e.at, f"`{e.op}` between", e)
     if t is not None and e.op not in ("==", "!=") and not is_ordered(t):
-        checker.report_unordered(t, e.at, _order_hint(t))
+        checker.report_unordered(t, e.at, _order_hint(t, e.op))
     return ir.Apply(types.BOOL, COMPARE[e.op], (left, right), span=e.span)
 
 
-def _order_hint(t: types.Type) -> str | None:
+def _order_hint(t: types.Type, op: str) -> str | None:
     if isinstance(t, types.Set):
-        return "`A subset B` compares sets"
+        hint = "`A subset B` compares sets"
+        return with_fix(hint, "subset") if op == "<=" else hint
     sort = next(iter(types.sorts_in(t)), None)
     if sort is None:
         return None
