@@ -78,6 +78,7 @@ STATEMENTS = [
     ("s = set(x + 1 for x in q)\nq = list()", "s == {2, 3} and q == []"),
     ("if s.issubset({1}) and s <= {1, 2}: n = 1", "n == 1"),
     ("del m[red]", "m[red] == none"),
+    ("q = {}\ns = []\ns += 2", "q == [] and s == {2}"),
     ("m = dict()", "m[red] == none"),
     ("n = m[red]?.n", "n == 2"),
     ("n = m[light]?.n", "n == none"),
@@ -101,6 +102,10 @@ STATEMENTS = [
     ("if 0 < q[0] < q[1] <= 2 and not 0 < q[1] < 2\n    n := 1", "n == 1"),
     ("if forall x in s: x == 1\n    n := 1", "n == 1"),
     ("x = random.choice([1, 2])\ny = randint(2, 3)\nrequire x == y\nn = x", "n == 2"),
+    ("q = list(range(2))\nn = q.count(1)", "n == 1"),
+    ("n = max((x for x in q if x > 2), default=3) + min(q, default=0)", "n == 4"),
+    ("n = sum(x in (1, 3) for x in q)", "n == 2"),
+    ("let p = {(a, b): a + b for a in 0..1 for b in 0..1}\nn := p[1, 1]", "n == 2"),
     ("choose x from s\nn := x", "n == 1"),
     ("while (q)\n  q.pop()\n  n += 1", "n == 3"),
 ]
@@ -133,6 +138,7 @@ def test_one_round_of_hints_corrects_statements(wrong, claim):
             "var d: map Light -> int = {x1: 0 for x1 in Light}",
         ),
         ("def f() -> bool:\n    return done", "def f()\n    = done"),
+        ("var sent: int = 0\ndef f() = sent + 1", "var sent_: int = 0\ndef f() = sent_ + 1"),
         ("instance two", "instance two:"),
     ],
 )

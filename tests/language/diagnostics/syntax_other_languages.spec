@@ -7,8 +7,8 @@ process Node
     var next: Optional[Node] = none             #!
 
     action Send
-        require sent < 3
-        sent += 1
+        require sent < 3                        #!
+        sent += 1                               #!
 
     action Wait
         require next == none

@@ -72,7 +72,7 @@ def explain_errors(reading: Reading, read: Callable[[Source], Reading]) -> list[
         if new == _apply_fixes(source.lines[n], original[n]):  # its own hints have said it all
             found += [d for d in original[n] if d not in found]
         else:
-            found.append(_suggest(source, n + 1, new, min(errors, key=lambda d: d.code)))
+            found.append(_suggest(source, n + 1, new, errors[0]))
     return sorted(found, key=lambda d: d.span.line)
 
 
@@ -86,7 +86,7 @@ def _correct(
         old = [text for _, text in lines]
         errors = {i: x for i, x in _group_errors(reading).items() if lines[i][0] not in frozen}
         # A fix is right only for the types that it has seen, so habits are rewritten first.
-        changed = _rename_hiding(old, errors) or _rewrite_habits(old, errors, reading.names)
+        changed = _rename(old, errors) or _rewrite_habits(old, errors, reading.names)
         for i in () if changed else errors:
             exact = [d for d in errors[i] if isinstance(d, FixableDiagnostic) and not d.is_guess]
             if (new := _apply_fixes(old[i], exact)) != old[i]:
@@ -117,7 +117,7 @@ def _is_in(d: Diagnostic, source: Source) -> bool:
 
 def _group_errors(reading: Reading) -> Errors:
     errors: Errors = defaultdict(list)
-    for d in reading.errors:
+    for d in sorted(reading.errors, key=lambda d: d.code):
         if _is_in(d, reading.source) and 0 < len(d.source.line(d.span.line)) < MAX_WIDTH:
             errors[d.span.line - 1].append(d)
     return errors
@@ -133,20 +133,21 @@ def _list_below(texts: list[str], i: int, indent: int) -> list[int]:
     return list(takewhile(lambda j: _indent(texts[j]) >= indent, rest))
 
 
-def _rename_hiding(texts: list[str], errors: Errors) -> dict[int, str]:
-    """Renames a parameter that hides a variable. An assignment to the name means the variable.
-
-    The error is added to `errors` for each line of the block.
-    """
+def _rename(texts: list[str], errors: Errors) -> dict[int, str]:
+    """Changes a name that cannot be used, and adds its error to `errors` for each line with it."""
     for d in [d for group in errors.values() for d in group]:
-        i = d.span.line - 1
-        if re.search(r"hides \w+ variable", d.message) and re.match(HEAD, texts[i].lstrip()):
-            name = d.source.snippet(d.span)
+        i, name = d.span.line - 1, d.source.snippet(d.span)
+        if d.code == "E107" and name == "sent":  # as a keyword, it is followed by a message
+            use, block = r"\bsent\b(?! +[A-Z])", list(range(len(texts)))
+        elif re.search(r"hides \w+ variable", d.message) and re.match(HEAD, texts[i].lstrip()):
+            # `self.x` and the target of an assignment mean the variable, and not the parameter.
             use = rf"(?<![\w.]){name}\b(?!(?:{STEP})* *[-+:]?=[^=])"
             block = [i, *_list_below(texts, i, _indent(texts[i]) + 1)]
-            renamed = {j: re.sub(use, f"{name}_", texts[j]) for j in block}
-            errors.update({j: [d, *errors.get(j, [])] for j in block})
-            return {j: text for j, text in renamed.items() if text != texts[j]}
+        else:
+            continue
+        block = [j for j in block if re.search(use, code(texts[j]))]
+        errors.update({j: [d, *errors.get(j, [])] for j in block})
+        return {j: re.sub(use, f"{name}_", texts[j]) for j in block}
     return {}
 
 

@@ -23,6 +23,7 @@ for _ in range(5):
     INSIDE = rf"(?:[^][(){{}}]|[\[({{]{INSIDE}[\])}}])*+"
 GROUP = rf"[\[({{]{INSIDE}[\])}}]"
 ITEM = rf"(?:[^][(){{}},]|{GROUP})++"  # up to the next comma
+GENERATOR = rf"(?:[^][(){{}}]|{GROUP})*? for {INSIDE}"
 STEP = rf"\[{INSIDE}\]|\.\w++(?!\()"
 PLACE = rf"(?<![\w.])\w++(?:{STEP})*+"  # such as `votes[u].sig`
 ATOM = rf"(?:[\w.]|{GROUP})++"
@@ -83,8 +84,12 @@ RULES = [
     (r"(?<![\w.])(?:set|dict)\(\)", "{}"),
     (r"(?<![\w.])(?:list|deque)\(\)", "[]"),
     (r"(?<![\w.])int\(\)", "0"),
-    (rf"(?<![\w.])set\((?=(?:[^][(){{}}]|{GROUP})*? for )({INSIDE})\)", r"{\1}"),
+    (rf"(?<![\w.])set\(({GENERATOR})\)", r"{\1}"),
     (rf"(?<![\w.])set\(({PLACE}|{GROUP})\)", r"{§ for § in \1}"),
+    (rf"(?<![\w.])list\(({ATOM})\)", r"[§ for § in \1]"),
+    (rf"\b(min|max)\(\(({GENERATOR})\), *(?=default)", r"\1({\2}, "),
+    (rf"\b(min|max)\(({ITEM}), *default *= *({ITEM})\)", r"(\3 if len(\2) == 0 else \1(\2))"),
+    (rf"({PLACE})\.count\(({ITEM})\)", r"sum(1 for § in \1 if § == \2)"),
     (rf"({PLACE})\.copy\(\)", r"\1"),
     (rf"({PLACE})\.union(\({ITEM}\))", r"(\1 | \2)"),
     (rf"({PLACE})\.issubset(\({ITEM}\))", r"(\1 subset \2)"),
@@ -133,6 +138,12 @@ def _list_rewrites(line: Line) -> Iterator[str]:
     yield re.sub(r"\bself\.(\w+)", lambda x: x[0 if re.search(rf"\b{x[1]}\b", bound) else 1], code)
     yield re.sub(r"\b(\w+)\.(\w+)\b(?!\()", lambda x: _rewrite_field(x, line), code)
     messages = " ".join(d.message for d in line.errors)
+    if "`,` is not allowed" in messages and not re.match(DECLARATION, code):
+        yield re.sub(rf"(?<=[\w\]])\[({ITEM}(?:,{ITEM})+)\]", r"[(\1)]", code)
+    if "is a tuple" in messages:
+        yield re.sub(rf"\bin \(({ITEM},{INSIDE})\)", r"in [\1]", code)
+    if "`sum` does not take a bool" in messages:
+        yield re.sub(rf"\bsum\(((?:[^][(){{}}]|{GROUP})+?) for ", r"sum(1 if \1 else 0 for ", code)
     if "no `while`" in messages and line.below:
         margin = re.split(r"\S", line.below[0])[0]
         yield re.sub(r"^while\b *(.+?):?$", WHILE.replace(">", margin), code)

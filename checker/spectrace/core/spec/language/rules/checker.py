@@ -117,6 +117,8 @@ class TypeChecker(ABC):
         """Suggests how to turn the expression at `span`, of the type `actual`, into one of
         type t."""
         text = self.report.source.snippet(span)
+        if text in ("[]", "{}") and isinstance(t, Set | Seq):
+            return write_instead(EMPTY[type(t)])
         if isinstance(actual, Set | Option) and isinstance(actual.elem, Unknown):
             if isinstance(t, MapOf) and isinstance(actual, Set):
                 k = self.find_unused("k")

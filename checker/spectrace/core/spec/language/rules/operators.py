@@ -266,13 +266,10 @@ def report_bare_element(
             text = checker.text(node)
             singleton = f"{{{text}}}" if isinstance(a, types.Set) else f"[{text}]"
             kind = "set" if isinstance(a, types.Set) else "sequence"
-            return checker.reject(
-                "E302",
-                f"`{op}` between a {kind} and an element",
-                node.span,
-                f"a {kind}",
-                write_instead(singleton),
-            )
+            hint = write_instead(singleton)
+            hint.is_guess = op == e.op  # `q + 1` may lack a `len`, but `q += 1` cannot
+            message = f"`{op}` between a {kind} and an element"
+            return checker.reject("E302", message, node.span, f"a {kind}", hint)
     return None
 
 
