@@ -21,7 +21,7 @@ from spectrace.core.engines.reduction.independence import Independence
 from spectrace.core.engines.reduction.local import find_surroundings, isolate_process
 from spectrace.core.engines.results import Trace, Verdict
 from spectrace.core.sizing.widening import with_unlimited_capacities
-from spectrace.core.spec.typed.instance import FORGED
+from spectrace.core.spec.typed.instance import FORGED, Instance
 from spectrace.core.spec.typed.traversal import statements
 
 pytestmark = pytest.mark.verdict
@@ -86,10 +86,29 @@ def test_a_backlog_that_nobody_has_stated_gives_no_pass(short_searches):
     assert check(KNOCKS + "invariant Few: in_flight <= 4\n").verdict == "violated"
 
 
-@pytest.mark.parametrize("option", ["save", "resume", "ray"])
+@pytest.mark.parametrize("option", ["save", "ray"])
 def test_a_stored_search_refuses_a_backlog(option, tmp_path):
     with pytest.raises(spectrace.UsageError, match=f"--{option} cannot be .* the `backlog`"):
         spectrace.check(KNOCKS + STATED, **{option: "local" if option == "ray" else tmp_path})
+
+
+@pytest.mark.parametrize(
+    ("tries", "most", "verdict", "is_anew"),
+    [(None, 4, "holds", True), (5, 4, "holds", True), (5, 1, "violated", False)],
+    ids=["endless", "beyond", "within"],
+)
+def test_a_resumed_search_obeys_a_backlog(tries, most, verdict, is_anew, tmp_path, monkeypatch):
+    text = f"{KNOCKS}invariant Few: in_flight <= {most}\n{STATED}"
+    if tries:
+        counted = (
+            f"var n: 0..{tries} = 0\n    action Try\n        require n < {tries}\n        n += 1"
+        )
+        text = text.replace("action Try", counted)
+    with monkeypatch.context() as patch:  # as the release that saved such searches
+        patch.setattr(Instance, "declared_backlog", None)
+        assert spectrace.check(text, save=tmp_path, max_states=2).verdict == "unknown"
+    result = spectrace.check(text, resume=tmp_path, audit=False, swarm=False)
+    assert (result.verdict, "searched anew" in str(result)) == (verdict, is_anew)
 
 
 def test_a_client_that_pauses_for_good_starves_nothing(short_searches):

@@ -96,6 +96,21 @@ def search_closing(instance: Instance, options: SearchOptions, end: float | None
     return SpecConclusion(result, instance, plain, end)
 
 
+def resume_closing(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
+    """Continues a saved search, which has the real numbers and knows no declared backlog.
+
+    It covers all that the backlog allows, so it is replaced only if it cannot end, or finds a
+    failure beyond the backlog.
+    """
+    if not closes_endlessly(widening.with_unlimited_capacities(instance)):
+        saved = run_search(instance, options, end)
+        if not _is_excluded(saved):
+            return saved
+    found = search_closing(instance, replace(options, save=None, resume=None, ray=None), end)
+    found.result.warnings.append(f"searched anew, since {options.resume} ignores the `backlog`")
+    return found
+
+
 def _is_excluded(conclusion: SpecConclusion) -> bool:
     trace = conclusion.result.trace if conclusion.has_failure else None
     return trace is not None and exceeds_backlog(conclusion.instance, trace.states)

@@ -25,7 +25,12 @@ from typing import Any
 from spectrace.core.base.data_inputs import find_changed_data
 from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
-from spectrace.core.engines.native.searching.checkpoint import SERIALISED, SHARED, SearchFolder
+from spectrace.core.engines.native.searching.checkpoint import (
+    SERIALISED,
+    SHARED,
+    UNREADABLE,
+    SearchFolder,
+)
 from spectrace.core.engines.native.searching.checksums import (
     CheckpointError,
     damage_error,
@@ -111,15 +116,34 @@ def adopt_atoms(machine: Machine, listed: Atoms) -> bool:
     return ids == [atom for atom, _ in atoms]
 
 
-def read_released_texts(path: Path) -> list[str] | None:
-    """Returns the strings, in their order, of a checkpoint in the older format; else None.
+def _upgrade(values: dict[str, Any]) -> dict[str, Any]:
+    """Gives what any release has saved the keys that `FolderWithHeap.write` writes.
 
-    That format is recognised by having no hashes of the spec's data.
+    `has_unrecorded_data` says that the hashes of the data that the spec has read are missing.
     """
-    with suppress(OSError, ValueError, LookupError, TypeError, AttributeError):
-        values = json.loads((path / "checkpoint.json").read_bytes())["search"][FILE]
-        if "data" not in values:
-            return list(map(str, values.get("texts", [])))
+    return {
+        "texts": [],
+        "registers": [],
+        "initial": None,
+        "forms": h.FUNCTIONS_BY_ID if values.get("by_id", 1) else h.LONG_LAST,
+        "partitions": [],
+        "data": {},
+        "lost": [],
+        **values,
+        "has_unrecorded_data": "data" not in values,
+    }
+
+
+def _peek(file: Path) -> dict[str, Any]:
+    return _upgrade(json.loads(file.read_bytes())["search"][FILE])
+
+
+def read_released_texts(path: Path) -> list[str] | None:
+    """Returns the strings, in their order, of a checkpoint without hashes of data; else None."""
+    with suppress(*UNREADABLE, AttributeError):
+        values = _peek(path / "checkpoint.json")
+        if values["has_unrecorded_data"]:
+            return list(map(str, values["texts"]))
     return None
 
 
@@ -128,19 +152,16 @@ def read_partitions(folder: SearchFolder, variables: int) -> list[Partition]:
 
     If they are damaged, `read` finds that the layout has changed.
     """
-    with suppress(OSError, ValueError, LookupError, TypeError, AttributeError):
-        saved = json.loads(folder.file.read_bytes())["search"][FILE].get("partitions", [])
-        partitions = list(map(Partition.from_json, saved))
+    with suppress(*UNREADABLE, AttributeError):
+        partitions = list(map(Partition.from_json, _peek(folder.file)["partitions"]))
         return [own for own in partitions if 0 <= own.variable < variables and own.pivots]
     return []
 
 
 def read_forms(folder: SearchFolder) -> int:
     """How a saved search has chosen its canonical states, as a value of `h.FORMS`."""
-    with suppress(OSError, ValueError, LookupError, TypeError, AttributeError):
-        saved = json.loads(folder.file.read_bytes())["search"][FILE]
-        released = h.FUNCTIONS_BY_ID if saved.get("by_id", 1) else h.LONG_LAST
-        return int(saved.get("forms", released))
+    with suppress(*UNREADABLE, AttributeError):
+        return int(_peek(folder.file)["forms"])
     return h.SETS_LAST
 
 
@@ -163,25 +184,25 @@ class FolderWithHeap(SearchFolder):
     def read(self, layout_hash: str) -> tuple[int, dict[str, Any]] | None:
         saved = super().read(layout_hash)
         if saved:
-            values = saved[1].pop(FILE)
-            hashes = values.get("data", {})
+            values = _upgrade(saved[1].pop(FILE))
+            hashes = values["data"]
             if name := find_changed_data(hashes):
                 raise CheckpointError(
                     f"{name} has changed since {self.path} was saved",
                     "the spec has read it; restore it, or start the search again in a new folder",
                 )
             self.heap_file.machine.model.data_hashes.update(hashes)
-            if not adopt_atoms(self.heap_file.machine, (values["atoms"], values.get("texts", []))):
+            if not adopt_atoms(self.heap_file.machine, (values["atoms"], values["texts"])):
                 raise CheckpointError(
                     f"the order of the model's strings has changed since {self.path} was saved",
                     "start the search again in a new folder",
                 )
-            self.heap_file.machine.initial_generated = values.get("initial")
-            self.heap_file.machine.model.lost_updates.saved.update(values.get("lost", []))
+            self.heap_file.machine.initial_generated = values["initial"]
+            self.heap_file.machine.model.lost_updates.saved.update(values["lost"])
             if saved[0] not in WITHOUT_HEAP:
                 self.heap_file.load(self, values)
             machine = self.heap_file.machine
-            for key, value in values.get("registers", []):
+            for key, value in values["registers"]:
                 machine.saved_registers[key] = decode_register(machine.heap, value)
         return saved
 
@@ -191,8 +212,7 @@ class FolderWithHeap(SearchFolder):
         values["registers"] = registers
         values["atoms"], values["texts"] = list_atoms(self.heap_file.machine)
         values["initial"] = self.heap_file.machine.initial_generated
-        values["forms"] = forms = self.heap_file.machine.heap.words[h.FORMS]
-        values["by_id"] = int(forms == h.FUNCTIONS_BY_ID)  # for the releases that lack "forms"
+        values["forms"] = self.heap_file.machine.heap.words[h.FORMS]
         values["partitions"] = [own.to_json() for own in self.heap_file.machine.partitions.listed]
         values["data"] = self.heap_file.machine.model.data_hashes.copy()
         values["lost"] = [x.name for x in self.heap_file.machine.model.lost_updates.list_lost()]
