@@ -200,6 +200,60 @@ def test_other_bytes_are_refused_until_the_encoding_is_named(kind, word, encodin
         read_as(encoding="base64")
 
 
+STRAY_FORMS = {
+    "ndjson": '{{"level": "{}", "log": {{"by": "app", "text": "{}"}}}}',
+    "prefixed": '{1} {{"level": "{0}", "log": {{"by": "app", "text": "{1}"}}}}',
+    "table": "{},{}",
+}
+
+
+def validate_stray(lines, condition, more=""):
+    Path("s.spec").write_text(
+        "protocol s\nvar n: 0..2 = 0\naction Tick\n    require n < 2\n    n += 1\n"
+    )
+    Path("b.toml").write_text(f'ignore = ["{condition}"]\n{more}\n[[event]]\ndo = "Tick"\n')
+    Path("s.log").write_text("\n".join(lines) + "\n", encoding="cp1252")
+    return spectrace.validate("s.spec", "s.log", binding="b.toml")
+
+
+@pytest.mark.parametrize("form", STRAY_FORMS)
+@pytest.mark.parametrize("position", [0, 2])
+def test_other_bytes_are_refused_unless_their_line_is_ignored(form, position):
+    def validate(level):
+        lines = [STRAY_FORMS[form].format("info", "tick")] * 2
+        lines.insert(position, STRAY_FORMS[form].format(level, "née"))
+        return validate_stray(["level,text"] * (form == "table") + lines, "level == 'debug'")
+
+    assert validate("debug").verdict == "accept"  # a third step would be too many
+    number = position + 1 + (form == "table")
+    with pytest.raises(spectrace.UsageError, match=rf"s\.log:{number}: this line is not UTF-8"):
+        validate("info")
+
+
+@pytest.mark.parametrize(
+    ("condition", "more", "is_refused"),
+    [
+        ("log.by == 'app'", "", False),
+        ("log.text != 'née'", "", True),
+        ("has(log) and 'né' not in log.text", "", True),
+        ("has(log) and not has(_['é'])", "", True),
+        ("has(level) and not has(_['é'])", "", True),
+        ("is_other", "[fields]\nis_other = \"log.text != 'née'\"", True),
+        ("log.by == 'app'", "[group]\nby = 'level'", True),
+    ],
+)
+def test_other_bytes_never_decide_that_a_line_is_ignored(condition, more, is_refused):
+    lines = ['{"level": 1, "é": 1, "log": {"by": "app", "text": "née"}}', '{"ev": 1}']
+    with pytest.raises(spectrace.UsageError, match="not UTF-8") if is_refused else nullcontext():
+        validate_stray(lines, condition, more)
+
+
+def test_an_ignored_line_with_other_bytes_hides_no_clock():
+    lines = ['{"level": "débogage", "n": 0}', '{"node": "b", "vc": {"a": 1, "b": 1}}']
+    result = validate_stray([*lines, '{"node": "a", "vc": {"a": 1}}'], "has(n)")
+    assert result.verdict == "reject" and "vector clock" in str(result)
+
+
 def test_each_command_that_reads_a_log_takes_its_encoding():
     Path("s.spec").write_text("protocol s\nvar n: 0..1 = 0\naction Tick\n    n := 1 - n\n")
     Path("binding.toml").write_text("[[event]]\ndo = 'Tick'\n")

@@ -25,7 +25,7 @@ from spectrace.core.interface.loading import (
 from spectrace.core.interface.spec import Model as Model
 from spectrace.logs.events.binding import Binding, OrderSection, load_binding
 from spectrace.logs.events.expressions import FieldCompiler, Getter
-from spectrace.logs.files.lines import Log
+from spectrace.logs.files.lines import Log, preview_log
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.binding_files import find_binding, find_nearby_binding
 from spectrace.logs.validation.validate import Validation
@@ -105,7 +105,7 @@ def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
     """
     order = binding.order
     get_clock = FieldCompiler(binding.fields, binding).read_leniently(order.clock)
-    files = [Log(trace) for trace in traces if Path(trace).is_file()]
+    files = [preview_log(trace) for trace in traces if Path(trace).is_file()]
     clocked = [log for log in files if _has_clocks(log, get_clock)]
     if len(traces) == 1:
         tied_logs = files[0].read_tied_logs() if files and not clocked else {}

@@ -24,7 +24,7 @@ from __future__ import annotations
 import ast
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import cached_property, lru_cache
+from functools import cached_property, lru_cache, reduce
 from types import CodeType
 from typing import Any
 
@@ -56,7 +56,7 @@ from spectrace.logs.events.functions import (
     other_notation,
 )
 from spectrace.logs.events.regex import TooCostly, shorten
-from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.files.lines import WRONG_BYTE, Log, json_text
 
 Fields = dict[str, Any]
 Getter = Callable[[Fields], Any]
@@ -456,6 +456,19 @@ class FieldCompiler:
                     inner = bound | {x: x for loop in loops for x in free_names(loop.target)}
                     pending += [(x, inner) for x in ast.iter_child_nodes(node)]
         return paths
+
+    def holds_despite_wrong_bytes(self, conditions: list[str], fields: Fields) -> bool:
+        """Is one of the conditions true, and reads no part of the line that has such bytes?"""
+
+        def is_intact(keys: Keys) -> bool:
+            part = reduce(get, keys, fields)
+            is_garbled_name = part is MISSING and not str(keys).isascii()
+            return not (is_garbled_name or WRONG_BYTE in repr(part))
+
+        return any(
+            all(map(is_intact, self.list_paths(text))) and self.read(text)(fields)
+            for text in conditions
+        )
 
     def read_branches(self, texts: list[str]) -> list[Getter]:
         """The conditions that decide which fields expressions read, as `c` in `a if c else b`.

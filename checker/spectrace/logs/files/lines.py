@@ -23,7 +23,7 @@ import re
 import shutil
 import sys
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from contextvars import ContextVar
 from copy import copy
@@ -76,6 +76,7 @@ REMARKS = ("autumn", "earlier", "midnight", "order", "own at", "pair", "sorted")
 ADDED_FIELDS = frozenset(["i", "ts", "at"])  # by `extract`
 GIVEN = "given"  # the field of its header that lists those of them which its rules give instead
 TIED_LOGS = "tied_logs"  # and the one with the files of each log, if two logs share a time
+WRONG_BYTE = "\ufffd"  # what a byte becomes that does not fit the encoding
 FINAL_COLOURS = re.compile(rb"(?:\x1b\[[\d;]*m){1,8}(?=\s*$)")
 OBJECT_START = re.compile(rb"""\{\s*["']""")
 
@@ -136,6 +137,9 @@ class Log(metaclass=_LogType):
         self.interrupted = False  # the user has interrupted that wait
         self.flattens_otlp = True  # a line is a span, and not a whole request
         self.encoding = arguments.LOG_ENCODING.get()
+        # Is a line left out, whatever its wrong bytes mean? Any other line with some is refused.
+        self.is_unused: Callable[[dict[str, Any]], bool] = lambda _: False
+        self._has_wrong_cells = False
         self.at = 0
         # the last line of an earlier pass; warnings about the lines up to it were already made
         self._read_before = 0
@@ -228,14 +232,23 @@ class Log(metaclass=_LogType):
         except NestingError as error:
             raise error.locate(self.name) from None
 
-    def table(self) -> CsvTable | None:
-        """The content as a table (CSV); None if it is not one. Raises UsageError."""
+    def table(self, replaces: bool = False) -> CsvTable | None:
+        """The content as a table (CSV); None if it is not one. Raises UsageError.
+
+        replaces: the caller refuses the rows with wrong bytes that it uses.
+        """
         data = self.bytes()
         if data.startswith(WORKBOOKS):
             raise UsageError(
                 f"{self.name}: this is a workbook or an archive", "save the table as CSV"
             )
-        table = read_table(self.decode(data), self.name)
+        try:
+            table = read_table(self.decode(data), self.name)
+        except UsageError:
+            table = read_table(data.decode(errors="replace"), self.name) if replaces else None
+            if table is None or WRONG_BYTE in "".join(table.columns):
+                raise
+            self._has_wrong_cells = True
         self.truncated_line = table.truncated_line if table else 0
         return table
 
@@ -317,13 +330,13 @@ class Log(metaclass=_LogType):
             before = self.at
             self.at = number
             prefix = b""
+            if not raw.isascii():
+                raw = self._replace_wrong_bytes(raw, number)
             if not raw.startswith(b"{"):
-                self.decode(raw, number)
                 prefix, raw = split_prefix(raw)
             try:
                 data = decode_line(raw)
             except (msgspec.DecodeError, UnicodeError) as why:
-                self.decode(raw, number)
                 if number == 1 or raw.endswith(b"\n"):
                     text = f"{self.name}:{number}: not JSON: {why}"
                     raise UsageError(text, self._hint(number)) from None
@@ -347,6 +360,21 @@ class Log(metaclass=_LogType):
                 given = data.get(GIVEN)
                 self.added_fields = ADDED_FIELDS - {*map(str, given if type(given) is list else ())}
             yield line
+
+    def _replace_wrong_bytes(self, raw: Raw, number: int) -> Raw:
+        """Raises UsageError if the row has any, unless it is an object that is not used."""
+        try:
+            self.decode(raw, number)
+        except UsageError:
+            raw = raw.decode(errors="replace").encode()
+            prefix, rest = (b"", raw) if raw.startswith(b"{") else split_prefix(raw)
+            with suppress(msgspec.DecodeError):
+                if type(data := decode_line(rest)) is dict and not self.is_otlp():
+                    name = f"_{PREFIX}" if PREFIX in data else PREFIX
+                    if self.is_unused(data | ({name: prefix.decode()} if prefix else {})):
+                        return raw
+            raise
+        return raw
 
     def warn_of_repeated_fields(self, raw: Raw, decoded: Any, number: int = 0) -> None:
         """Warns if an object in `raw` has two different values for one field.
@@ -404,13 +432,18 @@ class Log(metaclass=_LogType):
             self.warn_of_repeated_fields(data, rows)
             return iter(rows)
         if self.table_rows is None:
-            if (table := self.table()) is None:
+            if (table := self.table(replaces=True)) is None:
                 return None
             self.columns = table.columns
             self.table_rows = list(log_rows(table))
             self.warnings |= table.warnings
         names = match_columns(self.columns, self.used_fields)
-        return ((number, rename_fields(row, names)) for number, row in self.table_rows)
+        return (self._check_row(n, rename_fields(row, names)) for n, row in self.table_rows)
+
+    def _check_row(self, number: int, row: dict[str, Any]) -> tuple[int, Any]:
+        if self._has_wrong_cells and WRONG_BYTE in repr(row) and not self.is_unused(row):
+            raise encoding_error(f"{self.name}:{number}", self.encoding)
+        return number, row
 
     def _line(self, number: int, data: Any) -> LogLine:
         if type(data) is not dict:
@@ -454,6 +487,13 @@ class MemoryLog(Log):
             for line in self.lines:
                 line.data = rename_fields(line.data, names)
         return iter(self.lines)
+
+
+def preview_log(name: str) -> Log:
+    """A log to look at before its binding applies, which decides about lines with wrong bytes."""
+    log = Log(name)
+    log.is_unused = lambda _: True
+    return log
 
 
 def flatten_otlp(request: LogLine, reader: otlp.Reader, serial: str = "") -> list[LogLine]:

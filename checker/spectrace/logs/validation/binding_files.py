@@ -8,7 +8,7 @@ from pathlib import Path
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import TomlFile, read_toml, spec_files
 from spectrace.logs.events.expressions import FieldCompiler
-from spectrace.logs.files.lines import Log
+from spectrace.logs.files.lines import preview_log
 
 
 def find_binding(spec: str, traces: list[str]) -> str:
@@ -40,7 +40,7 @@ def find_nearby_binding(spec: str, traces: list[str]) -> str | None:
 def _matching_binding(file: Path, trace: str) -> Path | None:
     """A binding in the same folder whose `lines` match the first lines of a trace."""
     others = [p for p in sorted(file.parent.glob("*.toml")) if p != file]
-    first = list(islice(Log(trace), 8)) if others and trace != "-" else []
+    first = list(islice(preview_log(trace), 8)) if others and trace != "-" else []
     for p in others if first else ():
         try:
             wanted = TomlFile(str(p), read_toml(p)).data().get("lines")

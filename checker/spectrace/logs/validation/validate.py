@@ -128,6 +128,9 @@ class Validation(ABC):
 
     def __init__(self, binding: Binding, logs: list[Log]) -> None:
         self.reader = FieldCompiler(binding.fields, binding, logs)
+        if not (binding.group.by or binding.group.begin):  # `ignore` would see whole groups
+            for log in logs:
+                log.is_unused = partial(self.reader.holds_despite_wrong_bytes, binding.ignore)
         self.binding = binding
         self.logs = logs
         self.has_wrong_start = False  # all initial states violate a property
