@@ -171,7 +171,7 @@ def race_between_lines(meter):
         f"        {lock}:\n            n = self.n\n            self.n = (n + 1) % 10\n"
         f"    def observe(self): return {{'{meter.name}': self.n}}\n"
     )
-    words = ["drive", "racing_driver.py", "--threads", "2", "--schedules", "120", "--no-saved"]
+    words = ["drive", "racing_driver.py", "--threads", "2", "--schedules", "60", "--no-saved"]
     return words, REJECTED
 
 

@@ -12,7 +12,7 @@ import subprocess
 import sys
 import threading
 import time
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, nullcontext
 from contextvars import ContextVar
 from os import replace as move
 from types import ModuleType
@@ -97,6 +97,35 @@ def test_an_action_that_was_never_taken_asks_for_more_schedules(tmp_path):
     driver = type("Tally", (Tally,), members, spec=spectrace.bind(tmp_path / "idle.spec"))
     result = spectrace.drive(driver, threads=2, schedules=1, depth=1, saved=False, step_timeout=60)
     assert "more `schedules`" in next(x.remedy for x in result.not_checked if x.subject == "Reset")
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(("actions", "is_traced"), [("A", True), ("ABCDEF", False)])
+def test_calls_without_a_switch_pass_only_if_all_their_pairs_were_traced(
+    tmp_path, actions, is_traced
+):
+    text = "".join(f"action {name}(result: bool)\n    require result\n" for name in actions)
+    (tmp_path / "plain.spec").write_text(f"protocol plain\nvar n: 0..1 = 0\n{text}")
+    members = {name: action(name)(lambda self: True) for name in actions}
+    driver = type("Plain", (Driver,), members, spec=spectrace.bind(tmp_path / "plain.spec"))
+    with nullcontext() if is_traced else pytest.raises(DriverError, match="no calls could overlap"):
+        assert not spectrace.drive(driver, threads=2, schedules=8, depth=1, saved=False).failure
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize("seed", [2, 3])
+def test_each_traced_access_is_preempted_once(tmp_path, seed):
+    def add(self):
+        with LOCK:
+            pass
+        n = self.n
+        self.n = n + 1
+
+    (tmp_path / "tally.spec").write_text(SPEC.partition("action Read")[0])
+    members = {"n": 0, "Add": action("Add")(add), "observe": Tally.observe}
+    driver = type("Tally", (Driver,), members, spec=spectrace.bind(tmp_path / "tally.spec"))
+    options = {"threads": 2, "depth": 1, "saved": False, "shrink": False}
+    assert spectrace.drive(driver, schedules=24, seed=seed, **options).verdict == "reject"
 
 
 def add_atomically(self):

@@ -30,9 +30,9 @@ import math
 import random
 import sys
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from itertools import combinations
+from itertools import combinations, islice
 
 from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import NotChecked, Unchecked
@@ -107,6 +107,7 @@ class ConcurrentRunner:
         self._waiting: Counter[str] = Counter()  # by action, the calls that have stayed waiting
         self._begun: set[str] = set()  # the actions of which any call has begun
         self._pairs: dict[tuple[str, ...], bool] = {}  # of actions; were their accesses traced?
+        self._preempted: set[object] = set()  # accesses, each with the actions of its scenario
         self._returned: set[str] = set()  # and those of which one has returned
         # These say whether in any run so far an executor's jobs would have run at once, work was
         # done outside the event loop of async actions, and time passed while a thread could go on.
@@ -200,10 +201,10 @@ class ConcurrentRunner:
                 break
         if traced and self._has_threads:
             self.searcher.trace_accesses()
-            yield from self._play_random(traced)
+            yield from self._play_random(traced, aims=True)
 
-    def _play_random(self, remaining: int) -> Iterator[Run]:
-        """Yields up to `remaining` runs of new scenarios. A draw that finds none gives None."""
+    def _play_random(self, remaining: int, aims: bool = False) -> Iterator[Run]:
+        """Yields up to `remaining` runs of new scenarios. aims: see `_aim_at_accesses`."""
         fruitless = 0
         scenarios = self.searcher.scenarios
         # Scenarios with web requests are slow, so a test can afford only a few. Every second one
@@ -220,13 +221,32 @@ class ConcurrentRunner:
                 scenario = replace(scenario, seed=scenario.seed | IN_THREADS)
             fruitless = 0 if scenario else fruitless + 1
             count = min(remaining, SCHEDULES_PER_SCENARIO)
-            for run in self.searcher.play_random(scenario, self._rng, count) if scenario else ():
+            runs = self.searcher.play_random(scenario, self._rng, count) if scenario else ()
+            for run in islice(self._aim_at_accesses(runs), count) if aims else runs:
                 remaining -= 1
                 yield run
                 if run.order is None:  # it broke a precondition, or met a limit
                     break
             if scenario and run.has_requests:
                 with_requests += 1
+
+    def _aim_at_accesses(self, runs: Iterable[Run]) -> Iterator[Run]:
+        """Yields the runs, each followed by one that preempts it at an untried access.
+
+        Few schedules are traced, so chance alone would often miss even a simple race.
+        """
+        for run in runs:
+            yield run
+            scenario, taken, forced = run.scenario, run.schedule.taken, {}
+            actions = frozenset(input.signature for _, input in scenario.calls[scenario.prefix :])
+            for choice in run.schedule.options:
+                site = find_site_number(choice.point)
+                if choice.point in taken:
+                    forced[choice.point] = taken[choice.point]
+                elif site and choice.others and (site, actions) not in self._preempted:
+                    self._preempted.add((site, actions))
+                    yield self.searcher.repeat(scenario, forced | {choice.point: choice.others[0]})
+                    break
 
     def _count(self, run: Run) -> None:
         """Adds a run to the statistics, and marks the spec's steps that explain it as covered."""

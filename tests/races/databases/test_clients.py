@@ -549,7 +549,7 @@ def test_an_async_batch_keeps_its_rows_while_sqlite_is_locked(drive, tmp_path) -
                 assert cursor.rowcount == 2
 
     result = drive(Batch, schedules=12)
-    assert result.schedules >= 12 and not result.failure, result
+    assert result.schedules == 15 and not result.failure, result
 
 
 @pytest.mark.parametrize("is_atomic", [False, True])
@@ -589,7 +589,7 @@ def test_a_script_keeps_its_async_connection_to_its_end(drive, timeout: float | 
             await self.db.close()
 
     result = drive(Shared)
-    assert result.schedules >= 30 and not result.failure, result
+    assert result.schedules == 37 and not result.failure, result
 
 
 @pytest.mark.parametrize("async_counter", ["asyncpg"], indirect=True)
@@ -640,7 +640,7 @@ def test_a_wake_up_that_a_client_has_consumed_ends_no_schedule(drive) -> None:
                 end.close()
 
     result = drive(Woken, schedules=10)
-    assert result.schedules >= 10 and not result.failure, result
+    assert result.schedules == 10 and not result.failure, result
 
 
 @pytest.fixture

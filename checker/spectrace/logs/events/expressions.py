@@ -461,7 +461,7 @@ class FieldCompiler:
         """Is one of the conditions true, and reads no part of the line that has such bytes?"""
 
         def is_intact(keys: Keys) -> bool:
-            part = reduce(get, keys, fields)
+            part: Any = reduce(get, keys, fields)
             is_garbled_name = part is MISSING and not str(keys).isascii()
             return not (is_garbled_name or WRONG_BYTE in repr(part))
 
