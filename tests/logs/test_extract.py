@@ -16,6 +16,7 @@ from spectrace.core.base.errors import UsageError
 from spectrace.logs.events import regex
 from spectrace.logs.events.extract import extract_events
 from spectrace.logs.events.extract_rules import read_rules
+from spectrace.logs.files.lines import Log
 
 ROOT = Path(__file__).parents[2]
 RULES = r"""
@@ -86,6 +87,30 @@ def test_events_of_two_logs(folder: Path) -> None:
         (5, "b", "Send", 2, "a", "m2", "b.log.gz:3"),
         (6, "a", "Recv", 2, None, "m2", "a.log:5"),
     ]
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("subject", "no_losses", "is_gap"),
+    [
+        ("unreadable", [["unreadable"]], False),
+        ("unreadable", [["truncated"]], True),
+        ("unreadable", [["unreadable"], []], True),  # of two logs that `cat` has joined
+        ("unreadable", [[], ["unreadable"]], True),
+        ("unreadable", [None], True),  # an earlier release has written the header
+        ("without to", [None], False),
+        ("midnight", [None], False),
+    ],
+)
+def test_a_header_excuses_only_its_own_omissions(
+    tmp_path: Path, subject: str, no_losses: list[list[str] | None], is_gap: bool
+) -> None:
+    header = {"i": 1, "ev": "meta", "nodes": [], "not_extracted": {subject: "2 lines"}}
+    headers = [header if x is None else header | {"no_losses": x} for x in no_losses]
+    (tmp_path / "log").write_text("".join(json.dumps(x) + "\n" for x in headers))
+    log = Log(str(tmp_path / "log"))
+    assert not any("no_losses" in line.data for line in log)
+    assert [(x.subject, x.gap) for x in log.list_not_extracted()] == [(subject, is_gap)]
 
 
 def test_the_command(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -194,6 +194,24 @@ def test_one_lease_agrees_with_brute_force(tmp_path, monkeypatch):
     assert compare([11], tmp_path, monkeypatch)
 
 
+@pytest.mark.parametrize(
+    ("invariant", "is_visible"),
+    [
+        ("forall a: P, b: P. holds[a] and holds[b] implies a == b", True),
+        ("forall p: P. holds[p] implies p == 1", False),
+    ],
+)
+def test_clients_stay_apart_in_what_a_property_of_two_reads(
+    invariant, is_visible, tmp_path, monkeypatch
+):
+    case = Leases([*INVARIANTS].index(invariant), tmp_path)
+    lines = [{"do": "P.Ask", "who": who} for who in (1, 2)]
+    case.write_binding(lines)
+    skip_narrow_search(monkeypatch, True)
+    search = case.follow(lines, monkeypatch)[0].result.search
+    assert any(name.endswith("holds") for name in search._cells.visible) == is_visible
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", split_seeds(10, 60, in_ci=20), ids=str)
 def test_leases_agree_with_brute_force(seeds, tmp_path, monkeypatch):

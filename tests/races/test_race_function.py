@@ -23,6 +23,7 @@ from code_blocks import read_blocks, write_files
 from tiers import split_seeds
 
 import spectrace
+from spectrace.races.playing import is_caused_by
 from spectrace.testing import DriverError
 
 race = partial(spectrace.race, saved=False, schedules=40)
@@ -372,6 +373,15 @@ def test_a_race_inside_a_task_group_is_found(error):
             group.create_task(take(seats))
 
     assert spectrace.race(list, book, book, saved=False).verdict == "reject"
+
+
+@pytest.mark.parametrize("has_other_error", [False, True])
+def test_a_group_may_be_the_cause_of_its_own_exception(has_other_error):
+    errors = [TimeoutError(), *[KeyError()] * has_other_error]
+    group = ExceptionGroup("both", errors)
+    errors[-1].__cause__ = group  # as after `raise group.exceptions[-1] from group`
+    assert is_caused_by(errors[-1], (TimeoutError,)) != has_other_error
+    assert is_caused_by(group, (TimeoutError,)) != has_other_error
 
 
 @pytest.mark.verdict
