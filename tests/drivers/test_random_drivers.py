@@ -9,6 +9,8 @@ import pytest
 from fuzz.focus import draw_focus
 from fuzz.generator import generate
 from fuzz.product import Workspace
+from oracle import graph, verdicts
+from oracle.refinement import Refinement
 from reference_code import BACKGROUND_FAULTS, Reference, freeze, make_blind_driver, make_driver
 from tiers import chunks
 
@@ -105,6 +107,14 @@ def check_silent_faults(rng, reference, transitions):
     assert hurried.provisional == ("inconclusive" if is_little else "accept"), hurried
 
 
+def is_unsafe(path):
+    """Does the oracle find a safety property false? The code follows the spec, so `drive` may too."""
+    spec = verdicts.load(path)
+    whole = graph.Graph(spec, MAX_TRANSITIONS + 10_000, deadlock=False, use_view=False)
+    abstract = (x for x in spec.abstract if x.top.path.stem not in spec.skipped)
+    return bool(whole.failures) or not all(Refinement(whole, x).is_safe() for x in abstract)
+
+
 def check_instance(path, instance, rng):
     """Returns whether the instance was small enough, and free of evaluation errors."""
     try:
@@ -123,11 +133,14 @@ def check_instance(path, instance, rng):
 
     right = drive(True)
     changing = {n for _, before, _, after in transitions for n in before if before[n] != after[n]}
-    assert right.verdict != "reject" and right.provisional in ("accept", "violated"), right
+    expected = "violated" if is_unsafe(path) else "accept"
+    allowed = {expected, "accept"}  # a run that leaves transitions out may miss the violation
+    assert right.verdict != "reject" and right.provisional in allowed, right
     assert right.transitions == len(transitions)
     labels = Counter((freeze(t[1]), reference.label(t[2], t[1])) for t in transitions)
     is_determined = max(labels.values()) == 1 and instance.bound is None
     if is_determined and not any("not tried" in warning for warning in right.warnings):
+        assert right.provisional == expected, right
         assert right.exhaustive and right.transitions_taken == len(transitions), right
         assert set(right.compared) - set(right.unchanged) == changing & set(reference.visible)
         assert right.compared_steps == right.steps
@@ -135,7 +148,7 @@ def check_instance(path, instance, rng):
         check_silent_faults(rng, reference, transitions)
 
     guided = spectrace.drive(make_driver(reference, True), saved=False, steps=30, max_transitions=0)
-    assert guided.provisional in ("accept", "violated") and "guided" in guided.phases, guided
+    assert guided.provisional in allowed and "guided" in guided.phases, guided
 
     unfair = [a.name for a in instance.actions if a.kind == "action" and not a.fair]
     free = drive(False, outputs=rng.sample(unfair, min(len(unfair), rng.randrange(3))))
