@@ -128,6 +128,14 @@ def test_one_round_of_hints_corrects_statements(wrong, claim):
         ("var d: Light | None = None", "var d: Light? = none"),
         ("var d: dict[Light, int] = {}", "var d: map Light -> int? = {k: none for k in Light}"),
         ("var d: map Light -> int = {}", "var d: map Light -> int? = {k: none for k in Light}"),
+        (
+            "var d: map int -> int? = {k: none for k in 1..2}",
+            "var d: map 1..2 -> int? = {k: none for k in 1..2}",
+        ),
+        (
+            "var d: dict[int, int] = {k: 0 for k in range(3)}",
+            "var d: map 0..3 - 1 -> int = {k: 0 for k in 0..3 - 1}",
+        ),
         ("var d: dict[int, bool] = {}", "var d: map 0..7 -> bool? = {k: none for k in 0..7}"),
         (
             "var d: dict[Light, list[int]] = {c: [] for c in Light}",

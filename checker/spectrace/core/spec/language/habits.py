@@ -30,6 +30,7 @@ ATOM = rf"(?:[\w.]|{GROUP})++"
 SUM = rf"{ATOM}(?: *(?:[-+*%]|//) *{ATOM})*+"
 BINDER = rf"\w+(?:, *\w+)*(?:: *| in ){SUM}"
 DICT = rf"\b(?:[Dd]ict|[Mm]ap|defaultdict)\[({ITEM}), *({ITEM})\]"
+KEY = r"\b(?:[Dd]ict\[|[Mm]ap\[|map )"  # what precedes the type of a key
 HEAD = r"(?:(?:\w+ )*?(?:on|action)|def|for) "  # a line that binds names for its block
 DECLARATION = r"(var|durable|ghost|param|type|record|message|def|(\w+ )*action) "
 
@@ -41,7 +42,10 @@ TYPES = [
     (rf"\b[Tt]uple\[({INSIDE})\]", r"(\1)"),
     (rf"\b[Oo]ption(?:al)?\[({INSIDE})\]", r"\1?"),
     (r" *\| *[Nn]one\b", "?"),
-    (r"\b([Dd]ict\[|[Mm]ap\[|map | in )int\b", r"\g<1>0..7"),  # a larger key is an evaluation error
+    (rf"({KEY}int\b.* in range\()({ITEM})\)\}}$", r"\g<1>0, \2)}"),
+    (rf"({KEY}int\b.* in )range\(({ITEM}), *({ITEM})\)\}}$", r"\1\2..\3 - 1}"),
+    (rf"({KEY})int\b(.* for \w+ in (?!int\b)({SUM})\}})$", r"\1\3\2"),
+    (rf"({KEY}|\b in )int\b", r"\g<1>0..7"),  # a larger key is an evaluation error
     (rf"{DICT}(?= *= *\{{.* for \w+ in \1\}})", r"map \1 -> \2"),
     (rf"{DICT} *= *defaultdict\((int|set|list)\)", r"map \1 -> \2 = {§: \3() for § in \1}"),
     (DICT, r"map \1 -> \2?"),

@@ -31,6 +31,8 @@ from spectrace.core.spec.typed import model as m
 from spectrace.core.spec.typed.subtyping import same_declaration
 from spectrace.core.spec.typed.types import Int, Record, Type, Unknown
 
+ONE_RECEIVER = "declare a message of its own for each kind of receiver"
+
 
 class Network:
     """Checks the messages of one file, and declares them for every network that it uses."""
@@ -118,7 +120,7 @@ class Network:
                     "which handles it, is single",
                     handler.message.span,
                     "a process with identities",
-                    "send to a single process without `to`",
+                    ONE_RECEIVER if msg.handlers[1:] else "send to a single process without `to`",
                 )
             elif not same_identity_kind(process.ident, site.to):
                 self.report.error(
@@ -215,7 +217,8 @@ class Network:
         """A message does not store the name of a single process, so no other may handle it."""
         if other := next((p for p, _ in msg.handlers if p is not single), None):
             text = f"`{msg.name}` is sent to {single.name}, but handled by {other.name}"
-            self.report.error("E416", text, at, f"a message that only {single.name} handles")
+            expected = f"a message that only {single.name} handles"
+            self.report.error("E416", text, at, expected, ONE_RECEIVER)
 
     def _check_one_receiver(self, msg: Message, kind: str) -> None:
         receivers = list(dict.fromkeys(p.name for p, _ in msg.handlers))

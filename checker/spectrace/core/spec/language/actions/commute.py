@@ -50,7 +50,10 @@ from spectrace.core.spec.typed.traversal import (
 from spectrace.core.spec.typed.types import Int, MapOf, Set
 
 AccessPath = tuple[ir.Expr | str, ...]
-HINT = "a set has no order; a `for` over a sequence, a range or `sorted(…)` runs in order"
+HINT = (
+    "a set has no order; take one element in each step, or loop over a sequence, a range, "
+    "or `sorted(…)` of numbers"
+)
 ONE_CLOSE = "each iteration may close only the connection to its own element of a set"
 CHOICE = "`choose` in the body of a `for`", "`choose` outside the `for`"
 

@@ -242,7 +242,10 @@ def _keyword_hint(token: str, keywords: Sequence[str]) -> str | None:
     if near := get_close_matches(token, keywords, 1, 0.7):
         return did_you_mean(near[0])
     if token == "var":
-        return "`let` names a value; variables are declared outside actions"
+        return (
+            "`let` names a value, and `sum`, `max` or a comprehension accumulates one; "
+            "state is declared outside actions"
+        )
     if token in ("on", "durable"):
         return f"`{token}` belongs inside a `process`"
     if token in STATEMENTS:
