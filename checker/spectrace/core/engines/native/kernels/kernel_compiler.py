@@ -100,7 +100,12 @@ def describe_versions() -> str:
 
 
 def _strip_python_runtime(ir: str) -> str:
-    """Makes Numba's environment globals internal, and removes the stores that report exceptions."""
+    """Makes Numba's environment globals internal, and removes the stores that report exceptions.
+
+    It also removes the counting of references to arrays. These have no owner, so the calls would
+    do nothing, but LLVM keeps them even in inner loops.
+    """
+    ir = re.sub(r"^  (?:tail )?call void @NRT_(?:in|de)cref\(.*\n", "", ir, flags=re.MULTILINE)
     internal = re.sub(r"^(@_ZN08NumbaEnv\S+ = )common ", r"\1internal ", ir, flags=re.MULTILINE)
     return re.sub(r"^  store .*!numba_exception_output.*\n", "", internal, flags=re.MULTILINE)
 

@@ -48,6 +48,7 @@ from .graph import expand, intern_row
 from .graph_fields import Classes, Components, Graph, Stack, Steps  # noqa: F401  # signatures
 
 MAX_PACKED = 16  # a permutation of up to this many elements fits in a word
+MAX_INDEX = (1 << 31) - 1
 
 
 @inlined
@@ -114,24 +115,28 @@ def components(graph, found, stack, own_zone, todo):
         while depth:
             node = np.int64(path[depth - 1])
             edge = next_edges[depth - 1]
-            deeper = False
             state, case = (node, np.int64(0)) if cases == 1 else (node // cases, node % cases)
-            while edge < ends[state + 1] and not deeper:
+            last = ends[state + 1]
+            least = np.int64(low[node])
+            target = node
+            while edge < last:
                 target = node_after(targets, edge_perms, moves, edge, case)
-                if target >= 0 and zone[target] == own_zone:
-                    if low[target] == 0:  # this edge is visited again after the target
-                        next_edges[depth - 1] = edge
-                        path[depth] = target
-                        indices[depth] = index
-                        next_edges[depth] = ends[target // cases]
-                        low[target] = index
-                        index += 1
-                        depth += 1
-                        deeper = True
-                    elif low[target] < low[node]:
-                        low[node] = low[target]
+                if target >= 0:
+                    # A node of another zone counts as finished. A branch could not be predicted.
+                    reached = low[target] & MAX_INDEX | MAX_INDEX * (zone[target] != own_zone)
+                    if reached == 0:
+                        break
+                    least = min(least, reached)
                 edge += 1
-            if deeper:
+            low[node] = least
+            if edge < last:  # this edge is visited again after the target
+                next_edges[depth - 1] = edge
+                path[depth] = target
+                indices[depth] = index
+                next_edges[depth] = ends[target if cases == 1 else target // cases]
+                low[target] = index
+                index += 1
+                depth += 1
                 continue
             depth -= 1
             # A node that reaches an earlier one waits in `pending`. Any other is the root of a

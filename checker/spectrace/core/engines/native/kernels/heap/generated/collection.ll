@@ -1,36 +1,6 @@
 ; made from 795505071e45ed07f6c390ed44d5d5f2ec53b8d5942f830a424fad8144f29ade
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr %0) nounwind {
-  %2 = icmp eq ptr %0, null
-  br i1 %2, label %3, label %4
-3:
-  ret void
-4:
-  %5 = atomicrmw add ptr %0, i64 1 monotonic, align 8
-  br label %3
-}
-define internal fastcc void @1(ptr %0) nounwind {
-  %2 = icmp eq ptr %0, null
-  br i1 %2, label %3, label %4
-3:
-  ret void
-4:
-  fence release
-  %5 = atomicrmw sub ptr %0, i64 1 monotonic, align 8
-  %6 = icmp eq i64 %5, 1
-  br i1 %6, label %7, label %3
-7:
-  fence acquire
-  br label %3
-}
 define i64 @mark(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
   %7 = icmp sgt i64 %3, 0
   br i1 %7, label %44, label %12
 8:
@@ -41,7 +11,6 @@ define i64 @mark(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5) nounwi
   %11 = icmp eq i64 %49, %3
   br i1 %11, label %12, label %44
 12:
-  tail call fastcc void @1(ptr null)
   %13 = icmp slt i64 %5, 1
   br i1 %13, label %82, label %14
 14:
@@ -124,12 +93,9 @@ define i64 @mark(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5) nounwi
   br i1 %81, label %37, label %39
 82:
   %83 = phi i64 [ 0, %12 ], [ %42, %41 ]
-  tail call fastcc void @1(ptr null)
   ret i64 %83
 }
 define i64 @compact(i64 %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   %7 = icmp slt i64 %5, 1
   br i1 %7, label %40, label %51
 8:
@@ -239,8 +205,6 @@ define i64 @compact(i64 %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5) nounwind {
   %96 = icmp sgt i64 %95, -1
   br i1 %96, label %43, label %46
 97:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
   ret i64 %41
 }
 define noundef i64 @unregister(i64 %0, i64 %1) nounwind {
@@ -435,12 +399,8 @@ define noundef i64 @purge_memos(i64 %0, i64 %1, i64 %2) nounwind {
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define noundef i64 @index_rows(ptr %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
   %7 = ptrtoint ptr %2 to i64
   %8 = shl nsw i64 %4, 3
-  tail call fastcc void @1(ptr null)
   %9 = icmp slt i64 %3, 1
   br i1 %9, label %368, label %10
 10:
@@ -831,8 +791,6 @@ define noundef i64 @index_rows(ptr %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) n
   %367 = icmp eq i64 %19, %3
   br i1 %367, label %368, label %17
 368:
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
   ret i64 0
 }
 declare i64 @llvm.smax.i64(i64, i64)

@@ -1,39 +1,6 @@
 ; made from 1ec6231b2acb1684ccbaa0aa3e8aa753ecc07023105177dce06d9219f81740e2
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
-define internal fastcc void @0(ptr %0) nounwind {
-  %2 = icmp eq ptr %0, null
-  br i1 %2, label %3, label %4
-3:
-  ret void
-4:
-  %5 = atomicrmw add ptr %0, i64 1 monotonic, align 8
-  br label %3
-}
-define internal fastcc void @1(ptr %0) nounwind {
-  %2 = icmp eq ptr %0, null
-  br i1 %2, label %3, label %4
-3:
-  ret void
-4:
-  fence release
-  %5 = atomicrmw sub ptr %0, i64 1 monotonic, align 8
-  %6 = icmp eq i64 %5, 1
-  br i1 %6, label %7, label %3
-7:
-  fence acquire
-  br label %3
-}
 define i64 @list_inner_edges(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, ptr writeonly %8, i64 %9) nounwind {
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @0(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
   %11 = icmp sgt i64 %7, 0
   br i1 %11, label %29, label %65
 12:
@@ -97,10 +64,5 @@ define i64 @list_inner_edges(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, p
   br i1 %64, label %15, label %26
 65:
   %66 = phi i64 [ 0, %10 ], [ %13, %12 ]
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
-  tail call fastcc void @1(ptr null)
   ret i64 %66
 }

@@ -1,4 +1,4 @@
-; made from 3584027e1d74166f312239ee6e632c567082271d6f4d565294ec8cc77235aef6
+; made from 39ff5ee39bba55be0fb1f4a1b937e4280eb4f15e7f3b82c8807f16c8b3445087
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @explore_product(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, i64 %11, ptr readonly %12, i64 %13, i64 %14, ptr readonly %15, i64 %16, ptr %17, i64 %18, ptr %19, i64 %20, i64 %21) nounwind {
   %23 = add nsw i64 %1, -1

@@ -61,7 +61,7 @@ define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %60 = icmp eq i32 %57, 0
   br i1 %60, label %199, label %95
 61:
-  %62 = phi i64 [ %37, %26 ], [ %404, %485 ], [ %59, %196 ], [ -1, %492 ]
+  %62 = phi i64 [ %37, %26 ], [ %59, %196 ], [ %404, %485 ], [ -1, %492 ]
   %63 = load i64, ptr %91, align 8
   %64 = add nsw i64 %63, %28
   %65 = trunc i64 %62 to i32
