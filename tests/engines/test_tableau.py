@@ -2,6 +2,8 @@
 
 import math
 import os
+import threading
+from contextlib import nullcontext
 from itertools import accumulate, pairwise
 from random import Random
 
@@ -25,7 +27,7 @@ from spectrace.core.base.temporal.formulas import (
 )
 from spectrace.core.base.temporal.tableau import FormulaTooLarge
 from spectrace.core.checking.tla.audit_temporal import BehaviourSearch
-from spectrace.core.engines.native.liveness import endings
+from spectrace.core.engines.native.liveness import endings, formula_search
 from spectrace.core.engines.native.liveness import graph as graphs
 from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 
@@ -223,3 +225,69 @@ def test_pieces_samples_and_shared_components_change_nothing(first, monkeypatch)
             patch.setattr(graphs, "DENSE_SHARE", random.choice([0, 0.5, 100]))
             shared = FormulaSearch(graph, assumption)
             assert list(map(shared.find_counterexample, formulas)) == expected, seed
+            patch.setattr(formula_search, "SHARED_EDGES", 0)
+            helped = FormulaSearch(graph, assumption)
+            helped.prepare(formulas, threads=random.choice([2, 5]), memory=1 << 30)
+            assert list(map(helped.find_counterexample, formulas)) == expected, seed
+
+
+def make_ring(count):
+    """A ring whose atom n is true in state n, and a search that assumes endless steps."""
+    ring = [[(state + 1) % count] for state in range(count)]
+    steps = {(state, row[0]) for state, row in enumerate(ring)}
+    graph = Graph(ring, [0], [{state} for state in range(count)], [steps])
+    return graph, FormulaSearch(graph, Always(Eventually(Atom(0, is_action=True))))
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("least_edges", "memory", "helpers"), [(4, 1 << 20, 3), (5, 1 << 20, 0), (4, 10, 0)]
+)
+def test_helpers_search_at_once_and_only_the_caller_evaluates(
+    least_edges, memory, helpers, monkeypatch
+):
+    monkeypatch.setattr(formula_search, "SHARED_EDGES", least_edges)
+    graph, search = make_ring(4)
+    caller = threading.current_thread()
+    searching, evaluating = [], set()
+    together = threading.Barrier(3)
+    state_truth, product = graph.state_truth, formula_search.Product
+
+    def evaluate(*arguments):
+        evaluating.add(threading.current_thread())
+        return state_truth(*arguments)
+
+    def explore(*arguments):
+        searching.append(threading.current_thread())
+        if searching[-1] is not caller:
+            together.wait()
+        return product(*arguments)
+
+    monkeypatch.setattr(graph, "state_truth", evaluate)
+    monkeypatch.setattr(formula_search, "Product", explore)
+    holds = And((Always(Eventually(Atom(1))), Always(Eventually(Atom(2)))))
+    violated = Eventually(Always(Atom(3)))
+    search.prepare([holds, violated], threads=8, memory=memory)
+    assert search.find_counterexample(holds) is None
+    assert len(search.find_counterexample(violated).cycle) == 4
+    assert (len(searching), len(set(searching) - {caller}), evaluating) == (3, helpers, {caller})
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize("where", ["helper", "caller"])
+def test_a_goal_that_a_helper_gives_up_is_searched_again(where, monkeypatch):
+    monkeypatch.setattr(formula_search, "SHARED_EDGES", 0)
+    graph, search = make_ring(4)
+    formula = And(tuple(Always(Atom(n)) for n in range(3)))
+    before = set(threading.enumerate())
+
+    def fail(*_):
+        raise MemoryError if where == "helper" else KeyboardInterrupt
+
+    with monkeypatch.context() as patch:
+        patch.setattr(*((endings, "_split") if where == "helper" else (graph, "state_truth")), fail)
+        with pytest.raises(KeyboardInterrupt) if where == "caller" else nullcontext():
+            search.prepare([formula], threads=2, memory=1 << 20)
+    assert set(threading.enumerate()) <= before
+    assert search.find_counterexample(formula) == make_ring(4)[1].find_counterexample(formula)
+    assert search.find_counterexample(formula) is not None

@@ -67,6 +67,7 @@ from spectrace.core.checking.tla.recorded import RecordedStates
 from spectrace.core.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
 from spectrace.core.engines.vacuity import UNFINISHED
 from spectrace.core.report.tla.vacuity import describe_unfair
+from spectrace.core.system.memory import UNLIMITED, address_space_left, available_memory
 from spectrace.core.tla.effects import DRAWS, EffectRule
 from spectrace.core.tla.replay import Behaviour, Failure, Inspector, ReplayError
 from spectrace.core.tla.semantics.errors import EvaluationError
@@ -302,6 +303,7 @@ class TemporalCheck:
         # `ends` has one entry more than the graph has states.
         self.caveats = [SYMMETRY_CAVEAT.format(len(graph.ends) - 1)] if self.has_symmetry else []
         formula_search = FormulaSearch(graph, fairness)
+        self._prepare(formula_search, [formula for _, formula in properties])
         unconfirmed = []  # caveats for lassos whose replay has failed because of the VIEW
         for self.current, formula in properties:
             try:
@@ -319,6 +321,18 @@ class TemporalCheck:
         if unconfirmed:
             return TemporalOutcome(None, StopCause.VIEW, tuple(unconfirmed))
         return TemporalOutcome(unfair=tuple(self._list_unfair(formula_search, properties)))
+
+    def _prepare(self, finder: FormulaSearch, formulas: list[Formula]) -> None:
+        """Lets several threads work ahead. An error is left to the property that has it."""
+        from spectrace.core.checking.tla.graphs import UndefinedAtom
+        from spectrace.core.engines.native.searching.memory import is_paging
+
+        # With effects, the order of evaluation matters. The arrays of other threads are not paged.
+        if self.rule.obstacles or is_paging():
+            return
+        room = min(self.limits.max_memory or UNLIMITED, available_memory(), address_space_left())
+        with suppress(UndefinedAtom, FormulaTooLarge), self._within_limits():
+            finder.prepare(formulas, self.threads, room // 2)
 
     def _list_unfair(
         self, finder: FormulaSearch, properties: list[tuple[Property, Formula]]

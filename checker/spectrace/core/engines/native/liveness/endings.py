@@ -71,7 +71,8 @@ class Regions:
     """The components of the part of a graph in which a proposition about states is true.
 
     Many endings have the same `stay`, in one formula and in those under one quantifier. So the
-    latest results are kept. Nobody may change their arrays.
+    latest results are kept. Nobody may change their arrays, or the dictionary of them, which
+    helpers (helpers.py) share.
     """
 
     def __init__(self, truths: Truths) -> None:
@@ -80,12 +81,13 @@ class Regions:
 
     def split(self, stay: Formula) -> tuple[Array, Array, int]:
         """The states in which `stay` is true, the component of each state, and their number."""
-        if (found := self._kept.pop(stay, None)) is None:
+        if (found := self._kept.get(stay)) is None:
             graph = self.truths.graph
             states = np.arange(self.truths.count, dtype=np.int32)
             states = states[self.truths.in_states(stay, states)]
             found = states, *_split(graph.ends, graph.targets, states)
-        self._kept = dict([*self._kept.items(), (stay, found)][-KEPT_REGIONS:])
+        others = [item for item in self._kept.items() if item[0] != stay]
+        self._kept = dict([*others, (stay, found)][-KEPT_REGIONS:])
         return found
 
 

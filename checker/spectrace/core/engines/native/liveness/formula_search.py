@@ -12,11 +12,16 @@ has three steps:
 3. endings.py finds the cycles that satisfy an ending and pass such a state.
 
 Of the lassos that are tried, the shortest is returned.
+
+The negated formula is first split into *goals*, such as one for each value of a quantifier.
+`prepare` lets several threads begin the searches for them. These share only caches, so each gives
+what it would give alone.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from itertools import chain, islice
 
 import numpy as np
 
@@ -32,8 +37,17 @@ from spectrace.core.engines.native.liveness.graph import (
     StateGraph,
     Truths,
 )
+from spectrace.core.engines.native.liveness.helpers import delegate, work_ahead
 from spectrace.core.engines.native.liveness.product import Letters, Product, collect_letters
 from spectrace.core.spec.semantics.lasso import Lasso, keep_shorter
+
+SHARED_EDGES = 1 << 17  # a smaller graph is not worth several threads
+# A guess of the memory that the search for one goal takes.
+STATE_BYTES = 128
+EDGE_BYTES = 24
+
+Found = tuple[EndingCycles, Iterator[list[int]]]
+"""The cycles with one ending, and the stems that lead to them."""
 
 
 class FormulaSearch:
@@ -44,6 +58,30 @@ class FormulaSearch:
         self.truths = Truths(graph)
         self.regions = Regions(self.truths)
         self.assumption = normalize(assumption)
+        self._prepared: dict[Formula, Iterable[Found]] = {}
+
+    def prepare(self, formulas: Iterable[Formula], threads: int, memory: int) -> None:
+        """Does the first work of `find_counterexample` for these formulas, on several threads.
+
+        It ends early if one is violated. After an exception, the work so far is still used.
+
+        memory: the bytes that the further threads may take.
+        """
+        edges = len(self.graph.targets)
+        goal_bytes = 1 + STATE_BYTES * self.truths.count + EDGE_BYTES * edges
+        threads = min(threads, 1 + memory // goal_bytes)
+        if threads < 2 or edges < SHARED_EDGES:
+            return
+
+        def has_no_lasso(goal: Formula) -> bool:
+            rest = self._find_endings(goal)
+            first = list(islice(rest, 1))
+            self._prepared[goal] = chain(first, rest)
+            return not first
+
+        goals = dict.fromkeys(goal for formula in formulas for goal in self._list_goals(formula))
+        if len(goals) > 1:
+            work_ahead(has_no_lasso, goals, threads)
 
     def find_counterexample(self, formula: Formula) -> Lasso | None:
         """A short lasso that satisfies the assumption and violates the formula, if there is one.
@@ -51,20 +89,21 @@ class FormulaSearch:
         Raises FormulaTooLarge, MemoryLimitExceeded.
         """
         best = None
-        for violation in split_violations(formula):
-            for cycles, stems in self._find_endings(conjoin([violation, self.assumption])):
+        for goal in self._list_goals(formula):
+            for cycles, stems in self._prepared.pop(goal, None) or self._find_endings(goal):
                 best = keep_shorter(best, stems, cycles.search_from)
         return best
 
     def is_violated(self, formula: Formula) -> bool:
         """Is there a counterexample? It builds no lasso, and tries stuttering before cycles."""
-        goals = [conjoin([each, self.assumption]) for each in split_violations(formula)]
+        goals = self._list_goals(formula)
         searches = (self._find_endings(goal, quick) for quick in (True, False) for goal in goals)
         return any(next(search, None) for search in searches)
 
-    def _find_endings(
-        self, formula: Formula, only_stutters: bool = False
-    ) -> Iterator[tuple[EndingCycles, Iterator[list[int]]]]:
+    def _list_goals(self, formula: Formula) -> list[Formula]:
+        return [conjoin([each, self.assumption]) for each in split_violations(formula)]
+
+    def _find_endings(self, formula: Formula, only_stutters: bool = False) -> Iterator[Found]:
         """The cycles of the lassos that satisfy a formula in normal form, with their stems."""
         graph = self.graph
         tableau = Tableau(formula)
@@ -76,7 +115,7 @@ class FormulaSearch:
         edges = Graph(graph.ends, graph.targets, NO_PERMS, NO_MOVES)
         letters = self._collect_stem_letters(tableau)
         product = Product(tableau, edges, graph.initial, first_letters, letters)
-        for ending, nodes in tableau.endings().items():
+        for ending, nodes in delegate(tableau.endings).items():
             cycles = EndingCycles(self.regions, ending, product.reached(nodes), only_stutters)
             if cycles.is_start.any():
                 yield cycles, product.stems(nodes, cycles.is_start)

@@ -11,6 +11,7 @@ only where they are needed, and remembered. An action atom counts as false on a 
 
 from __future__ import annotations
 
+import threading
 from collections import Counter
 from collections.abc import Callable
 from typing import Any, Protocol
@@ -19,6 +20,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.base.temporal.formulas import And, Atom, Formula, Not, Or
+from spectrace.core.engines.native.liveness.helpers import delegate
 
 Array = NDArray[Any]
 
@@ -70,12 +72,16 @@ def evaluate_in_bulk(
 
 
 class Truths:
-    """The values of propositions in a graph. Atoms are evaluated on demand, and remembered."""
+    """The values of propositions in a graph. Atoms are evaluated on demand, and remembered.
+
+    Helpers (helpers.py) may share it. The cache of an atom is used only under the atom's lock.
+    """
 
     def __init__(self, graph: StateGraph) -> None:
         self.graph = graph
         self.count = len(graph.ends) - 1
         self._known: dict[Atom, Array] = {}
+        self._locks: dict[Atom, threading.Lock] = {}
         self._asked: Counter[Atom] = Counter()  # on how many edges each action was evaluated
 
     def find_sources(self, edges: Array) -> Array:
@@ -104,12 +110,21 @@ class Truths:
             return self._look_up(atom, self.find_sources(edges))
         self._asked[atom] += len(edges)
         if len(edges) and self._asked[atom] < DENSE_SHARE * len(self.graph.targets):
-            return self.graph.step_truth(atom.number, self.find_sources(edges), edges)
+            return self._evaluate(atom, edges)
         return self._look_up(atom, edges)
+
+    def _evaluate(self, atom: Atom, places: Array) -> Array:
+        if atom.is_action:
+            return delegate(self.graph.step_truth, atom.number, self.find_sources(places), places)
+        return delegate(self.graph.state_truth, atom.number, places.astype(np.int32))
 
     def _look_up(self, atom: Atom, places: Array) -> Array:
         if not len(places):
             return np.zeros(0, bool)
+        with self._locks.setdefault(atom, threading.Lock()):
+            return self._read_cache(atom, places)
+
+    def _read_cache(self, atom: Atom, places: Array) -> Array:
         if atom not in self._known:
             size = len(self.graph.targets) if atom.is_action else self.count
             self._known[atom] = np.zeros(size, np.uint8)
@@ -119,10 +134,7 @@ class Truths:
         if is_missing.any():
             is_missing[1:] &= places[1:] != places[:-1]  # the sources of consecutive edges repeat
             missing = places if is_missing.all() else places[is_missing]
-            if atom.is_action:
-                values = self.graph.step_truth(atom.number, self.find_sources(missing), missing)
-            else:
-                values = self.graph.state_truth(atom.number, missing.astype(np.int32))
+            values = self._evaluate(atom, missing)
             known[missing] = IS_FALSE + values.astype(np.uint8)
             if missing is places:
                 return values.astype(bool, copy=False)

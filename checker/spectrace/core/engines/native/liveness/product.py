@@ -24,6 +24,7 @@ from spectrace.core.base.temporal.tableau import Letter, Tableau
 from spectrace.core.engines.native.kernels.kernel_code import get_kernels
 from spectrace.core.engines.native.kernels.liveness.graph_fields import Graph
 from spectrace.core.engines.native.liveness.graph import Array
+from spectrace.core.engines.native.liveness.helpers import delegate
 
 PRODUCT_KERNELS = get_kernels("liveness/product")
 
@@ -75,8 +76,8 @@ class Product:
         reserve_memory: Callable[[int], None] = lambda _: None,
     ) -> None:
         self.count = (len(edges.ends) - 1) * edges.moves.shape[1]
-        starts = [tableau.start(letter) for letter in first_letters.alphabet]
-        rows, successors = _tabulate(tableau, letters.alphabet)
+        starts = delegate(lambda: list(map(tableau.start, first_letters.alphabet)))
+        rows, successors = delegate(_tabulate, tableau, letters.alphabet)
         size = len(tableau.nodes) * self.count
         if size > MAX_PAIRS:
             raise MemoryLimitExceeded

@@ -36,7 +36,11 @@ from spectrace.core.engines.native.searching.running import SearchOutcome
 from spectrace.core.engines.native.searching.worker import Rows
 from spectrace.core.engines.native.tla.heap import STEPS, NotCompilable, reserve
 from spectrace.core.engines.native.tla.machine import Machine
-from spectrace.core.engines.native.tla.search import REPAYING_SECONDS, TlaMemorySearch
+from spectrace.core.engines.native.tla.search import (
+    OPTIMISING_GROWTH,
+    REPAYING_SECONDS,
+    TlaMemorySearch,
+)
 from spectrace.core.tla.semantics.terms import Term
 from spectrace.core.tla.semantics.values import State
 
@@ -77,7 +81,8 @@ class TlaGraph:
         self._machine = machine
         self._search = search
         self._started = time.thread_time()
-        self._since_optimising = 0  # states and steps
+        self._items = 0  # the states and steps so far
+        self._next_optimising: float = ROUND  # the items at which busy code is next looked for
         self._atoms = [*state_atoms, *action_atoms]
         self._first_action = len(state_atoms)
         self._units: dict[Term, int] = {}  # the number of each atom's compiled function
@@ -216,8 +221,8 @@ class TlaGraph:
         self._machine.raise_error()
         self._search.check_halt(True)
         self._machine.heap.make_room()
-        self._since_optimising += items
+        self._items += items
         has_lasted = time.thread_time() - self._started > REPAYING_SECONDS
-        if self._since_optimising >= ROUND and has_lasted:
-            self._since_optimising = 0
+        if self._items >= self._next_optimising and has_lasted:
+            self._next_optimising = max(self._items + ROUND, OPTIMISING_GROWTH * self._items)
             self._machine.optimise()

@@ -1,0 +1,81 @@
+"""Runs searches of one state graph side by side, in *helper* threads.
+
+A helper only calls kernels and NumPy on arrays, which release Python's lock. It *delegates* all
+else to the thread that has started it, and waits for the answer. So machine code, the reference
+evaluator and the tableaux are used by one thread, as they are without helpers, and the limits and
+Ctrl-C, which only that thread notices, interrupt them.
+
+Helpers work ahead, and may give up at any time. What they leave, the caller does itself.
+"""
+
+from __future__ import annotations
+
+import threading
+from collections import deque
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from functools import partial
+from queue import SimpleQueue
+from typing import Any, ParamSpec, TypeVar
+
+from spectrace.core.base.threads import start_thread, wait_for_item
+
+P = ParamSpec("P")
+R = TypeVar("R")
+T = TypeVar("T")
+
+# In a helper, `ask` has the function that sends a request and waits for its answer.
+_helper = threading.local()
+_DISMISSED = object()  # in place of an answer
+
+
+class _Dismissed(Exception):
+    """Ends a helper whose requests are no longer answered."""
+
+
+def delegate(function: Callable[P, R], *args: P.args, **options: P.kwargs) -> R:
+    """Calls a function. In a helper, the thread that has started it makes the call."""
+    call = partial(function, *args, **options)
+    result: R = _helper.ask(call) if hasattr(_helper, "ask") else call()
+    return result
+
+
+def work_ahead(work: Callable[[T], bool], items: Iterable[T], threads: int) -> None:
+    """Lets helpers work on the items in order, until `work` returns False for one, or raises.
+
+    It raises only what a delegated call raises. All helpers have ended by then.
+    """
+    pending = deque(items)
+    requests: SimpleQueue[Callable[[], None] | None] = SimpleQueue()  # None: a helper has ended
+    mailboxes: list[SimpleQueue[Any]] = [SimpleQueue() for _ in range(min(threads, len(pending)))]
+
+    def run(mailbox: SimpleQueue[Any]) -> None:
+        def ask(call: Callable[[], object]) -> object:
+            requests.put(lambda: mailbox.put(call()))
+            if (answer := mailbox.get()) is _DISMISSED:
+                raise _Dismissed
+            return answer
+
+        try:
+            _helper.ask = ask
+            with suppress(Exception):  # the caller meets it again, if it gets that far
+                while work(pending.popleft()):
+                    pass
+        finally:
+            pending.clear()
+            requests.put(None)
+
+    helpers = []
+    try:
+        with suppress(RuntimeError):  # the system allows no more threads
+            for mailbox in mailboxes:
+                helpers.append(start_thread(run, mailbox))
+        for _ in helpers:
+            while request := wait_for_item(requests):
+                request()
+    finally:
+        pending.clear()
+        for mailbox in mailboxes:
+            mailbox.put(_DISMISSED)
+        for helper in helpers:
+            helper.join()
