@@ -15,8 +15,10 @@ from pathlib import Path
 import pytest
 import random_graph
 import tlc
+from fuzz.thresholds import THREADS, lowered
 from random_tla import CONSTANTS, HEADER, RandomTla
 from tiers import chunks
+from tla.test_tla_machine_code import compare as compare_with_reference
 from tla_actions import CASES
 from tla_text import evaluator_for, file_name
 
@@ -151,6 +153,8 @@ def test_random_specs_have_tlcs_verdicts_and_counts(seed: int, tmp_path: Path) -
             assert counts_of(output) == (result.distinct, result.generated), report
         elif outcome != "error":
             assert len(result.trace) == max(1, len(re.findall(r"\nState \d+:", output))), report
+        with lowered(THREADS):  # machine code must find what the reference has found
+            compare_with_reference(module, config, threads=3)
         compared += outcome != "error"
     assert compared >= SPECS_PER_SEED // 4
 

@@ -12,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from fuzz.thresholds import THREADS, lowered
 from liveness_specs import agree, circling_text, passing_text, small
 from nested_liveness_specs import load, measure_lassos, nested_text
 from test_tla import run_tlc
@@ -34,7 +35,8 @@ def test_tlc_agrees_on_fairness(numbers: range, tmp_path: Path) -> None:
     jar()
     for number in numbers:
         text = (circling_text, passing_text)[number // 2 % 2](number)
-        verdicts = agree(text, 1 + number // 4 % 2)
+        with lowered(THREADS):
+            verdicts = agree(text, 1 + number // 4 % 3)
         if verdicts is None:
             continue
         instance = bind(load_model(Source("random", text)))
@@ -62,7 +64,8 @@ def test_tlc_agrees_on_nested_formulas(tmp_path: Path) -> None:
         instance = load(text)
         if not small(instance):
             continue
-        lengths = measure_lassos(instance)
+        with lowered(THREADS):
+            lengths = measure_lassos(instance, 1 + number % 3)
         hold = [t for t in instance.temporal if lengths[t.name] is None]
         violated = [t for t in instance.temporal if lengths[t.name] is not None]
         for asked in filter(None, (hold, violated[:1])):

@@ -8,19 +8,40 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import replace
 from functools import cache
 from importlib import import_module
+from itertools import pairwise
 from unittest.mock import patch
 
 from spectrace import Limits
+from spectrace.core.engines.native.kernels.search import round_fields
 from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.native.searching.memory import is_paging
+from spectrace.core.engines.native.searching.parallel import Rounds
 from spectrace.core.engines.native.searching.search import MemorySearch
+from spectrace.core.engines.native.searching.worker import Worker
+from spectrace.core.system import IS_LINUX
 
 Values = dict[str, object]  # by module and name, below spectrace
 
 SEARCH = "core.engines.native.searching"
 CODE = "core.engines.native.codegen"
 
+
+class DealtRounds(Rounds):
+    """Gives each thread its first chunk, and the last of these to the calling thread.
+
+    On a small level, that thread would otherwise have taken all chunks before another one wakes.
+    """
+
+    def _expand(self, workers: list[Worker]) -> int:
+        dealt = workers[: self._r[round_fields.CHUNKS]]
+        for worker, (first, end) in zip(reversed(dealt), pairwise(self._bounds), strict=False):
+            worker.put(SOURCE=first, END=end, NEXT_RECORD=-1)
+        self._r[round_fields.NEXT_CHUNK] = len(dealt)
+        return super()._expand(workers)
+
+
 THREADS: Values = {
+    f"{SEARCH}.search.Rounds": DealtRounds,
     f"{SEARCH}.search.PARALLEL_LEVEL": 2,
     f"{SEARCH}.search.SCANNED_ROWS": 4,
     f"{SEARCH}.partition.SHARED_GROUPS": 1,
@@ -28,6 +49,8 @@ THREADS: Values = {
     "core.engines.native.refinement.SHARED_STATES": 2,
     "core.engines.native.liveness.chunks.MIN_CHUNK": 3,
     "core.engines.native.liveness.chunks.ROUND_BYTES": 1000,
+    "core.engines.native.liveness.formula_search.SHARED_EDGES": 0,
+    f"{SEARCH}.edge_log.SHARED_STATES": 1,
 }
 COMPRESSED: Values = {
     f"{SEARCH}.arena.MIN_WORDS": 1,
@@ -70,6 +93,14 @@ DIVIDED_AUDIT: Values = {
     "core.checking.auditing.division.UNITS_PER_STATE": 1 << 60,
     "core.checking.auditing.division.PROCESS_BYTES": 1,
     "core.checking.auditing.division.count_cores": lambda: 64,
+}
+FORKED_AUDIT: Values = {
+    # This comes first, since its module copies the function of side_task when it is imported.
+    "core.base.workers.can_fork": lambda: IS_LINUX,
+    "core.checking.tla.forking.FORKED_STATES": 0,
+    "core.checking.tla.forking.count_cores": lambda: 64,
+    "core.checking.tla.forking.memory_in_use": lambda: 0,
+    "core.base.side_task.can_fork": lambda: IS_LINUX,  # beside the threads of pytest
 }
 # The values of a group belong together.  A trial takes a random half of the groups.
 GROUPS: list[Values] = [

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from fuzz.thresholds import FORKED_AUDIT, THREADS, lowered
 from random_tla import RandomTla
 
 import spectrace
-from spectrace.core.engines.native.liveness import chunks
 from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.core.engines.native.tla.graph import TlaGraph
 
@@ -251,6 +251,8 @@ def draw_temporal_spec(rng: random.Random) -> tuple[str, str]:
     fairness = rng.choice(
         ["TRUE", "WF_vars(Next)", "WF_z(Next)", "SF_vars(A) /\\ \\A p \\in Nodes : WF_vars(B(p))"]
     )
+    if rng.random() < 0.5:  # threads share the conjuncts
+        claim = f"({claim}) /\\ (({q}) ~> ({rng.choice(atoms)})) /\\ <>({p})"
     module = module.replace("\n====", f"\nFair == Spec /\\ {fairness}\nClaim == {claim}\n====")
     lines = [
         line
@@ -264,16 +266,14 @@ def draw_temporal_spec(rng: random.Random) -> tuple[str, str]:
 @pytest.mark.verdict
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(int(os.environ.get("SPECTRACE_TEMPORAL_SPECS", "55"))))
-def test_the_native_graph_gives_the_verdict_of_the_reference_graph(tmp_path, monkeypatch, seed):
-    monkeypatch.setattr(chunks, "MIN_CHUNK", 2)
-    monkeypatch.setattr(chunks, "ROUND_BYTES", 200)
+def test_the_native_graph_gives_the_verdict_of_the_reference_graph(tmp_path, seed):
     module, config = draw_temporal_spec(random.Random(seed))
     (tmp_path / "Random.tla").write_text(module)
     (tmp_path / "Random.cfg").write_text(config)
-    reference, native = (
-        spectrace.check(tmp_path / "Random.tla", engine=name, threads=threads)
-        for name, threads in (("python", 1), ("compiled", 1 + seed % 3 * 3))
-    )
+    reference = spectrace.check(tmp_path / "Random.tla", engine="python", threads=1)
+    with lowered(THREADS | FORKED_AUDIT):
+        threads = 1 + seed % 3 * 3
+        native = spectrace.check(tmp_path / "Random.tla", engine="compiled", threads=threads)
     assert native.exit == reference.exit
     short = spectrace.check(tmp_path / "Random.tla", engine="auto")
     assert (short.exit, short.not_checked) == (reference.exit, reference.not_checked)

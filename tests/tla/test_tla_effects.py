@@ -8,6 +8,7 @@ from random import Random
 
 import pytest
 from exports import tlc
+from fuzz.thresholds import THREADS, lowered
 from tiers import chunks
 from tla_text import evaluator_for, module_text
 
@@ -264,12 +265,13 @@ def test_exact_effects_give_the_verdict_of_tlc(chunk: int, tmp_path: Path, monke
         assert reference.exit == expected
         path = write_model(tmp_path, seed, effects, symmetry=seed % 2 == 1)
         saved = tmp_path / f"saved{seed}"
-        with monkeypatch.context() as patch:
+        with monkeypatch.context() as patch, lowered(THREADS):
             patch.setattr(temporal.TemporalCheck, "_build_reference_graph", refuse)
             is_resumed = seed % 4 < 2 and reference.depth > 1
             if is_resumed:
                 spectrace.check(path, save=saved, max_depth=1, early_liveness=False)
-            result = spectrace.check(path, engine="compiled", resume=saved if is_resumed else None)
+            resume = saved if is_resumed else None
+            result = spectrace.check(path, engine="compiled", resume=resume, threads=1 + seed % 3)
         assert (result.exit, result.engine, list_undecided(result)) == (expected, "native", [])
         assert seed % 2 or result.distinct_states == reference.distinct_states
     assert exits <= {0, 13} and (chunk or len(exits) == 2)

@@ -11,6 +11,7 @@ import re
 from unittest.mock import patch
 
 import pytest
+from fuzz.thresholds import THREADS, lowered
 from test_tla_machine_code import compare, explore
 from tiers import chunks
 from tla_text import module_text
@@ -156,7 +157,7 @@ def compare_random_specs(seeds: range) -> None:
         module = module_text(fill(SPEC, rng))
         tuning = Tuning(memos=rng.random() < 0.8)
         with (
-            patch.object(search, "PARALLEL_LEVEL", 2),
+            lowered(THREADS),
             patch.object(machine, "SHARED_MEMO_BYTES", rng.choice([16, 1 << 12])),
         ):
             compare(module, config, tuning, threads=rng.choice([1, 7]))

@@ -7,6 +7,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 import pytest
+from fuzz.thresholds import THREADS, lowered
 from test_tla_native_search import early_threads as early_threads
 from test_tla_native_search import folder_at
 from tiers import split_seeds
@@ -181,7 +182,8 @@ Served == \A g \in Gates : []<>(g \in open) => (g \in waiting ~> g \notin waitin
     module = tmp_path / "Test.tla"
     module.write_text(module_text(body))
     module.with_suffix(".cfg").write_text("SPECIFICATION Spec PROPERTY Served")
-    one, many = (spectrace.check(module, engine="compiled", threads=n) for n in (1, 4))
+    with lowered(THREADS):
+        one, many = (spectrace.check(module, engine="compiled", threads=n) for n in (1, 4))
     assert (one.verdict, one.distinct_states, many.threads) == (verdict, 1024, 4)
     for key in ("verdict", "distinct_states", "trace", "loop"):
         assert one.data()[key] == many.data()[key]

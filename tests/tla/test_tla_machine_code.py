@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 import pytest
+from fuzz.thresholds import THREADS, lowered
 from random_tla import RandomTla
 from tiers import chunks, long, split_seeds
 from tla_actions import CASES
@@ -95,7 +96,9 @@ def compare_random_specs(seeds: range, mistakes: float = 0) -> None:
     for seed in seeds:
         rng = random.Random(seed)
         module, config = RandomTla(rng, mistakes=mistakes).spec()
-        compare(module, config + "CHECK_DEADLOCK FALSE\n" * (seed % 4 > 0), draw_tuning(rng))
+        config += "CHECK_DEADLOCK FALSE\n" * (seed % 4 > 0)
+        with lowered(THREADS):
+            compare(module, config, draw_tuning(rng), threads=rng.choice([1, 2, 5]))
 
 
 @pytest.mark.slow

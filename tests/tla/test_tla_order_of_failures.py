@@ -5,6 +5,7 @@ from random import Random
 
 import pytest
 from exports import tlc
+from fuzz.thresholds import THREADS, lowered
 from tiers import chunks
 from tla_text import module_text
 
@@ -67,7 +68,9 @@ View == IF fate = 9 THEN <<1>>[n + 2] ELSE <<n, fate>>"""
 def test_the_engines_agree(chunk, tmp_path):
     for seed in range(chunk * MODULES, (chunk + 1) * MODULES):
         module = write_module(tmp_path, seed)
-        results = [spectrace.check(module, engine=engine) for engine in ("python", "compiled")]
+        results = [spectrace.check(module, engine="python")]
+        with lowered(THREADS):
+            results.append(spectrace.check(module, engine="compiled", threads=1 + seed % 3))
         python, compiled = (
             (x.verdict, x.property, x.place, x.trace and x.trace.states) for x in results
         )

@@ -16,7 +16,7 @@ from tla_text import module_text
 import spectrace
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.source import Source
-from spectrace.core.checking.tla import vacuity
+from spectrace.core.checking.tla import forking, vacuity
 from spectrace.core.engines.native.searching import memory_levels
 from spectrace.core.engines.native.tla import linker, run, witnesses
 from spectrace.core.engines.native.tla.search import TlaMemorySearch
@@ -74,9 +74,9 @@ def test_a_fork_lists_the_same_parts(check, fork, monkeypatch):
         list_unused(*arguments)
 
     monkeypatch.setattr(vacuity, "_list_unused", list_or_fail)
-    monkeypatch.setattr(vacuity, "FORKED_STATES", 0)
+    monkeypatch.setattr(forking, "FORKED_STATES", 0)
     monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)
-    monkeypatch.setattr(vacuity, "memory_in_use", lambda: 0)
+    monkeypatch.setattr(forking, "memory_in_use", lambda: 0)
     monkeypatch.setattr("spectrace.core.base.side_task.can_fork", lambda: True)
     with lowered(THREADS):
         result = check(*task, threads=2)
@@ -101,9 +101,9 @@ def test_a_fork_takes_half_of_the_code_and_of_a_sweep(check, fork, forked_states
     monkeypatch.setattr("spectrace.core.base.side_task.can_fork", lambda: True)
     monkeypatch.setattr(linker, "_is_worth_forking", lambda _: True)
     monkeypatch.setattr(vacuity, "FORKED_EVALUATIONS", 1)
-    monkeypatch.setattr(vacuity, "FORKED_STATES", forked_states)
+    monkeypatch.setattr(forking, "FORKED_STATES", forked_states)
     monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)
-    monkeypatch.setattr(vacuity, "memory_in_use", lambda: 0)
+    monkeypatch.setattr(forking, "memory_in_use", lambda: 0)
     result = check(*task, threads=1)
     assert len(forks) == (3 if (fork, forked_states) == ("dies", 0) else 2)
     assert sorted(list_entries(result)) == ["Inv", "Jump"]

@@ -6,13 +6,16 @@ import re
 from contextlib import nullcontext
 from pathlib import Path
 from random import Random
+from unittest.mock import patch
 
 import pytest
 from exports import tlc
+from fuzz.thresholds import THREADS, lowered
 from tiers import chunks
 from tla_text import module_text
 
 import spectrace
+from spectrace.core.checking.tla.search import ModelSearch
 
 pytestmark = [pytest.mark.slow, pytest.mark.verdict]
 
@@ -28,6 +31,7 @@ SKIPPED_LINES = re.compile(
 )
 # TLC has no such warnings, and -nowarning keeps them if a property holds vacuously.
 NOT_CHECKED = re.compile(r"(?m)^Warning: not checked: .*\n|^@.*\nnot checked: .*\n@.*\n")
+COUNTS = re.compile(r"(?m)^(\d+ states generated|The depth of).*")
 VARYING = re.compile(r"\d{4}-\d\d-\d\d [\d:]+|val = .*|in \d+m?s at|(?<=<Move\d)\(\d\)")
 
 
@@ -90,22 +94,31 @@ def normalise(output: str, continues: bool) -> list[str]:
     return [line for line in lines if not SKIPPED_LINES.match(line)]
 
 
-def compare(folder: Path, body: str, config: str, flags: list[str]) -> int:
+def compare(folder: Path, body: str, config: str, flags: list[str], workers: int = 1) -> int:
+    """With several workers, it also compares machine code that shares each level among them."""
     module = folder / "Test.tla"
     module.write_text(module_text(body))
     module.with_suffix(".cfg").write_text(config)
     expected = tlc.printed(module, *flags)
-    run = spectrace.tlc(["-nowarning", *flags, module])
     continues = "-continue" in flags
+    run = spectrace.tlc(["-nowarning", *flags, module])
     assert normalise(f"{run}\n", continues) == normalise(expected, continues), (body, config, flags)
     assert run.exit == int((folder / "status").read_text())
+    if workers > 1 and not continues:  # that search has one thread
+        with lowered(THREADS), patch.object(ModelSearch, "_may_try_reference", lambda _: False):
+            shared = spectrace.tlc(["-nowarning", "-workers", str(workers), *flags, module])
+        # After a failure, machine code finishes the level, and so has other counts.
+        texts = [COUNTS.sub("", x) if run.exit else x for x in (f"{shared}\n", expected)]
+        assert normalise(texts[0], False) == normalise(texts[1], False), (body, config, flags)
+        assert shared.exit == run.exit
     return run.exit
 
 
 @pytest.mark.parametrize("chunk", chunks(10))
 def test_random_models(chunk: int, tmp_path: Path) -> None:
     seeds = range(chunk * MODELS, (chunk + 1) * MODELS)
-    assert len({compare(tmp_path, *draw_model(Random(seed))) for seed in seeds}) >= 3
+    exits = {compare(tmp_path, *draw_model(Random(seed)), 1 + seed % 3) for seed in seeds}
+    assert len(exits) >= 3
 
 
 @pytest.mark.parametrize("chunk", chunks(4))

@@ -30,11 +30,12 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from spectrace.core.base.meter import Meter
-from spectrace.core.base.phases import phase
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.checking.auditing.budget import UNITS_PER_SECOND, Budget
 from spectrace.core.checking.auditing.division import make_audit
 from spectrace.core.checking.auditing.interface import AuditedModel, Refuted
 from spectrace.core.checking.tla.audit_symmetry import SymmetryAudit
+from spectrace.core.checking.tla.forking import share_work
 from spectrace.core.checking.tla.liveness import confirm_liveness
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.worker import Rows
@@ -66,7 +67,6 @@ ITEMS_PER_UNIT = 16  # of the collections in an archived state that is converted
 LONG_COLLECTION = 64  # items; looking into each of more would take as long as converting them
 
 
-@phase("audit")
 def audit_model(
     inspector: Inspector,
     exploration: TlaExploration,
@@ -75,6 +75,7 @@ def audit_model(
     limits: Limits,
 ) -> Result:
     """Audits the `holds` of a native search, and adds what was covered. Raises AuditError."""
+    exploration.machine.stop_optimiser()  # its thread would prevent forks
     units = budget.units(result.transitions * SECONDS_PER_TRANSITION)
     meter = Meter(units)
     reference = TlaMachine(inspector.evaluator)
@@ -87,17 +88,22 @@ def audit_model(
         check_temporal=check_temporal,
     )
     engine = TlaEngine(exploration, inspector, reference, meter)
-    with rehearse(reference.evaluator):
-        result = make_audit(model, engine, result, meter).run(exploration.end, limits.max_memory)
-    # The test of a SYMMETRY starts the meter anew. `omit` reports what it has left unchecked.
-    if inspector.model.symmetry and result.audit:
-        meter.spent = 0
+
+    def audit_symmetry() -> list[NotChecked]:
+        meter.spent = 0  # it has a budget of its own
         is_proved = bool(inspector.model.swaps)  # by `--reduce`, so the share alone will do
         meter.limit = max(0 if is_proved else budget.units(), SYMMETRY_SHARE * units)
         rows = engine.search.sample(int(min(result.distinct_states, meter.limit / UNITS_PER_PAIR)))
         states = ((reference.key(path.state), path.level) for path in map(engine.decode, rows))
-        audit = SymmetryAudit(inspector, meter, engine.may_differ)
-        result.omit(*audit.run(states, exploration.end))
+        return SymmetryAudit(inspector, meter, engine.may_differ).run(states, exploration.end)
+
+    has_symmetry = bool(inspector.model.symmetry)
+    with share_work(exploration, audit_symmetry, has_symmetry) as finish_symmetry:
+        with rehearse(reference.evaluator):
+            audit = make_audit(model, engine, result, meter)
+            result = audit.run(exploration.end, limits.max_memory)
+        if has_symmetry and result.audit:
+            result.omit(*finish_symmetry())
     return result
 
 

@@ -16,15 +16,18 @@ from collections import Counter
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from dataclasses import replace
+from functools import partial
 
 from spectrace.core.base.deadline import TimeLimitExceeded, limit_replay, seconds_left
 from spectrace.core.base.errors import Disagreement
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.phases import phase
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
+from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.audit import audit_model
 from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.checking.tla.forking import share_work
 from spectrace.core.checking.tla.growth import GrowthWatch, report_growth
 from spectrace.core.checking.tla.liveness import check_liveness
 from spectrace.core.checking.tla.narrowing import replaying
@@ -230,17 +233,28 @@ class NativeModelSearch:
             name = self.model.temporal_properties[0].name
             conclusion.stop(StopCause.MEMORY)
             conclusion.result.message = f"{name} needs all states on one machine, without --ray"
+        elif conclusion.holds and self.options.audit and self.inspector.is_repeatable():
+            self._check_and_audit(exploration, conclusion, self.options.audit)
         elif conclusion.holds or (
             conclusion.result.stopped_by == StopCause.EXIT and not self.model.symmetry
         ):
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
-        budget = self.options.audit
-        if conclusion.holds and budget and self.inspector.is_repeatable():
-            errors = conclusion.result.internal_errors
-            with conclusion.catch_limits(), recording_bugs(errors, "audit"):
-                conclusion.result = audit_model(
-                    self.inspector, exploration, conclusion.result, budget, self.options.limits
-                )
+
+    def _check_and_audit(
+        self, exploration: TlaExploration, conclusion: TlaConclusion, budget: Budget
+    ) -> None:
+        """Checks the temporal properties, and audits `holds`, perhaps at the same time.
+
+        Temporal properties that hold leave the result as it is, so the audit can begin with it.
+        """
+        result, limits = conclusion.result, self.options.limits
+        audit = partial(audit_model, self.inspector, exploration, result, budget, limits)
+        with share_work(exploration, audit, bool(self.model.temporal_properties)) as finish_audit:
+            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
+            if conclusion.holds:
+                errors = result.internal_errors
+                with conclusion.catch_limits(), recording_bugs(errors, "audit"), phase("audit"):
+                    conclusion.result = finish_audit()
 
     @phase("replay")
     def _replay(self, outcome: TlaOutcome, is_sequential: bool) -> Failure:

@@ -40,9 +40,7 @@ from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.engines.vacuity import INITIAL_UNITS, UNFINISHED, describe_constant
 from spectrace.core.report.tla.vacuity import VacuityReport
-from spectrace.core.system import IS_LINUX
 from spectrace.core.system.cores import has_idle_core
-from spectrace.core.system.memory import memory_in_use
 from spectrace.core.tla.replay import rehearse
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
@@ -78,9 +76,7 @@ if TYPE_CHECKING:
 
 SAMPLE = 24  # states for the reference evaluator
 SAMPLE_UNITS = 2_000  # of work for one predicate, which is about what compiling it costs
-FORKED_STATES = 5_000  # after a smaller search, a fork would save less than it costs
 FORKED_EVALUATIONS = 80_000  # the least for which a fork takes half of the predicates of a sweep
-MAX_FORKED_BYTES = 1 << 30
 
 Sweep = Callable[[Collection[Term], bool], set[Term]]
 """`sweep(predicates, is_sample)` returns the predicates that have no witness.
@@ -113,11 +109,9 @@ def start_vacuity_check(
     If a core is idle, a fork looks for the unused parts while this process checks liveness and
     audits. If anything goes wrong there, the function does the work itself.
     """
-    from spectrace.core.base.side_task import start_side_task
+    from spectrace.core.checking.tla.forking import FORKED_STATES, start_beside
 
     def look_in_fork() -> tuple[list[NotChecked] | None, list[NotChecked]] | None:
-        assert exploration.search
-        exploration.search.partition.pool.close()  # its threads do not exist here
         conclusion.result.omissions = []
         check_vacuity_natively(exploration, conclusion)
         is_clean = conclusion.holds and not conclusion.result.internal_errors
@@ -133,26 +127,16 @@ def start_vacuity_check(
 
     is_large = conclusion.result.distinct_states >= FORKED_STATES
     if conclusion.holds and is_large and _prepare_fork(exploration):
-        with start_side_task(look_in_fork) as wait:
+        with start_beside(exploration, look_in_fork) as wait:
             yield partial(finish, wait)
     else:
         yield partial(check_vacuity_natively, exploration, conclusion)
 
 
 def _prepare_fork(exploration: TlaExploration) -> bool:
-    """Is there a core for a fork, and memory for its own copy of all that the search has stored?"""
-    from spectrace.core.engines.native.searching.memory import is_paging
-    from spectrace.core.engines.native.searching.search import MemorySearch
+    from spectrace.core.checking.tla.forking import prepare_fork
 
-    search, machine = exploration.search, exploration.machine
-    if not (IS_LINUX and isinstance(search, MemorySearch)) or is_paging():
-        return False
-    if machine.units.is_stateful:  # mere output does no harm, since the predicates have no effects
-        return False
-    if memory_in_use() > min(MAX_FORKED_BYTES, search.memory // 4):
-        return False
-    machine.wait_for_optimiser()
-    return has_idle_core()
+    return prepare_fork(exploration) and has_idle_core()
 
 
 @phase("vacuity")

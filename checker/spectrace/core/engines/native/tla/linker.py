@@ -33,7 +33,7 @@ from __future__ import annotations
 import re
 import threading
 import time
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
@@ -118,6 +118,8 @@ DOUBT_RETRIES = 20  # a doubt counts as so many retries
 MAX_FAILURES = 3  # a unit whose flat code has been rejected so often gets general code
 FORKED_LINES = 8000  # a fork compiles half of a first module of this length, if a core is idle
 MAX_FORKED_BYTES = 1 << 29  # a larger process takes too long to fork
+SLOW_LINES = 4000  # with full effort, these take a quarter of a second
+POLL_SECONDS = 0.02
 
 # For each level. Flat code is short and straight, so all of LLVM's passes gain only a fifth, and
 # take four to eight times as long.
@@ -167,6 +169,8 @@ class Linker:
         self._rules = rules
         self._in_background = in_background
         self._optimising: threading.Thread | None = None
+        self._stopping = threading.Event()
+        self._has_slow_module = False  # among the last that were written
         self._engines: list[Any] = []  # they own the code
         self._tiers: dict[Unit, _Tier] = {}
         self._shapes = shapes
@@ -295,10 +299,12 @@ class Linker:
             else:
                 self._write_general(modules[Effort.LIGHT], unit)
         self.compile_pending()  # the new code may call new units, which need code before it runs
+        self._has_slow_module = modules[Effort.FULL].is_slow
 
         def install() -> None:
             for module in modules.values():
-                if module.functions:
+                is_dropped = module.effort is Effort.FULL and self._stopping.is_set()
+                if module.functions and not is_dropped:
                     self._install(module)
 
         if self._in_background:
@@ -307,10 +313,17 @@ class Linker:
                 return
         install()
 
-    def wait(self) -> None:
-        """Waits until the code that is being optimised in the background is installed."""
-        if self._optimising:
+    def stop(self, only_subprocess: bool) -> None:
+        """Ends the thread in the background, which finishes only what is quick to compile.
+
+        The other units keep the code that they have. `optimise` may be called again.
+
+        only_subprocess: leave the thread alone unless it has work for a subprocess.
+        """
+        if self._optimising and (self._has_slow_module or not only_subprocess):
+            self._stopping.set()
             self._optimising.join()
+            self._stopping.clear()
 
     def _install(self, module: _Module) -> None:
         """Compiles a module, and switches the tables to its functions."""
@@ -319,6 +332,10 @@ class Linker:
         # The search waits for the first module, and has not yet filled the memory.
         if not self._engines and _is_worth_forking(functions):
             engine = create_engine(*map_halves(module.compile, functions))
+        elif self._in_background and module.is_slow:
+            if (code := self._compile_apart(module)) is None:
+                return
+            engine = create_engine(code)
         else:
             engine = create_engine(module.compile(functions))
         if module.effort is _EFFORTS[1]:
@@ -329,6 +346,19 @@ class Linker:
             if unit not in module.flat:
                 self.general[unit.number] = address
             self.functions[unit.number] = address
+
+    def _compile_apart(self, module: _Module) -> bytes | None:
+        """Compiles in a subprocess, which `stop` can end. Returns None if that gives no code."""
+        from spectrace.core.engines.native.jit.child_process import Compilation
+
+        functions = list(module.functions.values())
+        try:
+            job = Compilation(module.write(functions), module.effort)
+        except OSError:  # no process can be started
+            return module.compile(functions)
+        while not (job.has_ended or self._stopping.wait(POLL_SECONDS)):
+            pass
+        return job.close()
 
     def _write_general(self, module: _Module, unit: Unit) -> Emitter:
         """Adds a unit's general code to a module, sets its `loop_depth`, and returns the
@@ -375,14 +405,25 @@ class _Module:
         self._inlined[kernel] = self._definitions[kernel]
         return f"@kernel.{kernel}"
 
+    @property
+    def is_slow(self) -> bool:
+        """Does it take far longer to compile than to start a subprocess?"""
+        return self.effort is Effort.FULL and _count_lines(self.functions.values()) >= SLOW_LINES
+
+    def write(self, functions: Sequence[str]) -> str:
+        """Returns the IR for some of the functions. They call each other through tables."""
+        return "\n".join([*functions, *self._inlined.values(), *self._declarations])
+
     def compile(self, functions: Sequence[str]) -> bytes:
-        """Returns object code for some of the functions. They call each other through tables."""
-        ir = "\n".join([*functions, *self._inlined.values(), *self._declarations])
-        return _compile(ir, self.effort)
+        return _compile(self.write(functions), self.effort)
+
+
+def _count_lines(functions: Iterable[str]) -> int:
+    return sum(text.count("\n") for text in functions)
 
 
 def _is_worth_forking(functions: list[str]) -> bool:
-    is_long = sum(text.count("\n") for text in functions) >= FORKED_LINES
+    is_long = _count_lines(functions) >= FORKED_LINES
     return is_long and memory_in_use() <= MAX_FORKED_BYTES and has_idle_core()
 
 

@@ -623,8 +623,8 @@ class Machine:
                 self.optimising_seconds += time.thread_time() - started
 
     @phase("compile")
-    def wait_for_optimiser(self) -> None:
-        self._linker.wait()
+    def stop_optimiser(self, only_subprocess: bool = False) -> None:
+        self._linker.stop(only_subprocess)
 
     # contexts
 

@@ -333,6 +333,8 @@ class TlaExploration(SearchRunner):
     def close(self) -> None:
         super().close()
         self.search = None
+        if self._is_compiled:
+            self.machine.stop_optimiser(only_subprocess=True)
 
     @property
     def disk_obstacle(self) -> str | None:

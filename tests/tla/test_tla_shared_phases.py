@@ -1,0 +1,161 @@
+"""Threads, forks and a subprocess share the phases of a TLA+ check, and change no result."""
+
+from __future__ import annotations
+
+import os
+import threading
+from pathlib import Path
+
+import numpy as np
+import pytest
+from fuzz.thresholds import FORKED_AUDIT, THREADS, lowered
+from test_tla_machine_code import explore
+from tla_text import module_text
+
+import spectrace
+from spectrace.core.base import side_task
+from spectrace.core.checking.tla import native
+from spectrace.core.checking.tla.audit import TlaEngine
+from spectrace.core.engines.native.jit import child_process
+from spectrace.core.engines.native.jit.machine import Effort
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.liveness import formula_search
+from spectrace.core.engines.native.searching.parallel import Rounds
+from spectrace.core.engines.native.tla import linker, machine
+from spectrace.core.system import IS_LINUX
+
+pytestmark = pytest.mark.verdict
+needs_forks = pytest.mark.skipif(not IS_LINUX, reason="only Linux forks")
+
+LAMPS = r"""
+CONSTANT Lamps
+VARIABLE lit
+Flip(l) == lit' = IF l \in lit THEN lit \ {l} ELSE lit \cup {l}
+Init == lit = {}
+Next == \E l \in Lamps : Flip(l)
+Spec == Init /\ [][Next]_lit /\ \A l \in Lamps : WF_lit(Flip(l))
+Blink == \A l \in Lamps : []<>(l \in lit)
+Dark == []<>(lit = {})
+Undefined == []<>(<<TRUE>>[Cardinality(lit)])
+Drawn == []<>(RandomElement({1, 2}) > Cardinality(lit) - 9)
+Uneven == Cardinality(lit) = 1 => lit = {CHOOSE l \in Lamps : TRUE}
+Swaps == Permutations(Lamps)
+"""
+CONFIG = "CONSTANT Lamps = {a, b, c} SPECIFICATION Spec "
+
+
+def check(folder: Path, config: str, **options) -> spectrace.Result:
+    module = folder / "Test.tla"
+    module.write_text(module_text(LAMPS))
+    module.with_suffix(".cfg").write_text(CONFIG + config)
+    return spectrace.check(module, **{"engine": "compiled"} | options)
+
+
+def describe(result: spectrace.Result) -> list[object]:
+    keys = "verdict", "property", "message", "trace", "loop", "audit", "not_checked"
+    return [result.data()[key] for key in keys]
+
+
+def count_calls(monkeypatch: pytest.MonkeyPatch, owner: object, name: str) -> list[object]:
+    calls = []
+    function = getattr(owner, name)
+    monkeypatch.setattr(owner, name, lambda *args: (calls.append(args), function(*args))[1])
+    return calls
+
+
+def test_the_thresholds_of_the_tests_make_every_thread_expand_states(monkeypatch):
+    busy = set()
+    collect = Rounds._collect_counters
+
+    def note(rounds: Rounds, workers) -> None:
+        busy.update(n for n, worker in enumerate(workers) if worker.counters.any())
+        collect(rounds, workers)
+
+    monkeypatch.setattr(Rounds, "_collect_counters", note)
+    with lowered(THREADS), explore(module_text(LAMPS), CONFIG, threads=3) as (_, outcome):
+        assert (outcome.levels, busy) == ([1, 3, 3, 1], {0, 1, 2})
+
+
+@pytest.mark.parametrize(
+    ("properties", "exit_code", "is_shared"),
+    [
+        ("Blink", 0, True),
+        ("Blink Dark", 13, True),
+        ("Dark Undefined", 13, True),
+        ("Blink Undefined", 75, True),
+        ("Blink Drawn", 20, False),
+    ],
+)
+def test_threads_report_the_first_property_that_fails(
+    properties, exit_code, is_shared, tmp_path, monkeypatch
+):
+    calls = count_calls(monkeypatch, formula_search, "work_ahead")
+    with lowered(THREADS):
+        one, many = (
+            check(tmp_path, f"PROPERTY {properties}", engine="python", threads=n) for n in (1, 4)
+        )
+    assert (many.exit, len(calls)) == (exit_code, is_shared)
+    assert describe(many) == describe(one)
+
+
+@needs_forks
+@pytest.mark.mostly_slow(every=3)
+@pytest.mark.parametrize("fork", ["answers", "dies"])
+@pytest.mark.parametrize("config", ["PROPERTY Blink", "INVARIANT Uneven SYMMETRY Swaps"])
+def test_a_fork_audits_meanwhile(config, fork, tmp_path, monkeypatch):
+    expected = check(tmp_path, config, threads=1)
+    assert expected.not_checked if "SYMMETRY" in config else expected.audit.liveness
+    start_fork = side_task.start_fork
+    monkeypatch.setattr(side_task, "start_fork", lambda f: start_fork(int if fork == "dies" else f))
+    owner = (TlaEngine, "may_differ") if "SYMMETRY" in config else (native, "audit_model")
+    own_calls = count_calls(monkeypatch, *owner)
+    with lowered(THREADS | FORKED_AUDIT):
+        result = check(tmp_path, config, threads=2)
+    assert bool(own_calls) == (fork == "dies")
+    assert describe(result) == describe(expected)
+
+
+@needs_forks
+def test_a_refutation_in_the_fork_is_not_repeated(tmp_path, monkeypatch):
+    parent, expand = os.getpid(), TlaEngine.expand
+
+    def lose_a_step(engine: TlaEngine, row: np.ndarray) -> np.ndarray:
+        return expand(engine, row)[os.getpid() != parent :]
+
+    monkeypatch.setattr(TlaEngine, "expand", lose_a_step)
+    with lowered(FORKED_AUDIT), pytest.raises(spectrace.AuditError, match="does not take"):
+        check(tmp_path, "PROPERTY Blink", threads=2)
+
+
+@pytest.mark.mostly_slow(every=3)
+@pytest.mark.parametrize("process", ["is stopped", "ends", "cannot start"])
+def test_long_code_is_optimised_in_a_subprocess(process, monkeypatch):
+    monkeypatch.setattr(linker, "SLOW_LINES", 1)
+    monkeypatch.setattr(linker, "_EFFORTS", dict.fromkeys((1, 2), Effort.FULL))
+    monkeypatch.setattr(machine, "count_cores", lambda: 2)
+    started = threading.Event()
+    compilation = child_process.Compilation
+
+    def start(*arguments):
+        started.set()
+        if process == "cannot start":
+            raise OSError
+        return compilation(*arguments)
+
+    monkeypatch.setattr(child_process, "Compilation", start)
+    if process == "is stopped":
+        monkeypatch.setattr(child_process, "CHILD_SCRIPT", "import time; time.sleep(600)")
+    tuning = machine.Tuning(busy_runs=1)
+    with explore(module_text(LAMPS), CONFIG, tuning, threads=2) as (exploration, _):
+        compiled = exploration.machine
+        compiled.optimise()
+        started.wait()
+        if process == "is stopped":
+            compiled.stop_optimiser(only_subprocess=True)
+        compiled._linker._optimising.join()
+        steps = compiled.heap.words[h.STEPS]
+        is_kept = compiled._linker.functions[steps] == compiled._linker.general[steps]
+        assert is_kept == (process == "is stopped")
+        with compiled.borrow() as context:
+            rows = exploration.expand_row(exploration.search.row(0), context)
+        assert len(rows) == 3 and exploration.search.contains(rows).all()
