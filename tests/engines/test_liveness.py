@@ -6,12 +6,14 @@ from __future__ import annotations
 
 import random
 import re
+import threading
 import time
 from collections.abc import Callable
 from contextlib import suppress
 
 import pytest
 from endless import is_counterexample
+from fuzz.thresholds import DealtRounds
 from liveness_specs import (
     FAIR,
     KINDS,
@@ -26,12 +28,19 @@ from models import write
 from phrases import Dice, Impossible
 from tiers import chunks
 
+import spectrace
 from spectrace import Limits
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.source import Source
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.spec.model import SpecModel
-from spectrace.core.engines.native.liveness import edge_collector, edges, lassos, properties
+from spectrace.core.engines.native.liveness import (
+    edge_collector,
+    edges,
+    helpers,
+    lassos,
+    properties,
+)
 from spectrace.core.engines.native.searching import search
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
@@ -56,6 +65,8 @@ def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 2)  # so that threads share small levels, too
     monkeypatch.setattr("spectrace.core.engines.native.liveness.chunks.MIN_CHUNK", 2)
     monkeypatch.setattr("spectrace.core.engines.native.liveness.chunks.ROUND_BYTES", 300)
+    monkeypatch.setattr(search, "Rounds", DealtRounds)
+    monkeypatch.setattr(helpers, "SHARED_EDGES", 0)
 
 
 def random_text(number: int) -> str:
@@ -132,3 +143,39 @@ def test_a_part_of_the_graph_has_only_real_lassos(make: Callable[[int], str], ch
             assert not meant[prop.name], (n, prop.name)
             assert is_counterexample(instance, prop, found.result.trace), (n, prop.name)
             instance = instance.without(prop.name)
+
+
+GATES = """protocol gates
+var open: set[1..3] = {}
+var waiting: set[1..3] = {}
+action Toggle(new: set[1..3])
+    open := new
+action Arrive(g: 1..3)
+    waiting := waiting | {g}
+fair action Pass(g: 1..3)
+    require g in open and g in waiting
+    waiting := waiting - {g}
+liveness Steady: forall g: 1..3.
+    (eventually always g in open) implies always eventually g not in waiting
+liveness Served: forall g: 1..3. g in waiting leads_to (g not in waiting or g > {last})
+instance three:
+"""
+
+
+@pytest.mark.parametrize("last", [0, 2])
+def test_helpers_share_the_cases_and_change_no_lasso(last: int, monkeypatch) -> None:
+    threads = set()
+    mark_fair = lassos.LassoFinder.mark_fair
+
+    def note_thread(*arguments) -> None:
+        threads.add(threading.current_thread())
+        mark_fair(*arguments)
+
+    text = GATES.replace("{last}", str(last))
+    alone = spectrace.check(text, engine="compiled", threads=1)
+    monkeypatch.setattr(lassos.LassoFinder, "mark_fair", note_thread)
+    shared = spectrace.check(text, engine="compiled", threads=4)
+    assert shared.property == ("Served" if last else None)
+    assert all(alone.data()[key] == shared.data()[key] for key in ("verdict", "trace", "loop"))
+    assert threads - {threading.current_thread()}
+    assert last or threading.current_thread() not in threads

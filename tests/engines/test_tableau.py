@@ -29,6 +29,7 @@ from spectrace.core.base.temporal.tableau import FormulaTooLarge
 from spectrace.core.checking.tla.audit_temporal import BehaviourSearch
 from spectrace.core.engines.native.liveness import endings, formula_search
 from spectrace.core.engines.native.liveness import graph as graphs
+from spectrace.core.engines.native.liveness import helpers as sharing
 from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 
 ATOMS = 3  # of each kind
@@ -225,7 +226,7 @@ def test_pieces_samples_and_shared_components_change_nothing(first, monkeypatch)
             patch.setattr(graphs, "DENSE_SHARE", random.choice([0, 0.5, 100]))
             shared = FormulaSearch(graph, assumption)
             assert list(map(shared.find_counterexample, formulas)) == expected, seed
-            patch.setattr(formula_search, "SHARED_EDGES", 0)
+            patch.setattr(sharing, "SHARED_EDGES", 0)
             helped = FormulaSearch(graph, assumption)
             helped.prepare(formulas, threads=random.choice([2, 5]), memory=1 << 30)
             assert list(map(helped.find_counterexample, formulas)) == expected, seed
@@ -246,7 +247,7 @@ def make_ring(count):
 def test_helpers_search_at_once_and_only_the_caller_evaluates(
     least_edges, memory, helpers, monkeypatch
 ):
-    monkeypatch.setattr(formula_search, "SHARED_EDGES", least_edges)
+    monkeypatch.setattr(sharing, "SHARED_EDGES", least_edges)
     graph, search = make_ring(4)
     caller = threading.current_thread()
     searching, evaluating = [], set()
@@ -276,7 +277,7 @@ def test_helpers_search_at_once_and_only_the_caller_evaluates(
 @pytest.mark.verdict
 @pytest.mark.parametrize("where", ["helper", "caller"])
 def test_a_goal_that_a_helper_gives_up_is_searched_again(where, monkeypatch):
-    monkeypatch.setattr(formula_search, "SHARED_EDGES", 0)
+    monkeypatch.setattr(sharing, "SHARED_EDGES", 0)
     graph, search = make_ring(4)
     formula = And(tuple(Always(Atom(n)) for n in range(3)))
     before = set(threading.enumerate())
@@ -291,3 +292,19 @@ def test_a_goal_that_a_helper_gives_up_is_searched_again(where, monkeypatch):
     assert set(threading.enumerate()) <= before
     assert search.find_counterexample(formula) == make_ring(4)[1].find_counterexample(formula)
     assert search.find_counterexample(formula) is not None
+
+
+def test_helpers_give_up_the_items_after_one_that_stops():
+    together = threading.Barrier(2)
+    threads, finished = {}, []
+
+    def work(item):
+        threads[item] = threading.current_thread()
+        together.wait()
+        if item:
+            threads[0].join()
+            finished.append(sharing.delegate(int, item))
+        return bool(item)
+
+    sharing.work_ahead(work, range(4), threads=2)
+    assert (sorted(threads), finished) == ([0, 1], [])

@@ -49,7 +49,7 @@ THREADS: Values = {
     "core.engines.native.refinement.SHARED_STATES": 2,
     "core.engines.native.liveness.chunks.MIN_CHUNK": 3,
     "core.engines.native.liveness.chunks.ROUND_BYTES": 1000,
-    "core.engines.native.liveness.formula_search.SHARED_EDGES": 0,
+    "core.engines.native.liveness.helpers.SHARED_EDGES": 0,
     f"{SEARCH}.edge_log.SHARED_STATES": 1,
 }
 COMPRESSED: Values = {

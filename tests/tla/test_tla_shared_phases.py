@@ -19,7 +19,7 @@ from spectrace.core.checking.tla.audit import TlaEngine
 from spectrace.core.engines.native.jit import child_process
 from spectrace.core.engines.native.jit.machine import Effort
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
-from spectrace.core.engines.native.liveness import formula_search
+from spectrace.core.engines.native.liveness import helpers
 from spectrace.core.engines.native.searching.parallel import Rounds
 from spectrace.core.engines.native.tla import linker, machine
 from spectrace.core.system import IS_LINUX
@@ -89,12 +89,12 @@ def test_the_thresholds_of_the_tests_make_every_thread_expand_states(monkeypatch
 def test_threads_report_the_first_property_that_fails(
     properties, exit_code, is_shared, tmp_path, monkeypatch
 ):
-    calls = count_calls(monkeypatch, formula_search, "work_ahead")
+    calls = count_calls(monkeypatch, helpers, "start_thread")
     with lowered(THREADS):
         one, many = (
             check(tmp_path, f"PROPERTY {properties}", engine="python", threads=n) for n in (1, 4)
         )
-    assert (many.exit, len(calls)) == (exit_code, is_shared)
+    assert (many.exit, bool(calls)) == (exit_code, is_shared)
     assert describe(many) == describe(one)
 
 

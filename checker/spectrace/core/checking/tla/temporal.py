@@ -325,10 +325,9 @@ class TemporalCheck:
     def _prepare(self, finder: FormulaSearch, formulas: list[Formula]) -> None:
         """Lets several threads work ahead. An error is left to the property that has it."""
         from spectrace.core.checking.tla.graphs import UndefinedAtom
-        from spectrace.core.engines.native.searching.memory import is_paging
 
-        # With effects, the order of evaluation matters. The arrays of other threads are not paged.
-        if self.rule.obstacles or is_paging():
+        # With effects, the order of evaluation matters.
+        if self.threads == 1 or self.rule.obstacles:
             return
         room = min(self.limits.max_memory or UNLIMITED, available_memory(), address_space_left())
         with suppress(UndefinedAtom, FormulaTooLarge), self._within_limits():

@@ -18,7 +18,7 @@ along a path.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property, partial
 from itertools import accumulate
@@ -122,6 +122,7 @@ class LivenessGraph:
         `elements[permutations[perm, x]]` in its target.
     partition: the stored states. Its array `p` describes them to the kernels.
     caller: the labelled program with buffers for one thread, which its array `q` describes.
+    make_caller: returns another one, for a further thread.
     """
 
     def __init__(self, exploration: Exploration, without_faults: bool = False) -> None:
@@ -152,11 +153,11 @@ class LivenessGraph:
         # This is the address of the machine code that writes the labelled successors of a state.
         expand = exploration.compile_further(program, self.row_layout).addresses["expand"]
         settings = expand, len(program.actions), self.row_layout, self.search.kernel
-        make_caller = partial(LabelledActions, *settings)
+        self.make_caller = partial(LabelledActions, *settings)
         # A step is one edge for each fairness condition of its action, so the search's count of
         # transitions gives an upper bound on the edges.
         max_labels = max([1, *(len(a.fair) for a in self.instance.actions)])
-        self._build(make_caller, exploration.outcome.transitions * max_labels)
+        self._build(exploration.outcome.transitions * max_labels)
         if not is_whole:
             self.targets[self.targets >= self.count] = -1
 
@@ -173,7 +174,7 @@ class LivenessGraph:
             raise MemoryLimitExceeded
         self.peak = max(self.peak, size)
 
-    def _build(self, make_caller: Callable[[], LabelledActions], max_edges: int) -> None:
+    def _build(self, max_edges: int) -> None:
         """Computes the edges in parallel, and sets `ends`, `targets`, `labels` and the like.
 
         The arrays are allocated once, for `max_edges`. Each thread collects the edges of a range of
@@ -193,7 +194,8 @@ class LivenessGraph:
 
         def collect(thread: int, states: range) -> EdgeChunk:
             if thread not in collectors:
-                collectors[thread] = EdgeCollector(make_caller(), self.search, permutations, degree)
+                caller = self.make_caller()
+                collectors[thread] = EdgeCollector(caller, self.search, permutations, degree)
             return collectors[thread].collect(states.start, self.idle[states.start : states.stop])
 
         whole = EdgeChunk(self.ends, columns)
@@ -204,7 +206,7 @@ class LivenessGraph:
         self.edge_perms = columns[-1][: self.ends[-1] if self.symmetric else 0]
         # `steps` needs a buffer that holds the successors of any state. The threads have enlarged
         # theirs as needed, so the caller with the greatest capacity is kept.
-        self.caller = make_caller()
+        self.caller = self.make_caller()
         self.labels = RowTable(self.caller.label_words)
         for collector in collectors.values():
             self.labels.merge(collector.labels)

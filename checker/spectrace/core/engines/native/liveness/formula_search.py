@@ -37,14 +37,9 @@ from spectrace.core.engines.native.liveness.graph import (
     StateGraph,
     Truths,
 )
-from spectrace.core.engines.native.liveness.helpers import delegate, work_ahead
+from spectrace.core.engines.native.liveness.helpers import count_helpers, delegate, work_ahead
 from spectrace.core.engines.native.liveness.product import Letters, Product, collect_letters
 from spectrace.core.spec.semantics.lasso import Lasso, keep_shorter
-
-SHARED_EDGES = 1 << 17  # a smaller graph is not worth several threads
-# A guess of the memory that the search for one goal takes.
-STATE_BYTES = 128
-EDGE_BYTES = 24
 
 Found = tuple[EndingCycles, Iterator[list[int]]]
 """The cycles with one ending, and the stems that lead to them."""
@@ -67,11 +62,6 @@ class FormulaSearch:
 
         memory: the bytes that the further threads may take.
         """
-        edges = len(self.graph.targets)
-        goal_bytes = 1 + STATE_BYTES * self.truths.count + EDGE_BYTES * edges
-        threads = min(threads, 1 + memory // goal_bytes)
-        if threads < 2 or edges < SHARED_EDGES:
-            return
 
         def has_no_lasso(goal: Formula) -> bool:
             rest = self._find_endings(goal)
@@ -80,8 +70,8 @@ class FormulaSearch:
             return not first
 
         goals = dict.fromkeys(goal for formula in formulas for goal in self._list_goals(formula))
-        if len(goals) > 1:
-            work_ahead(has_no_lasso, goals, threads)
+        helpers = count_helpers(threads, memory, self.truths.count, len(self.graph.targets))
+        work_ahead(has_no_lasso, goals, helpers)
 
     def find_counterexample(self, formula: Formula) -> Lasso | None:
         """A short lasso that satisfies the assumption and violates the formula, if there is one.

@@ -19,10 +19,16 @@ from queue import SimpleQueue
 from typing import Any, ParamSpec, TypeVar
 
 from spectrace.core.base.threads import start_thread, wait_for_item
+from spectrace.core.engines.native.searching.memory import is_paging
 
 P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T")
+
+SHARED_EDGES = 1 << 17  # a smaller graph is not worth several threads
+# A guess of the memory that a helper takes, for each node and each edge of the graph.
+NODE_BYTES = 128
+EDGE_BYTES = 24
 
 # In a helper, `ask` has the function that sends a request and waits for its answer.
 _helper = threading.local()
@@ -40,17 +46,29 @@ def delegate(function: Callable[P, R], *args: P.args, **options: P.kwargs) -> R:
     return result
 
 
+def count_helpers(threads: int, memory: int, nodes: int, edges: int) -> int:
+    """How many helpers should search a graph, if all but one may take `memory` bytes together."""
+    if edges < SHARED_EDGES or is_paging():  # the arrays of other threads would not be paged
+        return 1
+    return min(threads, 1 + max(0, memory) // (1 + NODE_BYTES * nodes + EDGE_BYTES * edges))
+
+
 def work_ahead(work: Callable[[T], bool], items: Iterable[T], threads: int) -> None:
     """Lets helpers work on the items in order, until `work` returns False for one, or raises.
 
-    It raises only what a delegated call raises. All helpers have ended by then.
+    After False, the work on later items is given up. Nothing is done unless there are several
+    threads and items. It raises only what a delegated call raises, once all helpers have ended.
     """
-    pending = deque(items)
+    if threads < 2 or len(pending := deque(enumerate(items))) < 2:
+        return
+    stops: list[int] = []  # the numbers of the items for which `work` has returned False
     requests: SimpleQueue[Callable[[], None] | None] = SimpleQueue()  # None: a helper has ended
     mailboxes: list[SimpleQueue[Any]] = [SimpleQueue() for _ in range(min(threads, len(pending)))]
 
     def run(mailbox: SimpleQueue[Any]) -> None:
         def ask(call: Callable[[], object]) -> object:
+            if number > min(stops, default=number):
+                raise _Dismissed
             requests.put(lambda: mailbox.put(call()))
             if (answer := mailbox.get()) is _DISMISSED:
                 raise _Dismissed
@@ -59,8 +77,10 @@ def work_ahead(work: Callable[[T], bool], items: Iterable[T], threads: int) -> N
         try:
             _helper.ask = ask
             with suppress(Exception):  # the caller meets it again, if it gets that far
-                while work(pending.popleft()):
-                    pass
+                while not stops:
+                    number, item = pending.popleft()
+                    if not work(item):
+                        stops.append(number)
         finally:
             pending.clear()
             requests.put(None)

@@ -37,6 +37,7 @@ from spectrace.core.engines.native.kernels.liveness.graph_fields import (
 from spectrace.core.engines.native.liveness.edge_collector import CYCLE_KERNELS
 from spectrace.core.engines.native.liveness.edges import LivenessGraph
 from spectrace.core.engines.native.liveness.graph import MAX_NODES, NO_MOVES, Array
+from spectrace.core.engines.native.liveness.helpers import delegate
 from spectrace.core.engines.native.liveness.walk import GraphWalk
 from spectrace.core.engines.native.searching.memory import Region, is_paging
 from spectrace.core.spec.semantics.lasso import (
@@ -50,7 +51,10 @@ NODE_BYTES = 40  # approximate memory per node
 
 
 class LassoFinder:
-    """Finds fair lassos in a `LivenessGraph` (edges.py), for one set of marks at a time."""
+    """Finds fair lassos in a `LivenessGraph` (edges.py), for one set of marks at a time.
+
+    Helpers (helpers.py) may share it.
+    """
 
     def __init__(self, edges: LivenessGraph) -> None:
         self.edges = edges
@@ -91,7 +95,8 @@ class LassoFinder:
         cycle = partial(walk.search_cycle, zone, partial(is_marked, g.VISITS))
         stems = self._stems(marks, targets, moves, walk)
         early_stems = self._early_stems(marks, walk) if may_begin_in_cycle else ()
-        lasso = find_shortest_lasso(stems, cycle, early_stems, partial(is_marked, g.BEGINS))
+        begins = partial(is_marked, g.BEGINS)
+        lasso = delegate(find_shortest_lasso, stems, cycle, early_stems, begins)
         return None if lasso is None else (lasso, walk)
 
     # ── fair components ──
@@ -118,7 +123,7 @@ class LassoFinder:
         n = len(zone)
         if n > MAX_NODES:
             raise MemoryLimitExceeded
-        exchanged, orbit_count = self._exchanged
+        exchanged, orbit_count = delegate(lambda: self._exchanged)
         strong = any(f.strong for _, f in edges.kinds)
         tracks_identities = orbit_count < len(exchanged)
         # A component has at least two nodes, unless a renaming gives a node an edge to itself.
@@ -141,7 +146,9 @@ class LassoFinder:
         )
         graph = edges.make_graph(targets, moves)
         labels = edges.labels
-        steps = Steps(edges.partition.p, edges.caller.q, labels.rows, labels.slots, strong)
+        caller = edges.make_caller()
+        caller.enlarge(int(edges.caller.q[g.CAP]))  # which has room for the successors of any state
+        steps = Steps(edges.partition.p, caller.q, labels.rows, labels.slots, strong)
         todo = np.flatnonzero(zone == 1).astype(np.int32)
         generation = 1
         at = np.zeros(g.AT_FIELDS, np.int64)
@@ -152,9 +159,9 @@ class LassoFinder:
             while status := CYCLE_KERNELS.mark_fair(
                 graph, found, steps, classes, marks, count, generation + 1, unresolved, at
             ):
-                self.search.check_halt(status == g.BUFFER_FULL)  # raises for the other one, HALTED
-                edges.caller.enlarge(2 * int(at[g.NEED]))
-            self.search.check_halt(True)  # the kernel misses a halt in its last steps
+                delegate(self.search.check_halt, status == g.BUFFER_FULL)  # raises for HALTED
+                caller.enlarge(2 * int(at[g.NEED]))
+            delegate(self.search.check_halt, True)  # the kernel misses a halt in its last steps
             todo = unresolved[: at[g.REMAINING]]
             generation += 1
 

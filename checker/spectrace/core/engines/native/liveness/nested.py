@@ -26,6 +26,7 @@ from spectrace.core.base.temporal.tableau import Ending, Tableau
 from spectrace.core.engines.native.kernels.fields import NO_PARENT
 from spectrace.core.engines.native.kernels.liveness import graph_fields as g
 from spectrace.core.engines.native.liveness.graph import Array, evaluate_in_bulk
+from spectrace.core.engines.native.liveness.helpers import delegate
 from spectrace.core.engines.native.liveness.lassos import LassoFinder
 from spectrace.core.engines.native.liveness.product import Product, collect_letters
 from spectrace.core.engines.native.liveness.walk import GraphWalk
@@ -54,7 +55,7 @@ class NestedSearch:
         for violation in split_violations(formula):
             tableau = Tableau(violation)
             product = self._explore(tableau)
-            for ending, tableau_nodes in tableau.endings().items():
+            for ending, tableau_nodes in delegate(tableau.endings).items():
                 best = self._improve(best, product, ending, tableau_nodes)
         return None if best is None else (without_visits(best), self.walk)
 
@@ -81,7 +82,7 @@ class NestedSearch:
         The ending has no `pairs`: those stand for strong fairness, which is not part of a spec's
         formula.
         """
-        self.edges.search.check_halt(True)
+        delegate(self.edges.search.check_halt, True)
         stays = self._evaluate(ending.stay)
         is_entry = product.reached(tableau_nodes) & stays
         if not is_entry.any():
@@ -105,7 +106,7 @@ class NestedSearch:
             return best
         paths = product.stems(tableau_nodes, is_start)
         stems = (self.finder.follow(path, self.walk) for path in paths)
-        return keep_shorter(best, stems, partial(self._search_cycle, zone, visits))
+        return delegate(keep_shorter, best, stems, partial(self._search_cycle, zone, visits))
 
     def _search_cycle(self, zone: Array, visits: list[Array], start: int) -> CycleSearch:
         def is_marked(marked: Array, position: int) -> bool:

@@ -21,14 +21,15 @@ Both checks use a `LivenessGraph` (edges.py), in which the states keep the numbe
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import cache, cached_property
+from contextlib import suppress
+from functools import cache, cached_property, partial
 
 import numpy as np
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.temporal.formulas import Atom
-from spectrace.core.base.temporal.tableau import name_formula
+from spectrace.core.base.temporal.tableau import FormulaTooLarge, name_formula
 from spectrace.core.engines.liveness import (
     conclude_liveness,
     mark_unfinished,
@@ -43,6 +44,7 @@ from spectrace.core.engines.native.liveness.chunks import run_in_chunks
 from spectrace.core.engines.native.liveness.edge_collector import CYCLE_KERNELS, GRAPH_KERNELS
 from spectrace.core.engines.native.liveness.edges import LivenessGraph, TooManyPermutations
 from spectrace.core.engines.native.liveness.graph import NO_MOVES, Array
+from spectrace.core.engines.native.liveness.helpers import count_helpers, delegate, work_ahead
 from spectrace.core.engines.native.liveness.lassos import LassoFinder
 from spectrace.core.engines.native.liveness.nested import NestedSearch
 from spectrace.core.engines.native.liveness.walk import GraphWalk
@@ -64,6 +66,8 @@ from spectrace.core.spec.typed.symmetry import skip_symmetric
 from spectrace.core.spec.typed.temporal import TemporalQuant, list_parts
 from spectrace.core.spec.typed.traversal import subst
 from spectrace.core.system.clocks import perf_counter
+
+Found = tuple[Lasso, GraphWalk] | None
 
 
 def check_liveness(exploration: Exploration, result: Result) -> Result:
@@ -264,33 +268,60 @@ class LivenessChecker:
 
     def _find_lasso(self, prop: Temporal) -> Trace | None:
         """Returns a short counterexample to a liveness property in any of its cases, or None."""
-        search = self._search_nested if prop.kind == "nested" else self._search_simple
-        lassos = (search(prop, envs, moves) for envs, moves in self.cases(prop))
+        found = self._found_ahead
+        lassos = (
+            found.pop((prop.name, n)) if (prop.name, n) in found else self._search(prop, *group)
+            for n, group in enumerate(self.cases(prop))
+        )
         violations = [x for x in lassos if x is not None]
         if not violations:
             return None
         lasso, walk = min(violations, key=lambda x: len(x[0].stem) + len(x[0].cycle))
         return walk.trace(lasso)
 
-    def _search_simple(
-        self, prop: Temporal, envs: list[Env], moves: Array
-    ) -> tuple[Lasso, GraphWalk] | None:
+    @cached_property
+    def _found_ahead(self) -> dict[tuple[str, int], Found]:
+        """What helpers (helpers.py) have found, by the property's name and the group of cases."""
+        found: dict[tuple[str, int], Found] = {}
+
+        def has_no_lasso(task: tuple[Temporal, int, tuple[list[Env], Array]]) -> bool:
+            prop, n, group = task
+            found[prop.name, n] = self._search(prop, *group)
+            return found[prop.name, n] is None
+
+        edges = self.lassos.edges  # both are created now, and not by racing helpers
+        part = edges.partition
+        room = (part.memory - part.used_bytes - edges.size) // 2
+        count = partial(count_helpers, part.pool.threads, room, edges=len(edges.targets))
+        if count(edges.count) < 2:
+            return found
+        asked = [prop for prop in self.instance.temporal if prop.kind != "recoverable"]
+        # An error is left to the property that has it, since an earlier one may be violated.
+        with suppress(TooManyPermutations, FormulaTooLarge, MemoryLimitExceeded):
+            tasks = [(p, n, group) for p in asked for n, group in enumerate(self.cases(p))]
+            cases = max((len(envs) for *_, (envs, _) in tasks), default=1)
+            work_ahead(has_no_lasso, tasks, count(edges.count * cases))
+        return found
+
+    def _search(self, prop: Temporal, envs: list[Env], moves: Array) -> Found:
+        search = self._search_nested if prop.kind == "nested" else self._search_simple
+        return search(prop, envs, moves)
+
+    def _search_simple(self, prop: Temporal, envs: list[Env], moves: Array) -> Found:
         """Searches one group of cases by their marks. Returns a lasso with the `GraphWalk` that
         turns it into a trace, or None."""
-        marks = self.marks(prop, envs).reshape(-1)
+        marks = delegate(self.marks, prop, envs).reshape(-1)
         early = SHAPES[prop.kind].may_begin_in_cycle
         return self.lassos.find(marks, moves, may_begin_in_cycle=early)
 
-    def _search_nested(
-        self, prop: Temporal, envs: list[Env], moves: Array
-    ) -> tuple[Lasso, GraphWalk] | None:
+    def _search_nested(self, prop: Temporal, envs: list[Env], moves: Array) -> Found:
         """Does the same as `_search_simple` for a nested formula, with an automaton (a tableau).
 
         Expanding the inner quantifiers leaves a formula over *atoms*. `case.atoms[i]` is the
         condition of atom i, with the values of the names that are bound around it. All cases share
         the formula of the first, and differ only in these values.
         """
-        cases = [ExpandedProperty(prop, env) for env in envs]
+        cases = [delegate(ExpandedProperty, prop, env) for env in envs]
         if self.exploration.symmetry and not _agree_on_inner_values(prop, cases):
             raise TooManyPermutations  # the tableau would have to be renamed along each edge
         conditions = _list_conditions(prop)
@@ -300,7 +331,7 @@ class LivenessChecker:
             condition, _ = cases[0].atoms[atom.number]
             index = next(i for i, other in enumerate(conditions) if other is condition)
             values = [case.atoms[atom.number][1] for case in cases]
-            is_true: Array = self._evaluate_pair(prop, index, values).reshape(-1) & 1 != 0
+            is_true: Array = delegate(self._evaluate_pair, prop, index, values).reshape(-1) & 1 != 0
             return is_true
 
         return NestedSearch(self.lassos, moves, truth).find(cases[0].formula)
