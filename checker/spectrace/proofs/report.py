@@ -470,8 +470,9 @@ def _list_hints(proof: Proof) -> Iterator[str]:
     """Yields the hints for all undecided queries, ready to be pasted."""
     suggested = (suggest_hint(proof, answer.query) for answer in _list_undecided(proof))
     if hints := dict.fromkeys(filter(None, suggested)):
-        yield "a finite instance needs only these lemmas; paste the hints beside them, so that the"
-        yield "solver tries them alone (`# A follows from B, C` if they imply A in one state):"
+        yield "a finite instance needs only these lemmas; paste the hints beside them,"
+        yield "so that the solver tries them alone"
+        yield "(`# A follows from B, C` if they imply A in one state):"
     for hint in hints:
         yield from wrap(hint, text.COLUMNS, subsequent_indent="#     ", break_long_words=False)
 
