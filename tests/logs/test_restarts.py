@@ -108,6 +108,21 @@ def test_only_a_client_that_has_never_dialled_can_miss_a_restart():
     assert validate([*ask("a", 1), RESTART, *ask("a", 2)]).verdict == "reject"
 
 
+def test_a_restart_before_many_clients_have_dialled_has_few_outcomes(monkeypatch):
+    monkeypatch.setattr(SpecValidation, "_run_narrowly", RUN_NARROWLY)
+    steps, taken = CompiledMachine.steps, []
+
+    def count_steps(*arguments, **options):
+        for step in steps(*arguments, **options):
+            taken.append(step)
+            assert len(taken) < 2000
+            yield step
+
+    monkeypatch.setattr(CompiledMachine, "steps", count_steps)
+    lines = [RESTART, *(line for n in range(1, 15) for line in ask(f"c{n}", n))]
+    assert validate(lines).verdict == "accept"
+
+
 def test_a_first_dial_may_survive_a_restart_unless_it_has_delivered():
     call, *rest = ask("a", 1)
     assert validate([call, RESTART, RESTART, *rest]).verdict == "accept"

@@ -51,6 +51,8 @@ class Breaks:
         self.rules = rules
         self.machine = machine
         self._is_thorough = thorough
+        self.check_count: Callable[[int], None] = lambda _: None
+        """Is told how many outcomes a break has so far, and may raise to give up."""
         silent = {x.action.kind for x in calls_in(rule.plan for rule in rules.silent_rules)}
         # A [[silent]] rule for breaks says itself when they may happen.
         self._is_inferred = "disconnect" not in silent
@@ -168,6 +170,7 @@ class Breaks:
             rest = (x for name, x in step.state.items() if name not in free)
             key = step.sent, *rest
             best[key] = max(best.get(key, step), step, key=count_useful)
+            self.check_count(len(best))
         yield from best.values()
 
     def _count_silent_receipts(self, network: str) -> int:

@@ -73,6 +73,13 @@ class NarrowSearch(SpecSearch):
         super().__init__(rules, order, thorough)
         self.gives_up = True
         self.keep_few(min(FEW_CANDIDATES, self.binding.states))
+        assert self.breaks
+        self.breaks.check_count = self._check_count
+
+    def _check_count(self, outcomes: int) -> None:
+        """A single crash can have too many outcomes to list."""
+        if self.gives_up and outcomes > self.tracker.limit + 1:
+            raise ManyCandidates
 
     def _cut(self, why: str) -> None:
         if self.gives_up:
@@ -82,10 +89,8 @@ class NarrowSearch(SpecSearch):
     def _run_call(
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: Env
     ) -> Iterator[EventProgress]:
-        """A single crash can have too many outcomes to list."""
-        for count, run in enumerate(super()._run_call(attempt, progress, call, args)):
-            if self.gives_up and count > self.tracker.limit:
-                raise ManyCandidates
+        for count, run in enumerate(super()._run_call(attempt, progress, call, args), 1):
+            self._check_count(count)
             yield run
 
 
