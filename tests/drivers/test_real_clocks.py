@@ -236,6 +236,34 @@ def test_a_failure_between_two_stamps_is_tried_in_real_time(drive, command, has_
     assert (result.verdict == "reject") == has_bug, result
 
 
+def test_each_database_has_its_own_schema(drive):
+    plain, timed = (sqlite3.connect(name, check_same_thread=False) for name in ("a.db", "b.db"))
+    plain.executescript(PLAIN + ALL_ROWS)
+    timed.executescript(PLAIN + YOUNG_ROWS)
+
+    async def call(_):
+        time.sleep(60)
+        for database in plain, timed:
+            database.execute("select at from live").fetchall()
+
+    with closing(plain), closing(timed):
+        assert drive(call, is_fixed=True).verdict == "inconclusive"
+
+
+def test_a_locked_database_stamps_nothing(drive):
+    owner, other = (sqlite3.connect("a.db", timeout=0, check_same_thread=False) for _ in range(2))
+    owner.executescript(PLAIN + "begin exclusive;")
+
+    async def call(_):
+        time.sleep(60)
+        with pytest.raises(sqlite3.OperationalError, match="locked"):
+            other.execute("insert into leases (id) values (1)")
+        time.time()
+
+    with closing(owner), closing(other):
+        assert "server" not in [x.subject for x in drive(call, is_fixed=True).not_checked]
+
+
 def test_code_that_reads_only_sqlites_clock_gets_pauses(drive):
     async def call(driver):
         database = sqlite3.connect(":memory:")

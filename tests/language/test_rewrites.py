@@ -74,6 +74,8 @@ STATEMENTS = [
     ("q.clear()\ns.clear()\nm.clear()", "q == [] and s == {} and m[red] == none"),
     ("s.update({2, 3})\ns.discard(2)\ns.remove(1)", "s == {3}"),
     ("s |= {2}\ns &= {2, 3}", "s == {2}"),
+    ("s |= set(q)", "s == {1, 2}"),
+    ("q[0] = q[1] = 3", "q == [3, 3, 1]"),
     ("s = s.union(set(q))", "s == {1, 2}"),
     ("s = set(x + 1 for x in q)\nq = list()", "s == {2, 3} and q == []"),
     ("if s.issubset({1}) and s <= {1, 2}: n = 1", "n == 1"),

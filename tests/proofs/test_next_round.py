@@ -17,6 +17,7 @@ from spectrace.proofs.induction import Attempt
 from spectrace.proofs.lemmas import parameters, rounds
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.plan import FAULT, POSSIBLE, PRESERVED, Query
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.undecided import find_obstacle
 
 pytestmark = pytest.mark.verdict
@@ -133,6 +134,22 @@ FALSE_CLAIMS = {
 @pytest.mark.parametrize("claim", FALSE_CLAIMS)
 def test_a_false_claim_about_an_extreme_is_not_proved(claim):
     assert list_unproved(COPIES + FALSE_CLAIMS[claim] + "\n") == {PRESERVED}
+
+
+UNDEFINED_END = """var a: 0..5 = 1
+var b: 0..5 = 0
+def below = 0..min(x for x in {a, b} if x > 0)
+action Clear
+    a := 0
+lemma Zero: b == 0
+invariant Positive: (GREATEST + 1 if a > 0 else 0) > 0
+"""
+
+
+def test_a_range_with_an_undefined_end_excludes_no_state():
+    assert PRESERVED in list_unproved(UNDEFINED_END.replace("GREATEST", "max(below)"))
+    with pytest.raises(NotEncodable, match="the max of computed values"):
+        list_unproved(UNDEFINED_END.replace("GREATEST", "max({(y, y) for y in below})[0]"))
 
 
 def draw_extremes(random):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import threading
 from pathlib import Path
+from unittest.mock import Mock
 
 import numpy as np
 import pytest
@@ -14,12 +15,13 @@ from tla_text import module_text
 
 import spectrace
 from spectrace.core.base import side_task
+from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.checking.tla import native
 from spectrace.core.checking.tla.audit import TlaEngine
 from spectrace.core.engines.native.jit import child_process
 from spectrace.core.engines.native.jit.machine import Effort
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
-from spectrace.core.engines.native.liveness import helpers
+from spectrace.core.engines.native.liveness import formula_search, helpers
 from spectrace.core.engines.native.searching.parallel import Rounds
 from spectrace.core.engines.native.tla import linker, machine
 from spectrace.core.system import IS_LINUX
@@ -96,6 +98,13 @@ def test_threads_report_the_first_property_that_fails(
         )
     assert (many.exit, bool(calls)) == (exit_code, is_shared)
     assert describe(many) == describe(one)
+
+
+@pytest.mark.parametrize("error", [MemoryLimitExceeded, MemoryError])
+def test_goals_that_do_not_fit_together_are_searched_one_by_one(error, tmp_path, monkeypatch):
+    monkeypatch.setattr(formula_search, "work_ahead", Mock(side_effect=error))
+    assert check(tmp_path, "PROPERTY Blink Dark", engine="python", threads=4).exit == 13
+    assert formula_search.work_ahead.called
 
 
 @needs_forks

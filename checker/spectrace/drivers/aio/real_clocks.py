@@ -75,11 +75,17 @@ def _wrap(library: str, original: Any) -> Any:
             return original(client, *args, **options)
         parts = args if library == "redis" else (*args, *options.values())[:1]
         text = " ".join(spell_out(part, client) for part in parts)
+        is_locked = False
         try:
             return original(client, *args, **options)
+        except Exception as error:
+            is_locked = getattr(error, "sqlite_errorname", "") == "SQLITE_BUSY"
+            raise
         finally:
-            connection = getattr(client, "connection", client)
-            use.server.note_statement(text, use.server.schemas.look_up(library, connection, text))
+            if not is_locked:  # then it has run nothing, and the look-up would fail as well
+                connection = getattr(client, "connection", client)
+                definitions = use.server.schemas.look_up(library, connection, text)
+                use.server.note_statement(text, definitions)
 
     return call
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 import sys
 from collections.abc import Iterable
-from contextlib import closing
+from contextlib import closing, suppress
 from typing import Any
 
 from spectrace.drivers.aio.catalogues import ASK_CATALOGUE, Catalogue
@@ -32,7 +32,7 @@ class Schemas:
         """Call it right after the statement, since SQLite then has the locks that it needs."""
         if library == "redis" or (library == "sqlite3" and not NAMES_TABLE.search(text)):
             return ""
-        key = str(getattr(getattr(connection, "info", None), "dbname", library)), text
+        key = _name_database(library, connection), text
         if key not in self._found:
             if library == "sqlite3" or key[0] not in self._catalogues:
                 self._catalogues[key[0]] = _read_catalogue(library, connection)
@@ -49,6 +49,15 @@ class Schemas:
 def is_asking() -> bool:
     """Was the function that calls this one called from here, and not by the code under test?"""
     return sys._getframe(2).f_globals is globals()
+
+
+def _name_database(library: str, connection: Any) -> str:
+    if library == "sqlite3":
+        with suppress(Exception):  # then its catalogue cannot be read either
+            cursor = sys.modules[library].Cursor(connection)
+            [(*_, file), *_] = cursor.execute("PRAGMA database_list")
+            return str(file or id(connection))  # one in memory has no file
+    return str(getattr(getattr(connection, "info", None), "dbname", library))
 
 
 def _read_catalogue(library: str, connection: Any) -> Catalogue | None:

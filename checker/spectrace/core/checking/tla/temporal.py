@@ -330,7 +330,9 @@ class TemporalCheck:
         if self.threads == 1 or self.rule.obstacles:
             return
         room = min(self.limits.max_memory or UNLIMITED, available_memory(), address_space_left())
-        with suppress(UndefinedAtom, FormulaTooLarge), self._within_limits():
+        # Goals may fit into the memory one by one, and yet not together.
+        errors = UndefinedAtom, FormulaTooLarge, MemoryLimitExceeded, MemoryError
+        with suppress(*errors), self._within_limits():
             finder.prepare(formulas, self.threads, room // 2)
 
     def _list_unfair(

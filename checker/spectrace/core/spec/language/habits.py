@@ -62,9 +62,10 @@ RULES = [
     (r"^broadcast ", "send "),
     (rf"\b((?:forall|exists) {BINDER}(?:, *{BINDER})*+):", r"\1."),
     (r"^((?:el)?if [^:]+|else): +(\w.*)", r"\1\n    \2"),
+    (rf"^({PLACE}) *= *({PLACE}) *=(?![=>]) *(.+)", r"let § = \3\n\1 = §\n\2 = §"),
     (rf"^({PLACE}(?:, *{PLACE})*) *=(?![=>]) *", r"\1 := "),
-    (rf"^({PLACE}) *\|=", r"\1 +="),
-    (rf"^({PLACE}) *([*&%]|//)= *(.+)", r"\1 := \1 \2 (\3)"),
+    (rf"^({PLACE}) *\|= *(?=\{{)", r"\1 += "),
+    (rf"^({PLACE}) *([*&%|]|//)= *(.+)", r"\1 := \1 \2 (\3)"),
     (rf"^del (\w+(?:{STEP})*)\[({ITEM})\]$", r"\1.pop(\2)"),
     (
         rf"^let (\w+) = (?:(?:random\.)?choice|choose)\((?:list(?=\())?({ITEM})\)$",

@@ -93,7 +93,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     is_numeral,
 )
 from spectrace.proofs.smt.unbounded.theories import arranging
-from spectrace.proofs.smt.unbounded.theories.choice import choose_element
+from spectrace.proofs.smt.unbounded.theories.choice import choose_element, note_bound
 from spectrace.proofs.smt.unbounded.theories.intervals import MAX_ADDED, count_positions
 from spectrace.proofs.smt.unbounded.theories.ranges import is_always_valid
 from spectrace.proofs.smt.unbounded.theories.thresholds import CountedSet, compare_size, name_size
@@ -472,6 +472,7 @@ class Evaluator(UnboundedOperators):
         # `exceeds(theory.ge, x)` says that the result is at least x, and `exceeds(theory.gt, x)`
         # that it is above x.
         extreme = Cut(sort, partial(exceeds, self.theory.ge), partial(exceeds, self.theory.gt))
+        note_bound(self.theory, extreme)
         if not isinstance(e.type, types.Option):
             if self.theory.numbers:
                 with suppress(NotEncodable):

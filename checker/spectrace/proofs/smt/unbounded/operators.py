@@ -43,7 +43,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     cases_of,
 )
 from spectrace.proofs.smt.unbounded.theories import arranging
-from spectrace.proofs.smt.unbounded.theories.choice import choose_element
+from spectrace.proofs.smt.unbounded.theories.choice import choose_element, note_bound
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 
@@ -196,7 +196,9 @@ class UnboundedOperators:
                 e.type, lambda y: both(self.theory.contains(s, y), compare(y, x))
             )
 
-        return Cut(sort, partial(exceeds, self.theory.ge), partial(exceeds, self.theory.gt))
+        only = Cut(sort, partial(exceeds, self.theory.ge), partial(exceeds, self.theory.gt))
+        note_bound(self.theory, only)
+        return only
 
     def _op_set(self, e: ir.Apply, *xs: Value) -> Value:
         return Members(element_type(e), lambda x: any_of(self.theory.equal(x, y) for y in xs))

@@ -17,11 +17,20 @@ import z3
 from spectrace.core.interface.spec import types
 from spectrace.proofs.smt.unbounded.solving.clauses import is_ground
 from spectrace.proofs.smt.unbounded.terms.formula import Formula, every, implies, lift, negation
-from spectrace.proofs.smt.unbounded.terms.shapes import Members, NotEncodable, Value
+from spectrace.proofs.smt.unbounded.terms.shapes import Cut, Members, NotEncodable, Value
 from spectrace.proofs.smt.unbounded.theories.parameters import is_finite
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 HINT = "in an action, choose it: `choose x in S where forall y in S. y <= x`"
+
+
+def note_bound(theory: Theory, cut: Cut) -> None:
+    """Is told of each number that may be undefined, and then lies beyond all others.
+
+    A range that ends there is infinite. Mostly its formula shows that risk by a quantifier.
+    """
+    if theory.numbers and is_ground(cut.ge(z3.Int("bound")).pos):
+        theory.has_endless_ranges = True
 
 
 def choose_element(
@@ -67,9 +76,9 @@ def choose_element(
     family.axiom([], [], *for_members(lambda _: lift(is_member)))
     if kind == "any":
         return chosen
-    # Only a quantifier makes a set infinite, as that for the undefined end of `0..min({})`.
+    # Only an undefined end makes a set infinite, as in `0..min(S)` for an empty S.
     finite = []
-    if theory.numbers and not is_ground(about):
+    if theory.numbers and (theory.has_endless_ranges or not is_ground(about)):
         if not is_finite(theory, t):
             raise NotEncodable(f"the {kind} of computed values of type {types.show(t)}", HINT)
         finite = for_members(lambda x: theory.fits(t, x))

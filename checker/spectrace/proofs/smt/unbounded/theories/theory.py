@@ -89,6 +89,7 @@ class Theory(Parameters):
             map(id, walk_with_definitions(model, *(x.expr for x in model.properties)))
         )
         self.multiplies = False  # whether an expression has a product of two unknowns
+        self.has_endless_ranges = False  # see `note_bound` of choice.py
         self._box_numbers = count()
         # By type: the sort of its boxes, the function from a box to its value, and their symbols.
         self._boxes: dict[types.Type, tuple[Any, Any, Symbols]] = {}
