@@ -149,13 +149,12 @@ def describe_speed(models: Rows) -> str:
     )
 
 
-def describe_growth(large: Rows) -> str:
-    ratio, extent = summarise_ratios(large, "wall")
-    minutes = sorted(round(row["tlc"]["wall"] / 60) for row in large.values())
-    return (
-        f"TLC takes {minutes[0]} to {minutes[-1]} minutes on these tuned models, and spectrace is "
-        f"a median of {ratio} times as fast ({extent})."
-    )
+def describe_growth(large: Rows) -> Iterator[str]:
+    listing = tomllib.loads(LONG_LISTING.read_text(encoding="utf-8"))
+    for kind, is_untuned in ("tuned", False), ("untuned", True):
+        rows = {x: row for x, row in large.items() if ("untuned" in listing[x]) == is_untuned}
+        ratio, extent = summarise_ratios(rows, "wall")
+        yield f"On the {kind} models, spectrace is a median of {ratio} times as fast ({extent})."
 
 
 def describe_agreement(models: Rows) -> Iterator[str]:
@@ -222,7 +221,7 @@ def make_blocks(results: dict[str, Any]) -> dict[str, str]:
     }
     return {name: format_table(rows) for name, rows in tables.items()} | {
         "speed": describe_speed(select_long(models)),
-        "growth": describe_growth(large),
+        "growth": "\n".join(describe_growth(large)),
         "agreement": "\n".join(describe_agreement(models)),
         "losses": "\n".join(losses),
         "setup": describe_setup(results["setup"]),

@@ -1,7 +1,7 @@
 """`run --simulate` agrees with `check` on the shipped specs, the cookbook and the designs.
 
 The faults only delay messages, so every failure of the exploration is one of the instance.
-With `-m long -k share -s`, this prints the figures of benchmarks/code.md.
+With `-m long -k share -s`, this prints how many flaws a simulation shows.
 """
 
 from collections.abc import Iterator
