@@ -1,4 +1,4 @@
-"""Disables each condition that guards a verdict, and lists those without which all tests pass.
+"""Forces each new condition, and lists those for which all tests still pass.
 
 See "Guards" in README.md. Arguments that are not listed here go to pytest, and select the tests.
 """
@@ -8,18 +8,20 @@ import importlib
 import os
 import re
 import sys
+import tempfile
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
 import pytest
 from guards.campaign import CAUGHT, Campaign, Limits
-from guards.changes import select_changed
+from guards.changes import find_new_mutants, list_old_tests
 from guards.conditions import install_switches
-from guards.rule import Mutant, find_mutants
+from guards.rule import Mutant, is_exempt, read_exemptions
 
 ROOT = Path(__file__).resolve().parent.parent
-PACKAGES = [ROOT / "checker" / "spectrace", ROOT / "impl" / "spectrace_impl"]
+PACKAGES = ["checker/spectrace", "impl/spectrace_impl"]
+EXEMPTIONS = ROOT / "tests" / "guards" / "exempt"
 # Modules that need an optional package or another system, or that run when they are imported.
 NOT_PRELOADED = re.compile(r"/(kernels|distributed|editors|clients)/|__main__|windows")
 
@@ -27,17 +29,12 @@ NOT_PRELOADED = re.compile(r"/(kernels|distributed|editors|clients)/|__main__|wi
 def parse_arguments() -> tuple[argparse.Namespace, list[str]]:
     parser = argparse.ArgumentParser(description=__doc__, allow_abbrev=False)
     parser.add_argument("--only", default="", metavar="REGEX", help="mutants with such a name")
-    parser.add_argument("--since", metavar="COMMIT", help="only guards that this commit lacks")
+    parser.add_argument("--since", metavar="COMMIT", required=True, help="the last release")
+    parser.add_argument("--again", action="store_true", help="the tests have changed")
     parser.add_argument("--output", type=Path, default=Path("findings/guards"), metavar="FOLDER")
     parser.add_argument("--each", type=float, default=10.0, metavar="SECONDS", help="for a mutant")
     parser.add_argument("--cpu", type=float, default=float("inf"), metavar="SECONDS", help="in all")
     return parser.parse_known_args()
-
-
-def list_modules() -> dict[Path, str]:
-    """The files of the product, with their paths from the root."""
-    paths = sorted(path for package in PACKAGES for path in package.rglob("*.py"))
-    return {path: path.relative_to(ROOT).as_posix() for path in paths}
 
 
 def find_part(file: str) -> str:
@@ -45,23 +42,24 @@ def find_part(file: str) -> str:
     return "impl" if folders[0] == "impl" else folders[2]
 
 
-def prepare(output: Path, mutant: Mutant | None) -> None:
+def prepare(scratch: Path, mutant: Mutant | None) -> None:
     if mutant is None:
         preload_modules()
     else:
-        separate_cache(output, mutant)
+        separate_cache(scratch, mutant)
 
 
 def preload_modules() -> None:
     """Imports the product once, instead of in every fork."""
-    for file in list_modules().values():
+    paths = sorted(path for package in PACKAGES for path in (ROOT / package).rglob("*.py"))
+    for file in (path.relative_to(ROOT).as_posix() for path in paths):
         if not NOT_PRELOADED.search(file):
             _, *names = file.removesuffix(".py").removesuffix("/__init__").split("/")
             with suppress(ImportError):  # an optional package is missing
                 importlib.import_module(".".join(names))
 
 
-def separate_cache(output: Path, mutant: Mutant) -> None:
+def separate_cache(scratch: Path, mutant: Mutant) -> None:
     """Gives a mutant its own keys in the cache, if it changes code whose results are cached.
 
     The keys contain a hash of some folders of the sources, which a mutant leaves as they are. So a
@@ -73,34 +71,37 @@ def separate_cache(output: Path, mutant: Mutant) -> None:
     core = Path(cache_keys.CHECKER_FOLDER)
     is_hashed = any(path.is_relative_to(core / folder) for folder in cache_keys.FOLDERS)
     if is_hashed or path.parent == core / "engines":
-        folder = output / "mutant"
+        folder = scratch / "mutant"
         folder.mkdir(exist_ok=True)
         (folder / "name.json").write_text(f'"{mutant.key}"')
         cache_keys.FOLDERS += (str(folder),)
         cache_keys.code_version.cache_clear()
 
 
-def run(arguments: argparse.Namespace, selection: list[str]) -> int:
+def run(arguments: argparse.Namespace, selection: list[str], scratch: Path) -> int:
     output = arguments.output.resolve()
     output.mkdir(parents=True, exist_ok=True)
-    os.environ["SPECTRACE_CACHE_DIR"] = str(output / "cache")  # mutants write to it
+    os.environ["SPECTRACE_CACHE_DIR"] = str(scratch / "cache")  # mutants write to it
 
-    modules = {path: file for path, file in list_modules().items() if "/kernels/" not in file}
-    mutants = [mutant for path, file in modules.items() for mutant in find_mutants(path, file)]
-    # All guards get a switch, so that the coverage also serves a later run with another `--only`.
+    # Kernels are compiled ahead of time, so a switch would not reach them.
+    mutants = find_new_mutants(arguments.since, ROOT, [*PACKAGES, ":!*/kernels/*"])
+    # All get a switch, so that the coverage also serves a later run with another `--only`.
     files = {ROOT / mutant.file: mutant.file for mutant in mutants}
     install_switches(files, {mutant.condition for mutant in mutants})
 
-    chosen = [mutant for mutant in mutants if re.search(arguments.only, mutant.name)]
-    if arguments.since:
-        chosen = select_changed(chosen, arguments.since, ROOT)
+    exemptions = read_exemptions(EXEMPTIONS)
+    matching = [mutant for mutant in mutants if re.search(arguments.only, mutant.name)]
+    chosen = [mutant for mutant in matching if not is_exempt(mutant, exemptions)]
     limits = Limits(arguments.each, arguments.cpu)
-    campaign = Campaign(chosen, output, limits, partial(prepare, output))
-    options = ["-n0", "--tb=no", "-p", "no:cacheprovider", f"--basetemp={output / 'tmp'}"]
+    campaign = Campaign(chosen, output, limits, partial(prepare, scratch))
+    campaign.old_tests = list_old_tests(arguments.since, ROOT)
+    campaign.has_changed_tests = arguments.again
+    options = ["-n0", "--tb=no", "-p", "no:cacheprovider", f"--basetemp={scratch / 'tmp'}"]
     status = pytest.main([*options, *selection], [campaign])
-    print("\n".join(campaign.report(find_part)))
+    print(*campaign.report(find_part), f"exempt: {len(matching) - len(chosen)}", sep="\n")
     return status or any(campaign.find_state(x) not in CAUGHT for x in chosen)
 
 
 if __name__ == "__main__":
-    sys.exit(run(*parse_arguments()))
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as temporary:
+        sys.exit(run(*parse_arguments(), Path(temporary)))

@@ -23,6 +23,7 @@ from guards.rule import Mutant
 COVERAGE_SECONDS = 120.0  # the limit for a test whose time is not known yet
 START_SECONDS = 10.0  # what a fork may need to fill caches, beyond a multiple of a test's time
 SLOWDOWN = 5
+OVERHEAD = 0.02  # seconds, so that many trivial tests do not crowd out a likely one
 PROMISING = 10  # a test that is likely to fail goes before those that are so many times faster
 
 STATES = {
@@ -73,6 +74,8 @@ class Campaign:
         self.limits = limits
         self.prepare = prepare
         self.tests: dict[str, pytest.Item] = {}
+        self.old_tests: set[str] = set()  # the functions that are older than the conditions
+        self.has_changed_tests = False  # then what is known about the selected ones is void
 
         self.coverage = Journal(folder / "coverage.jsonl")
         self.seconds: dict[str, float] = {}  # of each test
@@ -90,6 +93,10 @@ class Campaign:
         if session.testsfailed:
             raise session.Interrupted("errors during the collection")
         self.tests = {test.nodeid: test for test in session.items}
+        if self.has_changed_tests:
+            for known in (self.seconds, *self.tried.values()):
+                for test in known.keys() & self.tests.keys():
+                    del known[test]
         self.prepare(None)
         gc.freeze()  # so that the forks share these pages
         self._measure_coverage()
@@ -130,10 +137,11 @@ class Campaign:
         topics = [Path(mutant.file).stem, Path(mutant.file).parent.name]
 
         def estimate_cost(test: str) -> tuple[float, str]:
-            is_promising = test in killers or any(topic in Path(test).name for topic in topics)
-            return self.seconds[test] / (PROMISING if is_promising else 1), test
+            is_near = test in killers or any(topic in Path(test).name for topic in topics)
+            is_new = self.tests[test].originalname not in self.old_tests
+            return (self.seconds[test] + OVERHEAD) / PROMISING ** (is_near + is_new), test
 
-        left = self.limits.mutant - sum(self.seconds.get(test, 0.0) for test in tried)
+        left = self.limits.mutant - sum(self.seconds[test] for test in tried.keys() & self.tests)
         untried = (self.reaching[mutant.key] & self.tests.keys()) - tried.keys()
         chosen = []
         for test in sorted(untried, key=estimate_cost):
@@ -184,8 +192,7 @@ class Campaign:
             state = self.find_state(mutant)
             counts[find_part(mutant.file)][state] += 1
             if state not in CAUGHT:
-                change = mutant.name.removeprefix(mutant.file)
-                lines.append(f"{state:10}{mutant.kind:10}{mutant.file}:{mutant.line}{change}")
+                lines.append(f"{state:10}{mutant.file}:{mutant.line} {mutant.change}")
         rows = [*sorted(counts.items()), ("all", sum(counts.values(), Counter()))]
         lines.append(" " * 12 + "".join(f"{state:>11}" for state in STATES))
         lines += [f"{part:12}" + "".join(f"{row[x]:11}" for x in STATES) for part, row in rows]

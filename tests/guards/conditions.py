@@ -14,6 +14,7 @@ from __future__ import annotations
 import ast
 import builtins
 import hashlib
+import re
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterator
 from importlib.machinery import SourceFileLoader
@@ -23,6 +24,9 @@ from typing import Any
 
 FLIPS: defaultdict[int, bool] = defaultdict(bool)
 FLIPS_NAME = "__flips__"  # the builtin through which the compiled code finds `FLIPS`
+PREDICATES = re.compile(
+    r"(any|all|bool|isinstance)$|_?(is|are|has|can|may|needs)_|(starts|ends)with"
+)
 
 Function = ast.FunctionDef | ast.AsyncFunctionDef
 
@@ -36,22 +40,34 @@ def list_functions(node: ast.AST, prefix: str = "") -> Iterator[tuple[str, Funct
             yield from list_functions(child, f"{prefix}{child.name}.")
 
 
-def is_predicate(function: Function) -> bool:
-    return isinstance(function.returns, ast.Name) and function.returns.id == "bool"
+def list_tests(node: ast.AST) -> Iterator[ast.expr]:
+    """The outermost expressions of which only the truth matters."""
+    match node:
+        case ast.If(test) | ast.IfExp(test):
+            tests = [test]
+        case ast.comprehension(ifs=tests):
+            pass
+        case ast.Assert():
+            return
+        case _:
+            tests = [node] if isinstance(node, ast.BoolOp) and _is_boolean(node) else []
+    yield from tests
+    operands = [x for test in tests for x in _with_operands(test) if not isinstance(x, ast.BoolOp)]
+    others = [] if node in tests else [x for x in ast.iter_child_nodes(node) if x not in tests]
+    for inner in [*(y for x in operands for y in ast.iter_child_nodes(x)), *others]:
+        yield from list_tests(inner)
 
 
-def list_conditions(function: Function) -> Iterator[ast.expr]:
-    """The expressions of which only the truth matters, with their operands."""
-    for node in ast.walk(function):
-        if isinstance(node, ast.If | ast.IfExp):
-            yield from _with_operands(node.test)
-        elif isinstance(node, ast.comprehension):
-            for test in node.ifs:
-                yield from _with_operands(test)
-    if is_predicate(function):
-        for node in function.body:
-            if isinstance(node, ast.Return) and node.value:
-                yield from _with_operands(node.value)
+def _is_boolean(node: ast.expr) -> bool:
+    """Tells `a < b or c` from `name or default`, whose value a switch would lose."""
+    match node:
+        case ast.BoolOp(_, operands):
+            return _is_boolean(operands[-1])
+        case ast.Call(function):
+            return _is_boolean(function)
+        case ast.Name(name) | ast.Attribute(attr=name):
+            return bool(PREDICATES.match(name))
+    return isinstance(node, ast.Compare) or isinstance(getattr(node, "op", None), ast.Not)
 
 
 def _with_operands(condition: ast.expr) -> Iterator[ast.expr]:
@@ -71,7 +87,7 @@ def name_conditions(tree: ast.Module, file: str) -> dict[ast.expr, str]:
     names = {}
     counts: Counter[str] = Counter()
     for function_name, function in list_functions(tree):
-        for condition in list_conditions(function):
+        for condition in (x for test in list_tests(function) for x in _with_operands(test)):
             name = f"{file} {function_name}: {ast.unparse(condition)}"
             counts[name] += 1
             names[condition] = name if counts[name] == 1 else f"{name} #{counts[name]}"
