@@ -6,17 +6,18 @@ from random import Random
 from types import SimpleNamespace
 
 import pytest
+from short_tries import list_unproved
 from tiers import for_seeds
 from written import write
 
 import spectrace
 from spectrace.core.interface.runtime import TimeLimitExceeded
 from spectrace.proofs import shares, tcp_failures
-from spectrace.proofs.any_size import UnboundedAttempt, prepare
+from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import Attempt
 from spectrace.proofs.lemmas import parameters, rounds
 from spectrace.proofs.proof import Settings
-from spectrace.proofs.smt.plan import FAULT, POSSIBLE, PRESERVED, Query
+from spectrace.proofs.smt.plan import FAULT, PRESERVED, Query
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.undecided import find_obstacle
 
@@ -25,14 +26,6 @@ pytestmark = pytest.mark.verdict
 
 def prove(spec, **options):
     return spectrace.prove(spec, unbounded=True, jobs=1, audit=False, deadlock=False, **options)
-
-
-def list_unproved(text):
-    """The kinds of the queries that a short try leaves open."""
-    proof, encoded = prepare(spectrace.bind(text), Settings())
-    queries = (x for x in proof.list_requested() if x.kind != POSSIBLE)
-    encodings = list(filter(None, (encoded, encoded.second)))
-    return {x.kind for x in queries if all(y.ask_quickly(x).status != "proved" for y in encodings)}
 
 
 def unwrap(result):

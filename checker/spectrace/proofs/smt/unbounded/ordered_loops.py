@@ -21,6 +21,7 @@ from spectrace.core.interface.spec import (
     Model,
     fresh_name,
     ir,
+    rewrite_statements,
     statements,
     types,
     walk_with_definitions,
@@ -48,11 +49,18 @@ def remove_order(model: Model, body: Block) -> Block:
             if any(isinstance(x, ir.SetFlag) for x in statements(s.body)):
                 raise _refuse(s, "has this `break`, `continue` or `return`")
             appends = list(_list_appends(model, s)) if isinstance(s, ir.Loop) else []
-            rest = without_assignments(s.body, {x.var for x, _ in appends})
+            rest = rewrite_statements(s.body, _keep_keys) if appends else s.body
             out += [whole for _, whole in appends]
             s = ir.ForAll(s.name, s.domain, remove_order(model, rest), span=s.span)
         out.append(s)
     return tuple(out)
+
+
+def _keep_keys(s: ir.Stmt) -> list[ir.Stmt]:
+    """Leaves only the keys of an append, which must fit even if no key of the map equals them."""
+    if not isinstance(s, ir.Assign):
+        return [s]
+    return [ir.LetStmt(fresh_name("key"), x, span=s.span) for x in s.path if isinstance(x, ir.Expr)]
 
 
 def _refuse(loop: ir.ForAll, what: str) -> NotEncodable:
@@ -152,9 +160,8 @@ def _find_in_statement(loop: ir.Loop, s: ir.Stmt, var: str, path: Path) -> Appen
             if a and b:
                 return ir.If(types.BOOL, s.cond, a[0], b[0]), ir.If(a[1].type, s.cond, a[1], b[1])
             if only := a or b:
-                return ir.If(types.BOOL, s.cond, a[0] if a else FALSE, b[0] if b else FALSE), only[
-                    1
-                ]
+                where = ir.If(types.BOOL, s.cond, a[0] if a else FALSE, b[0] if b else FALSE)
+                return where, only[1]
         case ir.ForAll() if inner := _find_appended(loop, s.body, var, path):
             # Only the round whose element is the key appends there, as in a broadcast.
             writes = [x for x in statements(s.body) if isinstance(x, ir.Assign) and x.var == var]
