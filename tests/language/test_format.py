@@ -189,3 +189,19 @@ def test_brackets() -> None:
         assert reformat(f"assume {text}\n") == f"assume {after}\n"
         assert not parse_all(Source("test.spec", f"assume {after}\n")).warnings
     assert all(parse_all(Source("test.spec", f"assume {text}\n")).warnings for text in added)
+
+
+@pytest.mark.parametrize(
+    ("given", "wanted"),
+    [
+        ("a,b[0]:=(1,2)", "a, b[0] := 1, 2"),
+        ("(a, b) := pair", "a, b := pair"),
+        ("let (a,(b,c)) = (1,(2,3))", "let a, (b, c) = 1, (2, 3)"),
+        ("let pair = 1,2", "let pair = (1, 2)"),
+        ("for (i,x) in pairs\n        break", "for i, x in pairs\n        break"),
+        ("return", "return"),
+    ],
+)
+def test_a_tuple_that_is_unpacked_at_once_loses_its_brackets(given: str, wanted: str) -> None:
+    before, after = (f"action Step\n    {body}\n" for body in (given, wanted))
+    assert reformat(before) == after and read(before) == read(after)

@@ -154,3 +154,22 @@ def test_a_lemma_file_needs_its_spec(tmp_path):
         spectrace.load(tmp_path / "alone.lemmas")
     with pytest.raises(UsageError, match="has no lemma file"):
         spectrace.load(write(tmp_path, None).with_suffix(".lemmas"))
+
+
+def test_a_return_does_not_skip_what_follows_every_step(tmp_path):
+    spec = SPEC.replace("send Ticket(n)\n", "send Ticket(n)\n        return\n")
+    spec = spec.replace("seen := max(seen, n)", "pass")
+    lemmas = """process Node
+    ghost highest: Number = 0
+    def after_step()
+        highest := last
+lemma Current: forall a: Node. highest[a] == last[a]
+"""
+    path = write(tmp_path, lemmas, spec.replace("Node = 2", "Node = 1")).with_suffix(".lemmas")
+    assert spectrace.check(path, engine="python").verdict == "holds"
+
+
+def test_no_target_of_an_assignment_may_belong_to_the_spec(tmp_path):
+    path = write(tmp_path, f"{DRAW}g, last := true, 0\n")
+    with pytest.raises(SpecErrors, match="assign `last`"):
+        spectrace.bind(path.with_suffix(".lemmas"))

@@ -205,6 +205,7 @@ def test_hidden_errors_are_reported_at_the_lines_of_the_user():
     [
         ("n := len(q) + q.pop(0)", "`x in s`"),  # the effect cannot go first
         ("n := 1 if done else q.pop()", "`x in s`"),
+        ("let all_of = t.values()", "`x in s`"),  # neither a set nor a sequence is sure to be meant
         ("q := [c for c in {s}]", "a set is"),  # a set would not fit
         ("lihgt := red", "did you mean `light`?"),
         ("n := 1 if 1 else 2", ""),
@@ -237,6 +238,18 @@ def test_match_becomes_if():
     heads = read_hint(write(f"match light\n{wrong}"))
     right = "".join(f"{head}\n    n := {i}\n" for i, head in enumerate(heads))
     assert heads[-1] == "else" and check(write(right, "n == 2")) == "holds"
+
+
+def test_a_case_with_fields_tests_the_kind_of_record():
+    wrong = "match m[red]\n    case Vote(0)\n        pass\n    case Vote(k)\n        pass\nn := 1"
+    assert read_hint(write(wrong)) == ["if m[red] == Vote(0)", "elif m[red] in Vote"]
+
+
+def test_no_copy_is_suggested_of_a_variable_whose_first_value_is_chosen():
+    text = "var now: 0..2 in 0..2\nsingle process Node\n    action Look\n        require now > 0\n"
+    assert [d.hint for d in list_errors(text)] == [
+        "keep it in the process, or send it in a message"
+    ]
 
 
 def test_a_conditional_message_becomes_two_sends():

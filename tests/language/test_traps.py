@@ -31,6 +31,7 @@ var lease: map Worker -> Slot? = {w: none for w in Worker}
 var used: map Slot -> bool = {i: false for i in Slot}
 var pairs: map (Worker, Slot) -> bool = {(w, i): false for w in Worker for i in Slot}
 var owner: Worker? = none
+var low: -1..1 = 0
 invariant Known: forall w: Worker, i: 1..2, j: 0..3. TEST
 """
 
@@ -43,6 +44,10 @@ def test_done_is_the_end_beside_a_step_of_that_name(tmp_path):
     path = tmp_path / "waiting.spec"
     path.write_text(WAITING)
     assert spectrace.check(path, engine="python").verdict == "deadlock"
+
+
+def test_done_is_the_end_for_the_solver_too():
+    assert spectrace.prove(WAITING, method="bmc", audit=False).verdict == "deadlock"
 
 
 @pytest.mark.parametrize(
@@ -79,7 +84,15 @@ def test_a_map_is_no_dictionary(test, hint):
 
 
 @pytest.mark.parametrize(
-    "test", ["j in keys(used)", "owner in keys(lease)", "(w, j) in keys(pairs)"]
+    "test",
+    [
+        "j in keys(used)",
+        "owner in keys(lease)",
+        "(w, j) in keys(pairs)",
+        "low in keys(used)",
+        "{j} subset keys(used)",
+        "{w} | keys(lease) != {}",
+    ],
 )
 def test_a_value_that_may_be_no_key_can_be_tested(test):
     assert load_text(TABLE.replace("TEST", test)).properties

@@ -125,16 +125,8 @@ def check_global(checker: TypeChecker, e: s.Name) -> ir.Expr:
             return _read_variable(checker, names.vars[e.name], e)
         case "def" if e.name in names.defs:
             return call_definition(checker, names.defs[e.name], [], e)
-        case "process" if names.processes[e.name].ident is None:
+        case "process":  # a single one; any other has the name of its type
             return names.processes[e.name].name_single(e.span)
-        case "process":
-            checker.report.error(
-                "E211",
-                f"`{e.name}` is a process, not a value",
-                e.span,
-                "a value",
-                f"a variable of it is `{e.name}.x`",
-            )
     return checker.placeholder(e.span)
 
 
