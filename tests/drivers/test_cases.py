@@ -66,3 +66,23 @@ def test_a_branch_that_is_not_taken_may_be_undefined(tmp_path):
 
     result = spectrace.drive(Queue, steps=100, max_transitions=0, saved=False)
     assert result.verdict == "accept" and result.phases["guided"] >= 400
+
+
+def test_a_case_has_the_comparisons_of_a_loop_up_to_its_break(tmp_path):
+    file = tmp_path / "search.spec"
+    file.write_text("""protocol search
+var found: bool = false
+action Seek(x: 0..4)
+    for i in 0..2
+        if i == x
+            break
+        found := false
+""")
+    spec = open_driven(file, native=False)
+    (start,) = spec.table.initial()
+    cases = {}
+    for number, _ in spec.table.expand(start):
+        label = spec.make_label(number)
+        (argument,) = label.values.values()
+        cases.setdefault(find_case(spec, start, label), []).append(argument.value)
+    assert sorted(map(sorted, cases.values())) == [[0], [1], [2], [3, 4]]

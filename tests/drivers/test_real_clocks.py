@@ -1,16 +1,18 @@
 """A clock that skipped time does not move gives neither a pass nor a false alarm."""
 
 import asyncio
+import ctypes
 import os
 import re
 import shutil
 import sqlite3
 import subprocess
 import sys
+import threading
 import time
 from contextlib import closing
 from io import StringIO
-from types import ModuleType
+from types import ModuleType, SimpleNamespace
 from unittest.mock import MagicMock
 
 import pytest
@@ -18,6 +20,10 @@ from servers import run_postgresql
 
 import spectrace
 from spectrace.drivers.aio import sqlite_clock
+from spectrace.drivers.aio.catalogues import Catalogue
+from spectrace.drivers.aio.real_clocks import ClockUse
+from spectrace.drivers.aio.schemas import UNKNOWN, Schemas
+from spectrace.drivers.aio.server_time import ServerClock
 from spectrace.testing import Driver, action
 
 pytestmark = pytest.mark.verdict
@@ -36,7 +42,7 @@ def drive(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "calls.spec").write_text(SPEC)
 
-    def run(call, is_fixed=False):
+    def run(call, is_fixed=False, **options):
         class Calls(Driver, spec=tmp_path / "calls.spec"):
             made = 0
 
@@ -52,7 +58,8 @@ def drive(tmp_path, monkeypatch):
             def observe(self):
                 return {"made": self.made}
 
-        return spectrace.drive(Calls, code_leads=True, saved=False, steps=30, tour=False)
+        options = {"saved": False, "steps": 30, "tour": False} | options
+        return spectrace.drive(Calls, code_leads=True, **options)
 
     return run
 
@@ -121,6 +128,7 @@ def test_a_failure_counts_only_if_it_repeats_in_real_time(
     result = drive(call)
     assert result.verdict == verdict
     assert verdict == "reject" or ("test_real_clocks.py" if has_child else "now()") in result.reason
+    assert str(result.lines()[1]).startswith(verdict.upper())
 
 
 def test_a_failure_that_real_time_cures_is_no_bug(drive):
@@ -298,3 +306,311 @@ def test_private_pointers_are_checked_before_they_are_followed(monkeypatch):
         assert sqlite_clock.find_private_vfs() is None
         with sqlite_clock.patching_sqlite():
             pass
+
+
+def test_a_null_pointer_is_not_followed():
+    with pytest.raises(OSError, match="null pointer"):
+        sqlite_clock._read_memory(0, 4)
+
+
+def test_a_structure_with_another_name_is_no_vfs(monkeypatch):
+    name = ctypes.create_string_buffer(b"junk")
+    other = sqlite_clock._Vfs(version=3, name=ctypes.addressof(name))
+    monkeypatch.setattr(sqlite_clock, "_read_pointer", lambda _: ctypes.addressof(other))
+    assert sqlite_clock.find_private_vfs() is None
+
+
+def test_a_vfs_that_is_too_old_for_a_clock_is_left_alone(monkeypatch):
+    old = sqlite_clock._Vfs(version=1)
+    monkeypatch.setattr(sqlite_clock, "find_public_vfs", lambda: ctypes.addressof(old))
+    with sqlite_clock.patching_sqlite():
+        assert old.clock is None
+
+
+EXPIRY = "select 1 from leases where ends > now()"
+
+
+@pytest.mark.parametrize(
+    "statement",
+    [EXPIRY.encode(), SimpleNamespace(as_string=lambda _: EXPIRY)],
+    ids=["bytes", "composed"],
+)
+def test_a_statement_need_not_be_a_string(drive, server, statement):
+    async def call(_):
+        await asyncio.sleep(60)
+        server.execute(statement)
+
+    assert [f"`{EXPIRY}`" in x.reason for x in drive(call).gaps] == [True]
+
+
+@pytest.mark.parametrize(
+    ("library", "arguments", "verdict"),
+    [
+        ("redis", ["SET", "lease", "mine", "EX", 5], "inconclusive"),
+        ("redis", ["SET", "update", "select"], "accept"),
+        ("psycopg", ["select %s", ["now()"]], "accept"),
+    ],
+    ids=["an expiry", "no schema", "a parameter"],
+)
+def test_only_for_redis_are_the_arguments_a_part_of_the_statement(
+    drive, monkeypatch, library, arguments, verdict
+):
+    client = type("Client", (), dict.fromkeys(["execute", "execute_command"], lambda *_: None))
+    module = SimpleNamespace(Cursor=client, client=SimpleNamespace(Redis=client))
+    monkeypatch.setitem(sys.modules, library, module)
+
+    async def call(_):
+        await asyncio.sleep(60)
+        getattr(client(), "execute_command" if library == "redis" else "execute")(*arguments)
+        time.time()
+
+    assert drive(call).verdict == verdict
+
+
+def test_a_mock_in_place_of_a_client_is_left_alone(drive, monkeypatch):
+    cursor = SimpleNamespace(execute=len)
+    monkeypatch.setitem(sys.modules, "psycopg", SimpleNamespace(Cursor=cursor))
+
+    async def call(_):
+        assert cursor.execute is len
+
+    assert drive(call).verdict == "accept"
+
+
+def test_a_client_that_the_failing_step_imports_is_watched(drive, server):
+    module = sys.modules.pop("psycopg")
+
+    async def call(_):
+        sys.modules["psycopg"] = module
+        await asyncio.sleep(600)
+        server.execute(EXPIRY)
+        raise RuntimeError("the lease is still there")
+
+    assert drive(call, shrink=False).verdict == "inconclusive"
+
+
+def test_sqlite_may_be_imported_after_the_clocks_are_fixed(drive, monkeypatch):
+    monkeypatch.delitem(sys.modules, "sqlite3")
+
+    async def call(_):
+        sys.modules["sqlite3"] = sqlite3
+        await asyncio.sleep(60)
+        with closing(sqlite3.connect(":memory:")) as database:
+            database.execute("select 1 where '2030' > datetime('now')")
+
+    assert [x.subject for x in drive(call, is_fixed=True).gaps] == ["server"]
+
+
+@pytest.mark.parametrize(
+    ("is_fixed", "seconds", "reads_date", "verdict"),
+    [
+        (False, 0, False, "reject"),
+        (False, 0, True, "reject"),
+        (True, 0, False, "inconclusive"),
+        (False, 0.001, False, "inconclusive"),
+    ],
+    ids=["no time", "a date", "fixed clocks", "skipped time"],
+)
+def test_a_subprocess_excuses_a_failure_only_if_the_clocks_differ(
+    drive, is_fixed, seconds, reads_date, verdict
+):
+    async def call(_):
+        await asyncio.sleep(seconds)
+        os.system("exit 0")
+        if reads_date or is_fixed:
+            time.time()
+        assert asyncio.get_running_loop().uses_real_time
+
+    assert drive(call, is_fixed, shrink=False).verdict == verdict
+
+
+def test_a_subprocess_casts_no_doubt_on_a_pass(drive):
+    async def call(_):
+        await asyncio.sleep(60)
+        os.system("exit 0")
+
+    result = drive(call, steps=2)
+    assert result.provisional == "accept" and not result.gaps
+
+
+def test_a_date_that_is_slightly_ahead_may_explain_a_failure(drive, server):
+    async def call(_):
+        server.execute(EXPIRY)
+        time.time()
+        assert asyncio.get_running_loop().uses_real_time
+
+    assert drive(call).verdict == "inconclusive"
+
+
+@pytest.mark.parametrize("is_fixed", [False, True])
+def test_without_skipped_time_only_a_fixed_date_casts_doubt_on_a_pass(is_fixed):
+    use = ClockUse(ServerClock(), is_fixed)
+    use.server.note_statement(EXPIRY)
+    assert not use.find_doubt()
+    use.server.note_reading(sys._getframe())
+    assert bool(use.find_doubt()) == is_fixed
+
+
+def test_the_repetition_of_a_failure_really_waits(drive, server, monkeypatch):
+    slept = []
+    monkeypatch.setattr("spectrace.drivers.aio.loop.sleep", slept.append)
+
+    async def call(_):
+        await asyncio.sleep(0.25)
+        server.execute(EXPIRY)
+        assert slept
+
+    assert drive(call, shrink=False).verdict == "inconclusive"
+    assert sum(slept) >= 0.25
+
+
+def test_a_failure_that_sleeps_too_long_is_not_repeated_in_real_time(drive, server, monkeypatch):
+    slept = []
+    monkeypatch.setattr("spectrace.drivers.aio.loop.sleep", slept.append)
+
+    async def call(_):
+        await asyncio.sleep(600)
+        server.execute(EXPIRY)
+        raise RuntimeError("the lease is still there")
+
+    assert (drive(call, shrink=False).verdict, slept) == ("inconclusive", [])
+
+
+@pytest.mark.parametrize(
+    ("use", "reads_date", "is_listed"),
+    [
+        (lambda: os.path.getmtime("new"), True, True),
+        (lambda: (os.path.getmtime("new"), shutil.copystat("new", "new")), True, True),
+        (lambda: os.path.getmtime("new"), False, False),
+        (lambda: os.path.getmtime("old"), True, False),
+        (lambda: shutil.copystat("new", "new"), True, False),
+        (lambda: os.stat_result(range(10)).st_mtime, True, False),
+    ],
+    ids=["new", "and then copied", "without a date", "old", "only copied", "made up"],
+)
+def test_fixed_clocks_disagree_with_a_file_that_has_just_changed(drive, use, reads_date, is_listed):
+    open("old", "w").close()
+    os.utime("old", (0, 0))
+
+    async def call(_):
+        await asyncio.sleep(60)
+        open("new", "w").close()
+        os.utime("new", (2**32, 2**32))
+        use()
+        if reads_date:
+            time.time()
+
+    result = drive(call, is_fixed=True)
+    assert ["the time of a file" in x.reason for x in result.gaps] == [True] * is_listed
+
+
+@pytest.mark.parametrize("work", ["statement", "subprocess", "date"])
+def test_a_thread_from_before_the_run_is_not_the_code(drive, server, work):
+    works = {
+        "statement": lambda: server.execute(EXPIRY),
+        "subprocess": lambda: os.system("exit 0"),
+        "date": time.time,
+    }
+    asked, answered, errors = threading.Event(), threading.Event(), []
+
+    def serve():
+        asked.wait()
+        try:
+            works[work]()
+        except Exception as error:
+            errors.append(error)
+        answered.set()
+
+    async def call(_):
+        asked.set()
+        answered.wait()
+
+    (thread := threading.Thread(target=serve)).start()
+    assert (drive(call).verdict, errors) == ("accept", [])
+    thread.join()
+
+
+def test_the_time_of_a_link_is_set_without_touching_its_target(drive):
+    open("target", "w").close()
+    os.utime("target", (7, 7))
+    os.symlink("target", "link")
+
+    async def call(_):
+        await asyncio.sleep(10**6)
+        os.utime("link", ns=(given := time.time_ns(), given), follow_symlinks=False)
+        assert os.lstat("link").st_mtime_ns == given
+
+    assert drive(call).verdict == "accept"
+    assert os.stat("target").st_mtime == 7 and os.lstat("link").st_mtime < time.time() + 61
+
+
+def test_the_time_that_is_set_through_a_link_is_that_of_its_target(drive):
+    open("target", "w").close()
+    os.symlink("target", "link")
+
+    async def call(_):
+        await asyncio.sleep(10**6)
+        os.utime("link", ns=(given := time.time_ns() + 1000 * 10**9, given))
+
+    began = time.time()
+    assert drive(call).verdict == "accept"
+    assert began + 999 < os.stat("target").st_mtime < time.time() + 1001
+
+
+# what stands behind a statement
+
+WRITE = "insert into leases (id) values (1)"
+
+
+def test_the_schema_of_a_connection_with_an_attached_database_is_unknown():
+    with closing(sqlite3.connect(":memory:")) as database:
+        database.executescript(PLAIN)
+        assert "now" not in Schemas().look_up("sqlite3", database, WRITE)
+        database.execute("attach ':memory:' as other")
+        assert Schemas().look_up("sqlite3", database, WRITE) == UNKNOWN
+        assert Schemas().look_up("sqlite3", database, "select 1") == ""
+
+
+def test_a_change_of_the_schema_is_noticed():
+    schemas = Schemas()
+    with closing(sqlite3.connect(":memory:")) as database:
+        database.executescript(PLAIN)
+        assert "current_timestamp" not in schemas.look_up("sqlite3", database, WRITE)
+        database.execute(TRIGGERS["sqlite3"])
+        schemas.look_up("sqlite3", database, TRIGGERS["sqlite3"])
+        assert "current_timestamp" in schemas.look_up("sqlite3", database, WRITE)
+
+
+def test_a_table_that_another_connection_has_made_is_noticed():
+    schemas = Schemas()
+    with closing(sqlite3.connect(":memory:")) as database:
+        schemas.look_up("sqlite3", database, "select 1 from sqlite_master")
+        database.executescript(STAMPED)
+        assert "current_timestamp" in schemas.look_up("sqlite3", database, WRITE)
+
+
+@pytest.mark.parametrize(
+    ("library", "may_read"), [("psycopg", True), ("psycopg", False), ("psycopg2", True)]
+)
+def test_postgresql_is_asked_once_over_a_connection_of_its_own(monkeypatch, library, may_read):
+    row = [b"leases", library == "psycopg" and b"\0", b"default now(", b"."]
+    module = MagicMock()
+    module.connect().cursor().__iter__.return_value = [row]
+    answer = module.pq.PGconn.connect().exec_params()
+    answer.status = module.pq.ExecStatus.TUPLES_OK if may_read else "an error"
+    answer.ntuples, answer.get_value = int(may_read), lambda _, column: row[column]
+    monkeypatch.setitem(sys.modules, library, module)
+    schemas, connection = Schemas(), MagicMock()
+    found = [schemas.look_up(library, connection, x).strip() for x in (WRITE, "table leases")]
+    assert found == (["default now(", ""] if may_read else [UNKNOWN] * 2)
+    ends = module.pq.PGconn.connect().finish, module.connect().close
+    assert sum(end.call_count for end in ends) == 1 and not connection.cursor.called
+
+
+@pytest.mark.parametrize(
+    ("statement", "may_use_clock"),
+    [("select renew()", True), ("update leases set id = renew()", False), ("select 1", False)],
+)
+def test_a_routine_may_fire_any_trigger_unless_its_statement_writes(statement, may_use_clock):
+    catalogue = Catalogue([(b"renew(", True, b"begin perform 1; end", b"")])
+    assert ("now()" in catalogue.find_effects(statement).definitions) == may_use_clock

@@ -1,0 +1,120 @@
+"""When the code leads, a fault around the first dial has exactly the outcomes that the spec has."""
+
+import pytest
+from every_walk import play_all
+from reference_code import Reference
+from written import write
+
+import spectrace
+from spectrace.testing import Driver, action, on
+
+pytestmark = pytest.mark.verdict
+ACTS, RECEIVES, NOTICES, RESTARTS = 1, 2, 3, 4
+VISIT = """network tcp
+message Hello
+message Welcome
+single process Guest
+    {dials}
+    durable guest: seq[1..4, 6] = []
+    action Greet
+        require 1 not in guest
+        guest += [1]
+        send Hello
+    on Welcome
+        guest += [2]
+    on disconnect(Host)
+        guest += [3]
+    on restart
+        guest += [4]
+single process Host
+    durable host: seq[1..4, 6] = []
+    action React
+        require {reacts} and 4 in host and 1 not in host
+        host += [1]
+        send Welcome
+        {close}
+    on Hello
+        host += [2]
+    on disconnect(Guest)
+        host += [3]
+    on restart
+        host += [4]
+instance one: {faults}
+"""
+
+
+class Visit(Driver):
+    """Both processes write down all that happens to them."""
+
+    closes = False
+
+    def setup(self):
+        self.diaries = {"Guest": [], "Host": []}
+        type(self).current = self
+
+    @action
+    def Greet(self):
+        self.diaries["Guest"].append(ACTS)
+        self.network.send("Host", ("Hello",))
+
+    @action
+    def React(self):
+        self.diaries["Host"].append(ACTS)
+        self.network.send("Guest", ("Welcome",))
+        if self.closes:
+            self.network.close("Guest")
+
+    @on("Hello", "Welcome")
+    def receive(self, to):
+        self.diaries[to].append(RECEIVES)
+
+    @on("disconnect")
+    def notice(self, to):
+        self.diaries[to].append(NOTICES)
+
+    def restart(self, process):
+        self.diaries[process].append(RESTARTS)
+
+    def observe(self):
+        return {name.lower(): tuple(diary) for name, diary in self.diaries.items()}
+
+
+def slow(*values):
+    return pytest.param(*values, marks=pytest.mark.slow)
+
+
+@pytest.mark.parametrize(
+    ("dials", "faults", "reaction"),
+    [
+        (True, "crash(Host)", "sends and closes"),
+        (True, "crash(Guest)", "none"),
+        (True, "stop(Guest)", "none"),
+        (True, "stop(Host)", "none"),
+        (False, "crash(Guest)", "none"),
+        slow(True, "crash(Host)", "sends"),
+        slow(False, "stop(Guest)", "none"),
+        slow(True, "crash(Guest) disconnect", "none"),
+        slow(False, "crash(Host) disconnect", "none"),
+    ],
+)
+def test_the_code_meets_the_histories_of_the_spec(tmp_path, dials, faults, reaction):
+    closes = "closes" in reaction
+    text = VISIT.format(
+        dials="dials Host" * dials,
+        reacts=str(reaction != "none").lower(),
+        close="close Guest" * closes,
+        faults=", ".join(f"fault {x} <= 1" for x in faults.split()),
+    )
+    path = write(tmp_path, text)
+    transitions = Reference(spectrace.bind(path)).transitions(10_000)
+    wanted = {(after["guest"], after["host"]) for *_, after in transitions}
+    driver = type("Visit", (Visit,), {"closes": closes}, spec=path)
+    found = set()
+
+    def note(_):
+        found.add(tuple(driver.current.observe().values()))
+        return True
+
+    for seed in range(2):  # it decides whether the fault spares a connection that was not used
+        play_all(driver, path, note, seed=seed)
+    assert found - {((), ())} == wanted - {((), ())}
