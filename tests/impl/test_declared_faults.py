@@ -5,6 +5,7 @@ import json
 import pytest
 
 import spectrace
+from spectrace_impl.runtime.simulation.faults import make_fault_rates, select_declared
 
 SPEC = """protocol coins
 network {network}
@@ -91,3 +92,47 @@ def test_a_record_beyond_the_budget_is_rejected(tmp_path, kind):
 def test_a_fault_that_has_not_happened_is_listed(tmp_path, fault, flags, listed):
     run = spectrace.run(write_spec(tmp_path, fault), faults=flags, duration=3, explore=0)
     assert [(entry.subject, entry.intended) for entry in run.not_checked] == listed
+
+
+@pytest.mark.parametrize(
+    ("given", "declared", "injected"),
+    [
+        ("crash", [], ["crash"]),
+        ("loss=0.1", [], ["loss"]),
+        ("crash(Till)", ["crash(Till)"], ["crash"]),
+        ("loss <= 2", ["loss <= 2"], ["loss"]),
+        ("loss <= 0", ["loss <= 0"], []),
+        ("stop", ["stop"], []),
+        ({"loss": 0.1}, [], ["loss"]),
+    ],
+    ids=str,
+)
+def test_what_a_rate_cannot_say_is_added_to_the_instance(given, declared, injected):
+    rates = make_fault_rates(given)
+    assert select_declared(given) == declared
+    assert [name for name in ("crash", "loss") if getattr(rates, name)] == injected
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("faults", "crashed"),
+    [
+        ({"crash": 0.1}, {"Payer", "Till"}),
+        ("crash(Till) <= 99", {"Till"}),
+        ("crash(Till) <= 99, loss <= 1", {"Till"}),
+        ("crash(Till) <= 99, crash=0.1", {"Payer", "Till"}),
+    ],
+    ids=str,
+)
+def test_crashes_that_name_a_process_spare_the_others(tmp_path, faults, crashed):
+    spec, record = write_spec(tmp_path, "loss <= 1"), tmp_path / "run.ndjson"
+    spectrace.run(spec, faults=faults, explore=0, duration=60, record=record)
+    lines = map(json.loads, record.read_text().splitlines())
+    assert {line["node"] for line in lines if line["event"] == "crash"} == crashed
+
+
+def test_another_added_fault_spares_no_process_from_a_crash(tmp_path):
+    run = spectrace.run(
+        write_spec(tmp_path, "loss <= 1"), faults="loss <= 2", explore=0, duration=1
+    )
+    assert not [entry for entry in run.not_checked if entry.subject.startswith("crash")]
