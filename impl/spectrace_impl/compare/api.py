@@ -224,6 +224,7 @@ def run_comparison(
         for run, row in zip(plan.runs.values(), sweep.rows, strict=True)
     ]
     comparison = Comparison(rows, plan, sweep.ran, sweep.released)
+    comparison.exits = sweep._exits_without_gaps
     comparison.omissions = {
         row["key"]: [
             x for x in sweep.omissions[row["key"]] if _affects_figures(x, plan.models[run.source])

@@ -73,10 +73,14 @@ class Sweep(JudgedResult):
         return self.exits[self._deciding["key"]] if self._deciding else Exit.OK
 
     @property
-    def _deciding(self) -> Row | None:
-        # The gaps of a run are in `not_checked`, which has the reasons.
+    def _exits_without_gaps(self) -> dict[str, int]:
+        """The gaps of a run are in `not_checked`, which has the reasons."""
         explained = {key for key, entries in self.omissions.items() for x in entries if x.is_gap}
-        codes = {k: x for k, x in self.exits.items() if x != Exit.UNKNOWN or k not in explained}
+        return {k: x for k, x in self.exits.items() if x != Exit.UNKNOWN or k not in explained}
+
+    @property
+    def _deciding(self) -> Row | None:
+        codes = self._exits_without_gaps
         rows = (row for row in self.rows if row["key"] in codes)
         return min(rows, key=lambda x: codes[x["key"]] in (Exit.USAGE, Exit.UNKNOWN), default=None)
 
