@@ -9,6 +9,7 @@ import sqlite3
 import subprocess
 import time
 from collections.abc import Generator, Iterable
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -17,10 +18,12 @@ from called import command, environment
 
 import spectrace
 from spectrace import cli
+from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.models.loading import released
 from spectrace.experiments.sweeps import pool
 from spectrace.experiments.sweeps.api import command_line_of
 from spectrace.experiments.sweeps.kind import SweepRun
-from spectrace.experiments.sweeps.plan import read_plan
+from spectrace.experiments.sweeps.plan import join_texts, name_shipped, read_plan
 from spectrace.experiments.sweeps.store import RunStore, is_done
 from spectrace.experiments.sweeps.worker import measure_run
 
@@ -130,7 +133,9 @@ def in_process(monkeypatch: pytest.MonkeyPatch) -> None:
     def run(
         self: pool.WorkerPool, tasks: Iterable[pool.Task]
     ) -> Generator[tuple[str, SweepRun, dict[str, Any]]]:
-        yield from ((key, run, measure_run(self.models[run.source], run)) for key, run in tasks)
+        for key, run in tasks:
+            model = self.models[run.source]
+            yield key, run, measure_run(getattr(model, "path", model), run)  # TLA+ goes by its path
 
     monkeypatch.setattr(pool.WorkerPool, "run", run)
 
@@ -242,3 +247,129 @@ def test_an_invalid_store_is_refused(tmp_path: Path) -> None:
         with pytest.raises(spectrace.UsageError, match=r"cannot (use|write)"):
             spectrace.sweep({"run": PYTHON_RUN}, store=tmp_path / name)
     assert (tmp_path / "text").read_text().startswith("this is not")
+
+
+STEPS = """protocol steps
+param top: int
+var n: 0..3 = 0
+action Up
+    require n < top
+    n += 1
+terminal: true
+invariant Low: n < 3
+instance fine: top = 1
+instance wrong: top = 3
+instance known: top = 3
+    expect violates Low
+instance other: top = 3
+    expect deadlock
+instance fixed: top = 1
+    expect violates Low
+"""
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("runs", "verdict", "code"),
+    [
+        (["fine", "known", "fixed"], "done", 0),
+        (["fine", "wrong"], "violated", 12),
+        (["other"], "violated", 12),
+        (["cut"], "unknown", 20),
+        (["cut", "wrong"], "violated", 12),
+    ],
+    ids=str,
+)
+def test_a_sweep_has_the_exit_code_of_its_unexpected_run(
+    runs: list[str], verdict: str, code: int, in_process: None, tmp_path: Path
+) -> None:
+    (tmp_path / "steps.spec").write_text(STEPS)
+    settings = (
+        "instance = 'known'\nmax_states = 1" if x == "cut" else f"instance = '{x}'" for x in runs
+    )
+    text = "".join(f"[[run]]\nspec = 'steps.spec'\nengine = 'python'\n{x}\n" for x in settings)
+    (file := tmp_path / "s.toml").write_text(text)
+    for ran in len(runs), 0:
+        result = spectrace.sweep(file)
+        assert (result.ran, result.verdict, result.exit) == (ran, verdict, code)
+        assert (f"exit code {code}: {verdict}" in str(result)) == bool(code)
+
+
+GAP = NotChecked(Unchecked.PROPERTY, "Low", "never evaluated", "evaluate it")
+REMARK = NotChecked(Unchecked.ACTION, "Up", "never happened", "enable it")
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("row", "entry", "verdict", "code", "text"),
+    [
+        (("unknown", 20), GAP, "unknown", 20, "never evaluated"),
+        (("unknown", 20), REMARK, "unknown", 20, "exit code 20: unknown"),
+        (("violated", 12), GAP, "violated", 12, "exit code 12: violated"),
+        (("holds", 70), REMARK, "holds", 70, "without its audit"),
+    ],
+    ids=["gap", "limit", "failure", "bug"],
+)
+def test_a_sweep_says_why_it_is_no_pass(row, entry, verdict, code, text, monkeypatch) -> None:
+    measured = {"verdict": row[0], "exit": row[1], "not_checked": [entry.data()], "sizes": {}}
+    monkeypatch.setattr(
+        pool.WorkerPool, "run", lambda _, tasks: ((*task, measured) for task in tasks)
+    )
+    result = spectrace.sweep({"run": PYTHON_RUN})
+    assert (result.verdict, result.exit) == (verdict, code) and text in str(result)
+    assert bool(result.gaps) == (text == "never evaluated")
+    assert ("without its audit" in str(result)) == (code == 70)
+
+
+def test_a_run_is_repeated_if_its_data_have_changed(in_process: None, tmp_path: Path) -> None:
+    (tmp_path / "Data.tla").write_text(
+        "---- MODULE Data ----\nEXTENDS Json\nVARIABLE x\nNext == x' = x\n"
+        f'Init == x = JsonDeserialize("{(data := tmp_path / "x.json").as_posix()}")\nOne == x = 1\n===='
+    )
+    (tmp_path / "Data.cfg").write_text("INIT Init NEXT Next INVARIANT One")
+    (file := tmp_path / "s.toml").write_text("[[run]]\nspec = 'Data.tla'\nengine = 'python'\n")
+    for value, ran, code in (1, 1, 0), (1, 0, 0), (2, 1, 12):
+        data.write_text(str(value))
+        result = spectrace.sweep(file)
+        assert (result.ran, result.exit) == (ran, code), str(result)
+
+
+@pytest.mark.parametrize(
+    ("is_biased", "retry", "is_reused"),
+    [(True, True, False), (True, False, True), (False, True, True)],
+)
+def test_only_a_retry_repeats_a_biased_run(is_biased: bool, retry: bool, is_reused: bool) -> None:
+    row = {"verdict": "holds", "exit": 0, "stopped_by": None, "is_biased": is_biased}
+    assert is_done(SweepRun("check", "mutex"), row, retry) == is_reused
+
+
+@pytest.mark.parametrize(
+    ("change", "ran"),
+    [
+        ("specs SET text = ''", 0),
+        ("specs SET shipped = 'mutex'", 1),
+        ("runs SET versions = 'spectrace 0.10.0', figures = json_set(figures, '$.delays', 1)", 0),
+    ],
+    ids=["same name", "other name", "biased"],
+)
+def test_the_run_of_an_earlier_text_of_a_shipped_spec_is_found(
+    change: str, ran: int, in_process: None, tmp_path: Path, monkeypatch
+) -> None:
+    runs, store = {"run": {**PYTHON_RUN, "sizes": {"RM": 1}}}, tmp_path / "runs.sqlite"
+    with monkeypatch.context() as earlier:
+        earlier.setattr("spectrace.experiments.sweeps.plan.join_texts", lambda *_: "earlier")
+        assert not spectrace.sweep(runs, store=store).biased
+    with closing(sqlite3.connect(store)) as base, base:
+        base.execute(f"UPDATE {change}")
+    result = spectrace.sweep(runs, store=store)
+    assert (result.ran, result.released, bool(result.biased)) == (ran, 1 - ran, "delays" in change)
+
+
+def test_a_copy_of_a_shipped_spec_has_no_earlier_texts(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr(released, "released_texts", lambda _: {"two_phase_commit": "earlier"})
+    shipped = spectrace.load("two_phase_commit")
+    (copy := tmp_path / "two_phase_commit.spec").write_text(shipped.source.text, encoding="utf-8")
+    own = spectrace.load(copy)
+    assert (name_shipped(shipped), name_shipped(own)) == ("two_phase_commit", None)
+    texts = [join_texts(model, "0.2.0").split("\0")[0] for model in (shipped, own)]
+    assert texts == ["earlier", shipped.source.text]
