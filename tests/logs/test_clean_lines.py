@@ -2,6 +2,7 @@
 
 import bz2
 import gzip
+import io
 import json
 import lzma
 import random
@@ -11,6 +12,7 @@ from functools import partial
 from importlib import import_module
 from itertools import pairwise
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from tiers import split_seeds
@@ -20,7 +22,7 @@ from spectrace.core.base import arguments
 from spectrace.histories.objects.history_files import read_lines
 from spectrace.logs.files import encodings
 from spectrace.logs.files.following import FollowedLog
-from spectrace.logs.files.lines import Log
+from spectrace.logs.files.lines import Log, preview_log
 
 pytestmark = pytest.mark.verdict
 WORDS = ["take", "née", "上海", "上一个", "Њива", "🙂"]  # in UTF-16, some have a line feed's byte
@@ -470,3 +472,228 @@ def test_values_that_differ_only_as_edn_are_listed(one, other, is_listed):
     Path("h.edn").write_text("".join(lines))
     subjects = [x.subject for x in spectrace.linearizable("h.edn").not_checked]
     assert ("spelling" in subjects) == is_listed
+
+
+def clean(pieces, encoding=None, warned=None):
+    """What each piece of a file gives, and then its end."""
+    cleaner = encodings.LineCleaner("f", None if warned is None else warned.append, encoding)
+    return [*(cleaner.feed(x) for x in pieces), cleaner.feed(b"", is_last=True)]
+
+
+@pytest.mark.parametrize("encoding", [*ENCODINGS[1:], "shift_jis"])
+def test_lines_are_the_same_if_their_bytes_come_one_by_one(encoding):
+    is_named = encoding == "shift_jis"
+    data = ("\ufeff" * (not is_named) + "a\n上海\nb").encode(encoding)
+    found = clean([bytes([x]) for x in data], encoding if is_named else None)
+    assert list(filter(None, found)) == [b"a\n", "上海\n".encode(), b"b"]
+
+
+def test_a_line_waits_for_its_end_and_loses_the_mark_of_a_joined_file():
+    assert clean([b"a\n\xef\xbb\xbfb", b"\xe9\n"]) == [b"a\n", b"b\xe9\n", b""]
+
+
+def test_zeros_are_skipped_only_with_a_warning_for_their_line():
+    pieces, warned = [b"a\n", bytes(3), b"b\nc\n"], []
+    assert (b"".join(clean(pieces, warned=warned)), warned) == (b"a\nb\nc\n", [2])
+    assert b"".join(clean(pieces)) == b"".join(pieces)
+
+
+def wide(text, encoding="utf-16-le"):
+    return f"\ufeff{text}".encode(encoding, "surrogatepass")
+
+
+MIXED_FILES = {
+    "wide after narrow": ([b"a\n" + "take\n".encode("utf-16-le")], "UTF-8"),
+    "half of a character": ([wide("a\n\udc00b\n")], "UTF-16-LE"),
+    "the other byte order": ([wide("a\n") + wide("b c\n", "utf-16-be")], "UTF-16-LE"),
+    "narrow at the end": ([wide("a\n") + b"abc\n"], "UTF-16-LE"),
+    "less than a character": ([wide("a\n", "utf-32-le") + b"ok\n"], "UTF-32-LE"),
+    "narrow JSON": ([wide("a\n") + b'{"n": 1}', *[wide("b\n")] * 2], "UTF-16-LE"),
+    "narrow in a piece of its own": ([wide("a\n"), b"abc\n", wide("take\n")[2:]], "UTF-16-LE"),
+}
+
+
+@pytest.mark.parametrize("case", MIXED_FILES)
+def test_a_line_in_another_encoding_is_refused(case):
+    pieces, encoding = MIXED_FILES[case]
+    with pytest.raises(spectrace.UsageError, match=f"f:2: this line is not {encoding}$"):
+        clean(pieces, warned=[])
+
+
+@pytest.mark.parametrize(
+    ("data", "encoding", "text"),
+    [
+        (wide("上\nb"), None, "上\nb"),
+        (wide("a\nbc")[:-1], None, "a\nb"),
+        ("née\n".encode("cp1252") + b"\x81\n", "cp1252", "née\n\udc81\n"),
+        ("a\n上".encode("shift_jis")[:-1], "shift_jis", "a\n\udc8f"),
+    ],
+    ids=["a line feed's byte", "wide and cut off", "undefined", "narrow and cut off"],
+)
+def test_bytes_that_are_left_to_the_reader(data, encoding, text):
+    cleaner = encodings.LineCleaner("f", None, encoding)
+    assert cleaner.feed(data, is_last=True) == text.encode(errors="surrogatepass")
+
+
+@pytest.mark.parametrize(
+    ("data", "number"),
+    [
+        (b'{"n": 1}\n"n\xe9e"\n', 2),
+        (b'{"resourceLogs": []}\n{"resourceLogs": [], "n": "\xe9e"}\n', 2),
+        (b"n\xe9e,end\n1,2\n", 1),
+        (b"n\xe9e\n", 1),
+        (b'[{"n": "n\xe9e"}]', 1),
+    ],
+    ids=["no object", "OTLP", "heading", "no table", "array"],
+)
+def test_other_bytes_that_no_condition_can_ignore(data, number):
+    Path("app.log").write_bytes(data)
+    with pytest.raises(spectrace.UsageError, match=rf"app\.log:{number}: this line is not UTF-8"):
+        list(preview_log("app.log"))
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        '{"n": {"m": "née"}}',
+        'app: {"n": "née"}',
+        'app: {"n": "née", "prefix": "own"}',
+        '{"n": "née", "prefix": "own"}',
+    ],
+)
+def test_a_condition_sees_the_same_fields_despite_other_bytes(line):
+    Path("app.log").write_text(f"{line}\n", encoding="cp1252")
+    log, seen = Log("app.log"), []
+    log.is_unused = lambda fields: not seen.append(fields)
+    assert [x.data for x in log] == seen[-1:] and seen
+
+
+def test_other_bytes_are_refused_if_the_decoder_of_json_fails_on_them(monkeypatch):
+    """Older versions of msgspec raise this error in place of their own."""
+    error = UnicodeDecodeError("utf-8", b"\xe9", 0, 1, "invalid continuation byte")
+    monkeypatch.setattr("spectrace.logs.files.lines.array_items", Mock(side_effect=error))
+    Path("app.log").write_bytes(b'[{"n": "n\xe9e"}]')
+    with pytest.raises(spectrace.UsageError, match=r"app\.log:1: this line is not UTF-8"):
+        list(Log("app.log"))
+
+
+def test_a_table_may_contain_the_replacement_character():
+    Path("app.log").write_text("n,word,end\n1,\ufffd,;\n", encoding="utf-8")
+    assert read("table", ["app.log"]) == ([("\ufffd", 1)], False)
+
+
+def test_other_bytes_in_a_value_of_jepsen_are_refused():
+    text = '[main] INFO util - 1\t:invoke\t:read\tnil\n[main] INFO util - 1\t:ok\t:read\t"née"\n'
+    Path("h.txt").write_text(text, encoding="utf-8")
+    assert [line.data["value"] for line in read_lines(Log("h.txt"))] == [None, "née"]
+    Path("h.txt").write_text(text, encoding="latin-1")
+    with pytest.raises(spectrace.UsageError, match=r"h\.txt:2: this line is not UTF-8"):
+        list(read_lines(Log("h.txt")))
+
+
+def test_the_rules_name_an_encoding_of_text():
+    Path("rules.toml").write_text(f"encoding = 'base64'\n{RULES}")
+    Path("app.log").write_text("take free=1;\n")
+    with pytest.raises(spectrace.UsageError, match="`base64` is not an encoding"):
+        spectrace.extract("rules.toml", "app.log")
+
+
+TAKE = "[[event]]\nmatch.text = '^take \\d$'\ngive.ev = 'text'\n"
+INFO = "line = '^INFO (?P<text>.*)'\n"
+LEARN = "[[event]]\nmatch.text = 'name'\nlearn.names = { key = '1', value = 'text' }\n"
+FIELDS = "[[event]]\ngive.ev = 'n'\n"
+
+
+@pytest.mark.parametrize(
+    ("rules", "log", "is_gap"),
+    [
+        (INFO + TAKE, "INFO take 1\ntake 2\nKeyError", True),
+        (INFO + TAKE + LEARN, "INFO take 1\nname", True),
+        (INFO + TAKE + "[[event]]\nmatch.text = 'idle'", "INFO take 1\nidle", False),
+        (INFO + TAKE.replace("\\d", "[z$-9]"), "INFO take 1\ntake 2", True),
+        (f"json = 'line'\n{FIELDS}", '{"ts": 1, "n": 1}\nKeyError', False),
+        (f"json = 'line'\n{FIELDS}", '{"ts": 1, "n": 1}\n"n": 2}', True),
+        (f"logfmt = 'line'\n{FIELDS}", "ts=1 n=1\nKeyError", False),
+    ],
+    ids=["not the last", "learns", "ignores", "odd pattern", "JSON", "part of JSON", "logfmt"],
+)
+def test_which_rules_could_use_an_unreadable_line(rules, log, is_gap):
+    Path("rules.toml").write_text(rules)
+    Path("app.log").write_text(f"{log}\n")
+    found = spectrace.extract("rules.toml", "app.log")
+    assert [x.is_gap for x in found.not_checked if x.subject == "unreadable"] == [is_gap]
+
+
+@pytest.mark.parametrize(
+    ("rule", "line", "is_refused"),
+    [
+        ("[[event]]\nmatch.MESSAGE = 'idle'", b'{"MESSAGE": "idle \xe9"}', False),
+        ("# \n[meta]\nby = 'zoë'", b'{"MESSAGE": [233], "__REALTIME_TIMESTAMP": "1"}', True),
+    ],
+    ids=["a rule only ignores it", "a rule may mean those bytes"],
+)
+def test_wrong_bytes_in_a_line_that_gives_no_event(rule, line, is_refused):
+    rules = f"[[event]]\nmatch.MESSAGE = 'take'\ngive.n = '1'\n{rule}"
+    Path("rules.toml").write_text(rules, encoding="utf-8")
+    Path("app.log").write_bytes(b'{"MESSAGE": "take"}\n' + line + b"\n")
+    with pytest.raises(spectrace.UsageError, match=r"app\.log:2") if is_refused else nullcontext():
+        assert len(spectrace.extract("rules.toml", "app.log").events) == 1
+
+
+CONTAINER = f"line = '^(?P<time>\\S+) \\w+ [FP] (?P<text>.*)$'\n{TAKE}"
+STAMP = "2026-07-01T10:00:00Z stdout"
+
+
+@pytest.mark.parametrize(
+    ("rules", "log", "events", "entries"),
+    [
+        (INFO + TAKE, "INFO take 1\n" * 201 + "INFO ta", 201, [("truncated", False)]),
+        (CONTAINER, f"{STAMP} F take 1", 1, []),
+        (CONTAINER, f"{STAMP} P take\n{STAMP} F  1", 1, [("truncated", True)]),
+        (
+            "[[event]]\nmatch.log = '^take'\ngive.n = '1'",
+            wrap("take\n", "take".ljust(16_384)) + "\n",
+            2,
+            [("truncated", True)],
+        ),
+    ],
+    ids=["no event", "whole", "last part", "part of Docker"],
+)
+def test_a_last_line_that_may_be_cut_off(rules, log, events, entries):
+    Path("rules.toml").write_text(rules)
+    Path("app.log").write_text(log)
+    found = spectrace.extract("rules.toml", "app.log")
+    assert len(found.events) == events
+    assert [(x.subject, x.is_gap) for x in found.not_checked if not x.intended] == entries
+    Path("out.ndjson").write_text(found.text)
+    extracted = Log("out.ndjson")
+    assert len(list(extracted)) == events + 1
+    assert [(x.subject, x.is_gap) for x in extracted.list_not_extracted()] == entries
+
+
+@pytest.mark.parametrize(
+    ("subject", "is_gap"), [("order", False), ("without n", False), ("form", True)]
+)
+def test_a_header_that_does_not_say_what_is_lost(subject, is_gap):
+    Path("out.ndjson").write_text(json.dumps({"not_extracted": {subject: "why"}}) + "\n")
+    log = Log("out.ndjson")
+    assert len(list(log)) == 1
+    assert [x.is_gap for x in log.list_not_extracted()] == [is_gap]
+
+
+@pytest.mark.parametrize("field", ["who", "node"])
+def test_standard_input_has_no_name_to_give_a_node(field, monkeypatch):
+    Path("rules.toml").write_text(f"{INFO}{TAKE}give.{field} = 'node'")
+    Path("app.log").write_text("INFO take 1\n")
+    monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(b"INFO take 2\n")))
+    refusal = pytest.raises(spectrace.UsageError, match="standard input has none")
+    with refusal if field == "node" else nullcontext():
+        events = spectrace.extract("rules.toml", ["app.log", "-"]).events
+        assert {x["ev"]: x["who"] for x in events} == {"take 1": "app.log", "take 2": None}
+
+
+def test_an_event_of_a_file_may_lack_its_node():
+    Path("rules.toml").write_text("[[event]]\ngive.node = 'who'")
+    Path("app.log").write_text('{"ts": 1, "who": "a"}\n{"ts": 2}\n')
+    found = spectrace.extract("rules.toml", "app.log")
+    assert ([x.subject for x in found.not_checked], found.exit) == (["without node"], 0)

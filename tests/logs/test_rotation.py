@@ -1,6 +1,8 @@
 """Files are one log if their times say so, under each usual pattern of names."""
 
+import json
 import random
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -79,3 +81,98 @@ def test_a_name_that_may_be_a_nodes_is_never_joined_silently(older, before, list
 def test_a_clock_that_was_set_back_hides_no_missing_file():
     files = {"app.log.3": [0, 9], "app.log.1": [20, 30], "app.log": [27, 40]}
     assert set(extract(random.Random(0), files)[1]) == {"one log", "rotated", "earlier"}
+
+
+CHAIN = """[[event]]
+learn.seen = { key = "'last'", value = "name" }
+give = { name = "name", before = "seen['last'] if has(seen['last']) else ''" }
+"""
+NODES = CHAIN.replace("give = { ", "give = { node = 'node', ")
+EARLY, MIDDLE, LATE, TIED, UNTIMED = [0, 1], [2, 3], [4, 5], [9], [None]
+DAY, NEXT_DAY = "2026-07-01", "2026-07-02"
+
+
+def join(rules, files):
+    """Whether each file with events goes on from the one before it, and the doubts about that."""
+    Path("rules.toml").write_text(rules)
+    for name, times in files.items():
+        lines = (json.dumps({"name": name} | ({} if x is None else {"ts": x})) for x in times)
+        Path(name).write_text("".join(line + "\n" for line in lines))
+    found = spectrace.extract("rules.toml", list(reversed(files)))
+    joins = {(x["before"], x["name"]) for x in found.events if x["before"] not in ("", x["name"])}
+    assert joins in (set(), set(pairwise(name for name in files if files[name])))
+    return bool(joins), [x.subject for x in found.gaps if x.subject in ("one log", "rotated")]
+
+
+@pytest.mark.parametrize(
+    ("older", "newer", "if_plain", "if_nodes"),
+    [
+        ("messages.1", "messages", True, True),
+        ("app.log-1", "app.log", True, True),
+        ("app-1.log", "app.log", True, False),
+        ("app-1.log", "app-2.log", False, False),
+        ("app.2.log", "app.1.log", True, False),
+        ("app.log.2", "app.log.1", True, True),
+        ("app.log-2", "app.log-1", True, True),
+        (f"messages-{DAY}", f"messages-{NEXT_DAY}", True, True),
+        (f"app-{DAY}.log", "app.log", True, True),
+        ("app.log", "other.log", False, False),
+    ],
+)
+def test_which_names_are_those_of_one_log(older, newer, if_plain, if_nodes):
+    files = {older: EARLY, newer: LATE}
+    assert [join(rules, files) for rules in (CHAIN, NODES)] == [(if_plain, []), (if_nodes, [])]
+
+
+@pytest.mark.parametrize(
+    ("pattern", "names", "nodes", "is_joined"),
+    [
+        (r"(?P<node>\d+)$", ["app.log.8081", "app.log.8082"], ["8081", "8082"], False),
+        (r"(?P<node>\w+)\.log$", ["app.log.2", "app.log.1"], ["app", "app"], True),
+        ("(?P<node>.*)", ["app.log.2"], ["app.log.2"], False),
+    ],
+    ids=["ports", "only the current name", "alone"],
+)
+def test_the_node_of_a_numbered_file(pattern, names, nodes, is_joined):
+    files = dict(zip(names, (EARLY, LATE), strict=False))
+    assert join(f"file = '{pattern}'\n{NODES}", files) == (is_joined, [])
+    assert [x["node"] for x in spectrace.extract("rules.toml", names).events][::2] == nodes
+
+
+def test_a_name_that_the_rules_cannot_read_is_refused():
+    with pytest.raises(spectrace.UsageError, match="its name does not match `file`"):
+        join(f"file = '^(?P<node>\\d)$'\n{NODES}", {"app.log": EARLY})
+
+
+TIMED_FILES = {
+    "tied numbers": ({"a.log.2": TIED, "a.log.1": TIED}, True, ["one log"]),
+    "tied dates": ({f"a.log.{DAY}": TIED, "a.log": TIED}, True, ["one log"]),
+    "tied parts of a day": ({f"a-{DAY}.0.log": TIED, f"a-{DAY}.1.log": TIED}, True, ["one log"]),
+    "tied nodes": ({"n.2.log": TIED, "n.1.log": TIED}, False, []),
+    "no times before": ({"a.log.1": UNTIMED, "a.log": LATE}, True, ["one log"]),
+    "no times after": ({"a.log.1": EARLY, "a.log": UNTIMED}, True, ["one log"]),
+    "an empty file": ({"a.log.2": EARLY, "a.log.1": [], "a.log": LATE}, True, []),
+    "overlap around it": ({"a.log.2": [0, 30], "a.log.1": [], "a.log": [5, 40]}, False, []),
+    "one overlap": ({"a.log.2": EARLY, "a.log.1": [9, 30], "a.log": [20, 40]}, True, ["one log"]),
+    "and no current file": ({"a.log.3": EARLY, "a.log.2": [9, 30], "a.log.1": [20, 40]}, False, []),
+    "the first is missing": ({"a.log.2": EARLY, "a.log": LATE}, True, ["rotated"]),
+    "only older ones": ({"a.log.3": EARLY, "a.log.2": LATE}, True, []),
+    "rising numbers": ({"a.log.7": EARLY, "a.log.8": MIDDLE, "a.log": LATE}, True, []),
+    "years": ({"a.log.2024": EARLY, "a.log.2026": LATE}, True, []),
+    "a late part of a day": ({f"a-{DAY}.3.log": EARLY, "a.log": LATE}, True, []),
+    "parts of two days": ({f"a-{DAY}.1.log": EARLY, f"a-{NEXT_DAY}.3.log": LATE}, True, []),
+}
+
+
+@pytest.mark.parametrize("case", TIMED_FILES)
+def test_what_the_times_and_numbers_of_files_leave_in_doubt(case):
+    files, is_joined, doubts = TIMED_FILES[case]
+    assert join(CHAIN, files) == (is_joined, doubts)
+
+
+def test_a_missing_rotated_file_is_no_pass():
+    assert join(CHAIN, {"app.2.log": EARLY, "app.log": LATE}) == (True, ["rotated"])
+    found = spectrace.extract("rules.toml", ["app.2.log", "app.log"])
+    assert (found.verdict, found.exit) == ("unknown", 20)
+    found = spectrace.extract("rules.toml", ["app.log"])
+    assert (found.verdict, found.exit) == ("done", 0)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.interface.errors import arguments
+from spectrace.core.interface.errors import Exit, arguments
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.reports import (
     NotChecked,
@@ -33,6 +33,10 @@ class Extracted(TextDocument):
     warnings: list[str] = field(default_factory=list, repr=False)
     summary: list[str] = field(default_factory=list, repr=False)
     omissions: list[NotChecked] = field(default_factory=list, repr=False)
+
+    @property
+    def verdict_exit(self) -> int:
+        return Exit.OK  # only its gaps make the verdict "unknown"
 
     @property
     def not_checked(self) -> list[NotChecked]:

@@ -139,7 +139,7 @@ class LineCleaner:
         except UnicodeError as why:
             before = data[: getattr(why, "start", 0)].decode(self._encoding, "ignore")
             raise self._error(self._number + before.count("\n")) from None
-        if self._is_wide and (is_last or not text.isascii()):
+        if self._is_wide and (is_last or not (text.isascii() and self._pending.isascii())):
             self._refuse_other_encoding(text, is_last)
         return text.encode(errors="surrogatepass")
 
