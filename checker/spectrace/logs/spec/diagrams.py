@@ -47,7 +47,7 @@ def _find_callers(event: LogEvent, rules: SpecRules, display: Display) -> list[s
     """The processes to which the event's rule gives its steps, as in `Begin(self = int(node))`."""
     callers = set[str | None]()
     with suppress(UsageError):
-        if kind := rules.kind(event):
+        if kind := rules.kind(event):  # pragma: no branch (an ignored line is never rejected)
             decoded = rules.decode(event, kind)
             for call in (x for plan in kind.plans for item in plan for x in item.calls):
                 if not call.only_received or rules.handles(call, decoded):
