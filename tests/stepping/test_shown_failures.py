@@ -3,13 +3,19 @@
 from __future__ import annotations
 
 import json
+import os
 import random
+from functools import partial
 from pathlib import Path
+from unittest.mock import MagicMock, Mock
 
 import pytest
+from called import Command
 
 import spectrace
-from spectrace import cli
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.checking.api import check
 from spectrace.core.explorer.page import render_view
 from spectrace.core.explorer.session import Explorer
 from spectrace.core.report.trace import ItfCodec
@@ -80,11 +86,12 @@ def test_an_evaluation_error(text: str, claim: str) -> None:
     assert list_claims(spectrace.explorer(DIAL + text)) == [claim]
 
 
-def test_what_only_a_search_finds(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
+def test_what_only_a_search_finds(cli: Command, tmp_path: Path) -> None:
     (spec := tmp_path / "dial.spec").write_text(DIAL + "recoverable Zero: n == 0\n")
     assert render_view(spectrace.explorer(spec))["undecided"] == ["Zero"]
-    assert cli.run(["explore", str(spec), "--counterexample", "--json"]) == 0
-    (shown,) = json.loads(capsys.readouterr().out)["properties"]
+    outcome = cli("explore", spec, "--counterexample", "--json")
+    assert outcome.code == 0
+    (shown,) = outcome.json["properties"]
     assert (shown["name"], shown["holds"]) == ("Zero", False)
     run = spectrace.explorer(spec).take("Up")
     run._note_violation("Zero", shown["why"])
@@ -185,3 +192,242 @@ def test_a_rejected_line_is_in_the_lane_of_its_node(log: str) -> None:
     assert set(diagram.lanes) <= set(diagram.processes) or log.startswith("run")
     assert diagram.steps[0].label != "None"
     assert log.startswith("run") or '"node":' in diagram.why[1]
+
+
+@pytest.mark.parametrize(
+    ("text", "claims"),
+    [
+        ("invariant Low: n < 1\n", [[], ["invariant Low is false"], ["invariant Low is false"]]),
+        (
+            "invariant Moved: n > 0\n",
+            [
+                ["invariant Moved is false"],
+                *[["invariant Moved is false (in the first state)"]] * 2,
+            ],
+        ),
+        ("step Far: n' != 1\n", [[], ["step Far is false"], ["step Far is false (at step 1)"]]),
+        ("reachable Top: n == 2\n", [[], [], []]),
+    ],
+    ids=["invariant", "first state", "step", "goal"],
+)
+def test_a_failure_stays_listed_along_the_trace(text: str, claims: list[list[str]]) -> None:
+    run = spectrace.explorer(DIAL + text)
+    assert [list_claims(run.go([0] * n)) for n in (1, 2, 3)] == claims
+    assert render_view(run)["undecided"] == []
+    assert ("in the state" in run.lines()) == bool(claims[-1])
+
+
+def test_a_failure_comes_with_its_reason() -> None:
+    run = spectrace.explorer(DIAL + "invariant Low: n < 1\n")
+    assert [x.why for x in run.properties] == [()]
+    assert "n < 1" in "".join(run.take("Up").properties[0].why)
+
+
+def test_a_deadlock_is_listed() -> None:
+    run = spectrace.explorer(DIAL.partition("action Rest")[0])
+    assert list_claims(run.take("Up").take("Up")) == ["deadlock"]
+
+
+def test_another_first_state_has_its_own_failures() -> None:
+    run = spectrace.explorer(DIAL.replace("0..2 = 0", "0..2 in {0, 1}") + "invariant Up1: n > 0\n")
+    assert list_claims(run.go([0, 0])) == ["invariant Up1 is false (in the first state)"]
+    assert list_claims(run.go([1, 0])) == []
+
+
+def test_what_takes_too_long_is_never_shown_as_true(monkeypatch: pytest.MonkeyPatch) -> None:
+    run = spectrace.explorer(DIAL + "invariant Other: n != 1\n").take("Up")
+    monkeypatch.setattr(run.presenter, "explain", Mock(side_effect=TimeLimitExceeded))
+    assert [(x.holds, x.why) for x in run.properties] == [(None, ("evaluation takes too long",))]
+    assert render_view(run.take("Up"))["undecided"] == [
+        "the states from step 1 to the last but one"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("values", "ending"),
+    [
+        ([0, 1], {"loop": 0}),
+        ([0, 1, 0], {"loop": 0}),
+        ([0, 1, 0], {"#meta": {"repeats": 0}}),
+    ],
+    ids=["without the last step", "with it", "on new connections"],
+)
+def test_a_lasso_of_another_tool(values: list[int], ending: dict, tmp_path: Path):
+    states = [{"n": n} for n in values]
+    (file := tmp_path / "t.json").write_text(json.dumps({"vars": ["n"], "states": states} | ending))
+    for step in None, len(values):
+        run = spectrace.explorer(RING, start=file, step=step)
+        assert (len(run), list_claims(run)) == (2, ["liveness Ends is false"])
+    for step in range(2):
+        run = spectrace.explorer(RING, start=file, step=step)
+        assert (len(run), list_claims(run), run.trace.loop) == (step, [], None)
+
+
+def test_a_saved_lasso_keeps_a_last_step_that_changes_nothing(tmp_path: Path) -> None:
+    text = RING.replace("(n + 1) % 2", "n")
+    run = spectrace.explorer(text).take("Turn")
+    run._close_cycle(0)
+    assert len(reopen(run, text, tmp_path)) == 1
+
+
+def test_a_lasso_leaves_the_other_properties_listed() -> None:
+    text = RING + "invariant Low: n < 2\n"
+    run = spectrace.explorer(text, start=spectrace.check(text, engine="python").trace)
+    assert [(x.name, x.holds) for x in run.properties] == [("Low", True), ("Ends", False)]
+
+
+def test_a_saved_trace_keeps_the_label_of_each_step(tmp_path: Path) -> None:
+    text = DIAL + "action Jump\n    n := 1\n"
+    again = reopen(spectrace.explorer(text).take("Jump"), text, tmp_path)
+    assert again.labels == ["Jump"]
+    document = json.loads(again.itf())
+    for meta in 3, {"label": 3}:
+        document["states"][1]["#meta"] = meta
+        assert spectrace.explorer(text).replay(document).labels == ["Up"]
+
+
+def test_a_trace_without_its_spec_fails_only_at_its_end(tmp_path: Path) -> None:
+    run = spectrace.explorer(DIAL + "invariant Low: n < 2\nreachable Far: n > 2\n").take("Up")
+    run.save(tmp_path / "fine.json")
+    run.take("Up").save(tmp_path / "failed.json")
+    fine, failed = (spectrace.explorer(tmp_path / x) for x in ("fine.json", "failed.json"))
+    assert list_claims(fine.take(0)) == [] and fine.next == []
+    assert list_claims(failed.take(0)) == []
+    assert list_claims(failed.take(0)) == ["violated: as the file says"]
+
+
+def test_a_saved_trace_opens_in_its_instance_with_its_faults(tmp_path: Path) -> None:
+    text = """protocol lamp
+param top: int
+single process Lamp
+    var n: 0..top = 0
+    action Up
+        require n < top
+        n += 1
+instance one: top = 1
+instance two: top = 2
+"""
+    (spec := tmp_path / "lamp.spec").write_text(text)
+    run = spectrace.explorer(spec, "two", faults="crash").take(0).take(0)
+    assert len(reopen(run, str(spec), tmp_path).next) == 1  # only the crash
+    assert "faults" not in json.loads(spectrace.explorer(spec).itf())["#meta"]
+
+
+@pytest.mark.parametrize("name", ["early_commit.ndjson", "run_false_guard.ndjson.gz"])
+def test_a_trace_that_was_saved_after_a_log_opens_without_the_log(name: str, tmp_path: Path):
+    run = spectrace.explorer("two_phase_commit", start=TRACES / "two_phase_commit/rejected" / name)
+    assert "after line" in reopen(run.take(0), "two_phase_commit", tmp_path).begin
+
+
+@pytest.mark.skipif(not os.path.isdir("/dev/fd"), reason="pipes have no names")
+def test_a_log_may_come_through_a_pipe() -> None:
+    source, sink = os.pipe()
+    os.write(sink, b'{"node": "rm2", "ev": "abort", "state": "aborted"}\n')
+    os.close(sink)
+    with open(source, "rb"):
+        run = spectrace.explorer("two_phase_commit", start=f"/dev/fd/{source}")
+    assert run.begin.startswith("after line 1")
+
+
+def test_a_spec_that_can_no_longer_be_read_has_changed(tmp_path: Path, monkeypatch) -> None:
+    (spec := tmp_path / "dial.spec").write_text(DIAL)
+    run = spectrace.explorer(spec)
+    monkeypatch.setattr(Path, "read_bytes", Mock(side_effect=PermissionError))
+    assert "has changed" in str(run)
+
+
+@pytest.mark.parametrize(
+    ("text", "listed"),
+    [
+        (
+            "invariant Low: n < 1\ninvariant Any: n < 2 or n == 2\n",
+            [("invariant", "Low", False), ("invariant", "Any", True)],
+        ),
+        (
+            "invariant Any: n < 2 or n == 2\nrecoverable Zero: n == 0\n",
+            [("invariant", "Any", True), ("check", "Zero", False)],
+        ),
+        ("action Split\n    n := 1 // n\n", [("action", "Split", None)]),
+    ],
+    ids=["invariant", "recoverable", "error"],
+)
+def test_a_counterexample_shows_its_failure_once(
+    text: str, listed: list, cli, tmp_path, monkeypatch
+):
+    monkeypatch.setattr("spectrace.core.checking.api.check", partial(check, engine="python"))
+    (spec := tmp_path / "dial.spec").write_text(DIAL + text)
+    shown = cli("explore", spec, "--counterexample", "--json").json["properties"]
+    assert [(x["kind"], x["name"], x["holds"]) for x in shown] == listed
+
+
+def test_a_reported_violation_is_shown_beside_other_failures() -> None:
+    run = spectrace.explorer(DIAL + "invariant Low: n < 1\ninvariant Any: n != 2\n").take("Up")
+    run._note_violation("Any", ["in a state that a view has hidden"])
+    assert [(x.name, x.holds) for x in run.properties] == [("Low", False), ("Any", False)]
+
+
+@pytest.mark.parametrize("flags", [[], ["--counterexample"]], ids=["start", "counterexample"])
+def test_the_page_gets_the_command_that_opens_it_again(
+    flags: list[str], cli, tmp_path, monkeypatch
+):
+    monkeypatch.setattr("spectrace.core.checking.api.check", partial(check, engine="python"))
+    monkeypatch.setattr("spectrace.core.explorer.server.ExplorerServer", server := MagicMock())
+    server.return_value.__enter__.return_value.address = "address"
+    monkeypatch.chdir(tmp_path)
+    Path("dial.spec").write_text(DIAL + "invariant Low: n < 1\n")
+    assert cli("explore", "dial.spec", "--no-open", *flags).code == 0
+    assert server.call_args.args[1].split() == ["spectrace", "explore", "dial.spec", *flags]
+
+
+TURNS = "protocol turns\nvar n: 0..2 = 0\nfair action Turn\n    n := (n + 1) % 2\n"
+
+
+@pytest.mark.parametrize(
+    ("action", "claims"), [("Rest", ["liveness turns is false"]), ("Turn", [])]
+)
+def test_a_cycle_is_judged_by_the_fairness_of_an_abstract_spec(action, claims, tmp_path) -> None:
+    (tmp_path / "turns.spec").write_text(TURNS)
+    text = TURNS.replace("turns", "lazy") + "action Rest\n    n := n\nrefines turns\n"
+    (spec := tmp_path / "lazy.spec").write_text(text)
+    run = spectrace.explorer(spec).take(action).take(action)
+    run._close_cycle(0)
+    assert list_claims(run) == claims
+    assert [x.holds for x in run.properties if x.name == "turns"] == [not claims]
+    assert ("requires `fair Turn`" in str(run)) == bool(claims)
+
+
+SUMS = """protocol sums
+var n: 0..9 = 0
+action Add
+    for x in [1, 2, 3]
+        if x == 3
+            break
+        require n + x < LIMIT
+        n += x
+"""
+
+
+@pytest.mark.parametrize("limit", [3, 4])
+def test_a_guard_in_a_loop_explains_a_disabled_action(limit: int) -> None:
+    run = spectrace.explorer(SUMS.replace("LIMIT", str(limit)))
+    assert run.next == ["Add"] * (limit == 4)
+    assert [f"n + x < {limit}" in x.why for x in run.blocked] == [True] * (limit == 3)
+
+
+def test_a_guard_in_a_loop_explains_a_failed_refinement(tmp_path: Path) -> None:
+    (tmp_path / "sums.spec").write_text(SUMS.replace("LIMIT", "3"))
+    text = "protocol jump\nvar n: 0..9 = 0\naction Jump\n    n := 3\nrefines sums\n"
+    (spec := tmp_path / "jump.spec").write_text(text)
+    (failure,) = spectrace.explorer(spec).take("Jump").properties
+    assert failure.claim == "violated: sums" and "n + x < 3" in "".join(failure.why)
+
+
+def test_a_huge_sort_has_named_identities_and_an_end() -> None:
+    instance = spectrace.bind(DIAL + "sort Key\nsort Side\ninstance one: Key = {a, b}, Side = 2\n")
+    instance = replace(instance, sizes=instance.sizes | {"Key": 1 << 21})
+    codec, sort = ItfCodec(instance), Sort("Key", 1 << 21)
+    assert codec.decode(sort, "b") == Id("Key", 1)
+    assert codec.decode(sort, f"Key{1 << 21}") == Id("Key", (1 << 21) - 1)
+    assert codec.decode(Sort("Side", 2), "Side2") == Id("Side", 1)
+    with pytest.raises(spectrace.UsageError, match="Key2097153"):
+        codec.decode(sort, f"Key{(1 << 21) + 1}")

@@ -115,7 +115,7 @@ class Presenter(ABC):
 
     def explain_refinement(self, name: str, trace: Trace) -> list[str]:
         """Why an abstract spec does not allow the last step of a trace, or its only state."""
-        return []
+        return []  # pragma: no cover (only a .spec has refinements, and its presenter has its own)
 
     @abstractmethod
     def explain_lasso(self, trace: Trace) -> Iterator[tuple[str, list[str]]]:
