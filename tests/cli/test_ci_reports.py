@@ -63,3 +63,14 @@ def test_junit_names_differ_between_folders(tmp_path: Path, monkeypatch: pytest.
     report = ElementTree.fromstring(spectrace.test([".", "die_hard"]).junit())
     names = {case.get("classname") for case in report.iter("testcase")}
     assert names == {"picks", "old/picks", "new/picks", "die_hard"}
+
+
+@pytest.mark.parametrize("length", [10, 11])
+def test_only_a_long_annotation_is_cut(length: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(ci_reports, "MAX_ANNOTATION", 10)
+    assert ci_reports._shorten("x" * length) == "x" * 10 + "…" * (length - 10)
+
+
+def test_a_spec_without_a_file_has_none_in_junit() -> None:
+    report = ElementTree.fromstring(ci_reports.junit([replace(make_case("FAIL"), file=None)]))
+    assert [case.get("file") for case in report.iter("testcase")] == [None]

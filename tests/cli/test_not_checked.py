@@ -10,7 +10,13 @@ import pytest
 from called import Command
 
 import spectrace
-from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
+from spectrace.core.base.not_checked import (
+    NotChecked,
+    Unchecked,
+    describe_gaps,
+    format_declarations,
+    mark_intended,
+)
 
 DIAL = """protocol dial
 param resets: bool = true
@@ -213,3 +219,25 @@ def test_a_configuration_declares_no_whole_kind_by_the_printed_form() -> None:
     config = "SPECIFICATION Spec CONSTANT N = 2 M = 1 K = 1 \\* not_checked: configuration M"
     entries = summarise(spectrace.check(write_module(config, "")))
     assert sorted(entries) == [("configuration", "K", False), ("configuration", "M", True)]
+
+
+def test_a_declaration_of_lost_lines_covers_each_source_and_no_other_does() -> None:
+    entry = NotChecked(Unchecked.EVENT, "dropped nginx.service", "lost", "raise the limit")
+    assert entry.matches("dropped") and not entry.matches("truncated")
+
+
+def test_the_verdict_names_properties_and_describes_other_gaps() -> None:
+    def describe(kind: Unchecked, subject: str) -> str:
+        gap = NotChecked(kind, subject, "no time", "wait", gap=True)
+        return describe_gaps([gap]).partition("leaves out ")[2]
+
+    assert describe(Unchecked.PROPERTY, "Low") == "property Low"
+    assert "RandomElement" not in describe(Unchecked.STATES, "RandomElement")
+
+
+@pytest.mark.parametrize(("gap", "start"), [(True, "exit"), (False, "--strict: exit")])
+def test_an_entry_that_cannot_be_declared_must_be_checked(gap: bool, start: str) -> None:
+    entry = NotChecked(Unchecked.PROPERTY, "Low", "no time", "wait", gap=gap)
+    assert format_declarations([entry]) == [
+        f"{start} code 20, until these are checked: property Low"
+    ]

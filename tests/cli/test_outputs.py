@@ -7,15 +7,26 @@ import re
 import shlex
 import subprocess
 import sys
+from contextlib import nullcontext
 from pathlib import Path
 from random import Random
+from unittest.mock import Mock
 
 import pytest
 from called import Command, environment
 
 import spectrace
 from spectrace.cli import COMMANDS, import_command
-from spectrace.core.base.outputs import INPUTS, OUTPUTS
+from spectrace.core.base import outputs
+from spectrace.core.base.outputs import (
+    INPUTS,
+    OUTPUTS,
+    check_output,
+    guard_input,
+    guard_outputs,
+    is_same_file,
+    is_source,
+)
 
 SPEC = """protocol lamp
 single process Lamp
@@ -256,3 +267,60 @@ def test_where_a_spec_may_write_under_tlc(
     monkeypatch.chdir("work")
     outcome = cli("tlc", *flags, "../models/Writer.tla")
     assert (outcome.code == 0) == is_written == ("42" in Path(path).read_text()), outcome.out
+
+
+def test_standard_output_may_take_several_reports_beside_a_file_of_its_name() -> None:
+    Path("-").write_text("mine")
+    with guard_outputs("check", {"spec": Path("-").resolve(), "junit": "-", "sarif": "-"}):
+        pass
+    with guard_outputs("check", {"spec": Path("-").resolve(), "html": "page.html"}):
+        check_output(Path("-"))
+
+
+def test_an_input_that_is_missing_or_empty_is_not_blamed_on_an_output() -> None:
+    with guard_outputs("check", {"spec": "page.html", "html": "page.html", "junit": ""}):
+        assert not Path("page.html").exists()
+
+
+def test_a_file_that_was_looked_for_is_no_input() -> None:
+    with guard_outputs("check", {"html": "page.html"}):
+        guard_input(Path("page.html"))
+        Path("page.html").write_text("a first version")
+        check_output(Path("page.html"))
+        with pytest.raises(spectrace.UsageError, match="would replace the input"):
+            guard_input(Path("page.html"))
+
+
+def test_a_source_is_known_by_either_name_of_a_link() -> None:
+    os.symlink("lamp.txt", "link.spec")
+    os.symlink("lamp.spec", "link.txt")
+    names = ["link.spec", "link.txt", "lamp.txt", "missing.spec"]
+    assert [is_source(Path(name)) for name in names] == [True, True, False, False]
+
+
+def test_a_spec_is_a_source_beside_its_export() -> None:
+    spectrace.export("lamp.spec", "tla", output=".")
+    assert [is_source(Path(f"lamp.{x}")) for x in ("spec", "tla", "cfg")] == [True, False, False]
+
+
+def test_standard_input_is_the_file_that_it_was_redirected_from(monkeypatch) -> None:
+    monkeypatch.setattr(os, "fstat", lambda _: os.stat("lamp.txt"))
+    assert is_same_file(Path("lamp.txt"), Path("-"))
+
+
+@pytest.mark.parametrize(
+    ("parameter", "name", "is_tried"),
+    [
+        ("html", "new.html", True),
+        ("html", "node.log", True),
+        ("html", ".", True),
+        ("html", os.devnull, False),  # opening a pipe would end its reader's input
+        ("store", "node.log", False),
+    ],
+)
+def test_an_output_is_tried_before_the_work(parameter, name, is_tried, monkeypatch) -> None:
+    monkeypatch.setattr(outputs, "open_replacement", Mock(side_effect=PermissionError(13, "no")))
+    refusal = pytest.raises(spectrace.UsageError, match="cannot write")
+    with refusal if is_tried else nullcontext(), guard_outputs("sweep", {parameter: name}):
+        pass
+    assert outputs.open_replacement.called == is_tried

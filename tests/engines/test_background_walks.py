@@ -13,16 +13,21 @@ import pytest
 from deep_bugs import write_lock
 from fuzz.fair_protocols import FairProtocol
 from tiers import chunks
+from tla_text import module_text
 
 import spectrace
 from spectrace.cli import run
+from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.limits import Progress
 from spectrace.core.checking import background_walks, child, reach
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.reach import estimate_seconds_to_depth, estimate_seconds_to_end
 from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, SearchAbandoned
+from spectrace.core.checking.tla.model import TlaModel
 from spectrace.core.engines.native.searching import running
 from spectrace.core.engines.native.searching.halt import HaltFlag
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
 
 SLOW = pytest.mark.slow(drafts=True)
 LANGUAGES = pytest.mark.parametrize("language", ["spec", pytest.param("tla", marks=SLOW)])
@@ -377,3 +382,20 @@ def test_they_never_change_the_verdict_on_a_random_spec(seed: int, monkeypatch) 
     if first.exit != alone.exit:
         assert first.exit == 13 and "safety is not decided" in str(first)
         assert alone.trace is not None
+
+
+@pytest.mark.parametrize("language", ["spec", "tla"])
+def test_only_a_failure_that_can_be_replayed_is_a_discovery(language: str, tmp_path: Path) -> None:
+    model = Mock()
+    if language == "tla":
+        module = tmp_path / "Test.tla"
+        module.write_text(module_text("VARIABLE x\nInit == x = 0\nNext == x' = 1\nLow == x < 1"))
+        module.with_suffix(".cfg").write_text("INIT Init NEXT Next INVARIANT Low")
+        model = TlaModel(OpenModel(TlaOptions(module)), {})
+    else:
+        model.confirm_walk.side_effect = [TimeLimitExceeded, Mock(steps=1, is_hang=False)]
+    walks = background_walks.BackgroundWalks(model, SearchOptions(swarm=False), Mock(), None)
+    walks._receive("", Mock(content=[(0,), (2,)]))
+    assert walks.discovery is None
+    walks._receive("", Mock(content=[(0,), (1,)]))
+    assert walks.discovery.steps == 1

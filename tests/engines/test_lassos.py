@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+from itertools import combinations
+from unittest.mock import Mock
+
 import numpy as np
 import pytest
 
+import spectrace
 from spectrace.core.base.source import Source
 from spectrace.core.engines.native.kernels.liveness import graph_fields as g
+from spectrace.core.engines.native.liveness import lassos
 from spectrace.core.engines.native.liveness.edges import LivenessGraph
+from spectrace.core.engines.native.liveness.graph import Truths
 from spectrace.core.engines.native.liveness.lassos import LassoFinder
 from spectrace.core.engines.native.run import Exploration
 from spectrace.core.spec.instantiate.bind import bind
@@ -53,3 +59,26 @@ def test_steps_are_left_out(tick: str, back: str, without: str | None, steps: in
         assert (lasso and len(lasso[0].cycle)) == steps
     finally:
         exploration.close()
+
+
+def test_the_search_for_fair_cycles_goes_on_with_a_larger_buffer(monkeypatch) -> None:
+    text = CLOCK.format(tick="fair ", back="") + "liveness Late: always eventually hour == 3\n"
+    kernels, replies = lassos.CYCLE_KERNELS, [g.BUFFER_FULL]
+
+    def mark_fair(*arguments):
+        if not replies:
+            return kernels.mark_fair(*arguments)
+        arguments[-1][g.NEED] = 100
+        return replies.pop()
+
+    monkeypatch.setattr(lassos, "CYCLE_KERNELS", Mock(wraps=kernels, mark_fair=mark_fair))
+    assert spectrace.check(text, engine="compiled", threads=1).exit == 13 and not replies
+
+
+def test_the_sources_of_edges_are_found_whether_they_are_few_or_many() -> None:
+    ends = np.array([0, 2, 2, 2, 2, 5, 6])
+    truths = Truths(Mock(ends=ends))
+    sources = np.repeat(np.arange(6), np.diff(ends))
+    for size in range(7):
+        for edges in map(list, combinations(range(6), size)):
+            assert list(truths.find_sources(np.array(edges, np.int64))) == list(sources[edges])

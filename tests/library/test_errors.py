@@ -11,6 +11,7 @@ from called import HERE
 
 import spectrace as s
 from spectrace.cli import run as command_line
+from spectrace.core.base.arguments import read_duration
 
 SPECS = HERE / "specs"
 LOCK = str(SPECS / "lock.spec")
@@ -110,3 +111,8 @@ def test_errors_keep_their_released_base_classes() -> None:
     assert issubclass(s.AssumptionFails, s.BindError) and not issubclass(s.BindError, s.UsageError)
     with pytest.raises(ValueError):
         s.check(LOCK, engine="fast")
+
+
+@pytest.mark.parametrize("text", ["", " ", "soon", "1m later"])
+def test_a_text_without_a_time_is_no_duration(text: str) -> None:
+    assert read_duration(text) is None

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
+from spectrace.core.base import spec_files
 
 pytest_plugins = ["pytester"]
 
@@ -273,3 +274,42 @@ def test_race(spectrace, monkeypatch):
 def test_a_strict_session_lets_a_race_record_all_that_it_needs(project: pytest.Pytester) -> None:
     project.makepyfile(test_race=LONG_RACE)
     project.runpytest_subprocess("test_race.py", "--spectrace-strict").assert_outcomes(passed=1)
+
+
+REMARKS = r"""
+import pytest
+import spectrace as module
+
+DRAW = "Draw.tla"
+LAMP = "var lit: bool = false\naction Flip\n    lit := not lit\naction Never\n    require lit and not lit\n"
+OPTIONS = {"engine": "python"}
+
+def test_pass(spectrace):
+    spectrace.check("specs/lock.spec", "careful", strict=False, **OPTIONS)
+
+def test_remark(spectrace):
+    spectrace.check(LAMP, strict=True, **OPTIONS)
+
+def test_unasked_remark():
+    assert module.check(LAMP, **OPTIONS).verdict == "holds"
+
+def test_seen_gap():
+    assert module.check(DRAW, **OPTIONS).verdict == "unknown"
+
+def test_nothing_left_out():
+    assert module.check("specs/lock.spec", "careful", **OPTIONS).exit == 0
+"""
+
+
+@pytest.mark.verdict
+def test_a_gap_fails_a_spec_and_a_remark_fails_a_strict_test(project: pytest.Pytester) -> None:
+    body = "EXTENDS TLC\nVARIABLE x\nInit == x = 0\nNext == x' = RandomElement({0, 1})"
+    (project.path / "Draw.tla").write_text(f"---- MODULE Draw ----\n{body}\n====")
+    (project.path / "Draw.cfg").write_text("INIT Init NEXT Next")
+    project.makepyfile(test_remarks=REMARKS)
+    names = "test_remarks.py", "Draw.tla", "specs/lock.spec::wrong"
+    assert not spec_files.is_unmatched_config(project.path / "Draw.cfg")
+    _, _, failed = project.inline_run(*names, "--spectrace-strict").listoutcomes()
+    texts = {report.nodeid.rpartition("::")[2]: str(report.longrepr) for report in failed}
+    assert texts.keys() == {"test_remark", "test_unasked_remark", "Draw.cfg", "wrong"}
+    assert "RandomElement" in texts["Draw.cfg"].partition("leaves out")[2]

@@ -26,6 +26,7 @@ from spectrace.core.engines.native.tla import selecting
 from spectrace.core.engines.native.tla.machine import Tuning
 from spectrace.core.engines.python.tla import TlaSearchOptions, search
 from spectrace.core.tla.replay import Inspector
+from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 
 pytestmark = pytest.mark.verdict
@@ -189,6 +190,51 @@ def test_a_step_is_replayed_without_listing_the_set(name: str) -> None:
     assert len({step.state for step in steps}) == expected[name]
 
 
+@pytest.mark.usefixtures("low_thresholds")
+@pytest.mark.parametrize(
+    "step",
+    [
+        r"x' = CHOOSE f \in [1..3 -> 0..2] : \A i \in 1..3 : f[i] >= i - 1",
+        r"x' \in {f \in [1..2 -> [1..2 -> 0..1]] : \A i \in 1..2 : \A j \in 1..2 : f[i][j] < i}",
+        r"x' \in {f \in [1..2 -> SUBSET (1..3)] : \A i \in 1..2 : Cardinality(f[i]) = i}",
+    ],
+    ids=["choose", "functions of functions", "functions of subsets"],
+)
+def test_selections_of_functions_have_the_states_of_the_reference(step: str) -> None:
+    assert compare(module_text(f"VARIABLE x\nInit == x = <<>>\nNext == {step}"), CONFIG)
+
+
+UNUSUAL_STEPS = {
+    "a rule fails": r"x' \in {f \in [1..2 -> 0..1] : \A i \in 1..2 : f[i] > 3 \div (2 - i)}",
+    "a guard's rule fails": r"x' \in [1..2 -> 0..1] /\ \A i \in 1..2 : x'[i] > 3 \div (2 - i)",
+    "an infinite set": r"x' \in {f \in [{y} -> Nat] : \A i \in {y} : f[i] = 1}",
+    "a small set": r"x' \in {f \in [{y} -> 0..1] : \A i \in {y} : f[i] = 1}",
+    "a value that comes later": r"\E s \in SUBSET (1..4) : y' = 1 /\ Cardinality(s) = y' /\ x' = s",
+    "a value that came earlier": r"y' = 1 /\ \E s \in SUBSET (1..28) : Cardinality(s) = y' /\ x' = s",
+    "a test of membership": r"x' = {} /\ x' \cup {1} \in SUBSET (1..28) /\ Cardinality(x') = 0",
+    "each": r"x' = {} /\ \A s \in SUBSET (1..2) : y' = 1 /\ Cardinality(s) < 3",
+}
+
+
+@pytest.mark.parametrize("name", UNUSUAL_STEPS)
+def test_a_replay_lists_all_where_no_rule_applies(name: str, monkeypatch) -> None:
+    """The large sets are replaced by small ones for the reference."""
+    monkeypatch.setattr(selecting, "MANY", 5 if name == "a small set" else 2)
+    step = UNUSUAL_STEPS[name] + ("" if "y'" in UNUSUAL_STEPS[name] else " /\\ y' = y")
+    module = module_text(f"VARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == {step}")
+
+    def list_steps(evaluator: Evaluator) -> object:
+        try:
+            return [step.state for step in evaluator.successors((0, 0))][:3]
+        except EvaluationError as error:
+            return error.text
+
+    evaluator = evaluator_for(module, CONFIG)
+    with replaying(evaluator), Meter(200_000).running():
+        found = list_steps(evaluator)
+    assert found == list_steps(evaluator_for(module.replace("1..28", "1..3"), CONFIG))
+
+
 @pytest.mark.parametrize(
     ("keys", "test", "is_listed"),
     [(5, "f[i] <= 2", True), (5, "f[i] = 2", False), (2, "f[i] = 2", True)],
@@ -206,7 +252,6 @@ def test_a_small_set_of_functions_is_listed_unless_few_pass(
     assert (counts[1] - counts[0] >= 3**keys) == is_listed
 
 
-@pytest.mark.slow
 def test_a_replay_obeys_the_time_limit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def replay_forever(*_: object) -> None:
         ACTIVE_LIMITS[-1].end = 0  # the time is up
@@ -219,6 +264,8 @@ def test_a_replay_obeys_the_time_limit(tmp_path: Path, monkeypatch: pytest.Monke
     module.with_suffix(".cfg").write_text(f"{CONFIG} INVARIANT Low")
     result = spectrace.check(module, engine="compiled", time_limit=600)
     assert (result.verdict, result.stopped_by, result.property) == ("unknown", "time", "Low")
+    monkeypatch.setattr(Inspector, "check_last", replay_forever)
+    assert spectrace.check(module, engine="compiled", time_limit=600).property == "a property"
 
 
 @pytest.mark.usefixtures("low_thresholds")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import threading
+from contextlib import nullcontext
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -16,14 +17,16 @@ from tla_text import module_text
 import spectrace
 from spectrace.core.base import side_task
 from spectrace.core.base.deadline import MemoryLimitExceeded
-from spectrace.core.checking.tla import native
+from spectrace.core.base.errors import AuditError
+from spectrace.core.checking.tla import forking, native, vacuity
 from spectrace.core.checking.tla.audit import TlaEngine
 from spectrace.core.engines.native.jit import child_process
 from spectrace.core.engines.native.jit.machine import Effort
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.liveness import formula_search, helpers
 from spectrace.core.engines.native.searching.parallel import Rounds
-from spectrace.core.engines.native.tla import linker, machine
+from spectrace.core.engines.native.searching.search import MemorySearch
+from spectrace.core.engines.native.tla import graph, linker, machine
 from spectrace.core.system import IS_LINUX
 
 pytestmark = pytest.mark.verdict
@@ -41,6 +44,7 @@ Dark == []<>(lit = {})
 Undefined == []<>(<<TRUE>>[Cardinality(lit)])
 Drawn == []<>(RandomElement({1, 2}) > Cardinality(lit) - 9)
 Uneven == Cardinality(lit) = 1 => lit = {CHOOSE l \in Lamps : TRUE}
+Vacuous == Cardinality(lit) > 3 => lit = {}
 Swaps == Permutations(Lamps)
 """
 CONFIG = "CONSTANT Lamps = {a, b, c} SPECIFICATION Spec "
@@ -136,10 +140,101 @@ def test_a_refutation_in_the_fork_is_not_repeated(tmp_path, monkeypatch):
         check(tmp_path, "PROPERTY Blink", threads=2)
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.fixture
+def side_tasks(monkeypatch: pytest.MonkeyPatch) -> list[object]:
+    """Runs the task of each fork in this process, when its answer is needed. Lists the answers."""
+    answers = []
+
+    def run_later(task):
+        return nullcontext(lambda: (answers.append(task()), answers[-1])[1])
+
+    monkeypatch.setattr(forking, "start_side_task", run_later)
+    monkeypatch.setattr(vacuity, "has_idle_core", lambda: False)
+    return answers
+
+
+@needs_forks
+def test_a_refutation_is_the_answer_of_a_fork(side_tasks, tmp_path, monkeypatch):
+    monkeypatch.setattr(TlaEngine, "may_differ", Mock(side_effect=AuditError("it is wrong")))
+    with lowered(FORKED_AUDIT), pytest.raises(AuditError, match="it is wrong") as raised:
+        check(tmp_path, "INVARIANT Uneven SYMMETRY Swaps", threads=2)
+    assert side_tasks == [raised.value]
+
+
+@needs_forks
+def test_a_fork_lists_the_same_unused_parts(side_tasks, tmp_path, monkeypatch):
+    expected = check(tmp_path, "INVARIANT Vacuous", threads=1)
+    monkeypatch.setattr(vacuity, "has_idle_core", lambda: True)
+    with lowered(FORKED_AUDIT):
+        assert describe(check(tmp_path, "INVARIANT Vacuous", threads=1)) == describe(expected)
+        assert expected.not_checked and len(side_tasks) == 1
+        monkeypatch.setattr(forking, "is_paging", lambda: True)
+        assert describe(check(tmp_path, "INVARIANT Vacuous", threads=1)) == describe(expected)
+    assert len(side_tasks) == 1
+
+
+@needs_forks
+@pytest.mark.parametrize("obstacle", [None, "paging", "registers", "disk", "one thread", "small"])
+def test_no_fork_audits_if_it_is_unsafe_or_useless(obstacle, side_tasks, monkeypatch):
+    search = Mock(spec=object if obstacle == "disk" else MemorySearch)
+    if obstacle != "disk":
+        search.configure_mock(memory=1, threads=1 if obstacle == "one thread" else 2)
+        search.partition = Mock(count=-1 if obstacle == "small" else 1)
+    exploration = Mock(search=search)
+    exploration.machine.units.is_stateful = obstacle == "registers"
+    monkeypatch.setattr(forking, "is_paging", lambda: obstacle == "paging")
+    with lowered(FORKED_AUDIT), forking.share_work(exploration, lambda: "audit", True) as finish:
+        assert finish() == "audit"
+    assert side_tasks == ([] if obstacle else ["audit"])
+
+
+def test_no_helper_works_on_a_paged_graph(monkeypatch):
+    sizes = {"threads": 4, "memory": 1 << 40, "nodes": 10, "edges": helpers.SHARED_EDGES}
+    assert helpers.count_helpers(**sizes) == 4
+    monkeypatch.setattr(helpers, "is_paging", lambda: True)
+    assert helpers.count_helpers(**sizes) == 1
+
+
+def test_helpers_end_when_a_delegated_call_fails():
+    went_on = []
+
+    def work(item: int) -> bool:
+        went_on.append(helpers.delegate(divmod, item, 0))
+        return True
+
+    with pytest.raises(ZeroDivisionError):
+        helpers.work_ahead(work, [1, 2], 2)
+    assert went_on == []
+
+
+def test_a_long_search_for_cycles_optimises_its_code(tmp_path, monkeypatch):
+    expected = check(tmp_path, "PROPERTY Blink Dark", threads=1)
+    end_round, calls = (
+        graph.TlaGraph._end_round,
+        count_calls(monkeypatch, machine.Machine, "optimise"),
+    )
+
+    def end_long_round(own, *arguments):
+        own._next_optimising, before = 0, len(calls)
+        end_round(own, *arguments)
+        assert len(calls) == before + 1
+
+    monkeypatch.setattr(graph, "REPAYING_SECONDS", -1)
+    monkeypatch.setattr(graph.TlaGraph, "_end_round", end_long_round)
+    assert describe(check(tmp_path, "PROPERTY Blink Dark", threads=1)) == describe(expected)
+    assert calls
+
+
+def test_a_profile_has_the_phases_of_the_check(tmp_path):
+    result = check(tmp_path, "", threads=1, profile=True)
+    assert {"search", "profile"} <= result.profile.phases.keys()
+    assert "seconds, by phase:" in result.lines()
+
+
 @pytest.mark.parametrize("process", ["is stopped", "ends", "cannot start"])
 def test_long_code_is_optimised_in_a_subprocess(process, monkeypatch):
     monkeypatch.setattr(linker, "SLOW_LINES", 1)
+    monkeypatch.setattr(linker, "POLL_SECONDS", 0.001)
     monkeypatch.setattr(linker, "_EFFORTS", dict.fromkeys((1, 2), Effort.FULL))
     monkeypatch.setattr(machine, "count_cores", lambda: 2)
     started = threading.Event()
