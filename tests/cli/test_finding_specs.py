@@ -9,6 +9,7 @@ import pytest
 
 import spectrace
 from spectrace.core.base import spec_files
+from spectrace.core.checking.spec.search import find_saved_model
 from spectrace.core.checking.test_results import Tests as Results
 from spectrace.core.checking.testing import expects_failure
 
@@ -171,3 +172,14 @@ def test_walks_with_a_gap_are_no_pass():
 def test_which_failure_an_instance_expects(expect, verdict, name, is_expected):
     write({"lamp.spec": f"{LAMP}invariant Dark: not lit\ninstance one:\n    expect {expect}\n"})
     assert expects_failure("lamp.spec", "one", verdict, name) == is_expected
+
+
+def test_one_scenario_that_fails_is_enough():
+    scenarios = "scenario Once\n    Flip\n    expect lit\nscenario Twice\n    Flip\n    Flip\n    expect lit\n"
+    assert spectrace.scenario(LAMP + scenarios).verdict == "unexpected"
+
+
+def test_a_saved_search_does_not_bring_its_text_to_an_own_spec_of_that_name():
+    spectrace.check("die_hard", save="saved", max_states=1)
+    write({"own.spec": LAMP.replace("lamp", "die_hard")})
+    assert find_saved_model(spectrace.bind("own.spec").model, "saved") is None

@@ -75,7 +75,8 @@ def test_a_failure_beyond_it_is_found_although_a_goal_was_out_of_reach():
     assert check(write_pool(claims, cap=1)).property == "Few"
 
 
-def test_a_failure_within_it_stands():
+def test_a_failure_within_it_stands(monkeypatch):
+    monkeypatch.setattr(endless_closing, "_search_beyond", Mock(side_effect=AssertionError))
     claims = "liveness Rests: eventually always open == 0"
     assert check(write_pool(claims, cap=1)).verdict == "violated"
 

@@ -123,8 +123,13 @@ instance two: Node = 2
 
 @pytest.mark.parametrize(
     ("text", "entries", "has_deadlock"),
-    [(STUCK, [], True), (ECHO, [IDLE], False), (ECHO + "terminal: has_heard\n", [], False)],
-    ids=["stuck", "no terminal", "terminal"],
+    [
+        (STUCK, [], True),
+        (ECHO, [IDLE], False),
+        (ECHO + "terminal: has_heard\n", [], False),
+        (ECHO.replace("heard := true", "heard := not has_heard"), [], False),
+    ],
+    ids=["stuck", "no terminal", "terminal", "never idle"],
 )
 def test_an_idle_state_is_a_deadlock_only_if_terminal_is_false(text, entries, has_deadlock):
     found = idle_states.find_idle_states(spectrace.bind(text), None)
@@ -152,6 +157,13 @@ def test_an_idle_state_stays_listed_unless_a_search_has_excluded_it(reply, monke
 
 def test_a_reduced_search_does_not_hide_the_deadlock():
     assert spectrace.check(STUCK, engine="compiled", reduce=True).verdict == "deadlock"
+    flawed = STUCK + "invariant Deaf: not has_heard\n"
+    assert spectrace.check(flawed, engine="compiled", reduce=True).property == "Deaf"
+
+
+def test_an_idle_state_of_walks_is_a_gap_if_its_steps_are_not_found(monkeypatch):
+    monkeypatch.setattr(idle_states, "_search_briefly", Mock(side_effect=TimeLimitExceeded))
+    assert spectrace.simulate(STUCK, engine="native", traces=2, seed=0).exit == 20
 
 
 def test_walks_of_the_interpreter_find_the_deadlock_and_list_no_other_idle_state():

@@ -7,8 +7,11 @@ from tla_text import module_text
 
 import spectrace
 from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla import merged_states
 from spectrace.core.checking.tla.model import TlaModel
+from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.tla.replay import Inspector, ReplayError
 
 pytestmark = pytest.mark.verdict
@@ -91,6 +94,15 @@ def test_the_search_without_a_symmetry_closes_no_other_gap(check):
     assert result.exit == 20 and [x.subject for x in result.gaps] == ["Young"]
 
 
+def test_the_search_without_a_symmetry_keeps_the_gaps_of_the_first(monkeypatch):
+    second = Mock(holds=True, failure=None, result=Result(Verdict.HOLDS))
+    monkeypatch.setattr(merged_states, "ModelSearch", lambda *_: Mock(run=lambda: second))
+    gaps = [NotChecked(Unchecked.STATES, x, "", "", gap=True) for x in ("SYMMETRY", "Gen")]
+    first = Mock(result=Result(Verdict.HOLDS, omissions=gaps))
+    merged_states.search_without_symmetry(Mock(), first, SearchOptions(), None)
+    assert [x.is_gap for x in first.result.omissions] == [False, True]
+
+
 def test_the_search_without_a_symmetry_looks_behind_the_view(check, monkeypatch):
     """The first audit looks too, and is made to find nothing."""
     search = merged_states.search_without_symmetry
@@ -142,3 +154,13 @@ def test_a_stale_translation_passes_only_with_its_algorithm(algorithm, value, ex
         "\\* END TRANSLATION\nOff == ~on\n====\n"
     )
     assert spectrace.check(module, engine="python").exit == exit_code
+
+
+def test_an_algorithm_without_a_translation_is_only_a_remark(tmp_path):
+    module = tmp_path / "Flip.tla"
+    module.with_suffix(".cfg").write_text("INIT Init NEXT Next")
+    algorithm = "(* --algorithm Flip { variable on = FALSE; { a: skip } } *)"
+    own = "VARIABLE on\nInit == on = FALSE\nNext == on' = on"
+    module.write_text(f"---- MODULE Flip ----\n{algorithm}\n{own}\n====\n")
+    result = spectrace.check(module, engine="python", pluscal="translation")
+    assert [x.is_gap for x in result.not_checked if x.subject == "PlusCal"] == [False]

@@ -11,7 +11,7 @@ from tla_text import module_text
 
 import spectrace
 from spectrace.core.tla.language import cases, text
-from spectrace.core.tla.semantics.terms import location_stripper
+from spectrace.core.tla.semantics.terms import Term, location_stripper
 
 pytestmark = pytest.mark.verdict
 
@@ -104,3 +104,13 @@ def test_broken_lines_mean_the_same(seed: int, monkeypatch: pytest.MonkeyPatch) 
     expected = list(map(read, formulas))
     monkeypatch.setattr(text, "_LONGEST_LINE", 1)
     assert list(map(read, formulas)) == expected
+
+
+def test_a_long_case_is_not_nested_deeply() -> None:
+    arms = " [] ".join(f"x = {i} -> 0" for i in range(2 * cases.LONGEST_CHAIN))
+    module = module_text(f"VARIABLE x\nInit == x = 0\nNext == x' = CASE {arms}")
+
+    def measure_depth(term: Term) -> int:
+        return 1 + max(map(measure_depth, term.operands), default=0)
+
+    assert measure_depth(evaluator_for(module, CONFIG).model.next) < 3 * cases.GROUPS

@@ -28,6 +28,7 @@ from spectrace.core.engines.python.tla import TlaSearchOptions, search
 from spectrace.core.tla.replay import Inspector
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.terms import Kind, make, number
 
 pytestmark = pytest.mark.verdict
 
@@ -233,6 +234,16 @@ def test_a_replay_lists_all_where_no_rule_applies(name: str, monkeypatch) -> Non
     with replaying(evaluator), Meter(200_000).running():
         found = list_steps(evaluator)
     assert found == list_steps(evaluator_for(module.replace("1..28", "1..3"), CONFIG))
+
+
+@pytest.mark.usefixtures("low_thresholds")
+def test_a_wrong_rule_cannot_give_a_replay_a_step(monkeypatch) -> None:
+    body = "VARIABLE x\nInit == x = 0\nNext == x' \\in {s \\in SUBSET {1} : s # {}}"
+    wrong = make(Kind.SET, make(Kind.SET, number(1)), make(Kind.SET, number(2)))
+    monkeypatch.setattr(selecting, "_rewrite", lambda term: wrong)
+    evaluator = evaluator_for(module_text(body), CONFIG)
+    with replaying(evaluator):
+        assert len(evaluator.successors((0,))) == 1
 
 
 @pytest.mark.parametrize(

@@ -225,6 +225,11 @@ def test_a_long_search_for_cycles_optimises_its_code(tmp_path, monkeypatch):
     assert calls
 
 
+def test_liveness_is_checked_without_an_audit(tmp_path):
+    result = check(tmp_path, "PROPERTY Blink", threads=1, audit=False)
+    assert (result.exit, result.audit, result.internal_errors) == (0, None, {})
+
+
 def test_a_profile_has_the_phases_of_the_check(tmp_path):
     result = check(tmp_path, "", threads=1, profile=True)
     assert {"search", "profile"} <= result.profile.phases.keys()

@@ -541,3 +541,15 @@ def test_a_fair_action_that_leaves_out_a_variable_of_its_subscript(check):
     result = check(body, CONSTANTS + "SPECIFICATION Spec PROPERTY Live")
     assert "no next value to y, which its subscript names" in result.message
     assert "the fairness of Spec causes" in str(result)
+
+
+@pytest.mark.parametrize(("safe", "is_switched_off"), [("{1, 2}", True), ("{1}", False)])
+def test_a_negation_is_judged_for_each_element(safe, is_switched_off, tmp_path):
+    module = tmp_path / "Test.tla"
+    body = (
+        "CONSTANT Safe\nVARIABLE x\nFail == \\E n \\in {1, 2} : ~(n \\in Safe) /\\ x = 9 /\\ x' = n"
+    )
+    module.write_text(module_text(f"{body}\nInit == x = 0\nNext == x' = 1 - x \\/ Fail"))
+    module.with_suffix(".cfg").write_text(f"CONSTANT Safe = {safe} INIT Init NEXT Next")
+    (entry,) = spectrace.check(module, engine="python").not_checked
+    assert entry.intended == is_switched_off

@@ -52,7 +52,7 @@ def add_idle_states(
     """
     instance, result = conclusion.instance, conclusion.result
     is_known = IDLE in result.omissions
-    if limits and result.reduced:
+    if result.reduced:
         idle = find_idle_states(instance, end)
     elif instance.model.terminal and (is_known or (not limits and result.engine == "python")):
         idle = find_idle_states(instance, end, is_known, limits and shorten_limits(limits, end))

@@ -119,7 +119,7 @@ class AlgorithmReader:
             entry = NotChecked(Unchecked.ALGORITHM, "PlusCal", reason, CHOICES, place, is_chosen)
             codes = (4803, 4804, 4805) if each.translation == "stale" else ()
             # Only a stale translation stands in for its algorithm. The verdict names the others.
-            is_gap = each.translation == "stale" and not each.is_checked
+            is_gap = each.translation == "stale"
             yield replace(entry, warning=warning, codes=codes, gap=is_gap)
 
     def read(self, source: Source, start: int) -> Module:
