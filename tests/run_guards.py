@@ -1,6 +1,6 @@
 """Forces each new condition, and lists those for which all tests still pass.
 
-See "Guards" in README.md. Arguments that are not listed here go to pytest, and select the tests.
+See "New branches and conditions" in README.md. Other arguments go to pytest, and select the tests.
 """
 
 import argparse

@@ -1,4 +1,4 @@
-"""Finds out which tests reach each guard, and then whether one of them fails without it.
+"""Finds out which tests reach each mutant, and then whether one of them fails with it.
 
 Every run of a test is appended to a file at once. A later campaign with the same folder reads these
 files, so it continues an interrupted one, and tries only the new tests on the survivors.

@@ -27,7 +27,7 @@ class Run:
     test: str
     status: str  # "passed", "failed", "skipped", or "stopped" at the time limit or by a crash
     seconds: float  # of CPU time
-    reached: list[int]  # the outcomes of guards, as keys of `FLIPS`
+    reached: list[int]  # the outcomes of conditions, as keys of `FLIPS`
 
 
 def run_in_fork(

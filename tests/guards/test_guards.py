@@ -1,4 +1,4 @@
-"""The script that disables guards, on a small project and on spectrace."""
+"""The script that mutates conditions, on a small project and on spectrace."""
 
 from __future__ import annotations
 
