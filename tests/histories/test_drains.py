@@ -205,3 +205,17 @@ def test_a_missing_item_is_lost_unless_a_timeout_excuses_it(queue, tmp_path):
     history = write_edn(tmp_path, ("dequeue", "nil", "info", "nil"), *calls)
     reasons = [x.reason for x in spectrace.linearizable(history, queue).not_checked]
     assert any("timed out may have taken" in x and "queue.edn:1" in x for x in reasons)
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("end", "verdict"),
+    [
+        ("invoke drain nil; info drain nil", "accept"),
+        ("invoke dequeue nil; info dequeue nil; invoke drain nil; ok drain []", "inconclusive"),
+    ],
+    ids=["failed", "complete"],
+)
+def test_an_item_that_a_complete_drain_lacks_is_a_gap(end, verdict, check):
+    result = check(f"{PUTS}invoke dequeue nil; ok dequeue 3; {end}")
+    assert (result.verdict, list_gaps(result)) == (verdict, ["unobserved"])

@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from spectrace.histories.api import _reconcile
+from spectrace.histories import api
 
 pytestmark = pytest.mark.verdict
 
@@ -29,5 +29,20 @@ def make_result(verdict):
     ],
 )
 def test_the_verdict_of_two_readings(first, second, verdict, warnings):
-    result = _reconcile(make_result(first), second and make_result(second))
+    result = api._reconcile(make_result(first), second and make_result(second))
     assert (result.provisional, result.warnings) == (verdict, warnings)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "verdict"),
+    [
+        ("accept", "reject", "inconclusive"),
+        ("accept", "inconclusive", "accept"),
+        ("inconclusive", "accept", "inconclusive"),
+    ],
+)
+def test_a_reply_that_may_mean_null(first, second, verdict, monkeypatch):
+    monkeypatch.setattr(api, "find_absent_replies", lambda _: {"404": "get 404"})
+    results = [make_result(first), make_result(second)]
+    results[0].not_checked = [SimpleNamespace(subject="get 404", intended=False)]
+    assert api._judge_absent_replies(lambda _: results.pop(0), set()).provisional == verdict

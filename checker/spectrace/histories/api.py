@@ -127,7 +127,8 @@ def linearizable(
         skew = 0.0  # a client's own clock orders its session
     module = find_tla_options(object, LoadOptions(instance, **tla))
     if isinstance(object, str) and object in spec_files.shipped_specs():
-        spec_files.find(object)  # refuses a name that also means a file of the user's
+        file = spec_files.find(object)  # refuses a name that also means a file of the user's
+        object = file if file == Path(object) else object  # from here on, a name is a shipped one
     if level and (object or instance):
         raise UsageError("--isolation takes neither --object nor --instance")
     if object == TOTAL_QUEUE and (instance or first_values.values or any_initial):

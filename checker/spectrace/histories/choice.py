@@ -22,7 +22,6 @@ unchecked is added to `history.omissions`, for the report.
 
 from __future__ import annotations
 
-import os
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
@@ -277,7 +276,7 @@ def _load_object(
     instance: str | None,
     initial: InitialValues,
 ) -> TypedObject:
-    is_shipped = isinstance(spec, str) and spec in OBJECTS and not os.path.isfile(spec)
+    is_shipped = isinstance(spec, str) and spec in OBJECTS
     model = _load_shipped(str(spec)) if is_shipped else model_of(spec)
     with locating_errors(model, given=True):
         obj = TypedObject(model, operations, instance, initial.values)
