@@ -242,6 +242,7 @@ def test_other_bytes_are_refused_unless_their_line_is_ignored(form, position):
         ("has(level) and not has(_['é'])", "", True),
         ("is_other", "[fields]\nis_other = \"log.text != 'née'\"", True),
         ("log.by == 'app'", "[group]\nby = 'level'", True),
+        ("log.by == 'app'", "[group]\nbegin = 'true'\nend = 'true'", True),
     ],
 )
 def test_other_bytes_never_decide_that_a_line_is_ignored(condition, more, is_refused):
@@ -504,8 +505,9 @@ def wide(text, encoding="utf-16-le"):
 
 MIXED_FILES = {
     "wide after narrow": ([b"a\n" + "take\n".encode("utf-16-le")], "UTF-8"),
-    "half of a character": ([wide("a\n\udc00b\n")], "UTF-16-LE"),
+    "half of a character": ([wide("a\n\udc80b\n")], "UTF-16-LE"),
     "the other byte order": ([wide("a\n") + wide("b c\n", "utf-16-be")], "UTF-16-LE"),
+    "before more lines": ([wide("a\n\ufffeb\n"), wide("c\n")], "UTF-16-LE"),
     "narrow at the end": ([wide("a\n") + b"abc\n"], "UTF-16-LE"),
     "less than a character": ([wide("a\n", "utf-32-le") + b"ok\n"], "UTF-32-LE"),
     "narrow JSON": ([wide("a\n") + b'{"n": 1}', *[wide("b\n")] * 2], "UTF-16-LE"),
@@ -697,3 +699,29 @@ def test_an_event_of_a_file_may_lack_its_node():
     Path("app.log").write_text('{"ts": 1, "who": "a"}\n{"ts": 2}\n')
     found = spectrace.extract("rules.toml", "app.log")
     assert ([x.subject for x in found.not_checked], found.exit) == (["without node"], 0)
+
+
+@pytest.mark.parametrize("condition", ["not has(ev)", "has(_['é'])"])
+def test_a_missing_or_intact_field_may_ignore_a_line_with_other_bytes(condition):
+    lines = ['{"\\u00e9": 1, "text": "née"}', '{"ev": 1}']
+    assert validate_stray(lines, condition).verdict == "accept"
+
+
+def test_a_line_that_a_rule_only_ignores_does_not_make_its_source_matter():
+    Path("rules.toml").write_text(f"{RULES.replace('^', '')}[[event]]\nmatch.line = '^kernel'")
+    Path("app.log").write_text("a[7]: take free=1;\nkernel: up\nMissed 2 kernel messages\n")
+    assert spectrace.extract("rules.toml", "app.log").exit == 0
+
+
+def test_a_notice_of_a_loss_counts_in_any_format():
+    Path("rules.toml").write_text(INFO + TAKE)
+    Path("app.log").write_text("INFO take 1\nlast message repeated 3 times\n")
+    found = spectrace.extract("rules.toml", "app.log")
+    assert ([x.subject for x in found.gaps], found.exit) == (["dropped"], 20)
+
+
+def test_times_that_are_no_dates_have_one_unit_in_all_logs():
+    Path("rules.toml").write_text(FIELDS)
+    for name, time in ("a", 5), ("b", 2 * 10**11):
+        Path(name).write_text(json.dumps({"ts": time, "n": 1}) + "\n")
+    assert [x["ts"] for x in spectrace.extract("rules.toml", ["a", "b"]).events] == [5, 2 * 10**11]

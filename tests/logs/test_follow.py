@@ -8,15 +8,17 @@ import os
 import signal
 import time
 from contextlib import closing
+from itertools import count
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from called import REPO
 
 import spectrace
 from spectrace.cli import run
-from spectrace.logs.api.validate import validate
+from spectrace.logs.api.validate import _run_with_growing_sizes, validate
 from spectrace.logs.events.binding import load_binding
 from spectrace.logs.files.following import FollowedLog
 
@@ -150,3 +152,20 @@ def test_ctrl_c_hides_no_line_that_an_earlier_pass_has_read(tmp_path: Path) -> N
         assert [next(first).number, next(first).number] == [1, 2]
         log.interrupted = True
         assert [line.number for line in log] == [1, 2]
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("is_interrupted", "verdicts"),
+    [(False, ["accept", "accept", "reject"]), (True, ["reject", "accept"]), (True, ["accept"])],
+    ids=["grows", "a new name", "interrupted"],
+)
+def test_a_followed_log_has_the_verdict_of_its_last_sizes(
+    is_interrupted: bool, verdicts: list[str]
+) -> None:
+    """With Ctrl-C, a pass is final although the sizes still grow."""
+    sizes = (Mock(sizes=min(n, 2)) for n in count())
+    reports = [Mock(provisional=x, **{"result.explained": 5}) for x in verdicts]
+    log = Mock(interrupted=is_interrupted, **{"source.has_ended": False})
+    found = _run_with_growing_sizes(sizes.__next__, Mock(side_effect=reports), log)
+    assert found is reports[-1]

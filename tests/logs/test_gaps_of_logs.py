@@ -113,3 +113,10 @@ def test_keys_are_explained_only_if_the_whole_log_has_their_verdict(is_decided, 
     result = validate(COUNTERS, PER_KEY, [{"key": "a", "n": 3}], per="Key", explain=True)
     assert (result.verdict, result.explanation is not None) == ("accept", is_decided)
     assert ("no explanation" in str(result)) != is_decided
+
+
+def test_a_property_that_the_instance_cannot_evaluate_is_a_gap():
+    spec = SPEC + "ghost g: bool = false\ninvariant Seen: not g\nliveness Lit: eventually lit\n"
+    result = validate(spec + "instance one: hide g\n", f"instance = 'one'\n{UP}", [{"ev": "up"}])
+    assert [x.subject for x in result.gaps] == ["Seen"]
+    assert (result.verdict, result.exit) == ("inconclusive", 20)

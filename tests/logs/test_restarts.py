@@ -4,6 +4,7 @@ import json
 import re
 import signal
 import time
+from contextlib import nullcontext
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -14,7 +15,7 @@ from spectrace.cli import run
 from spectrace.logs.api import validate as api
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.diagnosis.diagnose import describe_suspect
-from spectrace.logs.spec.clients import ClientSearch
+from spectrace.logs.spec.clients import ClientSearch, ManyCandidates, NarrowSearch
 from spectrace.logs.spec.supply import Supply
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.validate import Validation
@@ -444,3 +445,10 @@ def test_a_draft_names_the_handlers_and_the_crash():
     draft = spectrace.new(binding="log.ndjson", spec="echo.spec").text
     assert 'do = "on Answer"' in draft and 'do = "crash Server"' in draft
     assert '"crash(Server) <= 10"' in draft and "does not work yet" not in draft
+
+
+@pytest.mark.parametrize(("gives_up", "outcomes"), [(True, 3), (True, 4), (False, 4)])
+def test_the_narrow_search_gives_up_only_on_many_outcomes(gives_up, outcomes):
+    search = Mock(gives_up=gives_up, **{"tracker.limit": 2})
+    with pytest.raises(ManyCandidates) if gives_up and outcomes == 4 else nullcontext():
+        NarrowSearch._check_count(search, outcomes)

@@ -176,7 +176,7 @@ class ConnectedMachine(CompiledMachine):
         blocks = [(x.process, x.body) for x in model.actions]
         blocks += [(name, x.on_restart) for name, x in model.processes.items()]
         return any(
-            x.past or x.process != process or (x.me and getattr(x.me, "name", "") != "self")
+            x.process != process or (x.me and getattr(x.me, "name", "") != "self")
             for process, block in blocks
             for x in walk_with_definitions(model, *block)
             if isinstance(x, ir.CurrentConnection)
