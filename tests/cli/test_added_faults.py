@@ -54,3 +54,8 @@ def test_only_a_fault_that_is_named_for_a_search_replaces_a_budget(faults, added
 def test_faults_that_are_refused(spec: str, faults: str, message: str) -> None:
     with pytest.raises(spectrace.UsageError, match=message):
         with_faults(spectrace.load(spec), None, faults)
+
+
+def test_a_partition_keeps_a_declared_budget_of_breaks() -> None:
+    text = SPEC.replace("bag capacity 2", "tcp").replace("loss", "disconnect")
+    assert describe_added(with_faults(spectrace.load(text), None, "partition"), "one") == ""

@@ -186,3 +186,17 @@ def test_an_error_fits_the_schema_of_its_tool() -> None:
     assert "MODULE Name" in call("check", arguments).structured_content["error"]["hint"]
     failed = call("explain", arguments)  # its schema requires `result`
     assert failed.structured_content is None and "MODULE Name" in failed.content[0].text
+
+
+@pytest.mark.slow
+def test_a_tool_that_does_not_exist_is_named() -> None:
+    from spectrace.editors.mcp.server import create_server
+
+    with pytest.raises(Exception, match="Unknown tool: absent"):
+        asyncio.run(create_server().call_tool("absent", {}))
+
+
+@pytest.mark.slow
+def test_a_misspelt_argument_is_refused() -> None:
+    refused = make_caller()("check", {"spec": "lock_server", "size": {"Client": 5}})
+    assert refused.is_error and "did you mean `sizes`?" in refused.content[0].text

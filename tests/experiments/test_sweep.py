@@ -307,15 +307,16 @@ REMARK = NotChecked(Unchecked.ACTION, "Up", "never happened", "enable it")
         (("unknown", 20), REMARK, "unknown", 20, "exit code 20: unknown"),
         (("violated", 12), GAP, "violated", 12, "exit code 12: violated"),
         (("holds", 70), REMARK, "holds", 70, "without its audit"),
+        (("impossible", 10), REMARK, "impossible", 10, "exit code 10: impossible"),
     ],
-    ids=["gap", "limit", "failure", "bug"],
+    ids=["gap", "limit", "failure", "bug", "assumption"],
 )
 def test_a_sweep_says_why_it_is_no_pass(row, entry, verdict, code, text, monkeypatch) -> None:
     measured = {"verdict": row[0], "exit": row[1], "not_checked": [entry.data()], "sizes": {}}
     monkeypatch.setattr(
         pool.WorkerPool, "run", lambda _, tasks: ((*task, measured) for task in tasks)
     )
-    result = spectrace.sweep({"run": PYTHON_RUN})
+    result = spectrace.sweep({"run": {**PYTHON_RUN, "instance": "hasty"}})
     assert (result.verdict, result.exit) == (verdict, code) and text in str(result)
     assert bool(result.gaps) == (text == "never evaluated")
     assert ("without its audit" in str(result)) == (code == 70)

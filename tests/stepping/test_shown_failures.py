@@ -16,9 +16,11 @@ import spectrace
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.checking.api import check
+from spectrace.core.engines.results import Verdict
 from spectrace.core.explorer.page import render_view
-from spectrace.core.explorer.session import Explorer
+from spectrace.core.explorer.session import Explorer, _read_file
 from spectrace.core.report.trace import ItfCodec
+from spectrace.core.report.trace.states import cut_trace
 from spectrace.core.spec.typed.data import make_identity
 from spectrace.core.spec.typed.types import Sort
 from spectrace.core.spec.typed.values import Id
@@ -431,3 +433,57 @@ def test_a_huge_sort_has_named_identities_and_an_end() -> None:
     assert codec.decode(Sort("Side", 2), "Side2") == Id("Side", 1)
     with pytest.raises(spectrace.UsageError, match="Key2097153"):
         codec.decode(sort, f"Key{(1 << 21) + 1}")
+
+
+def test_a_cycle_may_break_both_the_steps_and_the_fairness_of_an_abstract_spec(tmp_path) -> None:
+    (tmp_path / "turns.spec").write_text(TURNS)
+    text = "protocol jump\nvar n: 0..2 = 0\nfair action Jump\n    n := 2 - n\nrefines turns\n"
+    (spec := tmp_path / "jump.spec").write_text(text)
+    run = spectrace.explorer(spec).take(0).take(0)
+    run._close_cycle(0)
+    assert [x.claim for x in run.properties] == ["violated: turns", "liveness turns is false"]
+
+
+def test_a_property_of_steps_is_not_listed_before_the_first() -> None:
+    run = spectrace.explorer(DIAL + "step Far: n' != 0\n")
+    assert run.properties == [] and [x.caption for x in run.moves] == ["Up", "Rest"]
+
+
+def test_the_start_of_a_trace_keeps_all_but_what_is_said_of_its_end() -> None:
+    meta = {"spec": "dial", "why": ["deadlock"], "reported": "Zero"}
+    document = {"#meta": meta, "vars": ["n"], "states": [{"n": 0}, {"n": 1}], "loop": 0}
+    assert cut_trace(document, 0) == {
+        "#meta": {"spec": "dial"},
+        "vars": ["n"],
+        "states": [{"n": 0}],
+    }
+
+
+def test_a_value_of_a_huge_sort_may_be_written_as_json() -> None:
+    codec, sort = ItfCodec(spectrace.bind(DIAL)), Sort("Key", 1 << 600)
+    assert codec.decode(sort, '["put", 1]') == make_identity("Key", ["put", 1])
+
+
+def test_only_a_regular_file_is_read_again_to_notice_an_edit() -> None:
+    """A pipe, from which a spec may come, would block."""
+    assert _read_file(os.devnull) is None
+
+
+@pytest.mark.parametrize(
+    "changes", [{"verdict": Verdict.SPEC_FAULT}, {"property": None}], ids=["error", "no name"]
+)
+def test_only_a_named_violation_is_taken_over_from_a_search(changes, cli, tmp_path, monkeypatch):
+    (spec := tmp_path / "dial.spec").write_text(DIAL + "recoverable Zero: n == 0\n")
+    result = check(spec, engine="python").with_(**changes)
+    monkeypatch.setattr("spectrace.core.checking.api.check", lambda *_, **__: result)
+    assert cli("explore", spec, "--counterexample", "--json").json["properties"] == []
+
+
+def test_a_trace_after_a_record_may_be_opened_in_a_module(tmp_path: Path) -> None:
+    module = "---- MODULE Dial ----\nVARIABLE n\nInit == n = 0\nNext == n' = 1\n===="
+    (spec := tmp_path / "Dial.tla").write_text(module)
+    spec.with_suffix(".cfg").write_text("INIT Init NEXT Next")
+    meta = {"validatedIn": {}, "afterRecord": True}
+    document = {"#meta": meta, "vars": ["n"], "states": [{"n": 0}, {"n": 1}]}
+    (file := tmp_path / "saved.json").write_text(json.dumps(document))
+    assert spectrace.explorer(spec, start=file).state == {"n": 1}

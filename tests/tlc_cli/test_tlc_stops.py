@@ -24,6 +24,8 @@ Init == n = 0
 Next == n' = (n + 1) % 9
 Drawn == n' = RandomElement({0, 1})
 Low == []<>(n < 9)
+Digit == n < 9
+Zero == n = 0
 Exits == Next /\ TLCSet("exit", n = 1)
 """
 
@@ -88,3 +90,21 @@ def test_a_violation_that_the_evaluator_denies_is_not_listed(
     monkeypatch.setattr(Inspector, "check", lambda *_: None)
     with pytest.raises(Disagreement, match="nothing is wrong with it"):
         list_violations(evaluator, Limits())
+
+
+@pytest.mark.parametrize(
+    ("config", "flags", "verdict", "code"),
+    [
+        ("INVARIANT Digit", ["--strict"], "holds", 0),
+        ("PROPERTY Zero", [], "unknown", 0),
+        ("PROPERTY Zero", ["--strict"], "unknown", 20),
+        ("PROPERTY Digit INVARIANT Zero", [], "violated", 12),
+        ("INVARIANT Absent", [], "error", 151),
+    ],
+    ids=["no gap", "gap", "strict gap", "failure", "no search"],
+)
+def test_a_gap_that_tlc_shares_changes_the_verdict_but_not_the_exit_code(
+    config: str, flags: list[str], verdict: str, code: int
+) -> None:
+    result = run(f"Next {config}", *flags)
+    assert (result.verdict, result.exit) == (verdict, code)
