@@ -81,7 +81,7 @@ class ExtremeNamer:
 
     def _inline(self, e: ir.Call) -> ir.Expr | None:
         defs = self.model.defs
-        if e.primed or e.name not in defs or e.name in find_recursive_definitions(defs):
+        if e.name in find_recursive_definitions(defs):
             return None
         # The arguments get names of their own first, since they may use those of the parameters.
         params = defs[e.name].params

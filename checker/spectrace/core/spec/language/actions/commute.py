@@ -94,7 +94,7 @@ class Commute:
     def _commutes(self, loop: ir.Loop) -> bool:
         """Is the order of a loop certain not to matter? Then a proof for any size can take it."""
         flags = [x for x in statements(loop.body) if isinstance(x, ir.SetFlag)]
-        if {x.name for x in flags if x.value} - {x.name for x in flags if not x.value}:
+        if {x.name for x in flags} - {x.name for x in flags if not x.value}:
             return False  # a jump leaves it
         with self.report.try_out() as errors:
             sums = self._check_loop(loop)
