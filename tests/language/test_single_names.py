@@ -58,6 +58,7 @@ ONCE = "len(got) + len(sent Note) == (1 if done else 0)"
 TO_KNOWN = "forall r: Reader. (read[r] != [] or sent News(1) to r) == (done and r in known)"
 SENDS = {
     "name": ("send Note(1) to Office", ONCE, "fifo"),
+    "name over tcp": ("send Note(1) to Office", ONCE, "tcp"),
     "set of the name": ("send Note(1) to {Office}", ONCE, "fifo"),
     "loop over the name": ("for p in {Office}\n    send Note(1) to p", ONCE, "fifo"),
     "empty set": ("send Note(1) to {p for p in {Office} if not done}", "got == []", "fifo"),
@@ -68,6 +69,7 @@ SENDS = {
         "(sent Note(1) to Office from Press) == (done and got == [])",
         "fifo",
     ),
+    "computed identity": ("pass", "forall r: Reader. not sent News(1) to [r][0]", "fifo"),
     "connection": ("send Note(1)", "let p = Office. connection(Press, p) == 0", "tcp"),
 }
 
@@ -75,6 +77,13 @@ SENDS = {
 @pytest.mark.parametrize("name", SENDS)
 def test_a_message_goes_to_those_that_are_named(name):
     assert check(write(*SENDS[name])) == "holds"
+
+
+def test_the_solver_knows_the_name_of_a_single_process():
+    claim = "(sent Note(1) to Office from Press) == done"
+    text = write("send Note(1) to Office", claim, "set").replace("got += [n]", "got := [n]")
+    result = spectrace.prove(text, unbounded=True, jobs=1, audit=False)
+    assert result.verdict == "holds"
 
 
 def test_an_address_is_evaluated_even_if_it_can_only_be_one_process():
@@ -88,6 +97,7 @@ REFUSED = {
     "sent from another": (("pass", "not sent Note from Office"), "E303"),
     "sent to what may fail": (("pass", "not sent Note to [Office][1]"), "can only be Office"),
     "connection to what may fail": (("pass", "connection(Press, [Office][1]) == 0", "tcp"), "E416"),
+    "own past": (("require ended_connections(Office) == {}", "true", "tcp"), "E209"),
     "wrong number of fields": (("send News(1, 2) to known",), "E209"),
     "channel of another round": ((FOR_TWO,), "E410"),
     "channel of a computed address": (("for r in known\n    send News(1) to [r][0]",), "E410"),
@@ -149,6 +159,13 @@ action Throw
     assert [x[:4] for x in list_errors(text.replace("TESTED", "seen"))] == ["E301"]
 
 
-def test_a_spec_may_define_have_talked_itself():
-    text = write("pass", "have_talked(1, 2)") + "def have_talked(a: int, b: int) = a < b\n"
-    assert check(text) == "holds"
+@pytest.mark.parametrize(
+    ("own", "claim"),
+    [
+        ("def have_talked(a: int, b: int) = a < b", "have_talked(1, 2)"),
+        ("record have_talked(a: int, b: int)", "have_talked(1, 2).b == 2"),
+    ],
+    ids=["definition", "record"],
+)
+def test_a_spec_may_declare_have_talked_itself(own, claim):
+    assert check(f"{write('pass', claim)}{own}\n") == "holds"

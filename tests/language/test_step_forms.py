@@ -80,8 +80,10 @@ STEPS = {
     "sum in order": ("for x in [3, -3]\n    d += x", "d == 0"),
     "sum with a continue": (f"for x in [3, 1, -2]\n{SKIP_ONE}    n += x", "n == 1"),
     "sum with a break": ("for x in [2, 0, 2]\n    if x == 0\n        break\n    n += x", "n == 2"),
+    "break in a range": ("for i in 7..9\n    if i == 8\n        break\n    n += i", "n == 7"),
     "range in order": ("for i in 7..9\n    n := 10 * n + i", "n == 789"),
     "type in order": ("for i in Digit\n    n := 10 * n + i", "n == 123"),
+    "options in a set": ("for x in {none, 1, 2}\n    n += 1 if x != none else 5", "n == 7"),
     "pairs in a set": ("for a, b in {(1, 2), (3, 4)}\n    n += a * b", "n == 14"),
     "test survives a loop": ("require o != none\nfor x in q\n    n := n + o", "n == 3"),
 }
@@ -128,6 +130,8 @@ REFUSED = {
     "unknown target": ("n, missing := 1, 2", ["E203"]),
     "unknown target and value": ("missing := absent", ["E203", "E203"]),
     "index of an unknown value": ("d[0][1] := 1", ["E307"]),
+    "field of a sequence": ("q.first := 1", ["E307"]),
+    "new component beyond the end": ("t := t with [3] = 0", ["E307"]),
     "adding to an option": ("o += 1", ["E302"]),
     "unknown tuple": ("let a, b = missing\nn := a + b", ["E203"]),
     "tuple of no type": ("let a, b = last([])\nn := a + b", ["E306"]),
@@ -161,6 +165,12 @@ def test_a_mistake_gives_its_errors_and_no_others(body, codes):
     assert list_codes(write(body)) == codes
 
 
+def test_a_slice_beyond_the_end_is_no_progress_of_a_recursion():
+    endless = "def total(s: seq[Digit, 2]): Digit = 0 if s == [] else total(s[:9])\n"
+    text = write("d := total(pair)") + endless + "var pair: seq[Digit, 2] in {[], [1]}\n"
+    assert spectrace.prove(text, method="bmc", audit=False).verdict == "spec_fault"
+
+
 def test_a_test_is_forgotten_if_a_third_round_could_find_none():
     body = "require o != none and p != none\nfor x in q\n    n := p\n    p := o\n    o := none"
     assert list_codes(write(body) + "var p: int? = 1\n") == ["E301"]
@@ -176,6 +186,26 @@ def test_a_test_is_forgotten_if_a_third_round_could_find_none():
 )
 def test_a_value_that_a_loop_reads_is_not_overwritten_in_vain(body, is_lost):
     assert list_codes(write(body)) == ["E406"] * is_lost
+
+
+@pytest.mark.parametrize("let", ["let y = 1", "let _x, y = 0, 1"])
+def test_a_name_of_one_step_cannot_decide_the_next(let):
+    text = f"""steps job
+    action First
+        {let}
+        require y > 0
+    if y > 0
+        action Second
+            pass
+"""
+    assert list_codes(text) == ["E203"]
+    own = "    action Wait\n        pass\n    if exists y in {1}. y > 0"
+    assert list_codes(text.replace("    if y > 0", own)) == []
+
+
+def test_an_empty_literal_has_the_type_of_its_target():
+    text = write("q, o := [], none", "q == [] and o == none")
+    assert spectrace.prove(text, method="bmc", audit=False).verdict == "holds"
 
 
 def test_a_spec_may_define_all_itself():

@@ -1,12 +1,16 @@
 """The spec that stands for `network tcp` in a proof has what sockets can do, and little else."""
 
 from textwrap import indent
+from types import SimpleNamespace
 
 import pytest
 
 import spectrace
 from spectrace.core.engines.python.explore import ReferenceSearch
 from spectrace.core.sizing.widening import with_unlimited_capacities
+from spectrace.proofs.account import list_omissions
+from spectrace.proofs.proof import Settings, make_unencoded_proof
+from spectrace.proofs.smt.plan import POSSIBLE, Answered, Query
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.tcp import lower_tcp
 
@@ -115,6 +119,14 @@ def test_a_claim_has_the_same_verdict_with_and_without_the_lowering(name):
     assert [check(real), check(lower_tcp(real))] == [verdict, verdict]
 
 
+def test_no_proof_overlooks_a_client_that_first_dials_after_a_restart():
+    claim = "invariant Told: has_heard and has_restarted implies connection(Guest, Host) > 0"
+    text = write(claim, "crash(Host)", restart="has_heard := false")
+    result = spectrace.prove(text, method="bmc", audit=False)
+    assert (result.verdict, result.data()["property"]) == ("violated", "Told")
+    assert check(lower_tcp(spectrace.bind(text))) == "violated"
+
+
 def test_a_step_property_may_read_the_current_connection_but_not_the_past():
     assert lower_tcp(spectrace.bind(write("step Up: connection(Guest, Host)' >= 0")))
     with pytest.raises(NotEncodable, match="reads the state of a tcp network"):
@@ -143,8 +155,27 @@ instance two: Guest = 2
     assert check(lower_tcp(spectrace.bind(text))) == "violated"
 
 
-def test_the_added_steps_are_not_listed_as_unchecked():
-    text = write("invariant Claim: has_reply or not has_reply", answer="send Reply(0)\nclose")
-    result = spectrace.prove(text, unbounded=True, jobs=1, audit=0.01, deadlock=False)
-    assert result.verdict == "holds"
-    assert not [x for x in result.not_checked if "drop" in x.subject]
+@pytest.mark.parametrize("are_impossible", [False, True])
+def test_the_added_steps_are_not_listed_as_unchecked(are_impossible):
+    lowered = lower_tcp(spectrace.bind(write("", **CLOSES)))
+    proof = make_unencoded_proof(lowered, Settings(), True)
+    status = "proved" if are_impossible else "refuted"
+    proof.answered = [Answered(Query(POSSIBLE, None, i), status, 0.0) for i in proof.plan.actions]
+    audit = SimpleNamespace(encoding=SimpleNamespace(is_empty=False, actions=[]))
+    listed = " ".join(x.subject for x in list_omissions(proof, audit))
+    assert "drop" in " ".join(proof.actions) and "Greet" in listed and "drop" not in listed
+
+
+@pytest.mark.parametrize(("fault", "verdict"), [("", "holds"), ("disconnect", "violated")])
+def test_only_a_reset_is_a_step_that_changes_nothing(fault, verdict):
+    flags = "(has_greeted, has_heard, has_reply)"
+    assert (
+        check(lower_tcp(spectrace.bind(write(f"step Moves: {flags}' != {flags}", fault))))
+        == verdict
+    )
+
+
+def test_a_peer_restarts_on_a_connection_that_it_has_not_ended():
+    claim = "invariant Open: connection(Host, Guest) not in ended_connections(Host, Guest)"
+    text = write(claim, "crash(Host)", answer="send Reply(0)\nclose")
+    assert check(lower_tcp(spectrace.bind(text.replace("    dials Host\n", "")))) == "holds"

@@ -9,6 +9,7 @@ from short_tries import list_unproved
 import spectrace
 from spectrace.core.interface.spec import ir
 from spectrace.proofs.smt.plan import PRESERVED
+from spectrace.proofs.smt.unbounded import steps
 from spectrace.proofs.smt.unbounded.extremes import ExtremeNamer
 
 pytestmark = pytest.mark.verdict
@@ -65,6 +66,7 @@ def test_a_statement_means_the_same_after_the_lets_of_its_extremes(name):
     named = namer.rewrite(step.body[3])
     lets = [ir.LetStmt(local.name, extreme) for extreme, local in namer.names.items()]
     assert len(lets) == count
+    assert all(x.name in repr((named, *namer.names)) for x in lets)
     changed = replace(step, body=(*step.body[:3], *lets, named, *step.body[4:]))
     actions = tuple(changed if x is step else x for x in model.actions)
     result = spectrace.check(replace(model, actions=actions), engine="python", audit=False)
@@ -82,6 +84,8 @@ action Step
 NUMBERS = {
     "let": "let top = max(seen)\n    n := top + 0",
     "option": "let top = max(x if x > 0 else none for x in seen)\n    n := the(top) + 0",
+    "absent": "let top = max(x if x > 1 else none for x in seen)\n    n := 1 if top == none else 0",
+    "pairs": "let top = max(x for x in seen)\n    n := max({(n - 5, 0), (top, 0)})[0]",
     "only": "n := only(seen) + 0",
 }
 
@@ -98,3 +102,46 @@ def test_a_named_number_has_its_value(name, claim, unproved):
 )
 def test_a_claim_can_compute_with_an_extreme(number):
     assert list_unproved(f"{LEVELS}    n += 1\ninvariant Claim: ({number}) + n == n\n") == set()
+
+
+KEYS = """param most: int = 2
+assume most >= 1
+type Level = 0..most
+var seen: set[Level] = {1}
+var marks: map Level -> bool = {x: true for x in Level}
+var n: int = 0
+lemma Some: 1 in seen and 0 not in seen
+lemma Marked: forall x in Level. marks[x]
+action See(x: Level)
+    require x > 0
+    seen += {x}
+    n += 1
+invariant Claim: """
+
+
+@pytest.mark.parametrize(
+    "claim",
+    ["(max(seen) - 1) + n < n + most", "(max(seen) if n > 0 else 1) + n > n"],
+    ids=["shifted", "branch"],
+)
+def test_an_extreme_has_a_term_whatever_its_set(claim):
+    assert list_unproved(f"{KEYS}{claim}\n") == set()
+
+
+@pytest.mark.parametrize(
+    ("body", "count"),
+    [
+        ("let top = max(seen)\nn := top", 1),
+        ("let top = max(x if x > 0 else none for x in seen)\nn := the(top)", 1),
+        ("let top = max(seen) + min(seen)\nn := top", 2),
+        ("for x in Level\n    marks[x] := x < max(seen)", 1),
+        ("if max(seen) > 1\n    if n > 0\n        return\nn := 0", 1),
+    ],
+    ids=["let", "option", "sum", "loop", "before a jump"],
+)
+def test_the_solver_gets_a_constant_for_each_extreme_of_a_step(body, count, monkeypatch):
+    names, make = set(), steps.fresh_const
+    monkeypatch.setattr(steps, "fresh_const", lambda *x: names.add(c := make(*x)) or c)
+    step = f"action Step\n{indent(body, '    ')}\ninvariant Claim:"
+    list_unproved(KEYS.replace("invariant Claim:", step) + "n + 1 > n\n")
+    assert len([x for x in names if str(x).startswith(("top", "extreme"))]) == count

@@ -8,7 +8,7 @@ from short_tries import list_unproved
 
 import spectrace
 from spectrace.core.interface.spec import ir, statements
-from spectrace.proofs.smt.plan import FAULT
+from spectrace.proofs.smt.plan import FAULT, INITIALLY, PRESERVED
 from spectrace.proofs.smt.unbounded.ordered_loops import remove_order
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
@@ -203,6 +203,8 @@ OTHER_LOOPS = {
     "copy of an entry": ("logs[0] := logs[1] + [x]", "more than send and append"),
     "copy of a part": ("out := out[1:] + [x]", "more than send and append"),
     "two fields": ("two.left += [x]\ntwo.right += [x]", "different parts"),
+    "deeper second": ("rows += [[x]]\nrows[0] += [x]", "different parts"),
+    "copy of a reversal": ("out := reversed(out) + [x]", "more than send and append"),
     "two depths": ("rows[0] += [x]\nrows += [[x]]", "different parts"),
     "item of a sequence": ("rows[0] += [x]", "different parts"),
     "inner loop": ("for y in q\n    out += [x + y]", "several items"),
@@ -262,6 +264,28 @@ def test_a_loop_whose_order_cannot_matter_needs_none(body):
 )
 def test_the_solver_stops_at_the_item_that_decides(condition, is_safe):
     assert list_unproved(f"{COUNTS}    require {condition}\n") == (set() if is_safe else {FAULT})
+
+
+@pytest.mark.parametrize(("length", "unproved"), [("1", set()), ("5", {INITIALLY})])
+def test_a_slice_ends_with_its_sequence_in_a_proof(length, unproved):
+    text = (
+        f"var q: seq[int] = [7]\naction Step\n    q := [8]\ninvariant Cut: len(q[:5]) == {length}\n"
+    )
+    assert list_unproved(text) - {PRESERVED} == unproved
+
+
+def test_the_solver_takes_the_numbers_of_a_range_in_order():
+    text = """var a: 8..9 in 8..9
+var last: 0..11 = 11
+var flags: map bool -> bool = {b: false for b in bool}
+action Step
+    for b in bool
+        flags[b] := b
+    for i in a..11
+        last := i
+invariant Last: last == 11
+"""
+    assert spectrace.prove(text, jobs=1, audit=False).verdict == "holds"
 
 
 JUMPS = """var s: set[0..2] in subsets(0..2)

@@ -1,5 +1,7 @@
 """What a proof reports and keeps if it ends early, by a violation or by a limit."""
 
+from unittest.mock import Mock
+
 import pytest
 from written import write
 
@@ -11,7 +13,8 @@ from spectrace.proofs import report, shares, tcp_failures, walks
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.lemmas import false_lemmas, parameters, proving, rounds
 from spectrace.proofs.lemmas import report as lemma_report
-from spectrace.proofs.lemmas.result import OUT_OF_TIME, VIOLATED, FoundLemmas
+from spectrace.proofs.lemmas.result import ARTEFACT, OUT_OF_TIME, VIOLATED, FoundLemmas
+from spectrace.proofs.lemmas.search import Strengthening
 from spectrace.proofs.proof import Settings, make_unencoded_proof
 from spectrace.proofs.smt.plan import PRESERVED, Answered, Query
 from spectrace.proofs.tcp import lower_tcp
@@ -138,6 +141,46 @@ def test_only_an_open_proof_asks_whether_the_order_of_a_connection_matters(state
     tcp_failures.confirm_on_tcp(proof, None, real, settings)
     assert ("Letter overtakes Letter" in proof.artefact) == (state == "open")
     assert proof.interrupted == (state in ("interrupted", "Ctrl-C")) and not proof.counterexample
+
+
+def test_a_search_for_lemmas_says_that_none_can_keep_the_order(monkeypatch):
+    monkeypatch.setattr(tcp_failures, "search_counterexample", lambda *_: None)
+    monkeypatch.setattr(tcp_failures, "find_artefact", lambda *_: "")
+    real = spectrace.bind(LETTERS)
+    proof = make_unencoded_proof(lower_tcp(real), Settings(), True)
+    walk = false_lemmas.explain_sample(proof.instance, shares.ARTEFACT.end_before(None))
+    search = FoundLemmas(failure=VIOLATED, walk=walk)
+    tcp_failures.confirm_on_tcp(proof, search, real, Settings())
+    assert (search.failure, search.walk) == (ARTEFACT, None)
+
+
+def test_only_a_parameter_that_is_no_end_of_a_range_is_walked_without_a_failed_sample():
+    text = "sort Key\nparam fee: int = 2\nvar paid: set[Key] = {}\ninstance one: Key = 1\n"
+    found = parameters.list_lowered(spectrace.bind(text))
+    assert [x.sizes for x in found] == [{"Key": 1, "fee": -1}, {"Key": 1, "fee": 0}]
+
+
+def test_a_harmless_low_parameter_does_not_hide_a_later_one(monkeypatch):
+    monkeypatch.setattr(parameters, "search_counterexample", lambda *_: None)
+    text = JAR.replace("beans += scoop", "beans += 1 if scoop != 0 else -1")
+    assert parameters.find_low_parameter(spectrace.bind(text), Settings()).instance.sizes == {
+        "scoop": 0
+    }
+
+
+def test_the_lemmas_of_all_searches_are_kept_unless_a_sample_refutes_them(monkeypatch):
+    monkeypatch.setattr(
+        rounds, "write_lemmas", lambda _, xs: [Mock(text=x, needs_lemma_file=False) for x in xs]
+    )
+    finder = rounds.LemmaSearch(spectrace.bind(PAIRS), Settings(), False)
+    earlier = Mock(_earlier=["a", "false"], list_finished=lambda: ["b"])
+    earlier.pool.samples = [Mock(refute=lambda x: x == "false")]
+    earlier.list_ever_finished = lambda: Strengthening.list_ever_finished(earlier)
+    first, finder.setup, given_up = (Mock(real_numbers={}) for _ in range(3))
+    current = Mock(list_ever_finished=list)
+    finder.searches = {given_up: None, first: earlier, finder.setup: current}
+    finder._write_finished(["c"])
+    assert finder.result.conditions == ["a", "b", "c"]
 
 
 def test_an_undecided_query_gets_its_cause_and_its_hints():
