@@ -84,12 +84,20 @@ def test_a_skipped_property_is_listed_and_not_evaluated(drive):
 
 
 def test_a_difference_from_the_spec_comes_before_a_false_property(drive):
-    result = drive(LOW, {"observe": lambda self: {"n": min(self.n, 2)}})
+    looks = []
+
+    def observe(self):
+        looks.append(self.n)
+        return {"n": self.n if len(looks) < 20 else 0}
+
+    result = drive(LOW, {"observe": observe}, steps=40, depth=3, shrink=False)
     assert (result.verdict, result.violation) == ("reject", None)
 
 
 def test_a_replay_is_judged_by_its_own_steps(drive):
     assert drive(LOW, replay=["Turn"]).verdict == "accept"
+    skipping = drive(LOW, {"skip": ["Low"]}, replay=["Turn"])
+    assert "Low" not in [entry.subject for entry in skipping.not_checked]
     result = drive(LOW, replay=["Turn", "Turn"])
     assert (result.verdict, result.exit) == ("violated", 12)
     assert "Wheel follows the counterexample, so it violates Low too" in str(result)
@@ -104,7 +112,18 @@ def test_the_evaluation_gets_the_time_limit_anew_and_is_a_gap_beyond_it(drive, m
 
     monkeypatch.setattr(api, "perf_counter", lambda: 5.0)
     monkeypatch.setattr(properties, "enforce_deadline", run_out)
-    result = drive(LOW, time_limit=1000)
+    result = drive(f"{LOW}\nreachable Top: n == 3", time_limit=1000)
     assert (result.verdict, result.exit, ends) == ("inconclusive", 20, [1005])
     assert [x.subject for x in result.gaps] == ["Low"]
     assert str(result.lines()[1]).startswith("INCONCLUSIVE: Wheel")
+
+
+def test_a_claim_about_the_start_is_not_evaluated_later(tmp_path):
+    (tmp_path / "Wheel.tla").write_text(
+        "---- MODULE Wheel ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\n"
+        "Turn == n' = (n + 1) % 4\nNext == Turn\nStarts == n = 0\n====\n"
+    )
+    (tmp_path / "Wheel.cfg").write_text("INIT Init NEXT Next PROPERTY Starts")
+    driver = type("Wheel", (Wheel,), {}, spec=tmp_path / "Wheel.tla")
+    result = spectrace.drive(driver, saved=False, steps=10)
+    assert (result.provisional, result.violation) == ("accept", None)

@@ -1,11 +1,15 @@
 """When the code leads, a fault around the first dial has exactly the outcomes that the spec has."""
 
+from types import SimpleNamespace
+
 import pytest
 from every_walk import play_all
-from reference_code import Reference
+from reference_code import Reference, freeze
 from written import write
 
 import spectrace
+from spectrace.drivers.leading.connections import TcpNetwork
+from spectrace.drivers.leading.events import Connection, End
 from spectrace.testing import Driver, action, on
 
 pytestmark = pytest.mark.verdict
@@ -79,10 +83,6 @@ class Visit(Driver):
         return {name.lower(): tuple(diary) for name, diary in self.diaries.items()}
 
 
-def slow(*values):
-    return pytest.param(*values, marks=pytest.mark.slow)
-
-
 @pytest.mark.parametrize(
     ("dials", "faults", "reaction"),
     [
@@ -91,10 +91,10 @@ def slow(*values):
         (True, "stop(Guest)", "none"),
         (True, "stop(Host)", "none"),
         (False, "crash(Guest)", "none"),
-        slow(True, "crash(Host)", "sends"),
-        slow(False, "stop(Guest)", "none"),
-        slow(True, "crash(Guest) disconnect", "none"),
-        slow(False, "crash(Host) disconnect", "none"),
+        (True, "crash(Host)", "sends"),
+        (False, "stop(Guest)", "none"),
+        (True, "crash(Guest) disconnect", "none"),
+        (False, "crash(Host) disconnect", "none"),
     ],
 )
 def test_the_code_meets_the_histories_of_the_spec(tmp_path, dials, faults, reaction):
@@ -107,14 +107,31 @@ def test_the_code_meets_the_histories_of_the_spec(tmp_path, dials, faults, react
     )
     path = write(tmp_path, text)
     transitions = Reference(spectrace.bind(path)).transitions(10_000)
-    wanted = {(after["guest"], after["host"]) for *_, after in transitions}
+    left = {freeze(before) for _, before, _, _ in transitions}
+    wanted = {((x["guest"], x["host"]), freeze(x) not in left) for *_, x in transitions}
     driver = type("Visit", (Visit,), {"closes": closes}, spec=path)
-    found = set()
+    histories = {}
 
-    def note(_):
-        found.add(tuple(driver.current.observe().values()))
+    def note(steps):
+        histories[tuple(steps)] = tuple(driver.current.observe().values())
         return True
 
+    found = set()
     for seed in range(2):  # it decides whether the fault spares a connection that was not used
+        histories.clear()
         play_all(driver, path, note, seed=seed)
-    assert found - {((), ())} == wanted - {((), ())}
+        continued = {steps[:-1] for steps in histories}
+        found |= {(x, steps not in continued) for steps, x in histories.items() if steps}
+    assert {x for x, _ in found} == {x for x, _ in wanted}
+    ends, wanted_ends = ({x for x, is_end in each if is_end} for each in (found, wanted))
+    # Only the spec can hide a break from a server for ever. Here its notice is merely late.
+    assert ends <= wanted_ends if dials and "disconnect" in faults else ends == wanted_ends
+
+
+@pytest.mark.parametrize("sign", [None, "socket", "has_delivered", "is_broken"])
+def test_a_crash_spares_no_connection_that_is_known_to_have_been_open(sign):
+    connection = Connection(1, "key", (End("Guest", True), End("Host", True)))
+    end = connection.ends[0]
+    if sign:
+        setattr(end if sign == "socket" else connection, sign, True)
+    assert TcpNetwork._may_be_unopened(SimpleNamespace(), end, is_for_good=False) == (not sign)

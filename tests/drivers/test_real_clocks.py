@@ -21,7 +21,10 @@ from servers import run_postgresql
 import spectrace
 from spectrace.drivers.aio import sqlite_clock
 from spectrace.drivers.aio.catalogues import Catalogue
-from spectrace.drivers.aio.real_clocks import ClockUse
+from spectrace.drivers.aio.clock import FILE_TIMES, virtual_time
+from spectrace.drivers.aio.file_times import FileDates
+from spectrace.drivers.aio.loop import VirtualLoop
+from spectrace.drivers.aio.real_clocks import PATCHED_CLIENTS, ClockUse
 from spectrace.drivers.aio.schemas import UNKNOWN, Schemas
 from spectrace.drivers.aio.server_time import ServerClock
 from spectrace.testing import Driver, action
@@ -476,6 +479,11 @@ def test_a_failure_that_sleeps_too_long_is_not_repeated_in_real_time(drive, serv
     assert (drive(call, shrink=False).verdict, slept) == ("inconclusive", [])
 
 
+def run_in_thread(function, *arguments):
+    (thread := threading.Thread(target=function, args=arguments)).start()
+    thread.join()
+
+
 @pytest.mark.parametrize(
     ("use", "reads_date", "is_listed"),
     [
@@ -483,10 +491,19 @@ def test_a_failure_that_sleeps_too_long_is_not_repeated_in_real_time(drive, serv
         (lambda: (os.path.getmtime("new"), shutil.copystat("new", "new")), True, True),
         (lambda: os.path.getmtime("new"), False, False),
         (lambda: os.path.getmtime("old"), True, False),
+        (lambda: run_in_thread(os.path.getmtime, "new"), True, False),
         (lambda: shutil.copystat("new", "new"), True, False),
         (lambda: os.stat_result(range(10)).st_mtime, True, False),
     ],
-    ids=["new", "and then copied", "without a date", "old", "only copied", "made up"],
+    ids=[
+        "new",
+        "and then copied",
+        "without a date",
+        "old",
+        "in a thread",
+        "only copied",
+        "made up",
+    ],
 )
 def test_fixed_clocks_disagree_with_a_file_that_has_just_changed(drive, use, reads_date, is_listed):
     open("old", "w").close()
@@ -502,6 +519,7 @@ def test_fixed_clocks_disagree_with_a_file_that_has_just_changed(drive, use, rea
 
     result = drive(call, is_fixed=True)
     assert ["the time of a file" in x.reason for x in result.gaps] == [True] * is_listed
+    assert result.provisional == "accept"
 
 
 @pytest.mark.parametrize("work", ["statement", "subprocess", "date"])
@@ -525,7 +543,7 @@ def test_a_thread_from_before_the_run_is_not_the_code(drive, server, work):
         asked.set()
         answered.wait()
 
-    (thread := threading.Thread(target=serve)).start()
+    (thread := threading.Thread(target=serve, daemon=True)).start()
     assert (drive(call).verdict, errors) == ("accept", [])
     thread.join()
 
@@ -555,6 +573,81 @@ def test_the_time_that_is_set_through_a_link_is_that_of_its_target(drive):
     began = time.time()
     assert drive(call).verdict == "accept"
     assert began + 999 < os.stat("target").st_mtime < time.time() + 1001
+
+
+@pytest.mark.parametrize("kind", [None, SimpleNamespace(execute=len)], ids=["none", "an object"])
+def test_a_client_that_is_no_class_is_not_watched(monkeypatch, kind):
+    monkeypatch.setitem(sys.modules, "psycopg", SimpleNamespace(Cursor=kind))
+    with PATCHED_CLIENTS["psycopg"]:
+        assert sys.modules["psycopg"].Cursor is kind
+
+
+def test_a_monotonic_clock_is_compared_with_no_stamp(drive, server):
+    async def call(_):
+        await asyncio.sleep(60)
+        server.execute(STAMP)
+        server.execute("select at from leases")
+        time.monotonic()
+
+    assert drive(call).verdict == "accept"
+
+
+def test_sqlite_is_no_server_while_it_follows_the_clock(drive):
+    async def call(_):
+        await asyncio.sleep(60)
+        with closing(sqlite3.connect(":memory:")) as database:
+            database.execute("select 1 where '2030' > datetime('now')")
+
+    with PATCHED_CLIENTS["sqlite3"]:  # as after an earlier behaviour with fixed clocks
+        assert drive(call).verdict == "accept"
+
+
+def test_a_write_that_finds_the_database_locked_has_stored_no_time(drive):
+    async def call(_):
+        time.sleep(60)
+        owner.execute("begin exclusive")
+        with pytest.raises(sqlite3.OperationalError, match="locked"):
+            other.execute("insert into leases (id) values (1)")
+        owner.execute("commit")
+        other.execute("select at from leases").fetchall()
+        time.time()
+
+    options = {"timeout": 0, "check_same_thread": False, "isolation_level": None}
+    owner, other = (sqlite3.connect("a.db", **options) for _ in range(2))
+    with closing(owner), closing(other):
+        owner.executescript(f"pragma synchronous = 0; {PLAIN}")
+        assert drive(call, is_fixed=True).verdict == "accept"
+
+
+def test_a_fixed_clock_needs_no_behaviour(tmp_path):
+    file = tmp_path / "new"
+    file.touch()
+    os.utime(file, (2**32, 2**32))
+    with closing(VirtualLoop(print)) as loop, FILE_TIMES, virtual_time(loop, lambda: True, None):
+        assert (round(time.time()), file.stat().st_mtime) == (1_700_000_000, 2**32)
+
+
+def test_a_past_date_of_the_behaviour_becomes_the_real_time_at_which_it_was_reached():
+    dates = FileDates(lambda _: 7e9)
+    first, second = dates._began + 1, dates._began + 2
+    dates._marks += [(first, 8e9), (second, 9e9)]
+    dates._advance = lambda _: 1e10
+    assert dates._find_real_time(85 * 10**17) == second
+
+
+def test_a_write_before_the_first_stamp_has_stored_no_time():
+    clock = ServerClock()
+    clock.begin_run(is_date_ahead=True)
+    for statement in "insert into a values (1)", "create table b (at default now())", "select 1":
+        clock.note_statement(statement)
+    assert clock.stamp and not clock.find_cause(can_try=True)
+
+
+def test_a_connection_that_is_written_in_python_is_not_opened(monkeypatch):
+    opened = []
+    kind = type("Connection", (), {"__init__": opened.append, "close": bool})
+    monkeypatch.setitem(sys.modules, "_sqlite3", SimpleNamespace(Connection=kind))
+    assert (sqlite_clock.find_private_vfs(), opened) == (None, [])
 
 
 # what stands behind a statement
@@ -604,7 +697,8 @@ def test_postgresql_is_asked_once_over_a_connection_of_its_own(monkeypatch, libr
     found = [schemas.look_up(library, connection, x).strip() for x in (WRITE, "table leases")]
     assert found == (["default now(", ""] if may_read else [UNKNOWN] * 2)
     ends = module.pq.PGconn.connect().finish, module.connect().close
-    assert sum(end.call_count for end in ends) == 1 and not connection.cursor.called
+    assert sum(end.call_count for end in ends) == 1
+    assert not (connection.cursor.called or module.Cursor.called)
 
 
 @pytest.mark.parametrize(
@@ -614,3 +708,7 @@ def test_postgresql_is_asked_once_over_a_connection_of_its_own(monkeypatch, libr
 def test_a_routine_may_fire_any_trigger_unless_its_statement_writes(statement, may_use_clock):
     catalogue = Catalogue([(b"renew(", True, b"begin perform 1; end", b"")])
     assert ("now()" in catalogue.find_effects(statement).definitions) == may_use_clock
+
+
+def test_a_server_may_run_a_routine_without_naming_a_table():
+    assert Schemas().look_up("pymysql", None, "call renew()") == UNKNOWN

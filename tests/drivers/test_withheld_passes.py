@@ -1,11 +1,13 @@
 """What a driver has left untested is listed, or makes the verdict inconclusive."""
 
 import asyncio
+from collections import namedtuple
 
 import pytest
 
 import spectrace
 from spectrace.drivers import runner
+from spectrace.drivers.calls import MIN_CALLS, Calls
 from spectrace.testing import action
 
 pytestmark = pytest.mark.verdict
@@ -76,3 +78,13 @@ def test_an_interrupt_gives_its_exit_code_unless_a_failure_was_found(drive_shelf
     finally:
         runner.REPORTS_INTERRUPT.reset(token)
     assert (result.stopped_by, result.exit) == ("interrupt", code)
+
+
+@pytest.mark.parametrize("may_end_late", [False, True])
+def test_a_call_that_outlasts_its_step_is_a_gap_unless_such_calls_also_end(may_end_late):
+    step = namedtuple("Step", "name text")
+    ending, waiting = step("Put", "Put(0)"), step("Put", "Put(1)")
+    calls = Calls()
+    calls.ended[ending], calls._unfinished[waiting], calls._lost["Put"] = 1, MIN_CALLS, 1
+    calls._may_end_late = {"Put"} if may_end_late else set()
+    assert [entry.gap for entry in calls.list_unfinished()] == [not may_end_late]
