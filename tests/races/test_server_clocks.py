@@ -161,3 +161,53 @@ def test_a_view_of_postgresql_may_ask_for_the_time(view, is_listed):
 
     result = race(Counter, read, Counter.add, observe=Counter.read, schedules=1)
     assert ("server" in list_subjects(result)) == is_listed
+
+
+def test_a_date_that_is_read_before_the_sleep_may_be_compared_with_a_stamp(drive):
+    def call(_):
+        if not is_server_behind():
+            datetime.now()
+        time.sleep(60)
+        execute(*LEASE)
+
+    assert drive(call).verdict == "inconclusive"
+
+
+def test_each_schedule_begins_at_the_real_date_but_no_monotonic_clock_goes_back(drive):
+    dates, ticks = [], []
+
+    def call(_):
+        ticks.append(time.monotonic())
+        time.sleep(10**6)
+        ticks.append(time.monotonic())
+        dates.append(time.time())
+
+    began = time.time()
+    assert drive(call, schedules=3).verdict == "accept"
+    assert ticks == sorted(ticks)
+    assert sum(date < began + 1.5 * 10**6 for date in dates) >= 3
+
+
+def test_skipped_time_may_explain_a_failure_of_one_early_run():
+    calls = []
+
+    def call(_):
+        time.sleep(60)
+        execute(*LEASE[:2])
+        calls.append(1)
+        assert len(calls) != 3
+
+    assert race(list, call, len, schedules=1).failure is None
+
+
+def test_a_failure_that_does_not_repeat_in_real_time_or_without_it_is_not_dropped(drive):
+    calls = []
+
+    def call(_):
+        time.sleep(0.001)
+        execute(EXPIRY)
+        calls.append(1)
+        assert len(calls) > 1
+
+    result = drive(call)
+    assert result.exit == 20 and "does not repeat" in result.reason
