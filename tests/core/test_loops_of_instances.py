@@ -65,6 +65,19 @@ action Add
 instance one: bound last <= {}"""
 
 
+# The record cannot hold the overflow, so it is unknown, but only after it has been read.
+READS_FIRST = """record Box(v: 0..1)
+var n: 0..1 = 0
+var boxes: map 0..0 -> Box = {{k: Box(0) for k in 0..0}}
+var last: map 0..0 -> 0..5 = {{k: 0 for k in 0..0}}
+action Add
+    n += 2
+    for i in DOMAIN
+        last[KEY] := boxes[KEY].v + 4
+        boxes[KEY] := Box(n)
+instance one: bound last[0] <= {}"""
+
+
 @pytest.mark.parametrize(
     ("text", "limit", "verdict"),
     [
@@ -72,8 +85,17 @@ instance one: bound last <= {}"""
         (GROWS, 4, "spec_fault"),
         (COUNTS, 3, "holds"),
         (COUNTS, 4, "spec_fault"),
+        (READS_FIRST.replace("DOMAIN", "0..0").replace("KEY", "0"), 3, "holds"),
+        (READS_FIRST.replace("DOMAIN", "{{0}}").replace("KEY", "i"), 3, "spec_fault"),
     ],
-    ids=["appended beyond", "appended within", "last round beyond", "last round within"],
+    ids=[
+        "appended beyond",
+        "appended within",
+        "last round beyond",
+        "last round within",
+        "known in order",
+        "unknown in a set",
+    ],
 )
 def test_an_overflow_is_an_error_unless_the_whole_loop_leaves_the_bound(
     tmp_path, text, limit, verdict
