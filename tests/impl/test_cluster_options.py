@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from unittest.mock import Mock
 
 import pytest
 from shipped import load
@@ -13,7 +14,11 @@ from spectrace_impl.runtime import cluster
 from spectrace_impl.runtime.checking import skip_check
 from spectrace_impl.runtime.cluster import ClusterOptions, ClusterSummary, write_folder
 from spectrace_impl.runtime.folder import ClusterConfig, load_cluster_plan
+from spectrace_impl.runtime.node import recovery
+from spectrace_impl.runtime.node.disk import DiskError
+from spectrace_impl.runtime.node.recovery import open_disk, request_replacement
 from spectrace_impl.runtime.plan import make_plan
+from spectrace_impl.runtime.run_file import RunFile
 from spectrace_impl.runtime.store.api import Reply
 
 pytestmark = pytest.mark.verdict
@@ -172,3 +177,58 @@ def test_only_an_old_folder_gets_the_settings_of_a_shipped_namesake(
 def test_only_a_refusal_of_the_store_fails_a_client(result, is_of_store, verdict, code):
     reply = Reply(["cas", "k"], result, "", is_of_store)
     assert (reply.verdict, reply.exit) == (verdict, code)
+
+
+def test_a_folder_with_text_and_sizes_needs_no_file_of_its_spec(lamp):
+    folder = describe_old_folder(lamp, define=[], text=lamp.read_text(), sizes={"top": 7})
+    lamp.unlink()
+    assert load_cluster_plan(folder).nodes.instance.sizes == {"top": 7}
+
+
+@pytest.mark.parametrize("force", [False, True])
+def test_only_force_replaces_a_node_whose_data_the_others_may_lack(lamp, tmp_path, force):
+    plan, told = make_plan(spectrace.load(lamp), None, None), []
+    request_replacement(tmp_path, "Lamp", force)
+    if force:
+        open_disk(tmp_path, "Lamp", plan, told.append).close()
+    else:
+        with pytest.raises(DiskError, match="Lamp is not replaced"):
+            open_disk(tmp_path, "Lamp", plan, told.append)
+    assert ["is replaced by an empty node" in x["odd"] for x in told] == [True] * force
+
+
+@pytest.mark.parametrize("is_up", [False, True])
+def test_a_node_that_was_up_has_to_end_with_its_summary(lamp, is_up):
+    plan = make_plan(spectrace.load(lamp), None, None)
+    nodes = cluster.Supervisor(lamp.parent, plan, print)
+    nodes.listening, nodes.up = {"Lamp"}, {"Lamp"} if is_up else set()
+    options, check = ClusterOptions(spec=str(lamp)), skip_check(plan, "", "")
+    summary = cluster._summarize(nodes, {"Lamp": {}}, options, check)
+    assert summary.message == ("Lamp did not stop properly" if is_up else None)
+    assert bool(summary.exit) == is_up
+
+
+@pytest.mark.parametrize(("code", "is_up"), [(-9, False), (0, True), (None, True)])
+def test_only_a_node_that_was_just_killed_owes_no_summary(lamp, code, is_up):
+    nodes = cluster.Supervisor(lamp.parent, make_plan(spectrace.load(lamp), None, None), print)
+    process = Mock(poll=lambda: code, returncode=code or 0)
+    nodes.running, nodes.up, nodes.ended = {"Lamp": process}, {"Lamp"}, {process}
+    nodes.stop()
+    assert ("Lamp" in nodes.up) == is_up
+
+
+@pytest.mark.parametrize("has_operations", [False, True])
+def test_decided_says_what_clients_do_unless_the_settings_do(has_operations):
+    text = LAMP.replace("    action Raise", "    def decided() = level == top\n    action Raise")
+    settings = 'operations.write = { begins = "Raise", done = "level == top" }' * has_operations
+    file = RunFile(spectrace.load(f"protocol lamp\n{text}"), settings, True)
+    assert (file.decided is None) == has_operations
+
+
+@pytest.mark.parametrize(("force", "seconds"), [(False, 60), (True, 10)])
+def test_force_waits_less_for_the_other_nodes(lamp, tmp_path, monkeypatch, force, seconds):
+    waits = []
+    monkeypatch.setattr(recovery, "_commit_without", lambda *given: waits.append(given[-1]))
+    request_replacement(tmp_path, "Lamp", force)
+    open_disk(tmp_path, "Lamp", make_plan(spectrace.load(lamp), None, None), len).close()
+    assert waits == [seconds]

@@ -1,5 +1,7 @@
 """A hang that a run has seen fails it, whatever is declared, if the spec claims to go on."""
 
+from dataclasses import replace
+
 import pytest
 from written import write
 
@@ -48,3 +50,47 @@ single process Cook
 terminal: order == Done
 """
     assert spectrace.run(write(tmp_path, text), explore=1, duration=1).exit == 11
+
+
+def test_a_goal_that_no_recovery_has_waited_for_is_a_remark(tmp_path):
+    spec = write(tmp_path, f"{DOOR}liveness Shuts: opened leads_to not opened\nterminal: true\n")
+    run = spectrace.run(spec, explore=0, duration=1, faults="crash")
+    assert "Shuts" in [x.subject for x in run.not_checked if not x.intended]
+    assert not run.gaps
+
+
+def test_a_divergence_is_neither_within_the_instance_nor_outside(tmp_path):
+    run = spectrace.run(write(tmp_path, f"{DOOR}invariant Shy: not knocked\n"), explore=0)
+    assert run.data()["within_instance"] is True
+    assert replace(run, provisional="diverged").data()["within_instance"] is None
+
+
+def test_only_a_run_without_a_failure_says_what_it_has_checked(tmp_path):
+    for claim, passes in ("not opened", True), ("not knocked", False):
+        spec = write(tmp_path, f"{DOOR}invariant Shut: {claim}\nterminal: true\n")
+        text = str(spectrace.run(spec, explore=0, duration=1))
+        assert ("checked: Shut" in text, "not checked" in text) == (passes, passes)
+
+
+@pytest.mark.parametrize("may_block", [False, True])
+def test_the_settings_may_excuse_a_hang_after_a_crash(tmp_path, may_block):
+    text = """single process Door
+    durable knocked: bool = false
+    var waits: bool = false
+    durable opened: bool = false
+    fair action Knock
+        require not knocked
+        knocked, waits := true, true
+    fair action Open
+        require waits
+        opened, waits := true, false
+    action Bolt
+        require opened and waits
+        opened := false
+liveness Opens: eventually opened
+terminal: true
+instance one: fault crash(Door) <= 1
+"""
+    spec = write(tmp_path, text)
+    spec.with_suffix(".run.toml").write_text('may_block = "it knocks once"' * may_block)
+    assert spectrace.run(spec, explore=2, duration=1).exit == (0 if may_block else 13)

@@ -11,8 +11,8 @@ import spectrace
 from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.search import Result, Trace, Verdict, as_step, outcomes
 from spectrace.core.interface.spec import initial_states
-from spectrace_impl.runtime.simulation import exploration
-from spectrace_impl.runtime.simulation.result import BY_TIMERS
+from spectrace_impl.runtime.simulation import exploration, timing
+from spectrace_impl.runtime.simulation.result import BY_TIMERS, adopt_unplayed
 from spectrace_impl.runtime.simulation.traces import still_fails
 
 pytestmark = pytest.mark.verdict
@@ -103,6 +103,56 @@ def test_with_each_every_value_has_a_deadline(tmp_path):
     assert run.exit == 0 and "Reached" in run.outcome.exploration.dismissed
 
 
+@pytest.mark.parametrize(
+    ("each", "most", "deadlines"), [("true", 3, 3), ("true", 2, 1), ("false", 3, 1)]
+)
+def test_each_gives_deadlines_only_to_values_that_a_node_tries_all_of(
+    tmp_path, monkeypatch, each, most, deadlines
+):
+    plan = simulate(tmp_path, PINGS, f'Call = {{ after = "1s", each = {each} }}', explore=0).plan
+    monkeypatch.setattr(timing, "MAX_COMBINATIONS", most)
+    instance = spectrace.bind(PINGS)
+    schedule = timing.Schedule(timing.Timing(plan, 3, None, 0), instance)
+    steps = (as_step(*x) for x in outcomes(instance, next(iter(initial_states(instance)))))
+    assert len({schedule._identify(x) for x in steps if x.action == "Call"}) == deadlines
+
+
+def test_a_timer_expires_again_only_after_its_time(tmp_path):
+    text = """protocol race
+single process Clock
+    var ticks: 0..2 = 0
+    var rang: bool = false
+    action Tick
+        require ticks < 2
+        ticks += 1
+    action Ring
+        require not rang
+        rang := true
+invariant Early: ticks == 2 implies rang
+terminal: true
+"""
+    run = simulate(tmp_path, text, 'Tick = "1s"\nRing = "1.5s"', explore=2)
+    assert run.exit == 0 and run.outcome.exploration.dismissed == {"Early": BY_TIMERS}
+
+
+def test_timers_for_different_values_run_at_the_same_time(tmp_path):
+    text = """protocol race
+single process Clock
+    var done: set[0..1] = {}
+    var rang: bool = false
+    action Finish(n: 0..1)
+        require n not in done
+        done += {n}
+    action Ring
+        require not rang
+        rang := true
+invariant Early: len(done) == 2 implies rang
+terminal: true
+"""
+    timers = 'Finish = { after = "1s..1000s", per = "n" }\nRing = "1.5s"'
+    assert simulate(tmp_path, text, timers, explore=2).property == "Early"
+
+
 def test_a_forgery_is_searched_for_hangs_without_a_terminal(tmp_path):
     text = """protocol jam
 sort Sensor
@@ -148,9 +198,7 @@ instance one: Sensor = 1, fault byzantine(Sensor) <= 1
 """
 
 
-@pytest.mark.parametrize(
-    ("jams", "exit"), [(True, 13), pytest.param(False, 0, marks=pytest.mark.slow)]
-)
+@pytest.mark.parametrize(("jams", "exit"), [(True, 13), (False, 0)])
 def test_a_forgery_may_make_a_hang_last_that_a_timer_would_end(tmp_path, jams, exit):
     run = simulate(tmp_path, RADIO, 'Start = "50ms"', sizes={"jams": jams}, explore=2)
     assert "Airs" in run.outcome.exploration.dismissed and run.exit == exit
@@ -253,6 +301,30 @@ def test_walks_end_at_an_error_that_they_give_up_on(tmp_path, walks):
     run = simulate(tmp_path, ALARM, PANIC_NEVER_COMES, explore=1)
     assert list_doubts(run) == ["the walks with forgeries have given up on evaluation error"]
     assert (len(walks.findings), walks.ignored) == (1, [])
+
+
+def test_a_deadlock_that_the_timers_rule_out_again_is_no_failure(tmp_path, walks):
+    walks.dismissed, walks.findings = {"deadlock": BY_TIMERS}, [alarm(False, Verdict.DEADLOCK)]
+    assert simulate(tmp_path, ALARM, PANIC_NEVER_COMES, explore=1).exit == 0
+
+
+def test_a_failure_of_the_nodes_comes_before_one_that_only_the_checker_has(tmp_path):
+    run = simulate(tmp_path, ALARM, 'Panic = "1s"', explore=0)
+    run.outcome.exploration.unplayed = object()
+    assert adopt_unplayed(run) is run and run.property == "Quiet"
+
+
+@pytest.mark.parametrize("verdict", [Verdict.VIOLATED, Verdict.SPEC_FAULT])
+def test_only_an_error_is_fitted_to_the_timers_with_its_failing_step(
+    tmp_path, monkeypatch, walks, verdict
+):
+    fitted = []
+    monkeypatch.setattr(exploration.Schedule, "fit", lambda _, trace: fitted.append(trace))
+    failing = "    action Burst\n        require 1 // (1 - len(heard)) < 0\ninvariant Quiet"
+    walks.dismissed = dict.fromkeys(["Quiet", "evaluation error"], BY_TIMERS)
+    walks.findings = [alarm(True, verdict)]
+    simulate(tmp_path, ALARM.replace("invariant Quiet", failing), PANIC_NEVER_COMES, explore=1)
+    assert [x.steps[-1].action == "Burst" for x in fitted] == [verdict is Verdict.SPEC_FAULT]
 
 
 def test_a_counterexample_that_cannot_be_fitted_to_the_timers_is_a_gap(

@@ -11,7 +11,7 @@ from spectrace.core.interface.spec import initial_states
 from spectrace.logs.files.lines import Log
 from spectrace.logs.validation.explanation import INSTANCE_KEY
 from spectrace_impl.records.resuming import resume_record
-from spectrace_impl.records.versions import name_fields
+from spectrace_impl.records.versions import model_as_recorded, name_fields
 
 pytestmark = pytest.mark.verdict
 TILL = """network bag
@@ -176,3 +176,27 @@ def test_a_record_has_the_faults_that_were_added_to_its_instance(tmp_path, insta
     spec, lines = record(tmp_path, text, faults="duplication <= 1, duplicate=0.9")
     assert [x["event"] for x in lines].count("duplicated") == 1
     assert spectrace.validate(spec, tmp_path / "run.ndjson").exit == 0
+
+
+@pytest.mark.parametrize("is_renamed", [False, True])
+def test_added_faults_belong_to_the_recorded_instance_or_else_the_first(is_renamed):
+    model = spectrace.load(f"protocol till\n{TILL}instance two:\n")
+    header = {"format": 6, "instance": "gone" if is_renamed else "two", "faults": "loss <= 1"}
+    instances = model_as_recorded(model, header, "the record").instances
+    lossy = [name for name, x in instances.items() if "loss" in [y.kind for y in x.faults]]
+    assert lossy == ["one" if is_renamed else "two"]
+
+
+def test_a_shipped_spec_is_read_as_it_was_recorded():
+    model = spectrace.load("two_phase_commit")
+    text = f"{model.source.packed}\ninvariant Old: true\n"
+    recorded = model_as_recorded(model, {"format": 6, "text": text}, "the record")
+    assert "Old" in [x.name for x in recorded.properties]
+
+
+def test_only_an_acceptance_names_the_properties_that_held(till, tmp_path):
+    spec, lines = till
+    assert "held in this run: Few" in str(spectrace.validate(spec, rewrite(tmp_path, lines)))
+    wrong = [x | {"state": {"count": 3}} if x.get("action") == "Sell" else x for x in lines]
+    result = spectrace.validate(spec, rewrite(tmp_path, wrong))
+    assert result.verdict == "reject" and "held in" not in str(result)

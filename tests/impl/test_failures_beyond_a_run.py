@@ -73,3 +73,18 @@ def test_a_failure_after_a_replayed_trace_that_nodes_do_not_show_is_a_gap(tmp_pa
     run = spectrace.run(spec, replay=trace)
     assert (run.exit, [x.subject for x in run.gaps]) == (20, ["--replay"])
     assert str(run.lines()[1]).startswith("no violation in this trace")
+
+
+@pytest.mark.parametrize(
+    ("claim", "code", "raised"), [("at < 3", 20, {"top": 5}), ("at < 2", 12, {})]
+)
+def test_only_a_pass_is_repeated_at_larger_sizes(tmp_path, claim, code, raised):
+    run = spectrace.run(write(tmp_path, STAIRS.format(claim=claim, room="top")), explore=1)
+    assert (run.exit, run.raised) == (code, raised)
+    assert ("not checked: states beyond top" in str(run)) == bool(raised)
+
+
+def test_a_deadlock_at_a_bound_is_not_repeated_at_larger_sizes(tmp_path):
+    text = STAIRS.format(claim="at <= top", room="top").replace("true", "at == 0")
+    run = spectrace.run(write(tmp_path, text), explore=1)
+    assert (run.exit, run.raised) == (11, {}) and "not checked" not in str(run)

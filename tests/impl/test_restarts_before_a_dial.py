@@ -1,9 +1,13 @@
 """A server may restart before its client first dials, and has no socket until it hears of it."""
 
+from random import Random
+
 import pytest
 from connected_runs import assert_checker_follows, read_lines, write_spec
 
 import spectrace
+from spectrace_impl.runtime.core import Core
+from spectrace_impl.runtime.plan import make_plan
 
 pytestmark = pytest.mark.verdict
 VISIT = """protocol visit
@@ -61,3 +65,25 @@ def test_a_pass_names_what_it_assumes_of_the_first_connection(tmp_path):
     text = VISIT.replace("    dials Host\n", "").partition("invariant")[0] + "terminal: true\n"
     run = spectrace.run(write_spec(tmp_path, text), explore=1, duration=1)
     assert "peers are connected from the start" in run.data()["assumptions"]
+
+
+LEAVES = VISIT.replace(
+    "    on Welcome",
+    "    action Leave\n        require has_greeted\n        close Host on 0\n    on Welcome",
+)
+
+
+def test_a_node_closes_a_connection_once():
+    plan = make_plan(spectrace.load(LEAVES), None, None)
+    core = Core(plan, plan.addresses["Guest"], Random(0))
+    core.boot(None, 1)
+    core.attempt("Greet")
+    attempts = [core.attempt("Leave") for _ in range(2)]
+    assert [x for ready in attempts if ready for x in ready.closed] == [("Host", 0)]
+
+
+def test_a_server_learns_of_a_close_and_the_record_says_so(tmp_path):
+    spec, record = write_spec(tmp_path, LEAVES), tmp_path / "run.ndjson"
+    assert spectrace.run(spec, explore=0, duration=2, record=record).provisional == "nothing_found"
+    assert [line["node"] for line in read_lines(record) if "peer" in line] == ["Host"]
+    assert spectrace.validate(spec, record).provisional == "accept"
