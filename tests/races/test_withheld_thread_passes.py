@@ -340,3 +340,20 @@ def test_a_stopped_worker_may_be_missed_only_some_schedules_later(drive):
 
     result = drive(add, members={"setup": setup})
     assert result.exit == 20 and "needs `mailer`" in result.reason
+
+
+def test_a_call_that_raises_for_lack_of_a_stopped_worker_is_no_rejection(drive):
+    workers = []
+
+    def setup(self):
+        if not workers:
+            workers.append(threading.Thread(target=queue.Queue().get, name="mailer"))
+            workers[0].start()
+
+    def add(self):
+        if not workers[0].is_alive():
+            raise RuntimeError("nobody sends the mail")
+        add_safely(self)
+
+    result = drive(add, members={"setup": setup})
+    assert result.exit == 20 and "needs `mailer`" in result.reason

@@ -173,7 +173,8 @@ class ThreadRun(Run):
                 self._tear_down()
         finally:
             # `close` stops all threads but the lasting ones, and returns those that do not end.
-            self.stopped += [x.thread.name for x in scheduler.list_threads() if not x.is_lasting]
+            others = [x for x in scheduler.list_threads() if x not in self._callers]
+            self.stopped += [x.thread.name for x in others if not x.is_lasting]
             left = scheduler.close()
             scheduler.main.clean_up()
             take_back_logs(scheduler.log_starts)
