@@ -275,6 +275,8 @@ def test_standard_output_may_take_several_reports_beside_a_file_of_its_name() ->
         pass
     with guard_outputs("check", {"spec": Path("-").resolve(), "html": "page.html"}):
         check_output(Path("-"))
+        with pytest.raises(spectrace.UsageError, match="would replace the input"):
+            check_output(Path("-").resolve())
 
 
 def test_an_input_that_is_missing_or_empty_is_not_blamed_on_an_output() -> None:

@@ -25,7 +25,7 @@ from spectrace.drivers.aio.clock import FILE_TIMES, virtual_time
 from spectrace.drivers.aio.file_times import FileDates
 from spectrace.drivers.aio.loop import VirtualLoop
 from spectrace.drivers.aio.real_clocks import PATCHED_CLIENTS, ClockUse
-from spectrace.drivers.aio.schemas import UNKNOWN, Schemas
+from spectrace.drivers.aio.schemas import ASK, UNKNOWN, Schemas
 from spectrace.drivers.aio.server_time import ServerClock
 from spectrace.testing import Driver, action
 
@@ -258,6 +258,19 @@ def test_each_database_has_its_own_schema(drive):
             database.execute("select at from live").fetchall()
 
     with closing(plain), closing(timed):
+        assert drive(call, is_fixed=True).verdict == "inconclusive"
+
+
+def test_a_script_may_have_read_the_clock_before_it_meets_a_lock(drive):
+    owner, other = (sqlite3.connect("a.db", timeout=0, check_same_thread=False) for _ in range(2))
+    owner.executescript(PLAIN + "begin immediate;")
+
+    async def call(_):
+        time.sleep(60)
+        with pytest.raises(sqlite3.OperationalError, match="locked"):
+            other.executescript(f"select '2030' > datetime('now'); {WRITE}")
+
+    with closing(owner), closing(other):
         assert drive(call, is_fixed=True).verdict == "inconclusive"
 
 
@@ -653,6 +666,7 @@ def test_a_connection_that_is_written_in_python_is_not_opened(monkeypatch):
 # what stands behind a statement
 
 WRITE = "insert into leases (id) values (1)"
+READ_VIEW = "select at from live"
 
 
 def test_the_schema_of_a_connection_with_an_attached_database_is_unknown():
@@ -672,6 +686,30 @@ def test_a_change_of_the_schema_is_noticed():
         database.execute(TRIGGERS["sqlite3"])
         schemas.look_up("sqlite3", database, TRIGGERS["sqlite3"])
         assert "current_timestamp" in schemas.look_up("sqlite3", database, WRITE)
+
+
+def test_a_view_is_known_as_it_is_now_however_it_has_come_there():
+    schemas, found = Schemas(), []
+    with closing(sqlite3.connect(":memory:")) as database:
+        for view in YOUNG_ROWS, ALL_ROWS, YOUNG_ROWS:
+            with closing(sqlite3.connect(":memory:")) as template:
+                template.executescript(PLAIN + view)
+                template.backup(database)
+            found.append("current_timestamp" in schemas.look_up("sqlite3", database, READ_VIEW))
+    assert found == [True, False, True]
+    assert schemas.look_up("sqlite3", database, READ_VIEW) == UNKNOWN  # it is closed
+
+
+def test_a_server_is_asked_again_if_its_changes_come_in_another_order(monkeypatch):
+    young, every = "create or replace view young", "create or replace view every"
+    definitions = {young: b"now()", every: b"true"}
+    monkeypatch.setitem(ASK, "psycopg", lambda _, last: [(b"live", False, definitions[last], b"")])
+    monkeypatch.setitem(sys.modules, "psycopg", MagicMock())
+    schemas, found = Schemas(), []
+    for change in young, every, young:
+        schemas.look_up("psycopg", change, change)
+        found.append("now()" in schemas.look_up("psycopg", change, READ_VIEW))
+    assert found == [True, False, True]
 
 
 def test_a_table_that_another_connection_has_made_is_noticed():

@@ -172,6 +172,14 @@ def test_walks_of_the_interpreter_find_the_deadlock_and_list_no_other_idle_state
     assert spectrace.simulate(STUCK + "invariant Deaf: not has_heard\n", **options).exit == 12
 
 
+def test_compiled_walks_report_only_an_idle_state_that_they_have_met():
+    late = (
+        "var n: 0..9 = 0\n    action Count\n        require n < 9\n        n += 1\n    action Ask"
+    )
+    text = STUCK.replace("action Ask", late)
+    assert spectrace.simulate(text, engine="native", traces=1, depth=2, seed=0).exit == 0
+
+
 def test_walks_do_not_remark_on_idle_states_without_terminal():
     result = spectrace.simulate(ECHO, engine="native", traces=2, seed=0)
     assert result.exit == 0 and "deadlock" not in [entry.kind for entry in result.not_checked]

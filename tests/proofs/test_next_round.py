@@ -139,6 +139,15 @@ invariant Positive: (GREATEST + 1 if a > 0 else 0) > 0
 """
 
 
+@pytest.mark.parametrize("other", ["max({a, b})", "max(x + a for x in {0, 1})"])
+def test_an_extreme_that_is_always_defined_makes_no_range_endless(other):
+    text = "".join(f"var {name}: int = 0\n" for name in "abmn")
+    text += (
+        f"action Other\n    m := {other}\naction Pair\n    n := max({{(a, 0), (b + 1, 1)}})[0]\n"
+    )
+    assert not list_unproved(text + "invariant Natural: n >= 0\nlemma Zero: a == 0 and b == 0\n")
+
+
 def test_a_range_with_an_undefined_end_excludes_no_state():
     assert PRESERVED in list_unproved(UNDEFINED_END.replace("GREATEST", "max(below)"))
     with pytest.raises(NotEncodable, match="the max of computed values"):

@@ -258,7 +258,7 @@ def test_long_code_is_optimised_in_a_subprocess(process, monkeypatch):
     with explore(module_text(LAMPS), CONFIG, tuning, threads=2) as (exploration, _):
         compiled = exploration.machine
         compiled.optimise()
-        started.wait()
+        assert started.wait(300)
         if process == "is stopped":
             compiled.stop_optimiser(only_subprocess=True)
         compiled._linker._optimising.join()

@@ -79,7 +79,8 @@ def _wrap(library: str, original: Any) -> Any:
         try:
             return original(client, *args, **options)
         except Exception as error:
-            is_locked = getattr(error, "sqlite_errorname", "") == "SQLITE_BUSY"
+            is_busy = getattr(error, "sqlite_errorname", "") == "SQLITE_BUSY"
+            is_locked = is_busy and original.__name__ == "execute"  # a script may have run in part
             raise
         finally:
             if not is_locked:  # then it has run nothing, and the look-up would fail as well

@@ -472,7 +472,8 @@ class Evaluator(UnboundedOperators):
         # `exceeds(theory.ge, x)` says that the result is at least x, and `exceeds(theory.gt, x)`
         # that it is above x.
         extreme = Cut(sort, partial(exceeds, self.theory.ge), partial(exceeds, self.theory.gt))
-        note_bound(self.theory, extreme)
+        if not _has_element(e):
+            note_bound(self.theory, extreme)
         if not isinstance(e.type, types.Option):
             if self.theory.numbers:
                 with suppress(NotEncodable):
@@ -746,3 +747,11 @@ class Evaluator(UnboundedOperators):
         if isinstance(collection, ir.Apply) and collection.op == "set":
             return any_of(theory.equal(x, self.value(arg, env)) for arg in collection.args)
         return self.membership(collection, env)(x)
+
+
+def _has_element(e: ir.Fold) -> bool:
+    """Does it plainly run over a literal that is not empty, without a filter?"""
+    match e.domain, e.where:
+        case (ir.Apply(op="set", args=items) | ir.Const(value=items), ir.Const(value=True)):
+            return bool(items)
+    return False
