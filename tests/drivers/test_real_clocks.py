@@ -274,6 +274,15 @@ def test_a_script_may_have_read_the_clock_before_it_meets_a_lock(drive):
         assert drive(call, is_fixed=True).verdict == "inconclusive"
 
 
+def test_a_statement_that_fails_otherwise_may_have_read_the_clock(drive):
+    async def call(_):
+        time.sleep(60)
+        with closing(sqlite3.connect(":memory:")) as database, pytest.raises(sqlite3.Error):
+            database.execute("select json(iif('2000' < datetime('now'), 'late', '1'))")
+
+    assert drive(call, is_fixed=True).verdict == "inconclusive"
+
+
 def test_a_locked_database_stamps_nothing(drive):
     owner, other = (sqlite3.connect("a.db", timeout=0, check_same_thread=False) for _ in range(2))
     owner.executescript(PLAIN + "begin exclusive;")
@@ -706,10 +715,13 @@ def test_a_server_is_asked_again_if_its_changes_come_in_another_order(monkeypatc
     monkeypatch.setitem(ASK, "psycopg", lambda _, last: [(b"live", False, definitions[last], b"")])
     monkeypatch.setitem(sys.modules, "psycopg", MagicMock())
     schemas, found = Schemas(), []
-    for change in young, every, young:
+    for change in young, every, young, every:
         schemas.look_up("psycopg", change, change)
         found.append("now()" in schemas.look_up("psycopg", change, READ_VIEW))
-    assert found == [True, False, True]
+    assert found == [True, False, True, False]
+    for change in "create view another", young:  # the same last change, after other ones
+        schemas.look_up("psycopg", every, change)
+    assert "now()" not in schemas.look_up("psycopg", every, READ_VIEW)
 
 
 def test_a_table_that_another_connection_has_made_is_noticed():

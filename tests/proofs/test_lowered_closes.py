@@ -119,6 +119,18 @@ def test_a_claim_has_the_same_verdict_with_and_without_the_lowering(name):
     assert [check(real), check(lower_tcp(real))] == [verdict, verdict]
 
 
+def test_a_reset_loses_a_message_that_is_under_way():
+    claim = "step Heard: has_greeted and has_lost' and not has_lost implies has_heard"
+    real = spectrace.bind(write(claim, "disconnect"))
+    assert [check(real), check(lower_tcp(real))] == ["violated", "violated"]
+
+
+def test_only_without_a_fault_is_a_send_on_a_closed_socket_left_out():
+    parts = {"answer": "close\nsend Reply(0)"}
+    texts = (write("invariant Claim: not (sent Reply)", x, **parts) for x in ("", "disconnect"))
+    assert [check(lower_tcp(spectrace.bind(x))) for x in texts] == ["holds", "violated"]
+
+
 def test_no_proof_overlooks_a_client_that_first_dials_after_a_restart():
     claim = "invariant Told: has_heard and has_restarted implies connection(Guest, Host) > 0"
     text = write(claim, "crash(Host)", restart="has_heard := false")
