@@ -25,7 +25,7 @@ from spectrace.drivers.aio.clock import FILE_TIMES, virtual_time
 from spectrace.drivers.aio.file_times import FileDates
 from spectrace.drivers.aio.loop import VirtualLoop
 from spectrace.drivers.aio.real_clocks import PATCHED_CLIENTS, ClockUse
-from spectrace.drivers.aio.schemas import ASK, UNKNOWN, Schemas
+from spectrace.drivers.aio.schemas import UNKNOWN, Schemas
 from spectrace.drivers.aio.server_time import ServerClock
 from spectrace.testing import Driver, action
 
@@ -675,7 +675,6 @@ def test_a_connection_that_is_written_in_python_is_not_opened(monkeypatch):
 # what stands behind a statement
 
 WRITE = "insert into leases (id) values (1)"
-READ_VIEW = "select at from live"
 
 
 def test_the_schema_of_a_connection_with_an_attached_database_is_unknown():
@@ -697,31 +696,16 @@ def test_a_change_of_the_schema_is_noticed():
         assert "current_timestamp" in schemas.look_up("sqlite3", database, WRITE)
 
 
-def test_a_view_is_known_as_it_is_now_however_it_has_come_there():
-    schemas, found = Schemas(), []
-    with closing(sqlite3.connect(":memory:")) as database:
-        for view in YOUNG_ROWS, ALL_ROWS, YOUNG_ROWS:
-            with closing(sqlite3.connect(":memory:")) as template:
-                template.executescript(PLAIN + view)
-                template.backup(database)
-            found.append("current_timestamp" in schemas.look_up("sqlite3", database, READ_VIEW))
-    assert found == [True, False, True]
-    assert schemas.look_up("sqlite3", database, READ_VIEW) == UNKNOWN  # it is closed
-
-
-def test_a_server_is_asked_again_if_its_changes_come_in_another_order(monkeypatch):
-    young, every = "create or replace view young", "create or replace view every"
-    definitions = {young: b"now()", every: b"true"}
-    monkeypatch.setitem(ASK, "psycopg", lambda _, last: [(b"live", False, definitions[last], b"")])
-    monkeypatch.setitem(sys.modules, "psycopg", MagicMock())
-    schemas, found = Schemas(), []
-    for change in young, every, young, every:
-        schemas.look_up("psycopg", change, change)
-        found.append("now()" in schemas.look_up("psycopg", change, READ_VIEW))
-    assert found == [True, False, True, False]
-    for change in "create view another", young:  # the same last change, after other ones
-        schemas.look_up("psycopg", every, change)
-    assert "now()" not in schemas.look_up("psycopg", every, READ_VIEW)
+def test_a_known_statement_begins_no_snapshot_of_a_file(tmp_path):
+    schemas, staging = Schemas(), "insert into staged values (1)"
+    one, other = (sqlite3.connect(tmp_path / "a.db", isolation_level=None) for _ in range(2))
+    with closing(one), closing(other):
+        one.executescript(f"pragma journal_mode = wal; {PLAIN} create temp table staged (n);")
+        schemas.look_up("sqlite3", one, staging)
+        one.executescript(f"begin; {staging}")
+        schemas.look_up("sqlite3", one, staging)
+        other.execute(WRITE)
+        assert one.execute("delete from leases").rowcount == 1
 
 
 def test_a_table_that_another_connection_has_made_is_noticed():

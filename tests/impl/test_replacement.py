@@ -109,12 +109,14 @@ def test_the_settings_decide_and_not_the_name(tmp_path: Path):
     assert make_plan(spectrace.load(spec), None, 3).protocol.replaceable == ()
 
 
-# A stand-in for a node. It has a handler for SIGTERM only in its first life.
+# A stand-in for a node. It answers SIGTERM only in its first life.
 NODE = """
 import signal, sys
 if sys.argv[1] == "first":
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(print('{"steps": 1}')))
+    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTERM})
     print('{"listening": true, "started": 1}', flush=True)
+    signal.sigwait({signal.SIGTERM})
+    sys.exit(print('{"steps": 1}'))
 signal.pause()
 """
 

@@ -120,7 +120,7 @@ def test_a_claim_has_the_same_verdict_with_and_without_the_lowering(name):
 
 
 def test_a_reset_loses_a_message_that_is_under_way():
-    claim = "step Heard: has_greeted and has_lost' and not has_lost implies has_heard"
+    claim = "step Heard: has_greeted and has_lost' != has_lost implies has_heard or has_seen_end"
     real = spectrace.bind(write(claim, "disconnect"))
     assert [check(real), check(lower_tcp(real))] == ["violated", "violated"]
 

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import re
 import sys
-from collections.abc import Hashable, Iterable
-from contextlib import closing
+from collections.abc import Iterable
+from contextlib import closing, suppress
 from typing import Any
 
 from spectrace.drivers.aio.catalogues import ASK_CATALOGUE, Catalogue
@@ -18,48 +18,46 @@ CHANGES_SCHEMA = re.compile(r"(^|;)\s*(create|alter)\s", re.I)
 NAMES_TABLE = re.compile(r"\b(from|into|update|table|view|trigger)\b", re.I)
 ASK_SQLITE = """SELECT tbl_name, 0, sql || ';', CASE type WHEN 'view' THEN '' ELSE '.' END
     FROM (SELECT * FROM sqlite_master UNION SELECT * FROM sqlite_temp_master) WHERE sql NOTNULL"""
-# All that its catalogue depends on, and far quicker to read.
-ASK_SQLITE_VERSION = """SELECT (SELECT max(seq) FROM pragma_database_list),
-    (SELECT group_concat(sql) FROM sqlite_master),
-    (SELECT group_concat(sql) FROM sqlite_temp_master)"""
 
 
 class Schemas:
     """The definitions behind the statements of one test."""
 
     def __init__(self) -> None:
-        self._catalogues: dict[Hashable, Catalogue | None] = {}  # by the version of a schema
-        self._found: dict[tuple[Hashable, str], str] = {}
-        self._changes: tuple[str, ...] = ()  # each once, the latest last
+        self._catalogues: dict[str, Catalogue | None] = {}  # of PostgreSQL, by database
+        self._found: dict[tuple[str, str], str] = {}
+        self._changes: set[str] = set()
 
     def look_up(self, library: str, connection: Any, text: str) -> str:
         """Call it right after the statement, since SQLite then has the locks that it needs."""
         if library == "redis" or (library == "sqlite3" and not NAMES_TABLE.search(text)):
             return ""
-        try:
-            version = self._read_version(library, connection)
-        except Exception:
-            return UNKNOWN
-        if version not in self._catalogues:
-            self._catalogues[version] = _read_catalogue(library, connection)
-        if (version, text) not in self._found:
-            catalogue = self._catalogues[version]
-            found = catalogue.find_effects(text).definitions if catalogue else UNKNOWN
-            self._found[version, text] = found
-        if CHANGES_SCHEMA.search(text):
-            self._changes = (*(x for x in self._changes if x != text), text)
-        return self._found[version, text]
-
-    def _read_version(self, library: str, connection: Any) -> Hashable:
-        if library == "sqlite3":
-            return tuple(sys.modules[library].Cursor(connection).execute(ASK_SQLITE_VERSION))
-        # Asking a server is slow. The changes that each `setup` repeats give the same versions.
-        return getattr(getattr(connection, "info", None), "dbname", library), self._changes
+        key = _name_database(library, connection), text
+        if key not in self._found:
+            if library == "sqlite3" or key[0] not in self._catalogues:
+                self._catalogues[key[0]] = _read_catalogue(library, connection)
+            catalogue = self._catalogues[key[0]]
+            self._found[key] = catalogue.find_effects(text).definitions if catalogue else UNKNOWN
+        definitions = self._found[key]
+        # A change that each `setup` repeats costs only one new catalogue.
+        if CHANGES_SCHEMA.search(text) and text not in self._changes:
+            self._changes.add(text)
+            self._catalogues, self._found = {}, {}
+        return definitions
 
 
 def is_asking() -> bool:
     """Was the function that calls this one called from here, and not by the code under test?"""
     return sys._getframe(2).f_globals is globals()
+
+
+def _name_database(library: str, connection: Any) -> str:
+    if library == "sqlite3":
+        with suppress(Exception):  # then its catalogue cannot be read either
+            cursor = sys.modules[library].Cursor(connection)
+            [(*_, file), *_] = cursor.execute("PRAGMA database_list")
+            return str(file or id(connection))  # one in memory has no file
+    return str(getattr(getattr(connection, "info", None), "dbname", library))
 
 
 def _read_catalogue(library: str, connection: Any) -> Catalogue | None:
