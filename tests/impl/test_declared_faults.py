@@ -117,10 +117,10 @@ def test_what_a_rate_cannot_say_is_added_to_the_instance(given, declared, inject
 @pytest.mark.parametrize(
     ("faults", "crashed"),
     [
-        ({"crash": 0.1}, {"Payer", "Till"}),
-        ("crash(Till) <= 99", {"Till"}),
-        ("crash(Till) <= 99, loss <= 1", {"Till"}),
-        ("crash(Till) <= 99, crash=0.1", {"Payer", "Till"}),
+        ({"crash": 0.1}, ["Payer", "Till"]),
+        ("crash(Till) <= 99", ["Till"]),
+        ("crash(Till) <= 99, loss <= 1", ["Till"]),
+        ("crash(Till) <= 99, crash=0.1", ["Payer", "Till"]),
     ],
     ids=str,
 )
@@ -128,7 +128,7 @@ def test_crashes_that_name_a_process_spare_the_others(tmp_path, faults, crashed)
     spec, record = write_spec(tmp_path, "loss <= 1"), tmp_path / "run.ndjson"
     spectrace.run(spec, faults=faults, explore=0, duration=60, record=record)
     lines = map(json.loads, record.read_text().splitlines())
-    assert {line["node"] for line in lines if line["event"] == "crash"} == crashed
+    assert {line["node"] for line in lines if line["event"] == "crash"} == set(crashed)
 
 
 def test_another_added_fault_spares_no_process_from_a_crash(tmp_path):
