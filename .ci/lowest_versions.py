@@ -21,7 +21,8 @@ def lowest_versions(settings: dict) -> list[str]:
         bound = re.match(r"([\w.-]+)[>=]=([\d.]+)", requirement)
         if bound is None:
             raise SystemExit(f"pyproject.toml: `{requirement}` names no lowest version")
-        pins.add(f"{bound[1]}=={bound[2]}")
+        _, separator, marker = requirement.partition(";")
+        pins.add(f"{bound[1]}=={bound[2]}{separator}{marker}")
     return sorted(pins)
 
 

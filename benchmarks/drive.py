@@ -204,7 +204,7 @@ def run_hypothesis(bug: str, seed: int) -> tuple[int, float] | None:
     )
     try:
         stateful.run_state_machine_as_test(hypothesis.seed(seed)(Machine), settings=settings)
-    except (AssertionError, hypothesis.errors.HypothesisException):
+    except AssertionError, hypothesis.errors.HypothesisException:
         return found[0] if found else None
     return None
 

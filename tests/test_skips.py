@@ -17,7 +17,7 @@ def test_weak(divisor):
     1 / divisor
 
 def test_listed():
-    pytest.skip("needs Python 4")
+    pytest.skip("this processor has no BMI2")
 
 def test_unlisted():
     pytest.skip("TLC needs Java")

@@ -17,7 +17,7 @@ jobs:
         job: [readme, systems, 1/4, 2/4, 3/4, 4/4]
     runs-on: ubuntu-latest
     container:
-      image: python:3.11-bookworm  # .ci/run installs Debian's packages as root
+      image: python:3.14-bookworm  # .ci/run installs Debian's packages as root
       options: --init --shm-size 2g
     timeout-minutes: 20
     steps:
@@ -26,7 +26,7 @@ jobs:
           fetch-depth: 0  # tests/released compares with the last release
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -38,7 +38,7 @@ jobs:
       fail-fast: false
       matrix:
         system: [windows-latest, macos-latest, ubuntu-24.04-arm]
-        python: ["3.11", "3.x"]
+        python: ["3.14", "3.15"]
     runs-on: ${{ matrix.system }}
     timeout-minutes: 20
     steps:

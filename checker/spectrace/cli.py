@@ -122,7 +122,7 @@ def run(argv: list[str]) -> int:
             return load_parser().complete(argv)
         with terminating_as_interrupt():
             return _dispatch(argv)
-    except (StdoutError, SystemExit):
+    except StdoutError, SystemExit:
         raise
     except BrokenPipeError as error:
         raise StdoutError(error) from None

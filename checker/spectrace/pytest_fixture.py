@@ -305,7 +305,7 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 
 
 @pytest.hookimpl(hookwrapper=True)
-def pytest_runtest_makereport(item: pytest.Item, call: Any) -> Generator[None, Any, None]:
+def pytest_runtest_makereport(item: pytest.Item, call: Any) -> Generator[None, Any]:
     """Attaches the lines about what was not checked to the test's report.
 
     With xdist, only the report reaches the process that prints the summary.

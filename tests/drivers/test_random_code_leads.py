@@ -174,7 +174,7 @@ def test_random_specs(chunk, tmp_path):
         try:
             reference = drawn and Reference(drawn[1])
             transitions = reference and reference.transitions(MAX_TRANSITIONS)
-        except (EvaluationError, NoInitialValue):
+        except EvaluationError, NoInitialValue:
             continue
         if transitions:
             rng = random.Random(seed)

@@ -118,7 +118,7 @@ def test_the_spec_leads_through_random_specs(chunk, tmp_path):
         try:
             reference = Reference(spectrace.bind(path))
             transitions = reference.transitions(400)
-        except (EvaluationError, spectrace.SpecErrors):
+        except EvaluationError, spectrace.SpecErrors:
             continue
         if not transitions:
             continue

@@ -34,7 +34,7 @@ def draw_spec(seed, folder):
     try:
         path = workspace.write(rendered)
         return path, spectrace.bind(path)
-    except (spectrace.SpecErrors, spectrace.BindError):
+    except spectrace.SpecErrors, spectrace.BindError:
         return None
 
 
@@ -120,7 +120,7 @@ def check_instance(path, instance, rng):
     try:
         reference = Reference(instance)
         transitions = reference.transitions(MAX_TRANSITIONS)
-    except (EvaluationError, NoInitialValue):
+    except EvaluationError, NoInitialValue:
         return False
     if not transitions:
         return False

@@ -144,7 +144,7 @@ def count_found_bugs(seeds, tmp_path):
         try:
             reference = Reference(instance)
             transitions = reference.transitions(200)
-        except (EvaluationError, NoInitialValue):
+        except EvaluationError, NoInitialValue:
             continue
         if transitions:
             check_tour(reference, transitions, path, tmp_path / "tour")

@@ -105,7 +105,7 @@ def check(text: str, most: int) -> None:
     try:
         instance = bind(load_model(Source("random", text)))
         states = reach_states(instance, most, STEPS)
-    except (BindError, TooLarge):
+    except BindError, TooLarge:
         reject()
     try:
         agree(instance, states)
@@ -286,7 +286,7 @@ def check_nodes(text: str) -> None:
     try:
         instance = bind(load_model(Source("random", text)))
         local_agree(instance, reach_states(instance, 20, STEPS))
-    except (BindError, TooLarge):
+    except BindError, TooLarge:
         reject()
     except Exception as failure:
         raise AssertionError(f"{type(failure).__name__}: {failure}\n\n{text}") from failure

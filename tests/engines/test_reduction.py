@@ -59,7 +59,7 @@ def spec(seed: int) -> Instance | None:
         return without_capacities(
             instance_of(ProcessWriter(Dice(random.Random(seed).randint)).text())
         )
-    except (Impossible, BindError, SpecErrors):
+    except Impossible, BindError, SpecErrors:
         return None
 
 

@@ -178,7 +178,7 @@ def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
             (decl,) = model.instances.values()
             seen = replace(decl, view=tuple(ir.Read(v.type, v.name) for v in model.vars.values()))
             instances = bind(model), bind(replace(model, instances={decl.name: seen}))
-        except (SpecErrors, BindError):
+        except SpecErrors, BindError:
             continue
         results = [
             spectrace.explore(i, Limits(max_depth=4), symmetry=seed % 4 > 0, deadlock=False)

@@ -121,7 +121,7 @@ def check_round_trip(seed: int) -> None:
     try:
         text = attempted(random.Random(seed).randint)
         instance = bind(load_model(Source("random", text)))
-    except (BindError, UnsatisfiedAssumption):
+    except BindError, UnsatisfiedAssumption:
         return
     for trace in spectrace.simulate(instance, traces=1, depth=8, seed=seed, deadlock=False).traces:
         data = json.loads(json.dumps(to_itf(instance, trace)))

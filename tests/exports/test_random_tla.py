@@ -54,7 +54,7 @@ def compare(text: str, symmetry: bool, folder: Path) -> None:
         if result is None:
             reject()
         tlc = run_tlc(instance, symmetry, folder, deadlock)
-    except (BindError, ExportError):  # no initial value, or a loop that is too long for TLC
+    except BindError, ExportError:  # no initial value, or a loop that is too long for TLC
         reject()
     except AssertionError as error:
         # TLC's numbers have 32 bits: the export must have warned

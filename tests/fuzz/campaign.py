@@ -11,7 +11,6 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
 
 import spectrace
 from fuzz import pairs, thresholds
@@ -22,7 +21,6 @@ from fuzz.shrinking import shrink
 from fuzz.tree import Switches
 from fuzz.trials import Trial
 
-T = TypeVar("T")
 BATCH = 500  # composed specs in one process
 HANG_SECONDS = 300
 HANG = "no result in five minutes"
@@ -33,13 +31,13 @@ class Died(Exception):
     """A child process has ended without a result."""
 
 
-def _in_child(work: Callable[[], T]) -> T:
+def _in_child[T](work: Callable[[], T]) -> T:
     """Raises Died."""
     (result,) = _map_in_child(lambda _: work(), range(1))
     return result
 
 
-def _map_in_child(work: Callable[[int], T], seeds: range) -> Iterator[T]:
+def _map_in_child[T](work: Callable[[int], T], seeds: range) -> Iterator[T]:
     """Yields each result as soon as the child has it. Raises Died."""
 
     def send_results() -> None:

@@ -54,7 +54,7 @@ class Case:
         report = Report(trial, calls=self.workspace.calls, texts=self.workspace.texts)
         try:
             accepted = _verify(run)
-        except (Skipped, TooLarge, spectrace.SpecErrors, spectrace.BindError):
+        except Skipped, TooLarge, spectrace.SpecErrors, spectrace.BindError:
             return report  # a condition that the trial adds may be one that the language refuses
         except Finding as finding:
             report.kind = finding.kind

@@ -75,7 +75,7 @@ def compare_diagrams(spec, seed: int, oracle=None) -> str | None:
     try:
         instance = drop_unsupported(spectrace.bind(spec))
         expected = run_search(instance, reference, None).result
-    except (spectrace.SpecErrors, spectrace.BindError):
+    except spectrace.SpecErrors, spectrace.BindError:
         return None
     if instance.view or expected.distinct_states >= MAX_STATES:
         return None

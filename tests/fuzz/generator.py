@@ -57,7 +57,7 @@ def _complete(protocol: Protocol, focus: str, workspace: Workspace) -> bool:
         survey = workspace.survey(spec.render(frozenset()))
     except TooLarge:
         raise
-    except (spectrace.SpecErrors, spectrace.BindError):  # every text must be refused, then
+    except spectrace.SpecErrors, spectrace.BindError:  # every text must be refused, then
         return protocol.risk == "initial value" or protocol.chance(10 if protocol.risk else 30)
     except Exception:  # the trials report the crash
         return True

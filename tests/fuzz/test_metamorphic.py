@@ -102,7 +102,7 @@ def test_a_random_protocol_accounts_for_what_is_added(seed: int, tmp_path: Path)
 
     try:
         plain = check("")
-    except (spectrace.SpecErrors, spectrace.BindError):
+    except spectrace.SpecErrors, spectrace.BindError:
         return  # the generator also draws specs that must be refused
     padded = check("lemma Trivial: true")
     assert (padded.verdict, padded.distinct_states) == (plain.verdict, plain.distinct_states)

@@ -133,7 +133,7 @@ def draw_scenario_syntax(rng, workspace):
     text = Protocol(rng, "scenarios", style).spec.render(frozenset())
     try:
         survey = workspace.survey(text)
-    except (spectrace.SpecErrors, spectrace.BindError, TooLarge):
+    except spectrace.SpecErrors, spectrace.BindError, TooLarge:
         return set()
     for i in range(10):
         body = [f"    {line}" for line in scenarios.draw_lines(rng, survey, "true") or ["..."]]

@@ -54,7 +54,7 @@ def _without_statement(text: Rendered, change: dict) -> Rendered | None:
 def _verify_change(run: Run, changed: Rendered, change: dict, deadlock: bool) -> None:
     try:
         run.workspace.survey(changed)
-    except (TooLarge, spectrace.Error):
+    except TooLarge, spectrace.Error:
         return
     outcome = run.workspace.reference(changed, deadlock=deadlock)
     if outcome.verdict != "unknown" and (outcome.verdict == "holds") == (

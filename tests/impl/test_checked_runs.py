@@ -137,7 +137,7 @@ def check_random_spec(seed, folder):
         result = spectrace.run(
             path, seed=seed, duration=2, faults="delay", record=record, explore=0
         )
-    except (spectrace.SpecErrors, spectrace.BindError, spectrace.UsageError):
+    except spectrace.SpecErrors, spectrace.BindError, spectrace.UsageError:
         return None
     assert result.verdict != "diverged", str(result)
     validated = spectrace.validate(path, record)

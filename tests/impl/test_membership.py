@@ -58,7 +58,7 @@ def ask(running: Path, asking: Path) -> str:
             session = Session(asking, 60)
             try:
                 connection = await asyncio.to_thread(session.connect, "A")
-            except (OSError, EOFError):
+            except OSError, EOFError:
                 return str(session.obstacle)
             connection.close()
             return "served"

@@ -87,7 +87,7 @@ def compare_tables(text: str) -> bool:
     """Asserts that the tables give Lark's tree, or none. Returns whether there is one."""
     try:
         expected = plain_lark().parse(text, "start")
-    except (UnexpectedInput, BadIndent):
+    except UnexpectedInput, BadIndent:
         expected = None
     assert with_spans(try_parse(text, "start", Builder())) == with_spans(expected), text
     return expected is not None

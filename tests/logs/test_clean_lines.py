@@ -7,9 +7,9 @@ import json
 import lzma
 import random
 import sys
+from compression import zstd
 from contextlib import nullcontext, suppress
 from functools import partial
-from importlib import import_module
 from itertools import pairwise
 from pathlib import Path
 from unittest.mock import Mock
@@ -154,11 +154,10 @@ def test_what_follows_a_compressed_member_is_never_dropped(module):
 @pytest.mark.verdict
 @pytest.mark.parametrize("seed", range(5))
 def test_a_zstandard_file_is_read_whole_or_refused(seed):
-    library = import_module("compression.zstd" if sys.version_info >= (3, 14) else "backports.zstd")
     rng = random.Random(seed)
     rows = [f'{{"word": "take", "n": {rng.randrange(10**9)}}}\n' for _ in range(3000)]
     at = rng.randrange(1, len(rows))
-    frames = [library.compress("".join(x).encode()) for x in (rows[:at], rows[at:])]
+    frames = [zstd.compress("".join(x).encode()) for x in (rows[:at], rows[at:])]
     skipped = bytes([0x50 + seed]) + b"\x2a\x4d\x18\x02\0\0\0ab"
     whole = b"".join(skipped * (seed % 2) + x for x in frames)
     Path("app.log").write_bytes(whole)

@@ -228,7 +228,7 @@ def test_random_specs(tmp_path):
                 [solving_first, solving_in_pieces],
                 seen,
             )
-        except (spectrace.SpecErrors, spectrace.BindError, spectrace.UsageError, NoInitialValue):
+        except spectrace.SpecErrors, spectrace.BindError, spectrace.UsageError, NoInitialValue:
             seen["refused"] += 1
     print(seen)
     assert seen["accept", "solved"] and seen["reject", "solved"]

@@ -107,7 +107,7 @@ def instances(model: Model, sizes: list[str], rng: random.Random, most: int) -> 
         row = {n: min(v, 3) if n in model.sorts else v for n, v in row.items()}
         try:
             yield bind(model, None, row)
-        except (BindError, TypeMismatch, Infinite):
+        except BindError, TypeMismatch, Infinite:
             continue
         most -= 1
         if not most:

@@ -403,6 +403,6 @@ def write_sized(seed, counted=True):
     for _ in range(40):
         try:
             return SizedWriter(rng, counted, topic=TOPICS[seed % len(TOPICS)]).spec()
-        except (Impossible, IndexError):
+        except Impossible, IndexError:
             continue
     raise Impossible

@@ -178,7 +178,7 @@ def draw_model(seeds, rng):
         try:
             model = load(spec.text, lemmas)
             return spec, model, encode(model, next(iter(model.instances.values())), {})
-        except (SpecErrors, NotEncodable):
+        except SpecErrors, NotEncodable:
             continue
     raise AssertionError
 

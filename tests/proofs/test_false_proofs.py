@@ -191,7 +191,7 @@ def test_each_injected_encoding_bug_is_found(monkeypatch: pytest.MonkeyPatch, pr
         monkeypatch.setattr(where, name, wrong_)
     try:
         assert find_problem(defect.seed) is not None
-    except (Disagreement, ValueError):
+    except Disagreement, ValueError:
         assert problem in ONE_SIZE  # the solver's counterexample cannot be replayed
 
 

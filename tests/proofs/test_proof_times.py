@@ -73,7 +73,7 @@ def let_the_clock_jump(tmp_path, monkeypatch, case, choose_targets):
     def prove():
         try:
             result = spectrace.prove(file, audit=False, jobs=1, time_limit=LIMIT, **options)
-        except (EncodingTimeout, TimeLimitExceeded):
+        except EncodingTimeout, TimeLimitExceeded:
             return "stopped"
         assert str(result) and not result.internal_errors and not result.data()["proved_only"]
         return result.verdict

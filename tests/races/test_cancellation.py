@@ -291,7 +291,7 @@ def test_a_swallowed_cancellation_is_listed(after):
     assert list_subjects(result) == ["cancel:poll"] * (after == "retry")
 
 
-def test_what_wait_for_swallows_is_intended():
+def test_wait_for_swallows_no_cancellation():
     async def wait(event):
         await asyncio.wait_for(event.wait(), 100)
         await asyncio.sleep(0)
@@ -300,8 +300,21 @@ def test_what_wait_for_swallows_is_intended():
         event.set()
 
     result = race(asyncio.Event, wait, wake, cancel=[wait], invariant=bool, schedules=200)
-    entries = [entry for entry in result.not_checked if entry.subject == "cancel:wait"]
-    assert [entry.intended for entry in entries] == [True] * (sys.version_info < (3, 12))
+    assert "cancel:wait" not in list_subjects(result)
+
+
+def test_a_cancellation_that_is_swallowed_around_wait_for_is_not_intended():
+    async def wait(_):
+        try:
+            await asyncio.wait_for(asyncio.get_running_loop().create_future(), 1)
+        except asyncio.CancelledError, TimeoutError:
+            await asyncio.sleep(0)
+
+    async def rest(_):
+        await asyncio.sleep(0)
+
+    result = race(list, wait, rest, cancel=[wait], invariant=lambda _: True)
+    assert [x.intended for x in result.not_checked if x.subject == "cancel:wait"] == [False]
 
 
 def test_trio_is_refused():

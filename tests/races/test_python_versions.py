@@ -3,7 +3,6 @@
 import dis
 import queue
 import sqlite3
-import sys
 import threading
 from contextlib import closing
 from itertools import product
@@ -33,8 +32,7 @@ UNPATCHED = {
     sqlite3.Blob: "seek tell",
 }
 MODES = [{"isolation_level": None}, {"isolation_level": "DEFERRED"}]
-if sys.version_info >= (3, 12):
-    MODES += [mode | {"autocommit": value} for mode, value in product(MODES, (False, True))]
+MODES += [mode | {"autocommit": value} for mode, value in product(MODES, (False, True))]
 
 
 @pytest.fixture(scope="module")
@@ -77,14 +75,7 @@ def test_every_opcode_that_stores_or_calls_is_classified():
     assert lines.find_exits(compile("with a:\n b", "", "exec"))
 
 
-@pytest.mark.parametrize(
-    "lock",
-    [
-        x
-        for x in (threading.Lock(), threading.RLock(), threading.Condition())
-        if hasattr(x, "locked")
-    ],
-)
+@pytest.mark.parametrize("lock", [threading.Lock(), threading.RLock(), threading.Condition()])
 def test_threads_switch_while_one_polls_a_lock(drive, lock):
     class Polling(Switching):
         def Flip(self):
@@ -96,7 +87,6 @@ def test_threads_switch_while_one_polls_a_lock(drive, lock):
     assert drive(Polling, threads=2, schedules=10).verdict == "accept"
 
 
-@pytest.mark.skipif(sys.version_info < (3, 14), reason="needs Python 3.14")
 def test_annotations_are_neither_evaluated_nor_assertions(drive):
     text = """class Annotated(Driver):
     lit: bool

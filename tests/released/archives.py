@@ -8,7 +8,5 @@ DATA = Path(__file__).parent / "data"
 
 def unpack(kind: str, name: str, folder: Path) -> Path:
     with tarfile.open(DATA / kind / f"{name}.tar.xz") as tar:
-        # `filter` needs Python 3.11.4
-        options = {"filter": "data"} if hasattr(tarfile, "data_filter") else {}
-        tar.extractall(folder, **options)
+        tar.extractall(folder)
     return folder / name

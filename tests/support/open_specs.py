@@ -753,6 +753,6 @@ def write(seed: int, counted: bool = True) -> Spec:
     for _ in range(20):
         try:
             return Writer(rng, counted).spec()
-        except (Impossible, IndexError):
+        except Impossible, IndexError:
             continue
     raise Impossible

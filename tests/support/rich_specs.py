@@ -212,5 +212,5 @@ def write_rich(seed, counted=True):
     while True:
         try:
             return RichWriter(rng, counted).spec()
-        except (Impossible, IndexError):
+        except Impossible, IndexError:
             continue

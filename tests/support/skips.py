@@ -9,7 +9,6 @@ import pytest
 
 # how the message of a skip begins, and why CI accepts it
 ALLOWED = {
-    "needs Python": "CI runs the test on its other Python",
     "this processor has no BMI2": "the test also runs with the code for such processors",
     "only root can change the owner of a file": "CI need not run as root",
     "only root can make network namespaces": "CI need not run as root",

@@ -221,7 +221,7 @@ class Ensemble:
                 )
                 client.write(f"/n{n % 3}", str(n).encode())
                 n -= 1
-            except (OSError, StopIteration, struct.error):
+            except OSError, StopIteration, struct.error:
                 client = None
                 time.sleep(0.1)
         if client:

@@ -223,7 +223,7 @@ class DistributedSearch(StateStore):
         level = len(self._current.sizes) - 1
         now.transitions += sum(one.transitions for one in findings)
         now.cut += sum(one.cut for one in findings)
-        now.stats = now.stats + np.sum([one.stats for one in findings], axis=0)
+        now.stats = sum((one.stats for one in findings), now.stats)
         self._collect_events(findings, level)
         now.witnesses = dict(self._findings.witnesses)
         new = sum(one.new for one in findings)

@@ -60,7 +60,7 @@ def _walk(todo: list[Code]) -> Iterator[CodeType]:
 
 
 def _is_annotation(code: CodeType) -> bool:
-    """Python 3.14 compiles annotations and type aliases to hidden functions with a `raise`."""
+    """Python compiles annotations and type aliases to hidden functions with a `raise`."""
     return code.co_name == "__annotate__" or ".format" in code.co_varnames
 
 

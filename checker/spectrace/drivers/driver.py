@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, ClassVar, TypeVar, overload
+from typing import TYPE_CHECKING, Any, ClassVar, overload
 
 from spectrace.core.interface.errors import suggest_name
 from spectrace.core.interface.files import is_file
@@ -26,15 +26,14 @@ if TYPE_CHECKING:
     from spectrace.drivers.models.machine import DrivenModel
     from spectrace.drivers.network import Mailbox, Network
 
-F = TypeVar("F", bound=Callable[..., Any])
 
 MARKS = "_spectrace_steps"  # the attribute in which the decorators note what a method is for
 
 
 @overload
-def action(method: F, /) -> F: ...
+def action[F: Callable[..., Any]](method: F, /) -> F: ...
 @overload
-def action(*names: str) -> Callable[[F], F]: ...
+def action[F: Callable[..., Any]](*names: str) -> Callable[[F], F]: ...
 def action(*names: Any) -> Any:
     """Marks the method that takes an action of the spec in the code.
 
@@ -47,9 +46,9 @@ def action(*names: Any) -> Any:
 
 
 @overload
-def request(method: F, /) -> F: ...
+def request[F: Callable[..., Any]](method: F, /) -> F: ...
 @overload
-def request(*names: str) -> Callable[[F], F]: ...
+def request[F: Callable[..., Any]](*names: str) -> Callable[[F], F]: ...
 def request(*names: Any) -> Any:
     """Marks the method that hands a request of the spec's `.run.toml` to the code.
 
@@ -61,7 +60,7 @@ def request(*names: Any) -> Any:
     return _mark("request", names)
 
 
-def on(*messages: str) -> Callable[[F], F]:
+def on[F: Callable[..., Any]](*messages: str) -> Callable[[F], F]:
     """Marks the method that delivers these messages: `def deliver(self, to, message)`.
 
     It may also name `sender`, fields of the message, and choices of the handler. `@on("*")` is for
@@ -72,7 +71,7 @@ def on(*messages: str) -> Callable[[F], F]:
     return _mark("handler", messages)
 
 
-def _mark(kind: str, names: Sequence[str]) -> Callable[[F], F]:
+def _mark[F: Callable[..., Any]](kind: str, names: Sequence[str]) -> Callable[[F], F]:
     def mark(method: F) -> F:
         marks = [(kind, name) for name in names or [method.__name__]]
         setattr(method, MARKS, [*getattr(method, MARKS, ()), *marks])

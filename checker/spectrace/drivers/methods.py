@@ -19,7 +19,7 @@ method of `Driver` that a subclass overrides.
 from __future__ import annotations
 
 import inspect
-import sys
+from annotationlib import Format
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
@@ -442,11 +442,7 @@ def read_signature(function: Callable[..., Any]) -> inspect.Signature:
 
     Their names may exist only for a type checker.
     """
-    if sys.version_info >= (3, 14):
-        from annotationlib import Format
-
-        return inspect.signature(function, annotation_format=Format.STRING)
-    return inspect.signature(function)
+    return inspect.signature(function, annotation_format=Format.STRING)
 
 
 def list_members(driver: type[Driver]) -> Iterator[tuple[str, Any]]:

@@ -160,7 +160,7 @@ class FailureStore:
         problem = None
         try:
             entries = msgspec.json.decode(limit_json(file.read_bytes().decode("utf-8-sig")))
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             return [], True
         except (OSError, ValueError, RecursionError, msgspec.DecodeError) as error:
             entries, problem = [], str(error)

@@ -35,7 +35,7 @@ from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from operator import attrgetter
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.core.interface.machine import (
     ConversionError,
@@ -55,8 +55,6 @@ from spectrace.drivers.models.machine import KeyPath, Label, Message
 from spectrace.drivers.network import ORDERED, Mailbox
 from spectrace.drivers.observing import Observer
 from spectrace.drivers.outputs import ReportedStep, read_report
-
-T = TypeVar("T")
 
 MAX_CANDIDATES = 1_000  # states in which the code may be after a step
 MAX_DESCRIBED = 20  # candidates whose messages a failure is compared with
@@ -459,7 +457,7 @@ def show_result(label: Label) -> str:
     return shape.show(value)
 
 
-def call_spec(function: Callable[[Any], T], argument: Any) -> T:
+def call_spec[T](function: Callable[[Any], T], argument: Any) -> T:
     """Calls the spec's side, whose errors are no failures of the code."""
     try:
         return function(argument)

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable
-from typing import Generic, TypeVar
 
 from spectrace.core.interface.spec import Model
 
-T = TypeVar("T")
 CACHE_SIZE = 16
 
 
-class RecentCache(Generic[T]):
+class RecentCache[T]:
     """A cache keyed by the identity of a model and the `repr` of the other inputs.
 
     Unlike equality, `repr` distinguishes 1 from True.

@@ -686,7 +686,7 @@ def _audit(
             if requested.temporal and not (proof.instance_failure or has_large_start(requested)):
                 try:
                     proof.instance_failure = find_hang(requested, settings_of(options))
-                except (TimeLimitExceeded, MemoryLimitExceeded):
+                except TimeLimitExceeded, MemoryLimitExceeded:
                     proof.is_hang_open = True
         return audit
     except AuditError as error:

@@ -83,7 +83,7 @@ def confirm_proof(result: Inductive, proof: Proof, wording: Wording) -> None:
         if isinstance(files, InterruptedFiles):
             raise KeyboardInterrupt
         result.confirmation = confirm_files(files, result.options)
-    except (UnsupportedError, TimeLimitExceeded):  # no time is left
+    except UnsupportedError, TimeLimitExceeded:  # no time is left
         result.confirmation = Confirmation(unconfirmed=["all queries"])
     except KeyboardInterrupt:
         result.confirmation = Confirmation(unconfirmed=["all queries"])

@@ -159,7 +159,7 @@ def _bind_if_valid(model: Model, given: Instance, sizes: Sizes) -> Iterator[Inst
     except NoInitialValue as error:
         name_sizes(error, model, sizes)
         raise
-    except (BindError, TypeMismatch, types.Infinite):
+    except BindError, TypeMismatch, types.Infinite:
         return
     yield instance
 
@@ -195,7 +195,7 @@ def _satisfies(given: Instance, name: str, value: int, assumptions: list[ir.Expr
     binder = Binder(given.model, {**given.sizes, name: value})
     try:
         return all(binder.evaluate_constant(expr) for expr in assumptions)
-    except (BindError, TypeMismatch, types.Infinite):
+    except BindError, TypeMismatch, types.Infinite:
         return False
 
 

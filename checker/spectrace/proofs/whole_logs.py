@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
-from typing import TypeVar
 
 from spectrace.core.interface.errors import UnsupportedError
 from spectrace.core.interface.search import Verdict, may_need_whole_logs
@@ -19,8 +18,6 @@ from spectrace.proofs.induction import FIRST_TIMEOUT, EncodingTimeout, list_unan
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
-
-T = TypeVar("T")
 
 
 def choose_logs(instance: Instance, settings: Settings) -> Instance:
@@ -46,7 +43,9 @@ def choose_logs(instance: Instance, settings: Settings) -> Instance:
     return whole.instance if whole.proof.verdict is Verdict.HOLDS else instance
 
 
-def prove_with_either_log(instance: Instance, prove: Callable[[Instance], T]) -> tuple[Instance, T]:
+def prove_with_either_log[T](
+    instance: Instance, prove: Callable[[Instance], T]
+) -> tuple[Instance, T]:
     """Returns the result to report, and the instance whose logs it is about."""
     first = prove(instance)
     if _is_refuted(first):

@@ -24,7 +24,7 @@ def pin_thread() -> set[int] | None:
             cpus = os.sched_getaffinity(0)
             os.sched_setaffinity(0, (_get_cpu(),))
             return cpus
-        except (OSError, ValueError):  # a sandbox forbids it
+        except OSError, ValueError:  # a sandbox forbids it
             pass
     return None
 

@@ -229,7 +229,7 @@ class AsyncRun(ThreadRun):
             if inspect.isawaitable(result):
                 result = await result
             refuse_generator(result)
-        except (KeyboardInterrupt, GeneratorExit):
+        except KeyboardInterrupt, GeneratorExit:
             raise
         except BaseException as raised:
             error = raised
@@ -257,7 +257,7 @@ class AsyncRun(ThreadRun):
         )
         try:
             result = self.driver.perform(step)
-        except (RuntimeError, sqlite3.ProgrammingError):  # it needs the loop or its thread
+        except RuntimeError, sqlite3.ProgrammingError:  # it needs the loop or its thread
             self._scheduler.excuse = excuse
             raise
         if not inspect.iscoroutine(result):

@@ -10,7 +10,7 @@ So the schedule chooses after each callback, and not only once for each `await`.
 counts as a preemption, and a call is cancelled at most once.
 
 A call *swallows* its cancellation if it waits again and then returns, so that no timeout around it
-could end it. That is listed, but is no failure: before Python 3.12, `wait_for` does so by itself.
+could end it. That is listed, but is no failure.
 """
 
 from __future__ import annotations
@@ -19,7 +19,6 @@ import asyncio
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.drivers.aio.runtime import innermost_frame
 from spectrace.races.schedules import Schedule
 
 FIRST_CANCELLATION = 2_000_000  # plus a call's position, it stands for the thread of such a point
@@ -34,8 +33,6 @@ class Cancellable:
     is_cancelled: bool = False
     waits_again: bool = False
     """Has it got its cancellation, and gone on to another wait?"""
-    is_in_wait_for: bool = False
-    """Has the cancellation come to `wait_for` itself, which may swallow it?"""
     _points: int = 0
     _was_woken: bool = False
 
@@ -55,10 +52,4 @@ class Cancellable:
         self._points += 1
         point = (FIRST_CANCELLATION + self.position, self.position, self._points)
         self.is_cancelled = schedule.toss(point, is_preemption=True)
-        self.is_in_wait_for = self.is_cancelled and _waits_in_wait_for(self.task)
         return self.is_cancelled and self.task.cancel()
-
-
-def _waits_in_wait_for(task: Any) -> bool:
-    frame = innermost_frame(task)
-    return frame is not None and frame.f_code is asyncio.wait_for.__code__

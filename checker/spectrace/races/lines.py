@@ -27,19 +27,17 @@ from spectrace.races.events import make_place
 from spectrace.races.patching import describe_unknown_version
 from spectrace.races.schedules import Kind
 from spectrace.races.tasks import local
-from spectrace.races.tracing import DISABLE, MONITORING, Tracer
+from spectrace.races.tracing import Tracer
 
 STORES = ("STORE_ATTR", "STORE_SUBSCR", "STORE_SLICE", "STORE_GLOBAL", "STORE_DEREF")
 CALLS = ("CALL", "CALL_KW", "CALL_FUNCTION_EX")
-ENTRIES = ("BEFORE_WITH", "BEFORE_ASYNC_WITH", "LOAD_SPECIAL")  # of a `with` statement
-READS = ("LOAD_ATTR", "BINARY_SUBSCR", "BINARY_SLICE", "CONTAINS_OP", "LOAD_GLOBAL", "LOAD_DEREF")
+ENTRIES = ("LOAD_SPECIAL",)  # of a `with` statement
+READS = ("LOAD_ATTR", "BINARY_SLICE", "CONTAINS_OP", "LOAD_GLOBAL", "LOAD_DEREF")
 OPCODE_BYTES = 2
 
 
 class LineTracer(Tracer):
     """Switches before each line, use and late read in the named modules."""
-
-    needs_lines = True
 
     def __init__(self, modules: Sequence[str]) -> None:
         # Opcodes change between versions of Python, and unknown ones would silently give no points.
@@ -59,7 +57,7 @@ class LineTracer(Tracer):
             self._points[id(code)] = _Points(code, names) if is_named else None
         return self._points[id(code)] is not None
 
-    def _trace_step(self, frame: FrameType, event: str, argument: object = None) -> Any:
+    def _trace_step(self, frame: FrameType, event: str) -> None:
         points = self._points[id(frame.f_code)]
         task = local.task
         if points and task and task.scheduler.tracer is self and frame.f_lasti not in points.exits:
@@ -71,16 +69,16 @@ class LineTracer(Tracer):
             elif event == "opcode" and (site := points.reads.get(frame.f_lasti)):
                 place = make_place(frame.f_code.co_filename, frame.f_lineno)
                 task.switch_at_site(site, "read", place)
-        return frame.f_trace
 
     def _list_callbacks(self) -> dict[int, Callable[..., Any]]:
         def jump(code: CodeType, source: int, target: int) -> Any:
-            """Reports a loop's turn within one line, which LINE, unlike `settrace`, omits."""
+            """Reports a loop's turn within one line, which LINE omits."""
             if target > source or _find_line(code, target) != _find_line(code, source):
-                return DISABLE
-            return self._trace_step(sys._getframe(1), "line")
+                return sys.monitoring.DISABLE
+            self._trace_step(sys._getframe(1), "line")
+            return None
 
-        events = MONITORING.events
+        events = sys.monitoring.events
         return {
             events.JUMP: jump,
             events.LINE: lambda *_: self._trace_step(sys._getframe(1), "line"),

@@ -52,7 +52,7 @@ def start_profiling(findings: Findings) -> None:
 def stop_profiling() -> None:
     """Removes the profiler from this thread.
 
-    From Python 3.12 on, a thread that ends with a profiler slows the process down for good.
+    A thread that ends with a profiler slows the process down for good.
     """
     if getattr(sys.getprofile(), "func", None) is _profile:
         sys.setprofile(None)

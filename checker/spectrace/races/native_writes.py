@@ -32,7 +32,7 @@ def _count_writes(task: Task) -> int | None:
             return int(read(descriptor, 200).partition(b"syscw:")[2].split()[0])
         finally:
             close(descriptor)
-    except (OSError, IndexError):  # another system, or the thread has not started
+    except OSError, IndexError:  # another system, or the thread has not started
         return None
 
 

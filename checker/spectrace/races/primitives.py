@@ -71,8 +71,7 @@ IMPORT_MODULES = ("importlib._bootstrap", "_frozen_importlib")
 QUIET_MODULES = ("logging", "functools", "tempfile", *IMPORT_MODULES)
 # These methods of `Condition` use locks only as its own mechanism, so they are no switch.
 QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_restore")
-LOCKED = ("locked",) if hasattr(RLock, "locked") else ()  # new in Python 3.14
-BOUND_BY_CONDITION = ("acquire", "release", *LOCKED, "_release_save", "_acquire_restore")
+BOUND_BY_CONDITION = ("acquire", "release", "locked", "_release_save", "_acquire_restore")
 JOB_READERS = ("result", "exception", "_get_snapshot")  # asyncio uses the last from Python 3.15 on
 
 # Their workers belong to a loop or a connection, which may outlive a schedule.
@@ -80,7 +79,6 @@ LASTING_WORKERS = ("anyio._backends._asyncio", "aiosqlite.core")
 
 _ORIGINALS = {kind: dict(vars(kind)) for kind in (_thread.LockType, RLock)}
 _count_items = queue.SimpleQueue.qsize
-_locked = _thread.LockType.locked
 
 
 def find_site(operation: str) -> tuple[str, Place]:
@@ -120,9 +118,7 @@ def _is_used_directly() -> bool:
 
 
 def _is_free(lock: Any) -> bool:
-    if type(lock) is _thread.LockType:
-        return not _locked(lock)
-    return str(RLock.__repr__(lock)).startswith("<unlocked")  # `locked` is new in Python 3.14
+    return not _ORIGINALS[RLock if isinstance(lock, RLock) else type(lock)]["locked"](lock)
 
 
 def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: float = -1) -> bool:
@@ -408,7 +404,7 @@ def _patch() -> ExitStack:
         (queue.SimpleQueue, ("put", "put_nowait"), _put),
         (queue.SimpleQueue, ("get_nowait", "empty", "qsize"), _use),
         (_thread.LockType, ("locked", "locked_lock"), _ask_lock),
-        (RLock, LOCKED, _ask_lock),
+        (RLock, ("locked",), _ask_lock),
         (_thread, ("start_new_thread",), start_raw_thread),
         (threading, ("enumerate",), _use),
     ]

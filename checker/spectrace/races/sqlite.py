@@ -39,7 +39,6 @@ from spectrace.races.transactions import note_statement
 
 ENDS_TRANSACTION = re.compile(r"\s*(commit|end|release)\b", re.IGNORECASE)
 RETURNS_ROWS = re.compile(r"(?!\s*select).*\breturning\b", re.IGNORECASE | re.DOTALL)
-LEGACY = -1  # sqlite3.LEGACY_TRANSACTION_CONTROL
 PRIMARY_CODE = 0xFF  # the bits of an extended error code that give its kind
 COMMITTING_VALUES = {"isolation_level": None, "autocommit": True}  # to assign them commits
 
@@ -130,15 +129,15 @@ def _track_transaction(task: Task, connection: sqlite3.Connection) -> None:
 
 
 def _abandon_transaction(connection: sqlite3.Connection) -> None:
-    if getattr(connection, "autocommit", LEGACY) is not True:
+    if connection.autocommit is not True:
         _rollback(connection)
     elif connection.in_transaction:  # `rollback()` does nothing in this mode
         _ask(connection, "rollback")
 
 
 def _is_legacy(connection: sqlite3.Connection) -> bool:
-    """Does `isolation_level` control the transactions, as it always does before Python 3.12?"""
-    return getattr(connection, "autocommit", LEGACY) == LEGACY
+    """Does `isolation_level` control the transactions?"""
+    return connection.autocommit == sqlite3.LEGACY_TRANSACTION_CONTROL
 
 
 def _find_implicit_level(connection: sqlite3.Connection) -> Any:
@@ -358,9 +357,9 @@ def _patch() -> ExitStack:
             if hasattr(kind, name):  # SQLite can be built without `serialize`
                 stack.enter_context(wrapping_builtin(kind, name, as_known(wrapper)))
     for name in COMMITTING_VALUES:
-        if attribute := getattr(sqlite3.Connection, name, None):
-            patched = property(attribute.__get__, partial(_assign, attribute))
-            stack.enter_context(replacing_builtin(sqlite3.Connection, name, patched))
+        attribute = getattr(sqlite3.Connection, name)
+        patched = property(attribute.__get__, partial(_assign, attribute))
+        stack.enter_context(replacing_builtin(sqlite3.Connection, name, patched))
     return stack
 
 

@@ -46,7 +46,7 @@ def _describe(statement: object, values: object, connection: object) -> str:
         return text
     try:
         return _insert_values(text, values)
-    except (LookupError, TypeError):  # several rows, or placeholders of another style
+    except LookupError, TypeError:  # several rows, or placeholders of another style
         return f"{text}  {reprlib.repr(values)}"
 
 

@@ -43,15 +43,13 @@ from dataclasses import dataclass, field
 from functools import wraps
 from time import sleep
 from types import CodeType
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from spectrace.drivers.aio.watchdog import Stack, read_stack
 from spectrace.races.events import CALL, Timeout, find_package, identify_timeout, make_event
 from spectrace.races.schedules import NO_CALL, TIMES_OUT, Kind, Need, Place, name_visit
 
 Scheduler = Any  # its module imports this one
-P = ParamSpec("P")
-T = TypeVar("T")
 
 MAIN = 0  # the thread that calls `drive`; it runs `setup`, `observe`, `teardown` and async actions
 FIRST_BACKGROUND = 1_000  # the number of the first thread that the code starts
@@ -446,7 +444,7 @@ class Task:
 class Functions(set[CodeType]):
     """Functions of spectrace whose presence on a stack explains why a thread does not go on."""
 
-    def include(self, function: Callable[P, T]) -> Callable[P, T]:
+    def include[**P, T](self, function: Callable[P, T]) -> Callable[P, T]:
         self.add(function.__code__)
         return function
 
@@ -518,7 +516,7 @@ class uncontrolled:
     def __exit__(self, *exception: object) -> None:
         local.task = self._task
 
-    def __call__(self, function: Callable[P, T]) -> Callable[P, T]:
+    def __call__[**P, T](self, function: Callable[P, T]) -> Callable[P, T]:
         @wraps(function)
         def call(*args: P.args, **kwargs: P.kwargs) -> T:
             task, local.task = local.task, None

@@ -24,7 +24,6 @@ from functools import cache
 from itertools import islice
 from math import inf
 from pathlib import Path
-from typing import TypeVar
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import escape_controls
@@ -51,8 +50,6 @@ BATCH_STATES = 256  # that are formatted together
 COLOUR_SCHEME = "paired12"
 FIRST_COLOUR = 2
 INTERRUPTED_SECONDS = 3.0  # for the dump after Ctrl-C
-
-T = TypeVar("T")
 
 
 def create_dump(dump: Dump, metadir: Path | None) -> Dump:
@@ -109,7 +106,7 @@ class _TimeLimit:
         self.count: int | None = None
         """The number of items after which a pass ran out of time; None if none did."""
 
-    def apply(self, items: Iterator[T]) -> Iterator[T]:
+    def apply[T](self, items: Iterator[T]) -> Iterator[T]:
         end = inf if self._seconds is None else time.monotonic() + self._seconds
         for count, item in enumerate(islice(items, self.count)):
             if count and time.monotonic() >= end:

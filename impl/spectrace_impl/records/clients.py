@@ -130,7 +130,7 @@ def commands_in(v: Value) -> list[list[Any]]:
         decoded = DECODER.decode(data[1:])
         batch = {1: [decoded], 2: decoded}.get(data[0], ())
         commands = [[client, number, op, args] for client, number, op, *args in batch]
-    except (msgspec.DecodeError, ValueError, TypeError):
+    except msgspec.DecodeError, ValueError, TypeError:
         return []
     is_valid = all(
         isinstance(client, str) and type(number) is int and isinstance(op, str)

@@ -20,9 +20,6 @@ A run is long, and has practically unbounded sizes. So three things differ from 
   for a property that is declared as not checked. One that ranges over too many values is skipped.
   The result of the run lists the sampled and the skipped ones.
 
-`take` and `check` run in each simulated step, so they have plain loops: before Python 3.12, a
-comprehension costs a call.
-
 A *node* is one running process of the spec, and its `identity` says which of its type it is. A
 *keyed* variable is a map with an entry for each such identity. *Fault* has two senses, as in the
 rest of the project. In `take_fault`, it is a message that the network loses or duplicates. In a

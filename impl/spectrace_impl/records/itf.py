@@ -42,7 +42,7 @@ def read_itf_of_run(
     for number, state in enumerate(states):
         try:
             own = msgspec.convert(state["#meta"][LINES], list[dict[str, Any]])
-        except (KeyError, TypeError, msgspec.ValidationError):
+        except KeyError, TypeError, msgspec.ValidationError:
             return None
         lines += [LogLine(name, number, data) for data in own]
     record = RecordInMemory(name, lines)

@@ -47,7 +47,7 @@ def last_object(raw: bytes) -> dict[str, Any] | None:
     for text in (raw, raw[restart:]) if restart > 0 else (raw,):
         try:
             value = msgspec.json.decode(limit_json(text))
-        except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+        except msgspec.DecodeError, UnicodeDecodeError, RecursionError:
             continue
         return value if isinstance(value, dict) else None
     return None
@@ -68,7 +68,7 @@ def read_record(log: Log, torn: list[int] | None = None, start: int = 1) -> Iter
                     data = decode(limit_json(raw))
                 except RecursionError:
                     raise UsageError(f"{log.name}:{number}: {TOO_DEEP}") from None
-                except (msgspec.DecodeError, UnicodeDecodeError):
+                except msgspec.DecodeError, UnicodeDecodeError:
                     if raw.isspace():
                         continue
                     data = last_object(raw)

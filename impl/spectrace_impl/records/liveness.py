@@ -176,7 +176,7 @@ class Obligations:
             else:
                 try:
                     self._update(goal, evaluator, step)
-                except (DomainTooLarge, EvaluationError, LookupError):
+                except DomainTooLarge, EvaluationError, LookupError:
                     self._give_up(goal, "it has no value in some state, at the sizes of this run")
             self._work[goal.name] += evaluator.work
 

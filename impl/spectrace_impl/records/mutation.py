@@ -35,7 +35,7 @@ class RecordValidator:
     def take(self, event: LogEvent) -> bool:
         try:
             self.replay.line(event)
-        except (LineRejected, UsageError):
+        except LineRejected, UsageError:
             return False
         return True
 

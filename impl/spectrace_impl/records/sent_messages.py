@@ -140,7 +140,7 @@ class SentMessages:
         """A vector clock as bytes, for `add`; zeros if it is not a valid clock."""
         try:
             return struct.pack(self.clock_format, *[clock.get(n, 0) for n in self.nodes])
-        except (AttributeError, struct.error):
+        except AttributeError, struct.error:
             return bytes(struct.calcsize(self.clock_format))
 
     def remove(self, message_id: str) -> None:

@@ -43,7 +43,7 @@ class ValueConverter(PlainReader):
             raise UnreadableValue(f"none is not of type {t.name}")
         try:
             identity = data.make_identity(t.name, given)
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             raise UnreadableValue(f"{self.show(given)} is not a JSON value") from None
         if isinstance(t.size, int) and identity.index >= t.size:
             most = (t.size.bit_length() - 1) // 8 - len(data.MARK)

@@ -13,7 +13,6 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.reports import NotChecked, TraceNamer, Unchecked, mark_intended
@@ -28,8 +27,6 @@ from spectrace_impl.records.record import RecordResult, validate_record
 from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.merge import list_logs
-
-T = TypeVar("T")
 
 ANNOUNCED_BYTES = 10 << 20  # the check of longer records takes seconds
 VALIDATE = "give the records of all nodes to `spectrace validate`"
@@ -88,7 +85,7 @@ def check_records(
     return skip_check(plan, reason, VALIDATE)
 
 
-def _until(end: float | None, items: Iterable[T]) -> Iterator[T]:
+def _until[T](end: float | None, items: Iterable[T]) -> Iterator[T]:
     for item in items:
         if end is not None and time.monotonic() > end:
             raise TimeoutError

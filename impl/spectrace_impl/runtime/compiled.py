@@ -221,7 +221,7 @@ class LocalAction:
             params = (me, *params)
         try:
             return type(self.run(state, params, (), None, _refuse_to_choose)) is int
-        except (_ReachedChoice, EvaluationError):
+        except _ReachedChoice, EvaluationError:
             return False
 
     @cached_property

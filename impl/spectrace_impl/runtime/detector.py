@@ -21,7 +21,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial, wraps
 from pathlib import Path
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import note_file
@@ -33,8 +33,6 @@ from spectrace_impl.runtime.protocol import Protocol, Snapshot
 from spectrace_impl.runtime.wire import DECODER, ENCODER
 from spectrace_impl.settings import Table
 
-P = ParamSpec("P")
-R = TypeVar("R")
 VARIABLE = "SPECTRACE_DETECTORS"
 BUILT_IN = Path(__file__).parent.with_name("detectors")
 
@@ -82,7 +80,7 @@ def permitting(files: str | Path | Iterable[str | Path]) -> Iterator[None]:
             os.environ[VARIABLE] = before
 
 
-def takes_detector(function: Callable[P, R]) -> Callable[P, R]:
+def takes_detector[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     """Makes a function permit the files in its keyword `detector`."""
 
     @wraps(function)

@@ -129,7 +129,7 @@ def write_certificate(folder: Path) -> None:
     with tempfile.TemporaryDirectory(dir=folder) as private:
         try:  # the standard library cannot make one
             subprocess.run(MAKE_CERTIFICATE.split(), cwd=private, capture_output=True, check=True)
-        except (OSError, subprocess.CalledProcessError):
+        except OSError, subprocess.CalledProcessError:
             raise UsageError(
                 "anything but loopback needs TLS, and `openssl` could not make a certificate",
                 f"install it, or put cert.pem and key.pem into {folder}",

@@ -105,7 +105,7 @@ class ComposedCase:
                 return True
         except Invalid:
             self.invalid = self.text
-        except (TooLarge, Unspecified):
+        except TooLarge, Unspecified:
             pass
         return False
 

@@ -1,5 +1,5 @@
-; made from f7a461a5a0959fed1046fa80042441be03c5469a91dbe2e53607570619d8fbc4
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from bdd7f2f21179d78ede72abb8c6e49ede5c61a60da06a09a0610965671c33c16a
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @memory = common global [32 x i64] zeroinitializer
 define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = load i64, ptr @memory, align 8
@@ -14,10 +14,10 @@ define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %15 = ashr i64 %14, %7
   %16 = and i64 %15, 3
   %17 = icmp eq i64 %16, 0
-  br i1 %17, label %18, label %62
+  br i1 %17, label %18, label %58
 18:
   %19 = icmp slt i64 %6, 1
-  br i1 %19, label %34, label %157
+  br i1 %19, label %30, label %157
 20:
   %21 = tail call i64 @llvm.smin.i64(i64 %2, i64 %159)
   %22 = add nuw nsw i64 %160, %8
@@ -29,178 +29,178 @@ define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   store i64 %24, ptr %27, align 8
   %28 = add nsw i64 %159, 1
   %29 = add nsw i64 %158, 1
-  br label %30
+  br label %153
 30:
-  %31 = phi i64 [ %28, %20 ], [ %159, %157 ]
-  %32 = phi i64 [ %29, %20 ], [ %158, %157 ]
-  %33 = icmp eq i64 %6, %161
-  br i1 %33, label %34, label %157
-34:
-  %35 = phi i64 [ 0, %18 ], [ %31, %30 ]
-  %36 = phi i64 [ 0, %18 ], [ %32, %30 ]
-  %37 = ashr i64 %14, %8
-  %38 = or i64 %37, %12
-  %39 = icmp eq i64 %38, -1
-  br i1 %39, label %40, label %50
-40:
-  %41 = tail call i64 @llvm.smin.i64(i64 %2, i64 %35)
-  %42 = shl nuw i64 1, %7
-  %43 = shl nuw i64 4, %11
-  %44 = or i64 %42, %43
-  %45 = or i64 %44, %14
-  %46 = shl i64 %41, 3
-  %47 = add i64 %46, %1
-  %48 = inttoptr i64 %47 to ptr
-  store i64 %45, ptr %48, align 8
-  %49 = add nsw i64 %35, 1
-  br label %50
-50:
-  %51 = phi i64 [ %49, %40 ], [ %35, %34 ]
-  %52 = phi i64 [ 1, %40 ], [ 0, %34 ]
-  %53 = tail call i64 @llvm.smin.i64(i64 %2, i64 %51)
-  %54 = shl i64 2, %7
-  %55 = shl nuw i64 8, %11
-  %56 = or i64 %54, %55
-  %57 = or i64 %56, %14
-  %58 = shl i64 %53, 3
-  %59 = add i64 %58, %1
-  %60 = inttoptr i64 %59 to ptr
-  store i64 %57, ptr %60, align 8
-  %61 = add nsw i64 %51, 1
-  br label %62
-62:
-  %63 = phi i64 [ %61, %50 ], [ 0, %5 ]
-  %64 = phi i64 [ %36, %50 ], [ 0, %5 ]
-  %65 = phi i64 [ %52, %50 ], [ 0, %5 ]
-  %66 = phi i64 [ 1, %50 ], [ 0, %5 ]
-  %67 = icmp slt i64 %6, 1
-  br i1 %67, label %122, label %68
-68:
-  %69 = shl i64 4, %11
-  %70 = and i64 %69, %14
-  %71 = icmp eq i64 %70, 0
-  %72 = shl i64 8, %11
-  %73 = and i64 %72, %14
-  %74 = icmp eq i64 %73, 0
+  %31 = phi i64 [ 0, %18 ], [ %154, %153 ]
+  %32 = phi i64 [ 0, %18 ], [ %155, %153 ]
+  %33 = ashr i64 %14, %8
+  %34 = or i64 %33, %12
+  %35 = icmp eq i64 %34, -1
+  br i1 %35, label %36, label %46
+36:
+  %37 = tail call i64 @llvm.smin.i64(i64 %2, i64 %31)
+  %38 = shl nuw i64 1, %7
+  %39 = shl nuw i64 4, %11
+  %40 = or i64 %38, %39
+  %41 = or i64 %40, %14
+  %42 = shl i64 %37, 3
+  %43 = add i64 %42, %1
+  %44 = inttoptr i64 %43 to ptr
+  store i64 %41, ptr %44, align 8
+  %45 = add nsw i64 %31, 1
+  br label %46
+46:
+  %47 = phi i64 [ %45, %36 ], [ %31, %30 ]
+  %48 = phi i64 [ 1, %36 ], [ 0, %30 ]
+  %49 = tail call i64 @llvm.smin.i64(i64 %2, i64 %47)
+  %50 = shl i64 2, %7
+  %51 = shl nuw i64 8, %11
+  %52 = or i64 %50, %51
+  %53 = or i64 %52, %14
+  %54 = shl i64 %49, 3
+  %55 = add i64 %54, %1
+  %56 = inttoptr i64 %55 to ptr
+  store i64 %53, ptr %56, align 8
+  %57 = add nsw i64 %47, 1
+  br label %58
+58:
+  %59 = phi i64 [ %57, %46 ], [ 0, %5 ]
+  %60 = phi i64 [ %32, %46 ], [ 0, %5 ]
+  %61 = phi i64 [ %48, %46 ], [ 0, %5 ]
+  %62 = phi i64 [ 1, %46 ], [ 0, %5 ]
+  %63 = icmp slt i64 %6, 1
+  br i1 %63, label %114, label %64
+64:
+  %65 = shl i64 4, %11
+  %66 = and i64 %65, %14
+  %67 = icmp eq i64 %66, 0
+  %68 = shl i64 8, %11
+  %69 = and i64 %68, %14
+  %70 = icmp eq i64 %69, 0
   br label %166
-75:
-  %76 = tail call i64 @llvm.smin.i64(i64 %2, i64 %171)
-  %77 = shl nuw i64 1, %174
-  %78 = add nuw nsw i64 %172, %10
-  %79 = shl nuw i64 1, %78
-  %80 = or i64 %77, %79
-  %81 = or i64 %80, %177
-  %82 = shl i64 %76, 3
-  %83 = add i64 %82, %1
-  %84 = inttoptr i64 %83 to ptr
-  store i64 %81, ptr %84, align 8
-  %85 = add nsw i64 %171, 1
-  %86 = tail call i64 @llvm.smin.i64(i64 %2, i64 %85)
-  %87 = or i64 %175, %14
-  %88 = shl i64 %86, 3
-  %89 = add i64 %88, %1
-  %90 = inttoptr i64 %89 to ptr
-  store i64 %87, ptr %90, align 8
-  %91 = add nsw i64 %171, 2
-  %92 = add nsw i64 %170, 1
-  %93 = add nsw i64 %169, 1
-  br label %94
+71:
+  %72 = tail call i64 @llvm.smin.i64(i64 %2, i64 %171)
+  %73 = shl nuw i64 1, %174
+  %74 = add nuw nsw i64 %172, %10
+  %75 = shl nuw i64 1, %74
+  %76 = or i64 %73, %75
+  %77 = or i64 %76, %177
+  %78 = shl i64 %72, 3
+  %79 = add i64 %78, %1
+  %80 = inttoptr i64 %79 to ptr
+  store i64 %77, ptr %80, align 8
+  %81 = add nsw i64 %171, 1
+  %82 = tail call i64 @llvm.smin.i64(i64 %2, i64 %81)
+  %83 = or i64 %175, %14
+  %84 = shl i64 %82, 3
+  %85 = add i64 %84, %1
+  %86 = inttoptr i64 %85 to ptr
+  store i64 %83, ptr %86, align 8
+  %87 = add nsw i64 %171, 2
+  %88 = add nsw i64 %170, 1
+  %89 = add nsw i64 %169, 1
+  br label %90
+90:
+  %91 = phi i64 [ %87, %71 ], [ %171, %166 ]
+  %92 = phi i64 [ %88, %71 ], [ %170, %166 ]
+  %93 = phi i64 [ %89, %71 ], [ %169, %166 ]
+  br i1 %67, label %103, label %94
 94:
-  %95 = phi i64 [ %91, %75 ], [ %171, %166 ]
-  %96 = phi i64 [ %92, %75 ], [ %170, %166 ]
-  %97 = phi i64 [ %93, %75 ], [ %169, %166 ]
-  br i1 %71, label %107, label %98
-98:
-  %99 = tail call i64 @llvm.smin.i64(i64 %2, i64 %95)
-  %100 = shl i64 2, %174
-  %101 = or i64 %177, %100
-  %102 = shl i64 %99, 3
-  %103 = add i64 %102, %1
-  %104 = inttoptr i64 %103 to ptr
-  store i64 %101, ptr %104, align 8
-  %105 = add nsw i64 %95, 1
-  %106 = add nsw i64 %168, 1
-  br label %107
-107:
-  %108 = phi i64 [ %105, %98 ], [ %95, %94 ]
-  %109 = phi i64 [ %106, %98 ], [ %168, %94 ]
-  br i1 %74, label %118, label %110
-110:
-  %111 = tail call i64 @llvm.smin.i64(i64 %2, i64 %108)
-  %112 = or i64 %175, %14
-  %113 = shl i64 %111, 3
-  %114 = add i64 %113, %1
-  %115 = inttoptr i64 %114 to ptr
-  store i64 %112, ptr %115, align 8
-  %116 = add nsw i64 %108, 1
-  %117 = add nsw i64 %167, 1
-  br label %118
-118:
-  %119 = phi i64 [ %116, %110 ], [ %108, %107 ]
-  %120 = phi i64 [ %117, %110 ], [ %167, %107 ]
-  %121 = icmp eq i64 %173, %6
-  br i1 %121, label %122, label %166
-122:
-  %123 = phi i64 [ %63, %62 ], [ %119, %118 ]
-  %124 = phi i64 [ 0, %62 ], [ %96, %118 ]
-  %125 = phi i64 [ 0, %62 ], [ %97, %118 ]
-  %126 = phi i64 [ 0, %62 ], [ %109, %118 ]
-  %127 = phi i64 [ 0, %62 ], [ %120, %118 ]
-  %128 = icmp sgt i64 %123, %2
-  br i1 %128, label %181, label %129
-129:
-  %130 = inttoptr i64 %3 to ptr
+  %95 = tail call i64 @llvm.smin.i64(i64 %2, i64 %91)
+  %96 = shl i64 2, %174
+  %97 = or i64 %177, %96
+  %98 = shl i64 %95, 3
+  %99 = add i64 %98, %1
+  %100 = inttoptr i64 %99 to ptr
+  store i64 %97, ptr %100, align 8
+  %101 = add nsw i64 %91, 1
+  %102 = add nsw i64 %168, 1
+  br label %103
+103:
+  %104 = phi i64 [ %101, %94 ], [ %91, %90 ]
+  %105 = phi i64 [ %102, %94 ], [ %168, %90 ]
+  br i1 %70, label %149, label %106
+106:
+  %107 = tail call i64 @llvm.smin.i64(i64 %2, i64 %104)
+  %108 = or i64 %175, %14
+  %109 = shl i64 %107, 3
+  %110 = add i64 %109, %1
+  %111 = inttoptr i64 %110 to ptr
+  store i64 %108, ptr %111, align 8
+  %112 = add nsw i64 %104, 1
+  %113 = add nsw i64 %167, 1
+  br label %149
+114:
+  %115 = phi i64 [ %59, %58 ], [ %150, %149 ]
+  %116 = phi i64 [ 0, %58 ], [ %92, %149 ]
+  %117 = phi i64 [ 0, %58 ], [ %93, %149 ]
+  %118 = phi i64 [ 0, %58 ], [ %105, %149 ]
+  %119 = phi i64 [ 0, %58 ], [ %151, %149 ]
+  %120 = icmp sgt i64 %115, %2
+  br i1 %120, label %181, label %121
+121:
+  %122 = inttoptr i64 %3 to ptr
+  %123 = load i64, ptr %122, align 8
+  %124 = add nsw i64 %123, %60
+  store i64 %124, ptr %122, align 8
+  %125 = add i64 %3, 8
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i64, ptr %126, align 8
+  %128 = add nsw i64 %127, %61
+  store i64 %128, ptr %126, align 8
+  %129 = add i64 %3, 16
+  %130 = inttoptr i64 %129 to ptr
   %131 = load i64, ptr %130, align 8
-  %132 = add nsw i64 %131, %64
+  %132 = add nsw i64 %131, %62
   store i64 %132, ptr %130, align 8
-  %133 = add i64 %3, 8
+  %133 = add i64 %3, 24
   %134 = inttoptr i64 %133 to ptr
   %135 = load i64, ptr %134, align 8
-  %136 = add nsw i64 %135, %65
+  %136 = add nsw i64 %135, %116
   store i64 %136, ptr %134, align 8
-  %137 = add i64 %3, 16
+  %137 = add i64 %3, 32
   %138 = inttoptr i64 %137 to ptr
   %139 = load i64, ptr %138, align 8
-  %140 = add nsw i64 %139, %66
+  %140 = add nsw i64 %139, %117
   store i64 %140, ptr %138, align 8
-  %141 = add i64 %3, 24
+  %141 = add i64 %3, 40
   %142 = inttoptr i64 %141 to ptr
   %143 = load i64, ptr %142, align 8
-  %144 = add nsw i64 %143, %124
+  %144 = add nsw i64 %143, %118
   store i64 %144, ptr %142, align 8
-  %145 = add i64 %3, 32
+  %145 = add i64 %3, 48
   %146 = inttoptr i64 %145 to ptr
   %147 = load i64, ptr %146, align 8
-  %148 = add nsw i64 %147, %125
+  %148 = add nsw i64 %147, %119
   store i64 %148, ptr %146, align 8
-  %149 = add i64 %3, 40
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load i64, ptr %150, align 8
-  %152 = add nsw i64 %151, %126
-  store i64 %152, ptr %150, align 8
-  %153 = add i64 %3, 48
-  %154 = inttoptr i64 %153 to ptr
-  %155 = load i64, ptr %154, align 8
-  %156 = add nsw i64 %155, %127
-  store i64 %156, ptr %154, align 8
   br label %181
+149:
+  %150 = phi i64 [ %112, %106 ], [ %104, %103 ]
+  %151 = phi i64 [ %113, %106 ], [ %167, %103 ]
+  %152 = icmp eq i64 %173, %6
+  br i1 %152, label %114, label %166
+153:
+  %154 = phi i64 [ %28, %20 ], [ %159, %157 ]
+  %155 = phi i64 [ %29, %20 ], [ %158, %157 ]
+  %156 = icmp eq i64 %6, %161
+  br i1 %156, label %30, label %157
 157:
-  %158 = phi i64 [ %32, %30 ], [ 0, %18 ]
-  %159 = phi i64 [ %31, %30 ], [ 0, %18 ]
-  %160 = phi i64 [ %161, %30 ], [ 0, %18 ]
+  %158 = phi i64 [ %155, %153 ], [ 0, %18 ]
+  %159 = phi i64 [ %154, %153 ], [ 0, %18 ]
+  %160 = phi i64 [ %161, %153 ], [ 0, %18 ]
   %161 = add nuw nsw i64 %160, 1
   %162 = add nuw nsw i64 %160, %10
   %163 = shl nuw i64 1, %162
   %164 = and i64 %163, %14
   %165 = icmp eq i64 %164, 0
-  br i1 %165, label %30, label %20
+  br i1 %165, label %153, label %20
 166:
-  %167 = phi i64 [ 0, %68 ], [ %120, %118 ]
-  %168 = phi i64 [ 0, %68 ], [ %109, %118 ]
-  %169 = phi i64 [ 0, %68 ], [ %97, %118 ]
-  %170 = phi i64 [ 0, %68 ], [ %96, %118 ]
-  %171 = phi i64 [ %63, %68 ], [ %119, %118 ]
-  %172 = phi i64 [ 0, %68 ], [ %173, %118 ]
+  %167 = phi i64 [ 0, %64 ], [ %151, %149 ]
+  %168 = phi i64 [ 0, %64 ], [ %105, %149 ]
+  %169 = phi i64 [ 0, %64 ], [ %93, %149 ]
+  %170 = phi i64 [ 0, %64 ], [ %92, %149 ]
+  %171 = phi i64 [ %59, %64 ], [ %150, %149 ]
+  %172 = phi i64 [ 0, %64 ], [ %173, %149 ]
   %173 = add nuw nsw i64 %172, 1
   %174 = shl nuw nsw i64 %172, 1
   %175 = shl i64 3, %174
@@ -209,9 +209,9 @@ define i64 @two_phase_expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %178 = ashr i64 %14, %174
   %179 = and i64 %178, 3
   %180 = icmp eq i64 %179, 0
-  br i1 %180, label %75, label %94
+  br i1 %180, label %71, label %90
 181:
-  ret i64 %123
+  ret i64 %115
 }
 define noundef i64 @two_phase_initial(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = inttoptr i64 %1 to ptr
@@ -767,45 +767,47 @@ define i64 @toggle_edge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = load i64, ptr inttoptr (i64 add (i64 ptrtoint (ptr @memory to i64), i64 24) to ptr), align 8
   br label %7
 7:
-  %8 = phi i64 [ 1, %5 ], [ %12, %7 ]
-  %9 = phi i64 [ %6, %5 ], [ %13, %7 ]
-  %10 = phi i1 [ false, %5 ], [ true, %7 ]
-  %11 = phi i64 [ 1, %5 ], [ %13, %7 ]
-  %12 = mul nuw nsw i64 %11, %8
-  %13 = mul nsw i64 %9, %9
-  br i1 %10, label %14, label %7
-14:
-  %15 = icmp eq i64 %12, 0
-  br i1 %15, label %18, label %16
-16:
-  %17 = inttoptr i64 %0 to ptr
-  br label %24
+  %8 = phi i64 [ 2, %5 ], [ %15, %7 ]
+  %9 = phi i64 [ %6, %5 ], [ %16, %7 ]
+  %10 = phi i64 [ 1, %5 ], [ %14, %7 ]
+  %11 = and i64 %8, 1
+  %12 = icmp eq i64 %11, 0
+  %13 = select i1 %12, i64 1, i64 %9
+  %14 = mul nsw i64 %13, %10
+  %15 = lshr i64 %8, 1
+  %16 = mul nsw i64 %9, %9
+  %17 = icmp eq i64 %15, 0
+  br i1 %17, label %18, label %7
 18:
-  %19 = icmp sgt i64 %12, %2
-  br i1 %19, label %37, label %20
+  %19 = icmp slt i64 %14, 1
+  br i1 %19, label %22, label %20
 20:
-  %21 = inttoptr i64 %3 to ptr
-  %22 = load i64, ptr %21, align 8
-  %23 = add nsw i64 %22, %12
-  store i64 %23, ptr %21, align 8
-  br label %37
+  %21 = inttoptr i64 %0 to ptr
+  br label %28
+22:
+  %23 = icmp sgt i64 %14, %2
+  br i1 %23, label %39, label %24
 24:
-  %25 = phi i64 [ %12, %16 ], [ %27, %24 ]
-  %26 = phi i64 [ 0, %16 ], [ %28, %24 ]
-  %27 = add nsw i64 %25, -1
-  %28 = add nuw nsw i64 %26, 1
-  %29 = tail call i64 @llvm.smin.i64(i64 %2, i64 %26)
-  %30 = load i64, ptr %17, align 8
-  %31 = shl nuw i64 1, %26
-  %32 = xor i64 %30, %31
-  %33 = shl i64 %29, 3
-  %34 = add i64 %33, %1
-  %35 = inttoptr i64 %34 to ptr
-  store i64 %32, ptr %35, align 8
-  %36 = icmp sgt i64 %25, 1
-  br i1 %36, label %24, label %18
-37:
-  ret i64 %12
+  %25 = inttoptr i64 %3 to ptr
+  %26 = load i64, ptr %25, align 8
+  %27 = add nsw i64 %26, %14
+  store i64 %27, ptr %25, align 8
+  br label %39
+28:
+  %29 = phi i64 [ 0, %20 ], [ %30, %28 ]
+  %30 = add nuw nsw i64 %29, 1
+  %31 = tail call i64 @llvm.smin.i64(i64 %2, i64 %29)
+  %32 = load i64, ptr %21, align 8
+  %33 = shl nuw i64 1, %29
+  %34 = xor i64 %32, %33
+  %35 = shl i64 %31, 3
+  %36 = add i64 %35, %1
+  %37 = inttoptr i64 %36 to ptr
+  store i64 %34, ptr %37, align 8
+  %38 = icmp eq i64 %30, %14
+  br i1 %38, label %22, label %28
+39:
+  ret i64 %14
 }
 define noundef i64 @no_edges(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = inttoptr i64 %1 to ptr

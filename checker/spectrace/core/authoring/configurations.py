@@ -276,7 +276,7 @@ class ConfigDraft:
                 if is_only_start and all(state == states[0] for state in states):
                     return 1, "no step leaves the initial state"
         # These count as no problem of the values: looking for others would only hide a bug.
-        except (WorkLimitExceeded, AssertionFailed):
+        except WorkLimitExceeded, AssertionFailed:
             pass
         except EvaluationError as error:
             return done, f"{error.place}: {error.text}"

@@ -227,7 +227,7 @@ def find_ignore_rule(path: Path) -> str | None:
             check=False,
             stdin=subprocess.DEVNULL,
         )
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return None
     match, _, _ = process.stdout.decode(errors="replace").partition("\t")
     location, _, rule = match.rpartition(":")

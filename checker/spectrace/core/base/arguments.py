@@ -23,9 +23,7 @@ from typing import (
     Annotated,
     Any,
     Literal,
-    ParamSpec,
     TextIO,
-    TypeVar,
     Union,
     cast,
     get_args,
@@ -40,8 +38,6 @@ from spectrace.core.base.parameters import REQUIRED, Parameters, SpelledOut
 from spectrace.core.base.thread_stack import with_deep_stack
 
 LOG_ENCODING: ContextVar[str | None] = ContextVar("log_encoding", default=None)
-P = ParamSpec("P")
-R = TypeVar("R")
 
 MAX_COUNT = 1 << 62  # more than any count in a run reaches
 MAX_SECONDS = 1e9  # cap on times, so that they fit into timers
@@ -94,11 +90,11 @@ def _reading_logs(encoding: str | None) -> Iterator[None]:
 def is_encoding(name: str) -> bool:
     try:
         return "a\n".encode(name).decode(name, "surrogateescape") == "a\n"
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return False
 
 
-def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
+def validate_arguments[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     """Decorates a public function, so that it raises an `Error` if its caller is at fault.
 
     Each argument is converted to the type of its annotation (see `_convert`), or raises
@@ -401,7 +397,7 @@ def evaluate_annotation(parameters: Parameters, name: str) -> Any:
 # ── values ──
 
 
-def gather(kind: type[R], given: Mapping[str, Any], **computed: Any) -> R:
+def gather[R](kind: type[R], given: Mapping[str, Any], **computed: Any) -> R:
     """Makes a dataclass of options from the `locals()` of a library function.
 
     Each field that is not in `computed` is the argument of its name, or else has its default.

@@ -16,11 +16,9 @@ from collections.abc import Callable, Collection
 from functools import cache, partial
 from operator import attrgetter
 from types import CodeType, FunctionType
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.field_tables import MISSING, Field, add_fields, read_fields
-
-T = TypeVar("T")
 
 MAX_INTERPRETED_USES = 8  # instances of a class, before its `__init__` is compiled
 # The caches of `_init_fields` and `content`. Hot paths read them directly, which saves a call.
@@ -226,7 +224,7 @@ def _repr(self: Any) -> str:
     return f"{type(self).__qualname__}({', '.join(parts)})"
 
 
-class Same(Generic[T]):
+class Same[T]:
     """Wraps an argument of a cached function, so that it is compared by identity."""
 
     def __init__(self, value: T) -> None:

@@ -36,7 +36,7 @@ MISSING = {errno.ENOENT, errno.ENOTDIR, errno.ELOOP, errno.EINVAL}  # the last: 
 def exists(path: str | os.PathLike[str]) -> bool:
     """Does a path exist? Raises SystemCallError if that is unknown, as without permission.
 
-    `os.path` answers False then, and so does pathlib from Python 3.14 on.
+    `os.path` and pathlib answer False then.
     """
     return _read_mode(path) != 0
 

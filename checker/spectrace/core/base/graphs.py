@@ -4,12 +4,9 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def reachable_from(start: Iterable[T], following: Callable[[T], Iterable[T]]) -> set[T]:
+def reachable_from[T](start: Iterable[T], following: Callable[[T], Iterable[T]]) -> set[T]:
     """All nodes that can be reached from `start`."""
     reached = set(start)
     todo = list(reached)
@@ -20,7 +17,7 @@ def reachable_from(start: Iterable[T], following: Callable[[T], Iterable[T]]) ->
     return reached
 
 
-def find_path(first: T, last: T, following: Callable[[T], Iterable[T]]) -> list[T]:
+def find_path[T](first: T, last: T, following: Callable[[T], Iterable[T]]) -> list[T]:
     """A shortest path with both of its ends; an empty list if there is none."""
     previous = {first: first}
     queue = deque([first])
@@ -38,12 +35,12 @@ def find_path(first: T, last: T, following: Callable[[T], Iterable[T]]) -> list[
     return path[::-1]
 
 
-def strong_components(nodes: set[T], following: Callable[[T], Iterable[T]]) -> Iterator[set[T]]:
+def strong_components[T](nodes: set[T], following: Callable[[T], Iterable[T]]) -> Iterator[set[T]]:
     """The strongly connected components of the subgraph with these nodes."""
     return find_components(nodes, lambda node: nodes.intersection(following(node)))
 
 
-def find_components(
+def find_components[T](
     start: Iterable[T], following: Callable[[T], Iterable[T]], min_size: int = 1
 ) -> Iterator[set[T]]:
     """The strongly connected components that can be reached from `start`.

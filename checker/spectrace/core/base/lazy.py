@@ -16,7 +16,7 @@ class _LazyPattern:
         return member
 
 
-def compile_on_use(pattern: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
+def compile_on_use[AnyStr: (bytes, str)](pattern: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
     """A pattern that is compiled at its first use, since that takes up to a millisecond."""
     return cast("re.Pattern[AnyStr]", _LazyPattern(pattern, flags))
 

@@ -42,7 +42,7 @@ def limit_nesting(text: str, token: str) -> None:
             raise NestingError(text.count("\n", 0, match.start()) + 1)
 
 
-def limit_json(text: AnyStr) -> AnyStr:
+def limit_json[AnyStr: (bytes, str)](text: AnyStr) -> AnyStr:
     """Returns a JSON text unchanged, or raises NestingError if it is nested too deeply.
 
     Whole logs go through here, so the depth is computed with operations on bytes. Python looks at

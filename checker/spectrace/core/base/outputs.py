@@ -110,7 +110,7 @@ def is_same_file(first: Path, second: Path) -> bool:
         other = os.fstat(0) if str(second) == "-" else os.stat(second)
     except FileNotFoundError:
         return os.path.realpath(first) == os.path.realpath(second)
-    except (OSError, ValueError):  # such as a text in place of a path
+    except OSError, ValueError:  # such as a text in place of a path
         return False
     return stat.S_ISREG(status.st_mode) and os.path.samestat(status, other)
 

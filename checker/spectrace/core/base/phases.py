@@ -16,12 +16,10 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import partial, wraps
-from typing import Literal, ParamSpec, TypeVar
+from typing import Literal
 
 from spectrace.core.system.clocks import perf_counter
 
-P = ParamSpec("P")
-R = TypeVar("R")
 Phase = Literal[
     "load", "compile", "search", "liveness", "replay", "audit", "vacuity", "profile", "other"
 ]
@@ -86,7 +84,7 @@ class phase:
         if self._leave:
             self._leave()
 
-    def __call__(self, function: Callable[P, R]) -> Callable[P, R]:
+    def __call__[**P, R](self, function: Callable[P, R]) -> Callable[P, R]:
         @wraps(function)
         def call(*args: P.args, **options: P.kwargs) -> R:
             with phase(self._name):

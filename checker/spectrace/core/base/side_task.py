@@ -11,14 +11,10 @@ import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
-from typing import TypeVar
 
 from spectrace.core.base.threads import WAKE_SECONDS, OwnThread, start_thread
 from spectrace.core.system import IS_MACOS, IS_WINDOWS
 from spectrace.core.system.forks import kill_fork, start_fork
-
-T = TypeVar("T")
-R = TypeVar("R")
 
 
 def can_fork() -> bool:
@@ -34,7 +30,7 @@ def can_fork() -> bool:
 
 
 @contextmanager
-def start_side_task(task: Callable[[], R]) -> Iterator[Callable[[], R | None]]:
+def start_side_task[R](task: Callable[[], R]) -> Iterator[Callable[[], R | None]]:
     """Yields a function that waits for the result. The fork is killed at the end of the block.
 
     The result is None if the task has raised, or if no fork could run it.
@@ -66,7 +62,7 @@ def start_side_task(task: Callable[[], R]) -> Iterator[Callable[[], R | None]]:
         yield wait
 
 
-def map_halves(work: Callable[[Sequence[T]], R], items: Sequence[T]) -> tuple[R, R]:
+def map_halves[T, R](work: Callable[[Sequence[T]], R], items: Sequence[T]) -> tuple[R, R]:
     """Applies `work` to every other item here, and meanwhile to the rest in a fork, if it can.
 
     `work` must not return None, which stands for a fork that has failed.

@@ -449,7 +449,7 @@ def display_path(path: Path) -> str:
     """The path, relative if the file is below the current folder."""
     try:
         return str(path.relative_to(Path.cwd()))
-    except (ValueError, OSError):
+    except ValueError, OSError:
         return str(path)
 
 

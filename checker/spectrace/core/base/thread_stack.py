@@ -23,10 +23,6 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from functools import cache, wraps
 from types import FrameType, FunctionType
-from typing import ParamSpec, TypeVar
-
-P = ParamSpec("P")
-R = TypeVar("R")
 
 PASS_DEPTH = 6000  # nested calls that any pass over an accepted spec can need
 SEARCHED_INTS = 20  # the counter is among the first fields of a PyThreadState
@@ -89,7 +85,7 @@ def _measure_depth() -> int:
     return depth
 
 
-def with_deep_stack(function: Callable[P, R]) -> Callable[P, R]:
+def with_deep_stack[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     """Decorates an entry point, so that it can nest at least PASS_DEPTH calls."""
 
     @wraps(function)

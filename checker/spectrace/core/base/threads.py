@@ -9,7 +9,7 @@ import math
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.system import IS_MACOS
 from spectrace.core.system.clocks import perf_counter
@@ -18,7 +18,6 @@ if TYPE_CHECKING:
     from concurrent.futures import Future, ThreadPoolExecutor
     from queue import Queue, SimpleQueue
 
-T = TypeVar("T")
 
 # The usual sizes. Under `ulimit -s unlimited`, glibc would give a thread only 2 MB.
 STACK_BYTES = (16 if IS_MACOS else 8) << 20
@@ -67,7 +66,7 @@ def _using_large_stacks() -> Iterator[None]:
             threading.stack_size(before)
 
 
-def wait_for_item(queue: Queue[T] | SimpleQueue[T], end: float | None = None) -> T:
+def wait_for_item[T](queue: Queue[T] | SimpleQueue[T], end: float | None = None) -> T:
     """Takes the next item of a queue, or raises Empty at the time `end`.
 
     It waits in short intervals, since on Windows `queue.get` does not notice Ctrl-C.

@@ -19,7 +19,7 @@ from collections import deque
 from collections.abc import Callable, Generator, Iterable, Sequence
 from contextlib import suppress
 from multiprocessing.connection import Connection, Pipe, wait
-from typing import Any, NamedTuple, NoReturn, TypeVar
+from typing import Any, NamedTuple, NoReturn
 
 from spectrace.core.base.deadline import memory_limit
 from spectrace.core.base.exits import UsageError
@@ -39,9 +39,6 @@ from spectrace.core.base.workers import Connection, serve
 serve(work, Connection(int(sys.argv[1])), int(sys.argv[2]))
 """
 
-T = TypeVar("T")
-R = TypeVar("R")
-
 
 class NoResult(NamedTuple):
     """Stands for the result of an item whose worker has raised, has died or was too late.
@@ -60,7 +57,7 @@ class NoResult(NamedTuple):
         return not (self.exception or self.death)
 
 
-def run_forked(tasks: Sequence[Callable[[], R]], processes: int, end: float | None) -> list[R]:
+def run_forked[R](tasks: Sequence[Callable[[], R]], processes: int, end: float | None) -> list[R]:
     """Runs the tasks in forked workers, and returns their results in order.
 
     A task whose worker raises, dies or outlasts `end` runs again in this process.
@@ -72,7 +69,7 @@ def run_forked(tasks: Sequence[Callable[[], R]], processes: int, end: float | No
     return [tasks[i]() if isinstance(result, NoResult) else result for i, result in ordered]
 
 
-def run_in_workers(
+def run_in_workers[T, R](
     work: Callable[[T], R] | str,
     items: Iterable[T],
     jobs: int,
@@ -161,7 +158,7 @@ class _Worker:
                 result = NoResult(seconds)
             else:
                 return []
-        except (EOFError, OSError):
+        except EOFError, OSError:
             result = NoResult(seconds, death=name_cause_of_death(self.kill()))
             if self._interpreter and not self._is_ready:
                 text = f"a worker process cannot start: {result.death}"

@@ -19,13 +19,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import Generic
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits, Progress
 from spectrace.core.checking.background_walks import LIMITS
-from spectrace.core.checking.interface import C, CheckedModel
+from spectrace.core.checking.interface import CheckedModel, Conclusion
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.scheduler import (
     SHARES,
@@ -75,7 +74,7 @@ def shorten_end(end: float | None, seconds: float) -> float:
     return later if end is None else min(end, later)
 
 
-class EarlyLiveness(Generic[C]):
+class EarlyLiveness[C: Conclusion]:
     """The early checks for one search."""
 
     def __init__(
@@ -147,7 +146,7 @@ class EarlyLiveness(Generic[C]):
         try:
             with self._share.spending():
                 self.found = self.model.find_lasso(options, end)
-        except (TimeLimitExceeded, MemoryLimitExceeded):
+        except TimeLimitExceeded, MemoryLimitExceeded:
             self._expected = 2 * max(self._expected, self._share.spent - before)
             return
         cost = self._share.spent - before

@@ -20,7 +20,7 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass
@@ -66,9 +66,6 @@ class Conclusion(ABC):
             self.stop(name_stop(stop))
 
 
-C = TypeVar("C", bound=Conclusion)
-
-
 class SwarmFailure(NamedTuple):
     """What the walks beside a search send to it from their process."""
 
@@ -88,7 +85,7 @@ class Discovery(NamedTuple):
     """Is it a violation of liveness?"""
 
 
-class CheckedModel(ABC, Generic[C]):
+class CheckedModel[C: Conclusion](ABC):
     """One finite model. `end` is always the time limit, as a time of `perf_counter`."""
 
     name: str

@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import MEMORY_LEFT, Progress
-from spectrace.core.checking.interface import C
+from spectrace.core.checking.interface import Conclusion
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.system import IS_LINUX
 
@@ -39,7 +39,7 @@ def may_page(options: SearchOptions) -> bool:
     )
 
 
-def repeat_with_paging(
+def repeat_with_paging[C: Conclusion](
     first: C, search: Callable[[SearchOptions], C], options: SearchOptions, needs_all_states: bool
 ) -> C:
     """Returns the conclusion of a second search with paging, or `first` if that cannot help.

@@ -20,7 +20,7 @@ from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.checking.background_walks import BackgroundWalks
 from spectrace.core.checking.early_liveness import EarlyLiveness
-from spectrace.core.checking.interface import C, CheckedModel
+from spectrace.core.checking.interface import CheckedModel, Conclusion
 from spectrace.core.checking.options import KeptWork, SearchOptions
 from spectrace.core.checking.scheduler import Scheduler
 from spectrace.core.engines.results import Progress, Result, Verdict
@@ -29,7 +29,9 @@ from spectrace.core.system.signals import was_terminated
 ANNOUNCED_SECONDS = 1.0  # of a further search, after which the failures so far are named
 
 
-def check_model(model: CheckedModel[C], options: SearchOptions, end: float | None) -> Result:
+def check_model[C: Conclusion](
+    model: CheckedModel[C], options: SearchOptions, end: float | None
+) -> Result:
     """Checks a model, and returns the result with its report.
 
     `end` is the time limit, as a time of `perf_counter`. Raises UsageError, AuditError.
@@ -51,7 +53,9 @@ def check_model(model: CheckedModel[C], options: SearchOptions, end: float | Non
     return first if may_hide_others or model.with_whole_logs(second) else second
 
 
-def _check_once(model: CheckedModel[C], options: SearchOptions, end: float | None) -> Result:
+def _check_once[C: Conclusion](
+    model: CheckedModel[C], options: SearchOptions, end: float | None
+) -> Result:
     conclusion, result, was_interrupted = _search_and_report(model, options, end)
     if options.every and not was_interrupted:
         from spectrace.core.engines.native.searching.checksums import CheckpointError
@@ -69,7 +73,7 @@ def _check_once(model: CheckedModel[C], options: SearchOptions, end: float | Non
     return result
 
 
-def _search_and_report(
+def _search_and_report[C: Conclusion](
     model: CheckedModel[C], options: SearchOptions, end: float | None
 ) -> tuple[C, Result, bool]:
     """Returns the conclusion and the result of one search, and whether Ctrl-C has ended it."""
@@ -94,7 +98,9 @@ def _search_and_report(
     return conclusion, result, was_interrupted
 
 
-def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -> tuple[C, bool]:
+def _search[C: Conclusion](
+    model: CheckedModel[C], options: SearchOptions, end: float | None
+) -> tuple[C, bool]:
     """Returns the conclusion of one search, and whether Ctrl-C has ended it.
 
     Even after Ctrl-C, the conclusion may have a failure from one of the other methods.
@@ -119,7 +125,7 @@ def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -
     return conclusion, was_interrupted or was_terminated()
 
 
-def _find_further_failures(
+def _find_further_failures[C: Conclusion](
     model: CheckedModel[C], conclusion: C, result: Result, options: SearchOptions, end: float | None
 ) -> Iterator[Result]:
     """Searches again without what is known to fail, until nothing is found."""

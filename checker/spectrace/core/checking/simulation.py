@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Literal, Unpack
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import StopCause
-from spectrace.core.checking.interface import C, CheckedModel, make_report
+from spectrace.core.checking.interface import CheckedModel, Conclusion, make_report
 from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.checking.options import SearchOptions, find_end, loading_within
 from spectrace.core.checking.simulation_result import Simulation as Simulation
@@ -112,7 +112,9 @@ def simulate(
     return walk_model(model, options, end)
 
 
-def walk_model(model: CheckedModel[C], options: WalkOptions, end: float | None) -> Simulation:
+def walk_model[C: Conclusion](
+    model: CheckedModel[C], options: WalkOptions, end: float | None
+) -> Simulation:
     """Takes the walks, in machine code if possible, and returns their result with its report."""
     walked = model.walk_natively(options, end) if options.may_compile else None
     conclusion, traces = walked or model.walk_with_reference(options, end)

@@ -127,7 +127,7 @@ class _Fork:
         elif self._connection.poll(POLL_SECONDS):
             try:
                 message = self._connection.recv()
-            except (EOFError, OSError):
+            except EOFError, OSError:
                 if (code := self.cancel()) < 0:
                     self._print_error(UsageError(f"the check was killed by signal {-code}"))
                 # The fork exits with this code only if it could not write to stdout

@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from spectrace.core.base.command_result import CommandResult, StyledLine
 from spectrace.core.base.escaping import write_stderr
@@ -28,7 +28,6 @@ from spectrace.core.report.text import ProgressLine
 
 PROMPT_LINES = 100  # this many lines of a spec's output per second are printed without delay
 BATCH_LINES = 1_000  # further lines are written in batches of this size
-T = TypeVar("T")
 
 
 class _Relay:
@@ -129,7 +128,7 @@ class Printer(NamedTuple):
         return int(result.exit)
 
 
-def _outlast_interrupt(render: Callable[[], T]) -> T:
+def _outlast_interrupt[T](render: Callable[[], T]) -> T:
     """Renders a result. That is known already, so only a second Ctrl-C discards it."""
     with suppress(KeyboardInterrupt):
         return render()

@@ -179,7 +179,7 @@ class ExplorerHandler(BaseHTTPRequestHandler):
             raise RequestError(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, text)
         try:
             request = msgspec.json.decode(limit_json(self.rfile.read(int(length))))
-        except (msgspec.DecodeError, ValueError, RecursionError):
+        except msgspec.DecodeError, ValueError, RecursionError:
             raise RequestError(HTTPStatus.BAD_REQUEST, "the request is not JSON") from None
         if not isinstance(request, dict) or not isinstance(request.get("choices"), list):
             raise RequestError(HTTPStatus.BAD_REQUEST, "`choices` is missing")

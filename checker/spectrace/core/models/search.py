@@ -5,11 +5,8 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import TypeVar
 
 from spectrace.core.models.machine import State, Step
-
-N = TypeVar("N")
 
 
 @dataclass(slots=True, eq=False, repr=False)
@@ -46,7 +43,7 @@ class Path:
         return path.state, steps[::-1]
 
 
-def search_breadth_first(
+def search_breadth_first[N](
     starts: Iterable[N],
     expand: Callable[[N], Iterable[N]],
     key: Callable[[N], Hashable] | None = None,

@@ -14,13 +14,10 @@ from collections import deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice
-from typing import Generic, TypeVar
-
-C = TypeVar("C")
 
 
 @dataclass
-class Tracker(Generic[C]):
+class Tracker[C]:
     """Computes the next candidates from the last ones, which its user keeps."""
 
     key: Callable[[C], Hashable]

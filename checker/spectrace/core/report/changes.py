@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import TypeVar
 
 from spectrace.core.base.fast_dataclass import dataclass, field
 
@@ -23,7 +22,6 @@ NO_CHANGE = "(changes no variable)"
 # d for dim, m for a message, n for a new value, w for a watched one, x for a failure, y for cycles.
 Piece = tuple[str, str]
 Line = list[Piece]
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -112,7 +110,7 @@ def format_difference(parts: Mapping[str, Iterable[str]]) -> str | None:
     return ", ".join(f"{verb} {elements}" for verb, elements in listed if elements) or None
 
 
-def compare_sequences(old: Sequence[T], new: Sequence[T]) -> dict[str, Sequence[T]]:
+def compare_sequences[T](old: Sequence[T], new: Sequence[T]) -> dict[str, Sequence[T]]:
     """The elements that a sequence loses, and those that it then appends, by their verbs."""
     kept, lost = 0, []
     for element in old:

@@ -31,8 +31,7 @@ if sys.platform == "win32":
 else:
     # For `madvise`, if the pages need not be zeroed. On macOS, MADV_DONTNEED frees nothing.
     RELEASE_ADVICE = getattr(mmap, "MADV_FREE_REUSABLE", mmap.MADV_DONTNEED)
-    # lets a reservation exceed the memory; Python has it from 3.13 on
-    MAP_NORESERVE = getattr(mmap, "MAP_NORESERVE", 0x4000 if sys.platform == "linux" else 0)
+    MAP_NORESERVE = getattr(mmap, "MAP_NORESERVE", 0)  # lets a reservation exceed the memory
     MAP_FIXED = 0x10
     ANONYMOUS = mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS | MAP_NORESERVE
     MMAP = ctypes.CFUNCTYPE(*[ctypes.c_int64] * 7)(("mmap", native.LIBC))
@@ -45,7 +44,7 @@ def reserve(size: int) -> Area | None:
             native.load_windows_functions()
             return windows.reserve(size)
         return mmap.mmap(-1, size, flags=ANONYMOUS)
-    except (OSError, ValueError, OverflowError):
+    except OSError, ValueError, OverflowError:
         return None
 
 

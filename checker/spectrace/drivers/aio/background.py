@@ -467,7 +467,7 @@ def _leave_shielded_errors() -> AbstractContextManager[object]:
     """A context in which asyncio does not log the exception behind a cancelled `shield`.
 
     Python 3.14 does that even if another waiter gets the exception. Without it, that is a failure
-    only if nothing retrieves it, as in the other versions.
+    only if nothing retrieves it, as in Python 3.15.
     """
     if hasattr(asyncio.tasks, "_log_on_exception"):
         return wrapping(asyncio.tasks, "_log_on_exception", _log_shielded)
@@ -492,7 +492,7 @@ def _is_of_coroutine(unraisable: Any) -> bool:
 
     A coroutine is finalized while it waits only if its task has outlived the loop.
     """
-    is_named = "<coroutine object" in str(unraisable.err_msg)  # from Python 3.14 on
+    is_named = "<coroutine object" in str(unraisable.err_msg)
     return is_named or type(unraisable.object) is CoroutineType
 
 

@@ -12,14 +12,12 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Coroutine, Hashable, Iterator
 from contextlib import ExitStack, contextmanager
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.drivers.aio.clock import virtual_time
 from spectrace.drivers.aio.gates import Gates, HeldCall
 from spectrace.drivers.aio.loop import INCARNATION, VirtualLoop
 from spectrace.drivers.errors import DriverError, Malfunction, NothingWaits
-
-T = TypeVar("T")
 
 
 class Scheduler:
@@ -137,7 +135,7 @@ class AsyncControls:
         """The waiting calls of a gated coroutine whose arguments begin with `args`."""
         return self._scheduler.gates.held(name, args)
 
-    def spawn(self, coroutine: Coroutine[Any, Any, T], /, *name: Any) -> asyncio.Task[T]:
+    def spawn[T](self, coroutine: Coroutine[Any, Any, T], /, *name: Any) -> asyncio.Task[T]:
         """Starts a background task. `name` is any values, by which `cancel` finds it."""
         task = self._scheduler.loop.create_task(coroutine)
         self._scheduler.name_task(task, name)

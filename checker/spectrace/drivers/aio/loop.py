@@ -256,7 +256,7 @@ class VirtualLoop(asyncio.BaseEventLoop):
             return
         try:
             handle.context.run(handle.function, *handle.args)
-        except (SystemExit, KeyboardInterrupt):
+        except SystemExit, KeyboardInterrupt:
             raise
         except BaseException as error:
             self.on_error({"exception": error})

@@ -30,7 +30,7 @@ from collections.abc import Callable, Hashable, Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
 from functools import partial
 from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.drivers.aio.background import Background, Scope, find_loop_error
 from spectrace.drivers.aio.clock import FILE_TIMES, IMPORTED_CLOCKS
@@ -42,8 +42,6 @@ from spectrace.drivers.aio.server_time import ServerClock
 from spectrace.drivers.aio.sqlite_clock import IS_READ
 from spectrace.drivers.aio.watchdog import Interrupted, Watchdog
 from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
-
-T = TypeVar("T")
 
 CANCEL_ROUNDS = 10  # a task may wait again while it cleans up
 CLEANUP_TURNS = 100
@@ -259,7 +257,9 @@ class Runtime:
         """Moves the clock to the next timer, and runs the loop until it is at rest."""
         self._watch(self._run_and_check, self._fire_next_timer)
 
-    def _watch(self, run: Callable[[Any, Any], T], function: Any, args: tuple[Any, ...] = ()) -> T:
+    def _watch[T](
+        self, run: Callable[[Any, Any], T], function: Any, args: tuple[Any, ...] = ()
+    ) -> T:
         """Calls `run(function, args)` under the watchdog. A fixed arity makes that faster."""
         watchdog = self.watchdog
         self._calls += 1
@@ -519,7 +519,7 @@ def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
         return False
     parts = [part for part in _peek(future, "_children") or () if not part.done()]  # of `gather`
     if isinstance(future, asyncio.Task):
-        frame = innermost_frame(future)
+        frame = _find_innermost_frame(future)
         if frame is None:
             return False
         if frame.f_code is asyncio.sleep.__code__:
@@ -533,7 +533,7 @@ def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
     return bool(parts) and all(_is_sleeping(part, (*waiters, future)) for part in parts)
 
 
-def innermost_frame(task: asyncio.Task[Any]) -> FrameType | None:
+def _find_innermost_frame(task: asyncio.Task[Any]) -> FrameType | None:
     """Returns the frame in which a task waits, at the end of its chain of awaited coroutines."""
     frame = None
     awaited: Any = task.get_coro()

@@ -62,7 +62,7 @@ def find_public_vfs() -> int | None:
     """Its address; None if this Python hides the symbols of SQLite, as on Windows."""
     try:
         find = ctypes.CDLL(import_module("_sqlite3").__file__).sqlite3_vfs_find  # noqa: TID251
-    except (OSError, AttributeError, TypeError):
+    except OSError, AttributeError, TypeError:
         return None
     find.restype = ctypes.c_void_p
     return int(find(None))

@@ -98,7 +98,7 @@ class SimulatedNetwork(Mailbox):
     def _remember(self, to: Any, message: Any, sender: Any) -> None:
         try:
             super()._post(to, message, sender)
-        except (DriverError, Mismatch):  # it may stand for any message of the spec
+        except DriverError, Mismatch:  # it may stand for any message of the spec
             self.variables = {}
         for name, values, _ in self.outbox:
             kind = self.spec.messages[name]

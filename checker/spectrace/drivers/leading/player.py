@@ -532,7 +532,7 @@ class SimulatedRun(Run):
             while self.session.replies:
                 self._add_reply(*self.session.replies.pop(0))
             monitor.check(is_one_step)
-        except (Mismatch, DriverError):
+        except Mismatch, DriverError:
             raise
         except Exception as error:
             raise SpecSideError from error

@@ -167,7 +167,7 @@ class _DriverReader(PlainReader):
             return self.unlisted[t.name, given]
         try:
             return data.make_identity(t.name, given)
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             raise ConversionError(given, "a JSON value") from None
 
     def complete_sparse(self, t: types.MapOf, given: Any, entries: dict[Value, Value]) -> Map:

@@ -12,7 +12,7 @@ from __future__ import annotations
 import codecs
 import json
 from collections.abc import Callable, Sequence
-from typing import Any, ClassVar, Literal, TypeVar
+from typing import Any, ClassVar, Literal
 
 import msgspec
 
@@ -101,9 +101,6 @@ class Report(Answer):
     result: Any = msgspec.UNSET
 
 
-A = TypeVar("A", bound=Answer)
-
-
 class Program:
     """The conversation with a program, which is started again after it has died or hung.
 
@@ -189,7 +186,7 @@ class Program:
         shortened = max(self._timeout / 20, 10 * self._slowest, MIN_SHORTENED_SECONDS)
         return min(self._timeout, shortened)
 
-    def _ask(self, request: dict[str, Any], kind: type[A], seconds: float | None) -> A:
+    def _ask[A: Answer](self, request: dict[str, Any], kind: type[A], seconds: float | None) -> A:
         assert self._child is not None
         self._last_id += 1
         text = json.dumps({"id": self._last_id, **request})
@@ -205,12 +202,12 @@ class Program:
         return answer
 
 
-def _decode(line: bytes, kind: type[A], request: str) -> A:
+def _decode[A: Answer](line: bytes, kind: type[A], request: str) -> A:
     try:
         data = msgspec.json.decode(limit_json(line.removeprefix(codecs.BOM_UTF8)))
     except RecursionError:
         raise _wrong_answer(f"it is {TOO_DEEP}", request, line, "send flatter values") from None
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         problem = "it is not JSON in UTF-8"
         hint = "stdout is for answers only, one on each line; write logs to stderr"
         raise _wrong_answer(problem, request, line, hint) from None

@@ -141,7 +141,7 @@ def weaken(
 
 def _collect(
     mutants: Sequence[object],
-    results: Generator[MutantOutcome, None, None],
+    results: Generator[MutantOutcome],
     end: float | None,
     max_memory: int | None,
     progress: Callable[[int, int, str], None] | None,
@@ -177,7 +177,7 @@ def _try_changes(
     sizes: Mapping[str, Size] | None,
     mutants: list[SpecMutant],
     options: JudgeOptions,
-) -> Generator[MutantOutcome, None, None]:
+) -> Generator[MutantOutcome]:
     """Tries each change on one instance."""
     from spectrace.experiments.mutants.trials import MutantRunner
 

@@ -79,7 +79,7 @@ class InstanceTrials:
         usable = (d for d in model.instances.values() if not d.slow)
         self.declarations = sorted(usable, key=_estimate_states)
 
-    def run(self, mutants: Sequence[SpecMutant]) -> Generator[MutantOutcome, None, None]:
+    def run(self, mutants: Sequence[SpecMutant]) -> Generator[MutantOutcome]:
         """Yields the outcome of each change as soon as it is final."""
         survivors = {id(m): _Survivor(m, MutantOutcome(m, "same")) for m in mutants}
         for declaration in self.declarations:

@@ -71,7 +71,7 @@ class TlaMutantRunner:
         assert isinstance(report, TlaReport)
         return report
 
-    def run(self, mutants: list[TlaMutant]) -> Generator[MutantOutcome, None, None]:
+    def run(self, mutants: list[TlaMutant]) -> Generator[MutantOutcome]:
         """Searches the original, and then yields the outcome of each mutant.
 
         Raises UsageError if the original does not hold, and an exception at the overall limits.

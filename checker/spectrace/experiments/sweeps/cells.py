@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.experiments.sweeps.kind import (
     CUT_WALKS,
@@ -28,7 +28,6 @@ from spectrace.experiments.sweeps.plan import VARIANT, SweepPlan, key_of
 from spectrace.experiments.sweeps.registry import kind_of
 
 EARLIER = "measured by an earlier release"
-T = TypeVar("T")
 Samples = Mapping[str, Mapping[str, Sequence[Any]]]  # the `SAMPLES` of each row, by its key
 
 
@@ -123,7 +122,7 @@ class Cell:
         return pool_samples(figure.statistic, list(filter(None, runs)), confidence)
 
 
-def group_by(items: Iterable[T], identify: Callable[[T], Hashable]) -> list[list[T]]:
+def group_by[T](items: Iterable[T], identify: Callable[[T], Hashable]) -> list[list[T]]:
     groups: dict[Hashable, list[T]] = {}
     for item in items:
         groups.setdefault(identify(item), []).append(item)

@@ -179,7 +179,7 @@ def decide_strictly(
         return Execution(initial, history.list_order()) if solve else None
     except Anomaly as direct:
         return direct
-    except (TooManyOrders, UsageError):
+    except TooManyOrders, UsageError:
         return None
 
 

@@ -10,12 +10,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable
 from itertools import compress
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.files.lines import LogLine
-
-T = TypeVar("T")
 
 
 def have_types(values: Iterable[Any], *types: type) -> bool:
@@ -57,7 +55,7 @@ class Columns:
             values = [row.get(name, x) if x is None or x is MISSING else x for row, x in pairs]
         return values
 
-    def derive(self, names: Collection[str], compute: Callable[[LogLine], T]) -> list[T]:
+    def derive[T](self, names: Collection[str], compute: Callable[[LogLine], T]) -> list[T]:
         """Returns `compute(line)` for each line, where that depends only on the fields `names`.
 
         If possible, it is called just once for each distinct combination of their values.

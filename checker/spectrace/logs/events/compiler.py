@@ -190,7 +190,7 @@ class Formula:
         try:
             with without_syntax_warnings():
                 return compile(ast.fix_missing_locations(tree), "<binding>", "eval")
-        except (RecursionError, MemoryError, SyntaxError, ValueError):
+        except RecursionError, MemoryError, SyntaxError, ValueError:
             raise UsageError(
                 f"`{shorten(self.text)}` is too complex for an expression over fields"
             ) from None

@@ -115,7 +115,7 @@ def get(base: Any, key: Any) -> Any:
     for notation in (key, other_notation(key)):  # the keys of a JSON object are texts
         try:
             return base[notation]
-        except (KeyError, IndexError, TypeError):
+        except KeyError, IndexError, TypeError:
             continue
     return MISSING
 
@@ -153,7 +153,7 @@ def _make_selector(keys: Keys, select: Callable[[Any, Any], Any]) -> Getter:
 def _show(value: Any) -> str:
     try:
         return truncate(json_text(value), 40)
-    except (TypeError, ValueError, RecursionError):  # built by an expression, and not JSON
+    except TypeError, ValueError, RecursionError:  # built by an expression, and not JSON
         return "a value"
 
 

@@ -197,7 +197,7 @@ def _object(x: Any) -> Fields | None:
         return {}
     try:
         return dict(decode_line(text.encode()))
-    except (msgspec.DecodeError, RecursionError, UnicodeError):
+    except msgspec.DecodeError, RecursionError, UnicodeError:
         return None
 
 

@@ -123,7 +123,7 @@ def match_partially(pattern: Pattern, text: str, anchored: bool) -> PartialMatch
         try:
             part = re.compile(pattern.pattern[:end] + ")" * open_, pattern.flags)
             matched = search(part, text, anchored)
-        except (re.error, TooCostly, OverflowError, RecursionError):
+        except re.error, TooCostly, OverflowError, RecursionError:
             matched = None
         if matched:
             low = mid + 1

@@ -14,10 +14,8 @@ import gzip
 import io
 import lzma
 import re
-import sys
 import zlib
 from collections.abc import Callable
-from importlib import import_module
 from pathlib import Path
 from typing import Any, BinaryIO
 
@@ -228,9 +226,8 @@ def open_clean(path: Path, cleaner: LineCleaner) -> BinaryIO:
 def _open(path: Path) -> BinaryIO:
     first = _first_bytes(path)
     if first.startswith(ZSTD):
-        zstd = import_module(
-            f"{'compression' if sys.version_info >= (3, 14) else 'backports'}.zstd"
-        )
+        from compression import zstd  # a build of Python may lack it
+
         return io.BufferedReader(_Members(path, zstd.ZstdDecompressor, zstd.ZstdError))
     opener: Any = next((o for mark, o in DECOMPRESSORS.items() if first.startswith(mark)), None)
     return opener(path) if opener else path.open("rb")

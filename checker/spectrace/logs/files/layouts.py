@@ -34,7 +34,7 @@ def parse_literal(x: str) -> Any:
     try:
         value = ast.literal_eval(TEXT_OR_DECIMAL.sub(_quote_long_decimal, x))
         return msgspec.json.decode(msgspec.json.encode(value))
-    except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
+    except ValueError, SyntaxError, TypeError, MemoryError, RecursionError:
         return x
 
 
@@ -51,7 +51,7 @@ def pandas_rows(data: bytes) -> Iterator[Row] | None:
     """
     try:
         whole = JSON_DECODER.decode(data)
-    except (msgspec.DecodeError, RecursionError):
+    except msgspec.DecodeError, RecursionError:
         return None
     names = whole.get("columns")
     rows = whole.get("data")

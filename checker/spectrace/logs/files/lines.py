@@ -513,7 +513,7 @@ def is_whole_line(raw: Raw) -> bool:
     """Are these bytes one complete JSON object?"""
     try:
         return isinstance(msgspec.json.decode(limit_json(raw)), dict)
-    except (msgspec.DecodeError, RecursionError, UnicodeError):
+    except msgspec.DecodeError, RecursionError, UnicodeError:
         return False
 
 

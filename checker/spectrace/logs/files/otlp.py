@@ -90,7 +90,7 @@ class Reader:
             raise NotOtlp(f"`{error.args[0]}` is missing") from None
         except (ValueError, OverflowError) as error:
             raise NotOtlp(str(error)) from None
-        except (AttributeError, TypeError):
+        except AttributeError, TypeError:
             raise NotOtlp("a field has a value of the wrong type") from None
         # Some key must name a signal. Each is written as the start of an object, to reuse the
         # pattern.

@@ -294,7 +294,7 @@ def cell_value(text: str) -> Any:
     if word[:1] in ("[", "{", "("):
         try:
             return JSON_DECODER.decode(word)
-        except (msgspec.DecodeError, RecursionError):
+        except msgspec.DecodeError, RecursionError:
             value = parse_literal(word)
             return value if isinstance(value, list | dict) else text
     return WORDS.get(word, text)

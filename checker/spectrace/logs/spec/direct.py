@@ -141,7 +141,7 @@ class DirectSteps:
             return None
         try:
             return self._step(config, decoded, direct, message)
-        except (EvaluationError, ModelError, ForeignValue):
+        except EvaluationError, ModelError, ForeignValue:
             return None
 
     def _find_message(self, config: Config, decoded: DecodedEvent) -> Rec | None:

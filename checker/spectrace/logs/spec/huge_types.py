@@ -81,7 +81,7 @@ def giving_up() -> Iterator[None]:
     """Raises WorkLimitExceeded if an operator refuses a generic value."""
     try:
         yield
-    except (TypeError, AttributeError, ModelError):
+    except TypeError, AttributeError, ModelError:
         raise WorkLimitExceeded from None
 
 

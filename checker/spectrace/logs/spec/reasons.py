@@ -499,7 +499,7 @@ class SpecReasons(Reasons):
             machine = CompiledMachine(other, self.machine.network_outside)
             with_faults = SpecReasons(self.search, self.stopped, [], machine)
             _ = machine.compiled  # compiles it here, where a UsageError for its size is caught
-        except (BindError, UsageError):
+        except BindError, UsageError:
             return
         # The other instance has more variables, such as counters of its faults. They are added for
         # the step, and removed after it.

@@ -235,7 +235,7 @@ class SpecValidation(Validation):
         self._method = NarrowSearch
         try:
             result = self._run_trusting_lemmas(follow)
-        except (ManyCandidates, TooManyInstances):
+        except ManyCandidates, TooManyInstances:
             self.refusals = set()
             self.kept_from = inf
             return None

@@ -62,7 +62,7 @@ class DirectSteps:
                 self._misses += 1
             found = machine.steps(state, call.action, arguments, expected=expected)
             steps = [x for x in found if x.state is None or _agrees(decoded, state, x.state)]
-        except (ModelError, ForeignValue, TooManyOpenValues, UnreadableValue):
+        except ModelError, ForeignValue, TooManyOpenValues, UnreadableValue:
             return None
         # Several steps need several configurations, and an error or violation needs its note.
         after = steps[0].state if len(steps) == 1 else None

@@ -138,7 +138,7 @@ class WatchedTla(WatchedModel):
             for path, plain, value in observation.compare(state):
                 if not self.machine.reader.matches(plain, value):
                     whole = _replace_part(whole, path, self.machine.reader.convert(plain, value))
-        except (ConversionError, UnreadableValue):
+        except ConversionError, UnreadableValue:
             return None
         return self.machine.make_state(tuple({**state, observation.name: whole}.values()))
 

@@ -346,7 +346,7 @@ def _try(use: Getter, data: Fields) -> list[Any]:
     """
     try:
         return [use(data)]
-    except (UsageError, UnreadableValue, ModelError):
+    except UsageError, UnreadableValue, ModelError:
         return []
 
 

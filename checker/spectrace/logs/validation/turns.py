@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterator
 from math import inf
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol
 
 from spectrace.logs.validation.depth_first import (
     LAST_ALLOWANCE,
@@ -19,8 +19,6 @@ from spectrace.logs.validation.depth_first import (
     Repairing,
 )
 from spectrace.logs.validation.search import LogSearch
-
-Result = TypeVar("Result", covariant=True)
 
 PAUSE_STEPS = 300  # within one event, before other searches get a turn: about 10 ms
 PATIENT_PAUSES = 10  # before the solver starts or progress is shown, as most logs need neither
@@ -38,7 +36,7 @@ class Ended(Exception):
         self.result = result
 
 
-class Leader(Protocol[Result]):
+class Leader[Result](Protocol):
     """What the turns need of a validation."""
 
     show_furthest: Callable[[Any], object]
@@ -47,7 +45,7 @@ class Leader(Protocol[Result]):
         """Returns a search, and a function that makes its result once it has accepted."""
 
 
-class Turns(Generic[Result]):
+class Turns[Result]:
     """The rivals in one run of a validation. `solver` yields amounts of work, and its result."""
 
     def __init__(

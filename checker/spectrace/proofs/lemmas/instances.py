@@ -324,7 +324,7 @@ def _sample(walkers: list[Walker], statistics: Statistics) -> Iterator[Samples]:
         for walker in list(walkers):
             try:
                 snapshots += walker.sample()
-            except (TooLarge, DomainTooLarge):
+            except TooLarge, DomainTooLarge:
                 walkers.remove(walker)
         if snapshots:
             # The first rows of a table stand for all, so the rare states are mostly among them.

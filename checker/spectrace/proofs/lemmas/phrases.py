@@ -168,7 +168,7 @@ def compile_phrase(phrase: Expression, instances: Sequence[Instance]) -> tuple[O
         env = dict(zip(names, args, strict=True))
         try:
             return compiled(env[INSTANCE])(env, None, None)
-        except (EvaluationError, LookupError):  # an argument may be outside the range of its slot
+        except EvaluationError, LookupError:  # an argument may be outside the range of its slot
             return UNDEFINED
 
     def encode(*args: Sym) -> Sym:

@@ -213,8 +213,8 @@ class Table:
             matches &= joined.evaluate(condition) == 1
         if isinstance(term, terms.Members):
             keys, numbers = _find_distinct(joined.evaluate(term.bound.parts[0])[matches])
-            masks = np.bincount(old[matches], 1 << numbers, len(self.states))
-            masks, inverse = _find_distinct(masks.astype(int))
+            sums = np.bincount(old[matches], 1 << numbers, len(self.states))
+            masks, inverse = _find_distinct(sums.astype(int))
             members = [(1 << i, samples.values[key]) for i, key in enumerate(keys)]
             sets = (frozenset(x for bit, x in members if mask & bit) for mask in masks)
             return samples.encode(sets).take(inverse)

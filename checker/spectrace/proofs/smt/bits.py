@@ -6,7 +6,6 @@ Invariant: no term contains a constant, so the value of a closed expression is a
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable
-from typing import TypeAlias
 
 import z3
 
@@ -14,7 +13,7 @@ from spectrace.core.interface.runtime import active_meter
 from spectrace.proofs.smt import direct
 from spectrace.proofs.smt.direct import boolean, connect
 
-Bit: TypeAlias = "bool | z3.BoolRef"
+type Bit = bool | z3.BoolRef
 
 
 def term(bit: Bit) -> z3.BoolRef:

@@ -587,7 +587,7 @@ class Attempt:
                 formula = print_lemma(self.bridge, lemma)
                 imports = lemma_module.list_imports(module, [formula])
                 module.extend(imports).check_expression(formula)
-            except (Unprintable, SpecErrors):
+            except Unprintable, SpecErrors:
                 shown = result.restore_names(lemma.partition(": ")[2])
                 result.warnings.append(
                     f"a lemma cannot be written with the module's names: {shown}"
@@ -774,7 +774,7 @@ def _prove_with_guesses(attempt: Attempt, prover: Prover) -> tuple[Attempt, TlaP
                 attempt.request, attempt.constants, guess_ranges=False, abstract_bags=abstracts
             )
         second = wider.run(prover)
-    except (Untranslatable, UnsupportedError):
+    except Untranslatable, UnsupportedError:
         if first is None:
             raise
         return attempt, first

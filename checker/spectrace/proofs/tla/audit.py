@@ -221,7 +221,7 @@ class _Comparison:
         """Walks through the states, mostly depth first, and yields after comparing each."""
         try:
             starts = self._compare_initial_states()
-        except (BindError, EvaluationError, SpecErrors):
+        except BindError, EvaluationError, SpecErrors:
             return  # the proof does not cover these sizes, or the evaluator cannot list the states
         paths = [[state] for state in starts]
         seen = set(map(self.decoder.state, starts))

@@ -57,7 +57,7 @@ async def _execute_async(
     for number, command in enumerate(commands, 1):
         try:
             replies += await original(pipeline, connection, [command], False)
-        except (asyncio.CancelledError, sys.modules["redis"].TimeoutError):
+        except asyncio.CancelledError, sys.modules["redis"].TimeoutError:
             with suppress(Exception):
                 await run_at_once(original, pipeline, connection, commands[number:], False)
             raise

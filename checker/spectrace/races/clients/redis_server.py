@@ -170,5 +170,5 @@ def find_timeout(commands: list[Command]) -> float | None:
         if words[0] in (b"XREAD", b"XREADGROUP"):
             return float(words[words.index(b"BLOCK", 1, words.index(b"STREAMS")) + 1]) / 1000
         return float(words[TIMEOUT_AT[words[0]]])
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return None

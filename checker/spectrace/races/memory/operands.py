@@ -29,11 +29,11 @@ WORD = ctypes.sizeof(ctypes.c_size_t)
 MEMORY = (ctypes.c_size_t * (sys.maxsize // WORD)).from_address(0)
 DATA_POINTER = object.__basicsize__ // WORD + 1  # in a frame object, it follows `f_back`
 MAX_HEADER_WORDS = 16
-# From Python 3.14 on, the low bits of a slot say whether it is borrowed, or a plain integer.
+# The low bits of a slot say whether it is borrowed, or a plain integer.
 BORROWED, INTEGER = 0b01, 0b10
-JUMPS = frozenset(dis.hasjrel)
+JUMPS = frozenset(dis.hasjump)
 NO_SUCCESSOR = {
-    *("RETURN_VALUE", "RETURN_CONST", "RAISE_VARARGS", "RERAISE"),
+    *("RETURN_VALUE", "RAISE_VARARGS", "RERAISE"),
     *("JUMP_FORWARD", "JUMP_BACKWARD", "JUMP_BACKWARD_NO_INTERRUPT"),
 }
 
@@ -76,10 +76,6 @@ def find_effect(step: dis.Instruction, jumps: bool = False) -> int:
     """By how much an instruction really changes the depth of the stack."""
     if step.opname == "RETURN_GENERATOR":  # the first `send` pushes a value
         return 1
-    if step.opname == "PRECALL":  # Python 3.11 books the arguments here, but CALL pops them
-        return 0
-    if step.opname == "CALL":
-        return -1 - (step.arg or 0)
     return dis.stack_effect(step.opcode, step.arg, jump=jumps)
 
 

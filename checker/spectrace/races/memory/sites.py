@@ -122,32 +122,28 @@ def use_unknown(site: Site, frame: FrameType, operands: list[Any]) -> list[Acces
 
 
 # From Python 3.15 on, a loop keeps a list and an index on the stack, in place of an iterator.
-LOOP_OPERANDS = 2 if dis.opmap["GET_ITER"] in getattr(dis, "hasarg", ()) else 1
-# Before Python 3.13, the jumps themselves ask whether a container is empty.
-TRUTH_TESTS = " ".join(
-    x for x in dis.opmap if "IF_TRUE" in x or "IF_FALSE" in x or x == "UNARY_NOT"
-)
+LOOP_OPERANDS = 2 if dis.opmap["GET_ITER"] in dis.hasarg else 1
 # The opcodes of all supported versions, with their rule and the number of operands that it gets.
 _TABLE: list[tuple[str, Rule, int]] = [
-    ("LOAD_ATTR LOAD_METHOD STORE_ATTR DELETE_ATTR IMPORT_FROM", use_attribute, 1),
+    ("LOAD_ATTR STORE_ATTR DELETE_ATTR IMPORT_FROM", use_attribute, 1),
     ("IMPORT_NAME", use_module, 2),
     ("LOAD_SUPER_ATTR", use_inherited, 0),
     ("LOAD_GLOBAL STORE_GLOBAL DELETE_GLOBAL LOAD_NAME STORE_NAME DELETE_NAME", use_global, 0),
     ("LOAD_DEREF STORE_DEREF DELETE_DEREF", use_cell, 1),
-    ("BINARY_SUBSCR STORE_SUBSCR DELETE_SUBSCR", use_item, 2),
+    ("STORE_SUBSCR DELETE_SUBSCR", use_item, 2),
     ("CONTAINS_OP", look_for_item, 2),
     ("BINARY_SLICE STORE_SLICE", use_contents, 3),
     ("BINARY_OP MATCH_KEYS SEND", use_contents, 2),
     ("GET_ITER GET_YIELD_FROM_ITER GET_LEN UNPACK_SEQUENCE UNPACK_EX", use_contents, 1),
-    ("LIST_EXTEND SET_UPDATE DICT_UPDATE DICT_MERGE BEFORE_WITH LOAD_SPECIAL", use_contents, 1),
-    ("TO_BOOL" if "TO_BOOL" in dis.opmap else TRUTH_TESTS, use_contents, 1),
+    ("LIST_EXTEND SET_UPDATE DICT_UPDATE DICT_MERGE LOAD_SPECIAL", use_contents, 1),
+    ("TO_BOOL", use_contents, 1),
     ("FOR_ITER", use_contents, LOOP_OPERANDS),
-    ("FORMAT_VALUE FORMAT_SIMPLE CONVERT_VALUE", read_nested, 1),
+    ("FORMAT_SIMPLE CONVERT_VALUE", read_nested, 1),
     ("COMPARE_OP FORMAT_WITH_SPEC", read_nested, 2),
     ("MATCH_CLASS", read_nested, 3),
     ("CALL CALL_KW", call, 0),
     ("CALL_FUNCTION_EX", call_unpacked, 0),
-    ("RETURN_VALUE RETURN_CONST YIELD_VALUE", leave, 0),
+    ("RETURN_VALUE YIELD_VALUE", leave, 0),
 ]
 RULES = {name: (rule, count) for names, rule, count in _TABLE for name in names.split()}
 
@@ -200,7 +196,7 @@ def find_while_loops(code: CodeType) -> list[range]:
 
 def _choose_rule(step: dis.Instruction) -> tuple[Rule, int]:
     rule, count = RULES[step.opname]
-    if rule in (call, call_unpacked) or step.opname == "FORMAT_VALUE":
+    if rule in (call, call_unpacked):
         count = 1 - find_effect(step)  # one result replaces all operands
     elif step.opname == "SEND":
         count = 1 + LOOP_OPERANDS

@@ -3,7 +3,7 @@
 `race` runs some calls in threads (`Task`s), one thread at a time, again and again. One such run is
 a *schedule*. A *point* is a moment at which the scheduler may let another thread run. Locks and I/O
 are points anyway; this file adds those in plain Python code. Its base class (../tracing.py) calls
-it through `sys.monitoring` (MONITORING), or through `sys.settrace` on Python 3.11.
+it through `sys.monitoring`.
 
 A *site* is an instruction that may touch shared memory (sites.py). Its `rule` is the function that
 lists its *accesses*, each (object, key, is a write), and also tells its kind: `sites.call`, or
@@ -54,7 +54,7 @@ from spectrace.races.memory.sites import Site, find_sites, find_while_loops
 from spectrace.races.native_writes import run_known
 from spectrace.races.schedules import MAX_STREAK, RETURN, Place, Point, find_site_number
 from spectrace.races.tasks import FIRST_BACKGROUND, Task, local
-from spectrace.races.tracing import DISABLE, MONITORING, Tracer, invoke
+from spectrace.races.tracing import Tracer, invoke
 
 RECORDED_ACCESSES = 50_000  # the budget of a test, up to which every schedule is recorded
 FEW_ACCESSES = 500  # a schedule with at most so many does not count towards that budget
@@ -126,7 +126,7 @@ class AccessTracer(Tracer):
         # this schedule is recorded and the last one was not.
         if len(self.switching) > known or (records and not self.recording):
             self._has_switch.clear()
-            self.restart_events()
+            sys.monitoring.restart_events()
         recording = self.recording = Recording() if records else None
         self.has_new_path, self._accesses, self._overhead, self._path = False, 0, 0, {}
         try:
@@ -176,12 +176,10 @@ class AccessTracer(Tracer):
         return self.sees_all or super().is_traced(module)
 
     def enter_thread(self) -> None:
-        if self.is_needed or self.recording:
-            super().enter_thread()
-            # A worker that outlives a schedule is inside its loop already, so no call event would
-            # start the tracing of that function.
-            if local.task and local.task.is_lasting:
-                self.enter_running_frames()
+        # A worker that outlives a schedule is inside its loop already, so no call event would
+        # start the tracing of that function.
+        if (self.is_needed or self.recording) and local.task and local.task.is_lasting:
+            self.enter_running_frames()
 
     def _enter_frame(self, frame: FrameType) -> bool | None:
         """Returns whether to trace a function that is being entered, and finds its sites once.
@@ -198,13 +196,7 @@ class AccessTracer(Tracer):
             found = self._sites[id(code)] = self._find_sites(code, module, is_code)
             self._codes.append(code)
             self.has_new_path |= bool(found) and self.is_needed and not self.recording
-        # With `sys.monitoring` the answer lasts, and `_visit` later switches off single
-        # instructions. `settrace` asks at each call, so there a function is skipped if this
-        # schedule does not need it.
-        if not found or MONITORING:
-            return bool(found)
-        is_wanted = self.recording or not self.sees_all or self._contains_switch(code)
-        return bool(is_wanted and local.task)
+        return bool(found)  # the answer lasts, and `_visit` later switches off single instructions
 
     def _contains_switch(self, code: CodeType) -> bool:
         if id(code) not in self._has_switch:
@@ -238,14 +230,9 @@ class AccessTracer(Tracer):
     def _list_callbacks(self) -> dict[int, Callable[..., Any]]:
         def step(code: CodeType, offset: int) -> Any:
             site = self._sites[id(code)].get(offset)
-            return None if site and self._visit(site, sys._getframe(1)) else DISABLE
+            return None if site and self._visit(site, sys._getframe(1)) else sys.monitoring.DISABLE
 
-        return {MONITORING.events.INSTRUCTION: step}
-
-    def _trace_step(self, frame: FrameType, event: str, argument: object = None) -> Any:
-        if event == "opcode" and (site := self._sites[id(frame.f_code)].get(frame.f_lasti)):
-            self._visit(site, frame)
-        return frame.f_trace
+        return {sys.monitoring.events.INSTRUCTION: step}
 
     def _visit(self, site: Site, frame: FrameType) -> bool:
         """Handles a site that is about to run: finds its accesses, may switch, and records them.

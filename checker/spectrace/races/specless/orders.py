@@ -286,7 +286,7 @@ class OrderSearcher(Searcher):
             known = self.outcomes.get(everyone, {})
             outcomes = (known.get(x) or self._find_outcome(x, SEEDS[0]) for x in orders)
             return all(start and outcome and outcome.state == start.state for outcome in outcomes)
-        except (SequentialFailure, DriverError):  # `observe` needs a call, or cannot be compared
+        except SequentialFailure, DriverError:  # `observe` needs a call, or cannot be compared
             return False
         finally:
             subject.invariant = invariant

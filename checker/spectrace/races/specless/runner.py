@@ -171,16 +171,10 @@ class RaceRunner(ConcurrentRunner):
                 remedy = "it has to be async and to wait; if it does, raise `schedules`"
                 self._omit(Unchecked.SWITCH, "cancel", reason, remedy)
                 break
-        for position, is_explained in sorted(subject.swallowing.items()):
+        for position in sorted(subject.swallowing):
             name = subject.names[position]
             reason = f"`{name}` swallows its cancellation and waits again, so no timeout can end it"
-            remedy = "let `CancelledError` pass"
-            if is_explained:
-                remedy = "use `asyncio.timeout`, since `wait_for` does that before Python 3.12"
-            entry = NotChecked(Unchecked.SWITCH, f"cancel:{name}", reason, remedy)
-            self.result.add_not_checked(
-                replace(entry, intended=is_explained), warns=not is_explained
-            )
+            self._omit(Unchecked.SWITCH, f"cancel:{name}", reason, "let `CancelledError` pass")
         if not self.result.has_all_conflicts:
             reason = "not all schedules were recorded, so the bound covers only the known conflicts"
             remedy = "pass `strict=True`, which records all with one preemption"

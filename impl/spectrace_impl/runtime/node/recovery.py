@@ -99,7 +99,7 @@ def _commit_without(folder: Path, name: str, plan: ClusterPlan, seconds: float) 
             with closing(Session(folder, REPLACE_TIMEOUT / 6)) as session:
                 session.ask("get", "")
             return
-        except (UsageError, NoReplyError):
+        except UsageError, NoReplyError:
             why = "the others commit no request without it, so they may lack its data"
             time.sleep(0.1)
     raise DiskError(f"{name} is not replaced: {why}; {FORCE_HINT}", alone=True)

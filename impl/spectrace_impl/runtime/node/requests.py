@@ -61,7 +61,7 @@ class RequestHandler:
             timeout, text = c.args
             ordered, named = json.loads(text)
             given = list(ordered), dict(named)
-        except (TypeError, ValueError, RecursionError):
+        except TypeError, ValueError, RecursionError:
             send(False, "this spec has its own requests, and serves no store")
             return
         try:

@@ -123,7 +123,7 @@ class NodeServer:
                 self._report(writer, "it ends in the middle of a frame")
         except TimeoutError:
             self._report(writer, "it did not identify itself")
-        except (OSError, asyncio.CancelledError):
+        except OSError, asyncio.CancelledError:
             pass
         except Exception as why:
             self.abort(why)

@@ -60,7 +60,7 @@ def read_witness(path: Path) -> dict[str, Position]:
         checksum, _, text = path.read_bytes().partition(b"\n")[0].partition(b" ")
         if int(checksum) == crc32(text):
             return msgspec.json.decode(text, type=dict[str, Position])
-    except (OSError, ValueError):
+    except OSError, ValueError:
         pass
     return {}
 

@@ -191,7 +191,7 @@ def read_piece_number(path: Path) -> int | None:
         with path.open("rb") as file:
             first = file.readline()
         number = msgspec.json.decode(first).get("piece")
-    except (OSError, msgspec.DecodeError, AttributeError, UnicodeDecodeError):
+    except OSError, msgspec.DecodeError, AttributeError, UnicodeDecodeError:
         return None
     return number if type(number) is int else None
 

@@ -249,7 +249,7 @@ class FalseGuard(Simulator):
         try:
             params = next(iter(action.assignments(self.rng, {}, core._candidates)))
             ready = core._run(action, core.state, params, None)
-        except (SpecFault, StopIteration):
+        except SpecFault, StopIteration:
             ready = None
         if ready is not None:
             self._take(node, replace(ready, action=core.process.spontaneous[name]))

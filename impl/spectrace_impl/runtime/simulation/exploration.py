@@ -121,7 +121,7 @@ class Explorer:
                 self._search_with_forgeries(self._bind_byzantine())
         except (BindError, UnsupportedError) as why:
             self._omit(f"short runs replace the checker's walks: {why.text}", is_intended=True)
-        except (TimeLimitExceeded, MemoryLimitExceeded):
+        except TimeLimitExceeded, MemoryLimitExceeded:
             self._omit("the checker's walks have run out of time or memory", is_intended=False)
         if not failed and (self._player.clients or summary.dismissed or summary.omissions):
             failed = self._play_short_runs()

@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass, replace
 from functools import partial
 from io import BytesIO
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.core.interface.diagrams import as_dict
 from spectrace.core.interface.errors import BindError, UnsupportedError, UsageError
@@ -32,7 +32,6 @@ from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.simulation.traces import add_failing_step, judge_end, read_trace
 
 PASSING = re.compile(r": a (witness|shortest trace)")  # in the description of no counterexample
-S = TypeVar("S", bound=Simulator)
 
 
 class KeptRecord(Recorder):
@@ -61,7 +60,7 @@ class Player:
     whole_state: bool
     _replays: int = 0  # so that a random --bug strikes elsewhere in each
 
-    def make(
+    def make[S: Simulator](
         self,
         kind: type[S],
         plan: ClusterPlan,

@@ -134,7 +134,7 @@ class Client:
         if node not in self._connections:
             try:
                 self._connections[node] = self._store.connect(node)
-            except (OSError, EOFError):
+            except OSError, EOFError:
                 return None
         return self._connections[node]
 

@@ -123,7 +123,7 @@ class Session:
         try:
             with self.connect(node) as connection:
                 return self._exchange(connection, [self.name, 0, "begin"])[1] or 0
-        except (OSError, EOFError):
+        except OSError, EOFError:
             return 0
 
     def ask_valid(self, op: str, args: list[Any], named: dict[str, Any]) -> Any:
@@ -166,7 +166,7 @@ class Session:
                 done, result = self._ask_one_node(request)
                 if done:
                     return result
-            except (OSError, EOFError):
+            except OSError, EOFError:
                 pass
             except RefusedByNode as refused:
                 why = f"; {refused}"
@@ -240,7 +240,7 @@ class Session:
             try:
                 if self._exchange(leader, request)[1]:
                     self.leader = leader
-            except (OSError, EOFError):
+            except OSError, EOFError:
                 pass
             finally:
                 if not self.leader:
@@ -287,7 +287,7 @@ class Session:
                 f"the cluster of {self.folder} does not run: "
                 f"something listens at {host}:{port}, but {why}"
             )
-        except (EOFError, ConnectionResetError, ssl.SSLEOFError):
+        except EOFError, ConnectionResetError, ssl.SSLEOFError:
             self._obstacles[name] = UsageError(
                 f"{name} at {host}:{port} closes the connection, as if only one end used TLS",
                 f"{self.folder} needs `ca.pem` or `cert.pem` exactly if the nodes have such files",
@@ -332,7 +332,7 @@ def read_reply(node: socket.socket, awaited: int) -> tuple[Any, Any]:
         try:
             length = int.from_bytes(receive_exactly(node, 4), "big")
             number, done, result = DECODER.decode(receive_exactly(node, length))
-        except (msgspec.DecodeError, ValueError, TypeError):  # another program listens there
+        except msgspec.DecodeError, ValueError, TypeError:  # another program listens there
             raise EOFError from None
         if number == awaited:
             return done, result

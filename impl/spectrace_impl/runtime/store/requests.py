@@ -78,7 +78,7 @@ def perform_own(client: Client, words: list[str]) -> Answer:
 def _parse_json(word: str) -> Any:
     try:
         return msgspec.json.decode(word)
-    except (msgspec.DecodeError, RecursionError, UnicodeError):
+    except msgspec.DecodeError, RecursionError, UnicodeError:
         return parse_value(word)
 
 

@@ -28,7 +28,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from functools import reduce
-from typing import TypeVar
 
 from spectrace.core.base.exits import Error, Exit
 from spectrace.core.base.fast_dataclass import dataclass
@@ -50,7 +49,6 @@ from spectrace.core.base.temporal.normal_form import conjoin, disjoin, ignores_p
 
 MAX_ALTERNATIVES = 20_000  # nodes of a tableau, and endings of a node
 
-T = TypeVar("T")
 Letter = frozenset[Atom]  # the atoms that are true at a position
 Obligations = frozenset[int]  # by their numbers in the tableau
 # A way for a subformula to be true on a cycle, as (proposition, constraints): the proposition
@@ -251,7 +249,7 @@ def _combine(first: list[Obligations], second: list[Obligations]) -> list[Obliga
     return _minimize([left | right for left in first for right in second])
 
 
-def _minimize(alternatives: list[frozenset[T]]) -> list[frozenset[T]]:
+def _minimize[T](alternatives: list[frozenset[T]]) -> list[frozenset[T]]:
     """Drops the alternatives that demand more than another one."""
     kept: list[frozenset[T]] = []
     for obligations in sorted(alternatives, key=len):

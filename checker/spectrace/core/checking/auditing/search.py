@@ -42,7 +42,7 @@ from dataclasses import replace
 from functools import cached_property
 from itertools import compress, islice, pairwise
 from random import Random
-from typing import NoReturn, TypeVar
+from typing import NoReturn
 
 import numpy as np
 
@@ -80,7 +80,6 @@ FIRST_CHUNK = 16  # states that are rechecked at once; the number doubles
 MAX_CHUNK = 1 << 16
 SEED = 0
 
-T = TypeVar("T")
 # A check runs until the meter has reached its argument.
 Check = Callable[[float], None]
 
@@ -484,7 +483,7 @@ class SearchAudit(ReferenceSearch):
             self._require_stored()
         raise Refuted(finding, path)
 
-    def _find_missing(self, wanted: dict[bytes, tuple[Rows, T]]) -> T | None:
+    def _find_missing[T](self, wanted: dict[bytes, tuple[Rows, T]]) -> T | None:
         """Returns the label of the first of these (row, label) pairs whose row is not stored.
 
         The rows, which must differ, are looked up together, as the stored ones may be on disk or on

@@ -230,7 +230,7 @@ class WalkLiveness:
                         return
                     self.found = self._check.search_walks(walks)
                 self._checked += len(walks)
-        except (TimeLimitExceeded, MemoryLimitExceeded):
+        except TimeLimitExceeded, MemoryLimitExceeded:
             return
         except KeyboardInterrupt:
             self.is_interrupted = True

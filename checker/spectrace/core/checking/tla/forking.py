@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
-from typing import TypeVar
 
 from spectrace.core.base.errors import AuditError
 from spectrace.core.base.side_task import start_side_task
@@ -14,8 +13,6 @@ from spectrace.core.engines.native.tla.run import TlaExploration
 from spectrace.core.system import IS_LINUX
 from spectrace.core.system.cores import count_cores
 from spectrace.core.system.memory import memory_in_use
-
-R = TypeVar("R")
 
 FORKED_STATES = 5_000  # after a smaller search, a fork would save less than it costs
 MAX_FORKED_BYTES = 1 << 30
@@ -32,7 +29,7 @@ def prepare_fork(exploration: TlaExploration) -> bool:
     return memory_in_use() <= min(MAX_FORKED_BYTES, search.memory // 4)
 
 
-def start_beside(
+def start_beside[R](
     exploration: TlaExploration, task: Callable[[], R]
 ) -> AbstractContextManager[Callable[[], R | None]]:
     """Like `start_side_task`, for a task that reads the states. Call `prepare_fork` first."""
@@ -46,7 +43,7 @@ def start_beside(
 
 
 @contextmanager
-def share_work(
+def share_work[R](
     exploration: TlaExploration, audit: Callable[[], R], is_wanted: bool
 ) -> Iterator[Callable[[], R]]:
     """Yields a function that does what `audit` does, which a fork may have begun meanwhile.

@@ -149,7 +149,7 @@ class PlainWalks:
                 if is_prepared := simulator.prepare():
                     self._walk(simulator, draws_start)
                 return is_prepared
-            except (TooWide, MemoryLimitExceeded):
+            except TooWide, MemoryLimitExceeded:
                 # The phase that was too large, the steps or the initial states, draws next time. If
                 # it has drawn already, nothing helps.
                 if draws_values if is_prepared else draws_start:
@@ -196,7 +196,7 @@ class PlainWalks:
             groups = group_instances(self._evaluator, is_weighted, draws_values)
             start = Instance("Init", init, {}, draws_start)
             machine = WalkMachine(self._evaluator, start, groups, memory, threads)
-        except (EvaluationError, Unrepresentable):
+        except EvaluationError, Unrepresentable:
             raise NotCompilable("the actions cannot be listed") from None
         # The successors of an instance are limited only if `_simulate` can begin again with
         # drawing. A second start would write the spec's files twice.

@@ -226,7 +226,7 @@ class TemporalCheck:
             return stopped.outcome
         except TimeLimitExceeded:
             return TemporalOutcome(stopped_by=StopCause.TIME)
-        except (MemoryLimitExceeded, MemoryError):
+        except MemoryLimitExceeded, MemoryError:
             return TemporalOutcome(stopped_by=StopCause.MEMORY)
         except KeyboardInterrupt:
             return TemporalOutcome(stopped_by=StopCause.INTERRUPT)
@@ -360,7 +360,7 @@ class TemporalCheck:
                         # model has any fair behaviour.
                         is_whole = names.count(each.name) == 1
                         yield describe_unfair(each, is_whole, is_violated(FALSE), self.model)
-        except (TimeLimitExceeded, MemoryLimitExceeded, MemoryError):
+        except TimeLimitExceeded, MemoryLimitExceeded, MemoryError:
             yield UNFINISHED
 
     def _check(

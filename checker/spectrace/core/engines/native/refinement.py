@@ -83,7 +83,7 @@ def _check_all(exploration: Exploration, result: Result) -> Result:
         checker = RefinementChecker(exploration, refinement)
         try:
             trace = checker.counterexample()
-        except (EvaluationError, Disagreement):
+        except EvaluationError, Disagreement:
             if result.verdict is Verdict.HOLDS:
                 raise
             continue  # after a limit, the mapping may be undefined in a state that was not stored

@@ -16,7 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import field
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.python.lines import FunctionWriter
@@ -30,8 +30,6 @@ CHEAP_OPERATORS = frozenset(
     | {"record", "field", "tuple", "item", "the", "is", "inject", "project", "fits"}
     | {"len", "index", "last", "member", "in_set", "all", "count"}
 )
-
-T = TypeVar("T")
 
 
 @memoized_in_tree
@@ -77,7 +75,7 @@ class LoopNest:
         """The loops that the value of an expression depends on."""
         return frozenset[int]().union(*(self._dependencies.get(name, ()) for name in free_names(e)))
 
-    def bind(self, name: str, text: str, loops: frozenset[int], write: Callable[[], T]) -> T:
+    def bind[T](self, name: str, text: str, loops: frozenset[int], write: Callable[[], T]) -> T:
         """Calls `write` while a variable stands for `text`, whose value depends on these loops."""
         env = self.code.env
         outer_text = env.get(name)
@@ -92,7 +90,9 @@ class LoopNest:
             self._dependencies[name] = outer_loops
         return result
 
-    def capture_body(self, name: str, element: str, write: Callable[[], T]) -> tuple[list[str], T]:
+    def capture_body[T](
+        self, name: str, element: str, write: Callable[[], T]
+    ) -> tuple[list[str], T]:
         """Calls `write` for the body of a new loop, and returns the body's lines and its result.
 
         The lines that must precede the loop are added to the current block.

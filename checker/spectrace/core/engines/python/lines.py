@@ -13,13 +13,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Sequence
-from typing import TypeVar
 
 from spectrace.core.engines.python.module import INDENT, GeneratedModule
 
 NAME = re.compile(r"[A-Za-z_]\w*")
 
-T = TypeVar("T")
 MAX_NESTING = 30  # of conditional expressions; Python refuses 100 levels of indentation
 
 
@@ -90,7 +88,7 @@ class FunctionWriter:
         """A name for the result of a call of LOG, which is made once, at the start."""
         return self.log_queries.setdefault(call, f"log{len(self.log_queries)}")
 
-    def capture(self, write: Callable[[], T]) -> tuple[list[str], T]:
+    def capture[T](self, write: Callable[[], T]) -> tuple[list[str], T]:
         """Returns the lines that `write` writes, instead of adding them, and its result."""
         outer = self.out
         lines: list[str] = []
@@ -99,7 +97,7 @@ class FunctionWriter:
         self.out = outer
         return lines, result
 
-    def try_total(self, write: Callable[[], T]) -> T | None:
+    def try_total[T](self, write: Callable[[], T]) -> T | None:
         """Returns the result of `write`; or drops its lines and returns None if they can raise."""
         checks = self.checks
         lines, result = self.capture(write)

@@ -49,7 +49,7 @@ def estimate_gain(exploration: Exploration, plain: Instance) -> str:
             while len(sample) < size and (block := next(blocks, None)) is not None:
                 sample = np.concatenate([sample, block[: size - len(sample)]])
             remaining = reduced.count_canonical(sample)
-    except (TimeLimitExceeded, MemoryLimitExceeded):
+    except TimeLimitExceeded, MemoryLimitExceeded:
         return ""
     factor = len(sample) / max(1, remaining)
     if factor < 2:

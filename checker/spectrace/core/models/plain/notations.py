@@ -29,7 +29,7 @@ def read_tla_text(text: str) -> Any:
     """
     try:
         return _from_itf(parse_tla_value(text), MAX_DEPTH)
-    except (UsageError, RecursionError):
+    except UsageError, RecursionError:
         raise ValueError("it is no value in TLA+ syntax") from None
 
 

@@ -260,7 +260,7 @@ def _list_fields(fields: Collection[str], given: Any) -> Sequence[Any] | None:
         if given is None or isinstance(given, str | bytes | Number):
             return None
         return [getattr(given, field) for field in fields]
-    except (KeyError, AttributeError):
+    except KeyError, AttributeError:
         # A named tuple with other names is read by position, unless one of its names is at another
         # position in the spec: `(dst, src)` must not be read as `(src, dst)`.
         pairs = zip(getattr(given, "_fields", ()), fields)
@@ -350,7 +350,7 @@ class _MapConverter:
             convert = self.convert_value
             try:
                 return Map({key: convert(given[plain]) for key, plain in usual})
-            except (KeyError, ConversionError):
+            except KeyError, ConversionError:
                 pass  # other keys, or an error that needs its location
         return self._convert(given)
 

@@ -102,7 +102,7 @@ def read_whole_number(given: Any) -> int | None:
     number: Any = given
     try:
         return int(number) if int(number) == number else None
-    except (ValueError, OverflowError, TypeError):
+    except ValueError, OverflowError, TypeError:
         return None
 
 

@@ -80,7 +80,7 @@ class NativeStepTable(StepTable):
             self._renamed.append(dict(zip(_binders(packed), _binders(unlimited), strict=True)))
         try:
             return NativeSuccessors(finite, self._intern_native)
-        except (TooWide, Infinite):
+        except TooWide, Infinite:
             return None
 
     @cached_property

@@ -38,7 +38,7 @@ from contextlib import suppress
 from functools import cache, cached_property, lru_cache, partial
 from itertools import chain, count
 from operator import itemgetter, length_hint
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.core.base.errors import SpecErrors
 from spectrace.core.models.loading.tla import OpenModel
@@ -92,7 +92,6 @@ from spectrace.core.tla.semantics.values import Function, find_layers, make_func
 if TYPE_CHECKING:
     from random import Random
 
-T = TypeVar("T")
 Names = Mapping[str, Value]
 Condition = tuple[Expression, Names]  # with the values of its additional names
 # Expressions, each with the values of its additional names and the value that the log has for it.
@@ -529,7 +528,7 @@ class NamedTlaMachine(TlaMachine):
             try:
                 is_name = text in self.model.model_values
                 value = None if is_name else self.evaluator.evaluate(self.opened.parse(text))
-            except (SpecErrors, EvaluationError):
+            except SpecErrors, EvaluationError:
                 value = None
             values[written] = self.reader.convert(text) if value is None else value
         for written, value in values.items():  # only now, so that no meaning is translated again
@@ -539,7 +538,7 @@ class NamedTlaMachine(TlaMachine):
         """Returns an environment with a state, whose variables must be in their declared order."""
         return dict(zip(self.evaluator.unprimed, state.values()))
 
-    def _run(self, term: Term | None, function: Callable[[], T]) -> T:
+    def _run[T](self, term: Term | None, function: Callable[[], T]) -> T:
         """Calls `function` in the evaluator. Its errors become ModelErrors, located in `term`."""
         try:
             return self.evaluator.run(term, function)

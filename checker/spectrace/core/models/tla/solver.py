@@ -36,7 +36,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import cache, partial
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from spectrace.core.models.machine import TooManyOpenValues
 from spectrace.core.models.tla.inversion import Alternatives, Inverter, Patterns, unite
@@ -62,8 +62,6 @@ from spectrace.core.tla.semantics.misses import (
 from spectrace.core.tla.semantics.routes import Route, is_definition, list_subactions
 from spectrace.core.tla.semantics.terms import Kind, Term, walk, with_operands
 from spectrace.core.tla.semantics.values import FALSE, Value
-
-T = TypeVar("T")
 
 # Two further keys of an environment:
 QUERY = "query"  # the `Query`
@@ -453,7 +451,7 @@ def _is_wide(collection: Value) -> bool:
     return type(collection) is not frozenset or len(collection) > SMALL_SET
 
 
-def _limit(items: Iterable[T], term: Term, name: str) -> Iterator[T]:
+def _limit[T](items: Iterable[T], term: Term, name: str) -> Iterator[T]:
     """Yields the items, but raises TooManyOpenValues at more than MAX_OPEN_VALUES."""
     for count, item in enumerate(items):
         if count == MAX_OPEN_VALUES:

@@ -235,7 +235,7 @@ class Explainer:
         text = ir.base_name(e.name) if isinstance(e, ir.Local) else self._quote(e)
         try:
             value = evaluate(e, env, world)
-        except (EvaluationError, KeyError):
+        except EvaluationError, KeyError:
             return
         value_text = self.display.value(value, e.type)
         # A literal is recognised by having the text of its value, in any order if it is a set.

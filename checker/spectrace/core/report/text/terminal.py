@@ -191,5 +191,5 @@ def _format_progress(progress: Progress, width: int, states_per_second: float = 
 def _stderr_columns() -> int:
     try:
         return os.get_terminal_size(sys.stderr.fileno()).columns or 80
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return 80

@@ -42,7 +42,7 @@ def is_trace(data: bytes, named: bool = False) -> bool:
         return not text.startswith("[") and tlc.has_trace(text)
     try:
         document = msgspec.json.decode(limit_json(text))
-    except (msgspec.DecodeError, ValueError, RecursionError):
+    except msgspec.DecodeError, ValueError, RecursionError:
         may_be_one_document = (named or "\n" in text) and not begins_log(text.encode())
         return may_be_one_document and ('"states"' in text or '"state"' in text)
     if _is_itf(document) and (named or "vars" in document):
@@ -54,7 +54,7 @@ def begins_log(first: bytes) -> bool:
     """Whether the first line is a whole JSON object."""
     try:
         return isinstance(msgspec.json.decode(limit_json(first.partition(b"\n")[0])), dict)
-    except (msgspec.DecodeError, ValueError, RecursionError):
+    except msgspec.DecodeError, ValueError, RecursionError:
         return False
 
 

@@ -89,7 +89,7 @@ def find_declared_sizes(model: Model, decl: InstanceDecl) -> dict[str, Value] | 
     """Returns the sizes of an instance without overrides, or None if it cannot do without."""
     try:
         return sizes_of(model, decl, {})
-    except (BindError, TypeMismatch):
+    except BindError, TypeMismatch:
         return None
 
 

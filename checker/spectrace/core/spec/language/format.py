@@ -11,7 +11,6 @@ so each line is written with its source line number, by which `LineWriter` puts 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TypeVar
 
 from spectrace.core.base.source import Source
 from spectrace.core.spec.language import syntax as s
@@ -29,8 +28,6 @@ from spectrace.core.spec.language.printing.declarations import (
 from spectrace.core.spec.language.printing.expressions import format_expr, format_pattern, word
 from spectrace.core.spec.language.printing.pretty import INDENT, WIDTH, Doc, Nest, Text
 from spectrace.core.spec.language.printing.writer import LineWriter
-
-Body = TypeVar("Body")
 
 # A blank line separates declarations of different groups, and surrounds every block.
 GROUPS: list[tuple[type[s.Decl], ...]] = [
@@ -158,7 +155,7 @@ class Formatter:
                     self.out.write(format_statement(stmt), indent, stmt.span.line)
         self.out.close_block(indent, header_indent)
 
-    def _write_if(
+    def _write_if[Body](
         self,
         node: s.If | s.StepIf,
         arms: Sequence[tuple[s.Expr, Body]],

@@ -14,7 +14,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from typing import TypeVar
 
 from spectrace.core.base.source import Source
 from spectrace.core.spec.language import syntax as s
@@ -34,8 +33,6 @@ from spectrace.core.spec.language.wording import a_kind, describe
 from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.operators import CALLS
 from spectrace.core.spec.typed.types import INT, Bool, Enum, Int, MapOf, Sort, Type, Unknown
-
-D = TypeVar("D", bound=s.Decl)
 
 # No definition can have these names. Other built-in operators can be shadowed, so that a new
 # operator breaks no existing spec.
@@ -63,7 +60,7 @@ BUILT_IN = RESERVED | CALLS.keys() | {"all", "any", "reduce", "stopped"}
 NETWORKS = tuple(kind.value for kind in NetworkKind)
 
 
-def each(tree: s.File, kind: type[D]) -> list[D]:
+def each[D: s.Decl](tree: s.File, kind: type[D]) -> list[D]:
     """The top-level declarations of one kind."""
     return [d for d in tree.decls if isinstance(d, kind)]
 

@@ -15,7 +15,6 @@ renames it back.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import TypeVar
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.typed import ir
@@ -27,8 +26,6 @@ from spectrace.core.spec.typed.renaming import (
     renaming_by_appearance,
 )
 from spectrace.core.spec.typed.values import Id, Value
-
-T = TypeVar("T")
 
 
 def fixed_identities(instance: Instance) -> dict[str, Id]:
@@ -42,7 +39,7 @@ def fixed_identities(instance: Instance) -> dict[str, Id]:
     return fixed
 
 
-def skip_symmetric(
+def skip_symmetric[T](
     instance: Instance, items: Iterable[T], key: Callable[[T], Value]
 ) -> Iterator[T]:
     """Skips items whose key is an earlier key up to a renaming that fixes the parameters.

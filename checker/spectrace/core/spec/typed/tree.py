@@ -9,7 +9,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.core.base.fast_dataclass import content
 
@@ -40,11 +40,7 @@ class Tree:
         return {name: x for name, x in state.items() if name[0] != "_"}
 
 
-T = TypeVar("T")
-R = TypeVar("R")
-
-
-def memoized_in_tree(function: Callable[[T], R]) -> Callable[[T], R]:
+def memoized_in_tree[T, R](function: Callable[[T], R]) -> Callable[[T], R]:
     """Memoizes a function of a tree in an attribute of that tree, unless its result is None.
 
     A dictionary would have to hash and compare trees.

@@ -38,7 +38,7 @@ def load_with_algorithms(load: Callable[..., LoadedSpec], choice: str | None) ->
     )
     try:
         loaded = reader.load(load, is_chosen=choice is not None)
-    except (SpecErrors, UsageError):
+    except SpecErrors, UsageError:
         if choice or not reader.list_untranslated():
             raise
     else:

@@ -66,7 +66,7 @@ def read_source(path: Path) -> Source:
         text = decode_text(data, errors="replace")
     try:
         name = str(path.relative_to(Path.cwd()))
-    except (ValueError, OSError):
+    except ValueError, OSError:
         name = str(path)
     return make_source(name, text)
 

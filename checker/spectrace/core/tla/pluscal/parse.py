@@ -14,7 +14,6 @@ The algorithm stands in a comment of a TLA+ module. The result is the tree of sy
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TypeVar
 
 from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.source import Source
@@ -31,8 +30,6 @@ from spectrace.core.tla.pluscal.tokens import (
     Token,
     read_tokens,
 )
-
-T = TypeVar("T")
 
 _ASSIGN = (":=", "≔")
 _PARALLEL = ("||", "‖")
@@ -106,7 +103,7 @@ class _Reader:
         if not self.accept(","):
             self.read_semicolon()
 
-    def read_list(self, read_item: Callable[[], T]) -> list[T]:
+    def read_list[T](self, read_item: Callable[[], T]) -> list[T]:
         """Reads a list in parentheses, whose items are separated by commas."""
         self.expect("(")
         items: list[T] = []
@@ -218,7 +215,7 @@ class _Parser(_Reader):
     def read_end(self, keyword: str) -> None:
         self.expect(*(["}"] if self.has_braces else ["end", keyword]))
 
-    def read_in_parentheses(self, read: Callable[[], T]) -> T:
+    def read_in_parentheses[T](self, read: Callable[[], T]) -> T:
         """Calls `read`, between parentheses if the algorithm is in the syntax with braces."""
         if not self.has_braces:
             return read()

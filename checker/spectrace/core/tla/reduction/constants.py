@@ -122,7 +122,7 @@ class Constants:
             with Meter(CONSTANT_UNITS).running():
                 value = self._evaluator.evaluate(term)
             return Constant(value, collect_names(value), term.location)
-        except (EvaluationError, WorkLimitExceeded):
+        except EvaluationError, WorkLimitExceeded:
             if term.kind is Kind.UNION:
                 self._families.add(term.operands[0])
             return None

@@ -15,7 +15,7 @@ from __future__ import annotations
 import copy
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.meter import active_meter
@@ -32,7 +32,6 @@ from spectrace.core.tla.semantics.order import Order
 from spectrace.core.tla.semantics.terms import Kind, Term, make
 from spectrace.core.tla.semantics.values import State, Value
 
-T = TypeVar("T")
 Bindings = Mapping[Term, Value] | None
 """Values for BOUND terms, or for single VARIABLE and NEXT terms."""
 
@@ -245,7 +244,7 @@ class Evaluator:
         except FAILURES:
             return None
 
-    def run(self, term: Term | None, function: Callable[[], T]) -> T:
+    def run[T](self, term: Term | None, function: Callable[[], T]) -> T:
         """Calls a function that evaluates closures, and locates its errors within a term."""
         if not self._in_session:
             with self.session():

@@ -16,7 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from random import Random
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from spectrace.core.tla.semantics import sets
 from spectrace.core.tla.semantics.actions import TARGETS, Actions, Solver
@@ -27,8 +27,6 @@ from spectrace.core.tla.semantics.library.tlc import random_element
 from spectrace.core.tla.semantics.model import Action
 from spectrace.core.tla.semantics.terms import Kind, Level, Term, make
 from spectrace.core.tla.semantics.values import State, Value
-
-T = TypeVar("T")
 
 MAX_INSTANCES = 10_000  # of an action; further quantifiers remain a part of it
 MAX_SHUFFLED = 1_000  # a larger set is listed only after as many draws as it has elements
@@ -66,7 +64,7 @@ class SplitMix(Random):
         return list(chosen)
 
 
-def shuffle_lazily(items: Sequence[T], random: Random) -> Iterator[T]:
+def shuffle_lazily[T](items: Sequence[T], random: Random) -> Iterator[T]:
     """Yields items in the order of a Fisher-Yates shuffle, at a cost for only those taken."""
     moved: dict[int, int] = {}  # for each position that was swapped, the index of its item
     for last in reversed(range(len(items))):

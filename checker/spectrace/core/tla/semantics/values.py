@@ -20,14 +20,14 @@ from collections.abc import Callable, Iterable, Mapping
 from contextvars import ContextVar
 from functools import wraps
 from itertools import islice
-from typing import Any, ClassVar, Final, ParamSpec, TypeAlias, TypeVar
+from typing import Any, ClassVar, Final
 
 from spectrace.core.base import MIN_LAYERED_KEYS, hash_items
 from spectrace.core.tla.semantics.errors import NotComputable, SetTooLarge
 
-Value: TypeAlias = Any
+type Value = Any
 """A value of the table above. TLA+ is untyped, so every operator tests its operands."""
-State: TypeAlias = tuple[Value, ...]
+type State = tuple[Value, ...]
 """The values of the variables, in the order of their declarations."""
 
 MIN_INT: Final = -(2**31)
@@ -109,11 +109,9 @@ class Function(dict[Value, Value]):
         return Function, (dict(self),)  # hashes differ between processes
 
 
-Parameters = ParamSpec("Parameters")
-T = TypeVar("T")
-
-
-def with_wide_integers(function: Callable[Parameters, T]) -> Callable[Parameters, T]:
+def with_wide_integers[**Parameters, T](
+    function: Callable[Parameters, T],
+) -> Callable[Parameters, T]:
     """Lets a function read and compute numbers beyond those of TLC, as a solver does.
 
     A decorator from `contextlib` would keep time limits from ending it (base/deadline.py).

@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Generator, Iterator
 from itertools import chain
-from typing import Any, TypeVar
+from typing import Any
 
 import z3
 
@@ -29,8 +29,7 @@ UNITS_PER_WORK = 50
 SETTLING = 30_000  # of these units for the values that a segment has settled
 FIRST_SEGMENT = 32  # events
 
-T = TypeVar("T")
-Working = Generator[int, None, T]  # yields the work since its last pause
+type Working[T] = Generator[int, None, T]  # yields the work since its last pause
 
 
 class WindowSolver:

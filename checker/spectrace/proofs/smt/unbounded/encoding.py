@@ -203,7 +203,7 @@ class Encoding:
             step = UnboundedExpressions(self.theory, self.state, self.net, (path.state, path.net))
             try:
                 defined = step.defined(self.decl.steps, {})
-            except (NotEncodable, NeedsIntegers):
+            except NotEncodable, NeedsIntegers:
                 if STEP_BOUND not in self.unencoded:
                     self.unencoded.append(STEP_BOUND)
                 continue
@@ -230,7 +230,7 @@ class Encoding:
         for name, exprs in _evaluated_in_states(self.model, self.decl):
             try:
                 condition = all_of(self.here.defined(expr, {}) for expr in exprs)
-            except (NotEncodable, NeedsIntegers):
+            except NotEncodable, NeedsIntegers:
                 unencoded.append(name)
                 continue
             if not is_true(condition):
@@ -325,7 +325,7 @@ class Encoding:
                 continue
             try:
                 condition = skolem(self._has_initial_value(var, start).pos)
-            except (NotEncodable, NeedsIntegers):
+            except NotEncodable, NeedsIntegers:
                 continue
             if not alternates(condition):
                 conditions.append(condition)

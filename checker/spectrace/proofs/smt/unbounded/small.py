@@ -68,7 +68,7 @@ class Small:
             try:
                 small = bind(model, self.instance.name, {**sizes, **sorts, **params})
                 return encode_small(small, self.narrow)
-            except (BindError, TypeMismatch, types.Infinite, TooLarge):
+            except BindError, TypeMismatch, types.Infinite, TooLarge:
                 continue
         return None
 

@@ -22,12 +22,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import TypeAlias
 
 from spectrace.core.interface.tla import ModelValue, Value, show
 from spectrace.proofs.tla.translation.bounds import GREATEST, ONE, ZERO, Bounds, Linear
 
-Type: TypeAlias = "frozenset[Case]"
+type Type = frozenset[Case]
 
 
 class Case:

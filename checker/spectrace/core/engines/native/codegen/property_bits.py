@@ -15,17 +15,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from spectrace.core.engines.native.jit.compiled import MAX_PREDICATES
 from spectrace.core.spec.lower.program import Program, StateCheck, StepCheck
 from spectrace.core.spec.typed.ir import Expr
 from spectrace.core.spec.typed.operators.table import both, either
 
-T = TypeVar("T")
 
-
-def split_into_words(items: Sequence[T]) -> list[Sequence[T]]:
+def split_into_words[T](items: Sequence[T]) -> list[Sequence[T]]:
     """Splits the items into groups of at most MAX_PREDICATES, so that each group fits one mask."""
     return [items[i : i + MAX_PREDICATES] for i in range(0, len(items), MAX_PREDICATES)]
 

@@ -16,7 +16,7 @@ import struct
 from collections.abc import Callable
 from functools import reduce, wraps
 from hashlib import shake_128
-from typing import Any, Concatenate, ParamSpec
+from typing import Any, Concatenate
 
 from llvmlite import ir
 from numba import int64, types, uint64, void
@@ -24,14 +24,15 @@ from numba.extending import intrinsic
 
 from .fields import PARENTS_AT_ONCE
 
-P = ParamSpec("P")
 I1, I8, I32, I64, I128 = (ir.IntType(bits) for bits in (1, 8, 32, 64, 128))
 BLOCK_WORDS = 12  # most words that are compared or hashed without a loop
 # The key of `hash_block`: pseudo-random, but the same on every machine.
 _NH_KEY = list(struct.unpack("<24i", shake_128(b"spectrace").digest(8 * BLOCK_WORDS)))
 
 
-def instruction(signature: Any) -> Callable[[Callable[Concatenate[Any, P], Any]], Callable[P, Any]]:
+def instruction[**P](
+    signature: Any,
+) -> Callable[[Callable[Concatenate[Any, P], Any]], Callable[P, Any]]:
     """Declares a Numba intrinsic, by a function that emits its code.
 
     The function takes llvmlite's builder, and then the arguments with which kernels call it.

@@ -18,7 +18,7 @@ not only their tags.
 """
 
 from collections.abc import Callable
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import numpy as np
 from numba import njit
@@ -50,15 +50,14 @@ EMPTY = np.uint64(0)
 
 # Numba's options for functions that kernels call
 CALLED: Any = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
-Function = TypeVar("Function", bound=Callable[..., Any])
 
 
-def called(function: Function) -> Function:
+def called[Function: Callable[..., Any]](function: Function) -> Function:
     """Declares a function for kernels to call. Unlike `njit`, it lets mypy check the calls."""
     return cast(Function, njit(**CALLED)(function))
 
 
-def inlined(function: Function) -> Function:
+def inlined[Function: Callable[..., Any]](function: Function) -> Function:
     """Like `called`, but the code is copied into each caller."""
     return cast(Function, njit(forceinline=True, **CALLED)(function))
 

@@ -16,14 +16,10 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from functools import partial
 from queue import SimpleQueue
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from spectrace.core.base.threads import start_thread, wait_for_item
 from spectrace.core.engines.native.searching.memory import is_paging
-
-P = ParamSpec("P")
-R = TypeVar("R")
-T = TypeVar("T")
 
 SHARED_EDGES = 1 << 17  # a smaller graph is not worth several threads
 # A guess of the memory that a helper takes, for each node and each edge of the graph.
@@ -39,7 +35,7 @@ class _Dismissed(Exception):
     """Ends a helper whose requests are no longer answered."""
 
 
-def delegate(function: Callable[P, R], *args: P.args, **options: P.kwargs) -> R:
+def delegate[**P, R](function: Callable[P, R], *args: P.args, **options: P.kwargs) -> R:
     """Calls a function. In a helper, the thread that has started it makes the call."""
     call = partial(function, *args, **options)
     result: R = _helper.ask(call) if hasattr(_helper, "ask") else call()
@@ -53,7 +49,7 @@ def count_helpers(threads: int, memory: int, nodes: int, edges: int) -> int:
     return min(threads, 1 + max(0, memory) // (1 + NODE_BYTES * nodes + EDGE_BYTES * edges))
 
 
-def work_ahead(work: Callable[[T], bool], items: Iterable[T], threads: int) -> None:
+def work_ahead[T](work: Callable[[T], bool], items: Iterable[T], threads: int) -> None:
     """Lets helpers work on the items in order, until `work` returns False for one, or raises.
 
     After False, the work on later items is given up. Nothing is done unless there are several

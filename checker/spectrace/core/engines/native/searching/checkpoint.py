@@ -201,7 +201,7 @@ class SearchFolder:
             if (self.path / "states").exists():
                 hint = "it ended before the first levels were saved"
             raise CheckpointError(f"{self.path} holds no saved search", hint) from None
-        except (ValueError, KeyError, TypeError, AttributeError):
+        except ValueError, KeyError, TypeError, AttributeError:
             raise damage_error(self.file, "it cannot be read") from None
         if (version == SHARED) != self.shared:
             machines = "one machine" if self.shared else "several machines"

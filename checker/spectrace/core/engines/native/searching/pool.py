@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import pairwise
-from typing import Any, TypeVar
+from typing import Any
 
 import numpy as np
 
@@ -29,8 +29,6 @@ UNARY = ctypes.CFUNCTYPE(WORD, WORD)
 ALLOCATE_LOCK = ctypes.PYFUNCTYPE(WORD)(("PyThread_allocate_lock", ctypes.pythonapi))
 ACQUIRE_LOCK = ctypes.PYFUNCTYPE(None, WORD, WORD)(("PyThread_acquire_lock", ctypes.pythonapi))
 FREE_LOCK = ctypes.PYFUNCTYPE(None, WORD)(("PyThread_free_lock", ctypes.pythonapi))
-
-T = TypeVar("T")
 
 
 class Pool:
@@ -61,7 +59,7 @@ class Pool:
         results: list[int] = team.tasks[:, 0].tolist()
         return results
 
-    def map(self, function: Callable[..., T], *arguments: Iterable[Any]) -> list[T]:
+    def map[T](self, function: Callable[..., T], *arguments: Iterable[Any]) -> list[T]:
         """Maps a function over its arguments on the pool's threads.
 
         All calls have ended when it returns or raises, also after Ctrl-C.

@@ -159,7 +159,7 @@ class Search(StateStore):
         try:
             with enforce_deadline(self._end):
                 kernel = self.upgrade(spent, remaining)
-        except (TimeLimitExceeded, KeyboardInterrupt):  # the search notices the limit by itself
+        except TimeLimitExceeded, KeyboardInterrupt:  # the search notices the limit by itself
             return
         if kernel is None:
             return

@@ -52,7 +52,6 @@ from spectrace.core.engines.native.searching.memory_levels import LIMITS, Memory
 from spectrace.core.engines.native.searching.parallel import Rounds, count_workers
 from spectrace.core.engines.native.searching.partition import KERNELS, NO_LIMIT, TABLE_KERNELS
 from spectrace.core.engines.native.searching.running import REPORTED_LEVELS, SearchOutcome, Upgrade
-from spectrace.core.engines.native.searching.states import T
 from spectrace.core.engines.native.searching.worker import Kernel, Rows, Worker
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.memory import available_memory
@@ -524,7 +523,7 @@ class MemorySearch(MemoryLevels):
 
     # -- reading the states
 
-    def _scan(self, function: Callable[[Iterable[Rows]], T]) -> list[T]:
+    def _scan[T](self, function: Callable[[Iterable[Rows]], T]) -> list[T]:
         """Splits the rows among the threads, and returns the result of `function` for each
         share."""
         part = self.partition

@@ -17,7 +17,6 @@ from collections.abc import Callable, Iterable, Iterator, MutableSequence
 from contextlib import AbstractContextManager, contextmanager
 from functools import partial, reduce
 from operator import or_
-from typing import TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -31,7 +30,6 @@ from spectrace.core.engines.native.searching.partition import FORGET_KERNELS, KE
 from spectrace.core.engines.native.searching.sampling import sample_rows
 from spectrace.core.engines.native.searching.worker import Cells, Kernel, Rows
 
-T = TypeVar("T")
 SWEPT_ROWS = 1 << 14  # after so many, a thread looks at what the others have found
 
 
@@ -100,7 +98,7 @@ class StateStore:
         sample = partial(sample_rows, words=self.kernel.words, count=count)
         return sample(self._scan(sample))
 
-    def _scan(self, function: Callable[[Iterable[Rows]], T]) -> list[T]:
+    def _scan[T](self, function: Callable[[Iterable[Rows]], T]) -> list[T]:
         """Divides the states among the threads, and calls a function with the blocks of each."""
         return [function(self.states())]
 

@@ -67,7 +67,7 @@ def _is_orphan(path: Path) -> bool:
     """
     try:
         return not is_alive(int(path.name.split("-")[-2]))
-    except (ValueError, IndexError, OverflowError):
+    except ValueError, IndexError, OverflowError:
         return True
 
 

@@ -18,16 +18,12 @@ from collections.abc import Callable, Generator, Iterable
 from concurrent.futures import Future, wait
 from dataclasses import dataclass, field
 from itertools import islice
-from typing import TypeVar
 
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.threads import start_pool
 from spectrace.core.engines.native.searching.halt import HaltFlag
 from spectrace.core.engines.native.swarm.space import StateSpace
 from spectrace.core.engines.native.swarm.walker import Walker, WalkSettings
-
-T = TypeVar("T")
-R = TypeVar("R")
 
 TASKS_PER_THREAD = 16  # that may be begun before an earlier one has ended
 POLL_SECONDS = 0.1
@@ -78,7 +74,7 @@ class Crew:
         self.pace.pause()
         return not self._cancelled.is_set() and time.process_time() < self._cpu_end
 
-    def map(self, work: Callable[[Walker, T], R], tasks: Iterable[T]) -> Generator[R]:
+    def map[T, R](self, work: Callable[[Walker, T], R], tasks: Iterable[T]) -> Generator[R]:
         """Yields the result of each task, in order. Closing the generator cancels the others."""
         remaining = iter(tasks)
         pending: deque[Future[R]] = deque()
@@ -104,7 +100,7 @@ class Crew:
             self.space.optimise()
         self.pace.halt.others = set(self.space.halts)
 
-    def _run(self, work: Callable[[Walker, T], R], task: T) -> R:
+    def _run[T, R](self, work: Callable[[Walker, T], R], task: T) -> R:
         try:
             walker = self._idle.pop()
         except IndexError:

@@ -64,7 +64,7 @@ def measure_profile(exploration: TlaExploration, result: Result) -> Profile | No
             return Profile(shares, (), len(timer.states), True)
         blocks = exploration.search.states()
         variables, is_exact = share_variables(blocks, masks, result.distinct_states)
-    except (KeyboardInterrupt, MemoryLimitExceeded, NotCompilable):
+    except KeyboardInterrupt, MemoryLimitExceeded, NotCompilable:
         return None
     return Profile(shares, variables, len(timer.states), is_exact)
 

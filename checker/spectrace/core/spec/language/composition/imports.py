@@ -19,7 +19,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.core.base import spec_files
 from spectrace.core.base.errors import UsageError
@@ -40,7 +40,6 @@ from spectrace.core.spec.typed.model import Dependency
 
 # The declarations that stay global even if a process imports the module.
 GLOBAL = (s.TypeDecl, s.EnumDecl, s.RecordDecl, s.QuorumDecl, s.AssumeDecl, s.ArgumentDecl)
-Node = TypeVar("Node", bound=s.Node)
 Read = Callable[[Path], Source]
 
 
@@ -106,7 +105,7 @@ class Imports:
         tree = self._parse_module(self.lemmas, self.lemmas.name) if self.lemmas else None
         return tree and self.qualify(tree)
 
-    def qualify(self, e: Node) -> Node:
+    def qualify[Node: s.Node](self, e: Node) -> Node:
         """Rewrites `queue.items` to one name in a tree that was parsed apart from the spec.
 
         The lemma file is such a tree. So are the expressions of a binding, the file that relates

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import TypeAlias
 
 WIDTH = 110
 INDENT = 4
@@ -58,7 +57,7 @@ class Group:
     as_lines: Sequence[Doc] = ()  # replaces `docs` if the group begins a line, and is broken
 
 
-Doc: TypeAlias = "Text | Break | IfBroken | Nest | Group"
+type Doc = Text | Break | IfBroken | Nest | Group
 
 
 @dataclass

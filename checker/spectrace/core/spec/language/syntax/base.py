@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import field
-from typing import TypeVar
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
 
-T = TypeVar("T")
 NOWHERE = Span(1, 1, 1, 1)  # the span of a node that has no place in the text
 
 
@@ -24,7 +22,7 @@ class Node:
     span: Span = field(compare=False, repr=False)
 
 
-class Listed(list[T]):
+class Listed[T](list[T]):
     """A bracketed list, with the span of its brackets. Compares like a plain list."""
 
     __slots__ = ("span",)

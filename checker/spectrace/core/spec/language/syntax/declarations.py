@@ -10,7 +10,6 @@ from __future__ import annotations
 import re
 from dataclasses import field
 from pathlib import PurePosixPath
-from typing import TypeAlias
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
@@ -233,9 +232,7 @@ class StepJump(Node):
 
 
 # What a `steps` block consists of.
-Stage: TypeAlias = (
-    "ActionDecl | Handler | Pass | StepIf | StepWhile | StepEither | StepAwait | StepJump"
-)
+type Stage = ActionDecl | Handler | Pass | StepIf | StepWhile | StepEither | StepAwait | StepJump
 
 
 @dataclass(slots=True)

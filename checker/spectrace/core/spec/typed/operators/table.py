@@ -18,7 +18,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.spec.typed import types
@@ -26,7 +26,6 @@ from spectrace.core.spec.typed.ir import Apply, Const, Expr, If, Let, Local, Rea
 from spectrace.core.spec.typed.subtyping import TypeMismatch
 
 Args = tuple[types.Type, ...]
-T = TypeVar("T", bound=types.Type)
 
 
 class Undefined(Exception):
@@ -165,7 +164,7 @@ def require_type(ok: bool, wanted: str, given: types.Type, position: int | None 
         raise TypeMismatch(wanted, position, types.show(given))
 
 
-def require_kind(t: types.Type, kind: type[T], wanted: str, position: int = 0) -> T:
+def require_kind[T: types.Type](t: types.Type, kind: type[T], wanted: str, position: int = 0) -> T:
     """Returns t if it is of this kind. Raises TypeMismatch."""
     if not isinstance(t, kind):
         raise TypeMismatch(wanted, position, types.show(t))

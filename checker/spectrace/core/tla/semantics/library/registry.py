@@ -12,13 +12,11 @@ from 0, of the arguments that need other treatment.
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TypeVar
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.tla.semantics.errors import UnsupportedOperator
 from spectrace.core.tla.semantics.values import Value
 
-F = TypeVar("F", bound=Callable[..., Value])
 Operator = Callable[..., Value]
 """An operator that is passed as an argument."""
 
@@ -38,7 +36,7 @@ class Implementation:
 IMPLEMENTATIONS: dict[str, Implementation] = {}
 
 
-def define(
+def define[F: Callable[..., Value]](
     key: str, stored: tuple[int, ...] = (), delayed: tuple[int, ...] = ()
 ) -> Callable[[F], F]:
     """Registers a function. If its first parameter is called `context`, it gets the `Context`."""

@@ -280,7 +280,7 @@ class Unrolling:
             with Meter(REPLAY_UNITS).running():
                 is_symbolic = self.encoding.model.is_symbolic
                 result = self._decode(model, n) if is_symbolic else self._replay(model, n)
-        except (WorkLimitExceeded, TooLarge):
+        except WorkLimitExceeded, TooLarge:
             return Result(Verdict.UNKNOWN, message="the solver's longer one is too large to replay")
         return result or Result(Verdict.UNKNOWN, message=NO_REPLAY)
 

@@ -91,7 +91,7 @@ def is_unsatisfiable(formulas: Sequence[Any], seconds: float | None, end: float 
             answer = check(grounder.solver, cap_timeout(end, seconds), end=end)
             if answer != z3.sat or not grounder.refine():
                 return bool(answer == z3.unsat)
-    except (NotRelational, _TooManyElements, RecursionError):
+    except NotRelational, _TooManyElements, RecursionError:
         pass
     return False
 

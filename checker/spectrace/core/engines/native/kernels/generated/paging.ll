@@ -1,101 +1,96 @@
-; made from 2b33a39939271829fc844bc46f1b50925cba030b395e9d6e533bef22ace12c38
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 7c465962c17db44f5c37b41ac10d81abb8bea57ecea2ae70a0c54eb129df3706
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, -65536
   %5 = add nsw i64 %4, 65536
   %6 = add i64 %1, 80
   %7 = inttoptr i64 %6 to ptr
-  %8 = load i64, ptr %7, align 8
-  %9 = add nsw i64 %1, 128
-  %10 = add i64 %1, 120
-  %11 = inttoptr i64 %10 to ptr
-  %12 = load i64, ptr %11, align 8
-  %13 = shl nsw i64 %12, 4
-  %14 = add nsw i64 %13, %9
-  %15 = icmp sgt i64 %12, 0
-  br i1 %15, label %16, label %33
+  %8 = add nsw i64 %1, 128
+  %9 = add i64 %1, 120
+  %10 = inttoptr i64 %9 to ptr
+  %11 = load i64, ptr %10, align 8
+  %12 = shl nsw i64 %11, 4
+  %13 = add nsw i64 %12, %8
+  %14 = load i64, ptr %7, align 8
+  %15 = icmp sgt i64 %11, 0
+  br i1 %15, label %16, label %29
 16:
-  %17 = inttoptr i64 %9 to ptr
-  %18 = load i64, ptr %17, align 8
-  %19 = sub nsw i64 %18, %8
-  %20 = icmp slt i64 %19, %5
-  br i1 %20, label %21, label %33
-21:
-  %22 = phi i64 [ %26, %28 ], [ %9, %16 ]
-  %23 = add i64 %22, 8
-  %24 = inttoptr i64 %23 to ptr
-  %25 = load i64, ptr %24, align 8
-  %26 = add nsw i64 %22, 16
-  %27 = icmp slt i64 %26, %14
-  br i1 %27, label %28, label %33
-28:
-  %29 = inttoptr i64 %26 to ptr
-  %30 = load i64, ptr %29, align 8
-  %31 = sub nsw i64 %30, %25
-  %32 = icmp slt i64 %31, %5
-  br i1 %32, label %21, label %33
-33:
-  %34 = phi i64 [ %8, %16 ], [ %8, %3 ], [ %25, %28 ], [ %25, %21 ]
-  %35 = phi i64 [ %9, %16 ], [ %9, %3 ], [ %26, %28 ], [ %26, %21 ]
-  %36 = sub nsw i64 %34, %8
-  %37 = icmp sgt i64 %2, -1
-  br i1 %37, label %38, label %61
-38:
-  %39 = add i64 %1, 104
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i64, ptr %40, align 8
-  %42 = add i64 %1, 88
-  %43 = inttoptr i64 %42 to ptr
-  %44 = load i64, ptr %43, align 8
-  %45 = sub nsw i64 %44, %34
-  %46 = tail call i64 @llvm.smin.i64(i64 %45, i64 %41)
-  %47 = icmp sgt i64 %5, %46
-  br i1 %47, label %61, label %48
-48:
-  %49 = add i64 %1, 48
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load i64, ptr %50, align 8
-  %52 = add i64 %1, 72
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i64, ptr %53, align 8
-  %55 = inttoptr i64 %51 to ptr
-  %56 = tail call i64 %55(i64 %54, i64 0, i64 %36, i64 %5)
-  %57 = and i64 %56, 4294967295
-  %58 = icmp eq i64 %57, 0
-  br i1 %58, label %64, label %61
-59:
-  %60 = phi i64 [ %34, %64 ], [ 0, %61 ]
-  store i64 %60, ptr %0, align 8
+  %17 = phi i64 [ %27, %23 ], [ %14, %3 ]
+  %18 = phi i64 [ %26, %23 ], [ %8, %3 ]
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = sub nsw i64 %20, %17
+  %22 = icmp slt i64 %21, %5
+  br i1 %22, label %23, label %29
+23:
+  %24 = add i64 %18, 8
+  %25 = inttoptr i64 %24 to ptr
+  %26 = add nsw i64 %18, 16
+  %27 = load i64, ptr %25, align 8
+  %28 = icmp slt i64 %26, %13
+  br i1 %28, label %16, label %29
+29:
+  %30 = phi i64 [ %8, %3 ], [ %26, %23 ], [ %18, %16 ]
+  %31 = phi i64 [ %14, %3 ], [ %27, %23 ], [ %17, %16 ]
+  %32 = sub nsw i64 %31, %14
+  %33 = icmp sgt i64 %2, -1
+  br i1 %33, label %34, label %57
+34:
+  %35 = add i64 %1, 104
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = add i64 %1, 88
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = sub nsw i64 %40, %31
+  %42 = tail call i64 @llvm.smin.i64(i64 %41, i64 %37)
+  %43 = icmp sgt i64 %5, %42
+  br i1 %43, label %57, label %44
+44:
+  %45 = add i64 %1, 48
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = add i64 %1, 72
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = inttoptr i64 %47 to ptr
+  %52 = tail call i64 %51(i64 %50, i64 0, i64 %32, i64 %5)
+  %53 = and i64 %52, 4294967295
+  %54 = icmp eq i64 %53, 0
+  br i1 %54, label %60, label %57
+55:
+  %56 = phi i64 [ %31, %60 ], [ 0, %57 ]
+  store i64 %56, ptr %0, align 8
   ret void
-61:
-  %62 = add i64 %1, 112
-  %63 = inttoptr i64 %62 to ptr
-  store i64 1, ptr %63, align 8
-  br label %59
-64:
-  %65 = add i64 %1, 32
-  %66 = inttoptr i64 %65 to ptr
-  %67 = load i64, ptr %66, align 8
-  %68 = load i64, ptr %11, align 8
-  %69 = shl nsw i64 %68, 4
-  %70 = add nsw i64 %35, 16
-  %71 = sub i64 %9, %35
-  %72 = add i64 %71, %69
-  %73 = inttoptr i64 %67 to ptr
-  %74 = tail call i64 %73(i64 %70, i64 %35, i64 %72)
-  %75 = inttoptr i64 %35 to ptr
-  store i64 %34, ptr %75, align 8
-  %76 = add nsw i64 %34, %5
-  %77 = add i64 %35, 8
-  %78 = inttoptr i64 %77 to ptr
-  store i64 %76, ptr %78, align 8
-  %79 = load i64, ptr %11, align 8
-  %80 = add nsw i64 %79, 1
-  store i64 %80, ptr %11, align 8
-  %81 = load i64, ptr %40, align 8
-  %82 = sub nsw i64 %81, %5
-  store i64 %82, ptr %40, align 8
-  br label %59
+57:
+  %58 = add i64 %1, 112
+  %59 = inttoptr i64 %58 to ptr
+  store i64 1, ptr %59, align 8
+  br label %55
+60:
+  %61 = add i64 %1, 32
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load i64, ptr %62, align 8
+  %64 = load i64, ptr %10, align 8
+  %65 = shl nsw i64 %64, 4
+  %66 = add nsw i64 %30, 16
+  %67 = sub i64 %8, %30
+  %68 = add i64 %67, %65
+  %69 = inttoptr i64 %63 to ptr
+  %70 = tail call i64 %69(i64 %66, i64 %30, i64 %68)
+  %71 = inttoptr i64 %30 to ptr
+  store i64 %31, ptr %71, align 8
+  %72 = add nsw i64 %31, %5
+  %73 = add i64 %30, 8
+  %74 = inttoptr i64 %73 to ptr
+  store i64 %72, ptr %74, align 8
+  %75 = load i64, ptr %10, align 8
+  %76 = add nsw i64 %75, 1
+  store i64 %76, ptr %10, align 8
+  %77 = load i64, ptr %36, align 8
+  %78 = sub nsw i64 %77, %5
+  store i64 %78, ptr %36, align 8
+  br label %55
 }
 define i64 @allocate(i64 %0, i64 %1) nounwind {
   %3 = alloca i64, align 8
@@ -134,7 +129,7 @@ define i64 @allocate(i64 %0, i64 %1) nounwind {
   %30 = tail call i64 %29(i64 %1)
   br label %31
 31:
-  %32 = phi i64 [ %25, %24 ], [ %30, %26 ]
+  %32 = phi i64 [ %30, %26 ], [ %25, %24 ]
   ret i64 %32
 }
 define i64 @allocate_zeroed(i64 %0, i64 %1, i64 %2) nounwind {

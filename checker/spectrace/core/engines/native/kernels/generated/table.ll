@@ -1,5 +1,5 @@
-; made from 5764abdefb9d4dfd1aaecd32e247324fed98c711a509064573cdba195c2ec385
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from fb4a0ecc0ab96bdedade3873d70a816230e1f1728d39a1e831e273081dcc9236
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = sub i64 %3, %2
@@ -65,23 +65,23 @@ define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %60 = icmp eq i8 %59, 0
   br i1 %60, label %61, label %74
 61:
-  %62 = phi i64 [ %65, %61 ], [ %53, %52 ]
-  %63 = phi i64 [ %72, %61 ], [ 0, %52 ]
-  %64 = add nsw i64 %62, 64
+  %62 = phi i64 [ %70, %61 ], [ 0, %52 ]
+  %63 = phi i64 [ %65, %61 ], [ %53, %52 ]
+  %64 = add nsw i64 %63, 64
   %65 = and i64 %64, %43
   %66 = add nsw i64 %65, %16
   %67 = inttoptr i64 %66 to ptr
   %68 = load <16 x i32>, ptr %67, align 64
   %69 = shufflevector <16 x i32> %68, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %70 = icmp eq <8 x i32> %69, zeroinitializer
-  %71 = bitcast <8 x i1> %70 to i8
-  %72 = add nuw nsw i64 %63, 1
-  %73 = icmp eq i8 %71, 0
+  %70 = add nuw nsw i64 %62, 1
+  %71 = icmp eq <8 x i32> %69, zeroinitializer
+  %72 = bitcast <8 x i1> %71 to i8
+  %73 = icmp eq i8 %72, 0
   br i1 %73, label %61, label %74
 74:
   %75 = phi i64 [ %54, %52 ], [ %66, %61 ]
-  %76 = phi i64 [ 0, %52 ], [ %72, %61 ]
-  %77 = phi i8 [ %59, %52 ], [ %71, %61 ]
+  %76 = phi i64 [ 0, %52 ], [ %70, %61 ]
+  %77 = phi i8 [ %59, %52 ], [ %72, %61 ]
   %78 = tail call i8 @llvm.cttz.i8(i8 %77, i1 true)
   %79 = shl nuw nsw i8 %78, 3
   %80 = zext nneg i8 %79 to i64
@@ -177,7 +177,7 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
 32:
   %33 = phi i64 [ %25, %24 ], [ %28, %194 ]
   %34 = phi i64 [ 0, %24 ], [ %196, %194 ]
-  br i1 %20, label %35, label %75
+  br i1 %20, label %35, label %72
 35:
   %36 = sub nsw i64 63, %9
   %37 = shl i64 64, %33
@@ -195,23 +195,23 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %48 = icmp eq i8 %47, 0
   br i1 %48, label %49, label %62
 49:
-  %50 = phi i64 [ %53, %49 ], [ %41, %39 ]
-  %51 = phi i64 [ %60, %49 ], [ 0, %39 ]
-  %52 = add nsw i64 %50, 64
+  %50 = phi i64 [ %58, %49 ], [ 0, %39 ]
+  %51 = phi i64 [ %53, %49 ], [ %41, %39 ]
+  %52 = add nsw i64 %51, 64
   %53 = and i64 %52, %38
   %54 = add nsw i64 %53, %7
   %55 = inttoptr i64 %54 to ptr
   %56 = load <16 x i32>, ptr %55, align 64
   %57 = shufflevector <16 x i32> %56, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %58 = icmp eq <8 x i32> %57, zeroinitializer
-  %59 = bitcast <8 x i1> %58 to i8
-  %60 = add nuw nsw i64 %51, 1
-  %61 = icmp eq i8 %59, 0
+  %58 = add nuw nsw i64 %50, 1
+  %59 = icmp eq <8 x i32> %57, zeroinitializer
+  %60 = bitcast <8 x i1> %59 to i8
+  %61 = icmp eq i8 %60, 0
   br i1 %61, label %49, label %62
 62:
   %63 = phi i64 [ %42, %39 ], [ %54, %49 ]
-  %64 = phi i64 [ 0, %39 ], [ %60, %49 ]
-  %65 = phi i8 [ %47, %39 ], [ %59, %49 ]
+  %64 = phi i64 [ 0, %39 ], [ %58, %49 ]
+  %65 = phi i8 [ %47, %39 ], [ %60, %49 ]
   %66 = tail call i8 @llvm.cttz.i8(i8 %65, i1 true)
   %67 = shl nuw nsw i8 %66, 3
   %68 = zext nneg i8 %67 to i64
@@ -219,16 +219,16 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %70 = inttoptr i64 %69 to ptr
   store i64 %205, ptr %70, align 8
   %71 = tail call i64 @llvm.smax.i64(i64 %64, i64 %199)
-  br label %72
+  br label %74
 72:
-  %73 = phi i64 [ %71, %62 ], [ %199, %198 ]
-  %74 = icmp eq i64 %201, %19
-  br i1 %74, label %75, label %198
-75:
-  %76 = phi i64 [ %34, %32 ], [ %73, %72 ]
+  %73 = phi i64 [ %34, %32 ], [ %75, %74 ]
   store i64 %33, ptr %8, align 8
-  store i64 %76, ptr %10, align 8
+  store i64 %73, ptr %10, align 8
   br label %207
+74:
+  %75 = phi i64 [ %71, %62 ], [ %199, %198 ]
+  %76 = icmp eq i64 %201, %19
+  br i1 %76, label %72, label %198
 77:
   %78 = phi i64 [ %79, %77 ], [ 0, %17 ]
   %79 = add nuw nsw i64 %78, 1
@@ -292,23 +292,23 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %131 = icmp eq i8 %130, 0
   br i1 %131, label %132, label %145
 132:
-  %133 = phi i64 [ %136, %132 ], [ %124, %123 ]
-  %134 = phi i64 [ %143, %132 ], [ 0, %123 ]
-  %135 = add nsw i64 %133, 64
+  %133 = phi i64 [ %141, %132 ], [ 0, %123 ]
+  %134 = phi i64 [ %136, %132 ], [ %124, %123 ]
+  %135 = add nsw i64 %134, 64
   %136 = and i64 %135, %31
   %137 = add nsw i64 %136, %7
   %138 = inttoptr i64 %137 to ptr
   %139 = load <16 x i32>, ptr %138, align 64
   %140 = shufflevector <16 x i32> %139, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %141 = icmp eq <8 x i32> %140, zeroinitializer
-  %142 = bitcast <8 x i1> %141 to i8
-  %143 = add nuw nsw i64 %134, 1
-  %144 = icmp eq i8 %142, 0
+  %141 = add nuw nsw i64 %133, 1
+  %142 = icmp eq <8 x i32> %140, zeroinitializer
+  %143 = bitcast <8 x i1> %142 to i8
+  %144 = icmp eq i8 %143, 0
   br i1 %144, label %132, label %145
 145:
   %146 = phi i64 [ %125, %123 ], [ %137, %132 ]
-  %147 = phi i64 [ 0, %123 ], [ %143, %132 ]
-  %148 = phi i8 [ %130, %123 ], [ %142, %132 ]
+  %147 = phi i64 [ 0, %123 ], [ %141, %132 ]
+  %148 = phi i8 [ %130, %123 ], [ %143, %132 ]
   %149 = tail call i8 @llvm.cttz.i8(i8 %148, i1 true)
   %150 = shl nuw nsw i8 %149, 3
   %151 = zext nneg i8 %150 to i64
@@ -366,17 +366,17 @@ define i64 @double_table(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %197 = icmp sgt i64 %90, 1
   br i1 %197, label %87, label %32
 198:
-  %199 = phi i64 [ %34, %35 ], [ %73, %72 ]
-  %200 = phi i64 [ 0, %35 ], [ %201, %72 ]
+  %199 = phi i64 [ %34, %35 ], [ %75, %74 ]
+  %200 = phi i64 [ 0, %35 ], [ %201, %74 ]
   %201 = add nuw nsw i64 %200, 1
   %202 = shl i64 %200, 3
   %203 = add i64 %202, %3
   %204 = inttoptr i64 %203 to ptr
   %205 = load i64, ptr %204, align 8
   %206 = icmp eq i64 %205, 0
-  br i1 %206, label %72, label %39
+  br i1 %206, label %74, label %39
 207:
-  %208 = phi i64 [ 0, %75 ], [ %15, %5 ]
+  %208 = phi i64 [ 0, %72 ], [ %15, %5 ]
   ret i64 %208
 }
 declare i64 @llvm.smax.i64(i64, i64)

@@ -1,5 +1,5 @@
-; made from 8cd9acd43cc01b848578e7253a6bcf7ce7b8f7f71b1e88ba907cb6889f346235
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 045615a1efcae3a15089732740983fd586ac37dca553982e8f6b30df953c5dc9
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %1, 88
   %5 = inttoptr i64 %4 to ptr
@@ -45,14 +45,14 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %40 = icmp eq i64 %39, 0
   br i1 %40, label %43, label %41
 41:
-  %42 = phi i64 [ 1, %194 ], [ 0, %34 ], [ 0, %36 ], [ %308, %307 ], [ %10, %289 ]
+  %42 = phi i64 [ 1, %184 ], [ 0, %34 ], [ 0, %36 ], [ %219, %288 ], [ %10, %270 ]
   store i64 %42, ptr %0, align 8
   ret void
 43:
   br i1 %19, label %44, label %46
 44:
   %45 = inttoptr i64 %1 to ptr
-  br label %179
+  br label %169
 46:
   %47 = load i64, ptr %16, align 8
   %48 = icmp slt i64 %47, 1
@@ -60,7 +60,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
 49:
   %50 = add i64 %1, 32
   %51 = inttoptr i64 %50 to ptr
-  br label %160
+  br label %150
 52:
   %53 = shl nsw i64 %47, 1
   store i64 %53, ptr %16, align 8
@@ -72,297 +72,275 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %59 = add nsw i64 %58, 2
   %60 = load i64, ptr %9, align 8
   %61 = icmp slt i64 %59, %60
-  br i1 %61, label %62, label %179
+  br i1 %61, label %62, label %169
 62:
   %63 = add i64 %1, 32
   %64 = inttoptr i64 %63 to ptr
   br label %65
 65:
-  %66 = phi i64 [ %170, %168 ], [ %60, %62 ]
-  %67 = phi i64 [ %171, %168 ], [ %55, %62 ]
-  %68 = phi i64 [ %177, %168 ], [ %59, %62 ]
+  %66 = phi i64 [ %60, %62 ], [ %160, %158 ]
+  %67 = phi i64 [ %55, %62 ], [ %161, %158 ]
+  %68 = phi i64 [ %59, %62 ], [ %167, %158 ]
   %69 = shl i64 %68, 3
   %70 = add i64 %67, %69
   %71 = inttoptr i64 %70 to ptr
   %72 = load i64, ptr %71, align 8
   %73 = add i64 %72, 1
   %74 = icmp ugt i64 %72, 9223372036854775806
-  br i1 %74, label %75, label %141
+  br i1 %74, label %75, label %131
 75:
-  %76 = phi i64 [ 0, %65 ], [ %158, %141 ]
+  %76 = phi i64 [ 0, %65 ], [ %148, %131 ]
   %77 = load i64, ptr %64, align 8
   %78 = load i64, ptr %16, align 8
   %79 = add nsw i64 %78, -1
-  %80 = and i64 %79, %76
+  %80 = and i64 %76, %79
   %81 = shl i64 %80, 3
   %82 = add i64 %81, %77
   %83 = inttoptr i64 %82 to ptr
   %84 = load i64, ptr %83, align 8
   %85 = icmp eq i64 %84, 0
-  br i1 %85, label %135, label %86
+  br i1 %85, label %125, label %86
 86:
   %87 = lshr i64 %76, 32
   %88 = icmp ult i64 %72, 9223372036854775807
   br label %89
 89:
-  %90 = phi i64 [ %129, %127 ], [ %80, %86 ]
-  %91 = shl i64 %90, 3
-  %92 = add i64 %91, %77
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i64, ptr %93, align 8
-  %95 = ashr i64 %94, 32
-  %96 = icmp eq i64 %95, %87
-  br i1 %96, label %97, label %127
-97:
-  br i1 %88, label %98, label %121
-98:
-  %99 = and i64 %94, 2147483647
-  %100 = shl nuw nsw i64 %99, 3
-  %101 = add i64 %100, %67
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
-  %104 = icmp eq i64 %103, %72
-  br i1 %104, label %105, label %121
-105:
-  %106 = phi i64 [ %109, %108 ], [ 0, %98 ]
-  %107 = icmp eq i64 %106, %72
-  br i1 %107, label %124, label %108
-108:
-  %109 = add nuw nsw i64 %106, 1
-  %110 = add nuw nsw i64 %109, %99
-  %111 = shl i64 %110, 3
-  %112 = add i64 %111, %67
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = add nsw i64 %109, %68
-  %116 = shl i64 %115, 3
-  %117 = add i64 %116, %67
-  %118 = inttoptr i64 %117 to ptr
-  %119 = load i64, ptr %118, align 8
-  %120 = icmp eq i64 %114, %119
-  br i1 %120, label %105, label %121
-121:
-  %122 = phi i64 [ 0, %98 ], [ 0, %97 ], [ %109, %108 ]
-  %123 = icmp eq i64 %122, %73
-  br i1 %123, label %124, label %127
-124:
-  %125 = and i64 %94, 2147483647
-  %126 = shl nuw nsw i64 %125, 3
-  br label %168
-127:
-  %128 = add nuw nsw i64 %90, 1
-  %129 = and i64 %128, %79
-  %130 = shl i64 %129, 3
-  %131 = add i64 %130, %77
-  %132 = inttoptr i64 %131 to ptr
-  %133 = load i64, ptr %132, align 8
-  %134 = icmp eq i64 %133, 0
-  br i1 %134, label %135, label %89
-135:
-  %136 = phi ptr [ %83, %75 ], [ %132, %127 ]
-  %137 = and i64 %76, 9223372032559808512
-  %138 = or i64 %137, %68
-  store i64 %138, ptr %136, align 8
-  %139 = load i64, ptr %54, align 8
-  %140 = load i64, ptr %9, align 8
-  br label %168
-141:
-  %142 = phi i64 [ %158, %141 ], [ 0, %65 ]
-  %143 = phi i64 [ %145, %141 ], [ %73, %65 ]
-  %144 = phi i64 [ %146, %141 ], [ 0, %65 ]
-  %145 = add nsw i64 %143, -1
-  %146 = add nuw nsw i64 %144, 1
-  %147 = add nsw i64 %144, %68
-  %148 = shl i64 %147, 3
-  %149 = add i64 %148, %67
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load i64, ptr %150, align 8
-  %152 = xor i64 %151, %142
-  %153 = zext i64 %152 to i128
-  %154 = mul nuw i128 %153, 11400714819323198485
-  %155 = lshr i128 %154, 64
-  %156 = xor i128 %155, %154
-  %157 = trunc i128 %156 to i64
-  %158 = lshr i64 %157, 1
-  %159 = icmp samesign ugt i64 %143, 1
-  br i1 %159, label %141, label %75
-160:
-  %161 = phi i64 [ 0, %49 ], [ %162, %160 ]
-  %162 = add nuw nsw i64 %161, 1
-  %163 = shl i64 %161, 3
-  %164 = load i64, ptr %51, align 8
-  %165 = add i64 %164, %163
-  %166 = inttoptr i64 %165 to ptr
-  store i64 0, ptr %166, align 8
-  %167 = icmp eq i64 %162, %47
-  br i1 %167, label %52, label %160
-168:
-  %169 = phi i64 [ %126, %124 ], [ %69, %135 ]
-  %170 = phi i64 [ %66, %124 ], [ %140, %135 ]
-  %171 = phi i64 [ %67, %124 ], [ %139, %135 ]
-  %172 = phi i64 [ %125, %124 ], [ %68, %135 ]
-  %173 = add nsw i64 %172, 1
-  %174 = add i64 %171, %169
-  %175 = inttoptr i64 %174 to ptr
-  %176 = load i64, ptr %175, align 8
-  %177 = add nsw i64 %173, %176
-  %178 = icmp slt i64 %177, %170
-  br i1 %178, label %65, label %179
-179:
-  %180 = phi ptr [ %45, %44 ], [ %54, %52 ], [ %54, %168 ]
-  %181 = load i64, ptr %180, align 8
-  %182 = shl i64 %10, 3
-  %183 = add i64 %181, %182
-  %184 = inttoptr i64 %183 to ptr
-  store i64 %7, ptr %184, align 8
-  %185 = tail call i64 @llvm.smax.i64(i64 %7, i64 0)
-  %186 = icmp eq i64 %185, 0
-  br i1 %186, label %191, label %187
-187:
-  %188 = add nsw i64 %10, 1
-  %189 = add i64 %1, 80
-  %190 = inttoptr i64 %189 to ptr
-  br label %293
-191:
-  %192 = icmp eq i64 %7, 1
-  %193 = load i64, ptr %180, align 8
-  br i1 %192, label %194, label %200
-194:
-  %195 = add i64 %182, 8
-  %196 = add i64 %195, %193
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load i64, ptr %197, align 8
-  %199 = icmp ult i64 %198, 4294967296
-  br i1 %199, label %41, label %200
-200:
-  %201 = add nsw i64 %10, 1
-  %202 = add i64 %193, %182
-  %203 = inttoptr i64 %202 to ptr
-  %204 = load i64, ptr %203, align 8
-  %205 = add i64 %204, 1
-  %206 = icmp ugt i64 %204, 9223372036854775806
-  br i1 %206, label %207, label %270
-207:
-  %208 = phi i64 [ 0, %200 ], [ %287, %270 ]
-  %209 = add i64 %1, 32
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load i64, ptr %210, align 8
-  %212 = load i64, ptr %16, align 8
-  %213 = add nsw i64 %212, -1
-  %214 = and i64 %213, %208
-  %215 = shl i64 %214, 3
-  %216 = add i64 %215, %211
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load i64, ptr %217, align 8
-  %219 = icmp eq i64 %218, 0
-  br i1 %219, label %266, label %220
+  %90 = phi i64 [ %84, %86 ], [ %123, %117 ]
+  %91 = phi i64 [ %80, %86 ], [ %119, %117 ]
+  %92 = ashr i64 %90, 32
+  %93 = icmp eq i64 %92, %87
+  br i1 %93, label %94, label %117
+94:
+  %95 = and i64 %90, 2147483647
+  br i1 %88, label %96, label %112
+96:
+  %97 = phi i64 [ %110, %109 ], [ 0, %94 ]
+  %98 = add nuw nsw i64 %97, %95
+  %99 = shl i64 %98, 3
+  %100 = add i64 %99, %67
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load i64, ptr %101, align 8
+  %103 = add nsw i64 %97, %68
+  %104 = shl i64 %103, 3
+  %105 = add i64 %104, %67
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i64, ptr %106, align 8
+  %108 = icmp eq i64 %102, %107
+  br i1 %108, label %109, label %112
+109:
+  %110 = add nuw nsw i64 %97, 1
+  %111 = icmp eq i64 %97, %72
+  br i1 %111, label %115, label %96
+112:
+  %113 = phi i64 [ 0, %94 ], [ %97, %96 ]
+  %114 = icmp eq i64 %113, %73
+  br i1 %114, label %115, label %117
+115:
+  %116 = shl nuw nsw i64 %95, 3
+  br label %158
+117:
+  %118 = add nuw nsw i64 %91, 1
+  %119 = and i64 %118, %79
+  %120 = shl i64 %119, 3
+  %121 = add i64 %120, %77
+  %122 = inttoptr i64 %121 to ptr
+  %123 = load i64, ptr %122, align 8
+  %124 = icmp eq i64 %123, 0
+  br i1 %124, label %125, label %89
+125:
+  %126 = phi ptr [ %83, %75 ], [ %122, %117 ]
+  %127 = and i64 %76, 9223372032559808512
+  %128 = or i64 %127, %68
+  store i64 %128, ptr %126, align 8
+  %129 = load i64, ptr %54, align 8
+  %130 = load i64, ptr %9, align 8
+  br label %158
+131:
+  %132 = phi i64 [ %148, %131 ], [ 0, %65 ]
+  %133 = phi i64 [ %135, %131 ], [ %73, %65 ]
+  %134 = phi i64 [ %136, %131 ], [ 0, %65 ]
+  %135 = add nsw i64 %133, -1
+  %136 = add nuw nsw i64 %134, 1
+  %137 = add nsw i64 %134, %68
+  %138 = shl i64 %137, 3
+  %139 = add i64 %138, %67
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = xor i64 %141, %132
+  %143 = zext i64 %142 to i128
+  %144 = mul nuw i128 %143, 11400714819323198485
+  %145 = lshr i128 %144, 64
+  %146 = xor i128 %145, %144
+  %147 = trunc i128 %146 to i64
+  %148 = lshr i64 %147, 1
+  %149 = icmp samesign ugt i64 %133, 1
+  br i1 %149, label %131, label %75
+150:
+  %151 = phi i64 [ 0, %49 ], [ %152, %150 ]
+  %152 = add nuw nsw i64 %151, 1
+  %153 = shl i64 %151, 3
+  %154 = load i64, ptr %51, align 8
+  %155 = add i64 %154, %153
+  %156 = inttoptr i64 %155 to ptr
+  store i64 0, ptr %156, align 8
+  %157 = icmp eq i64 %152, %47
+  br i1 %157, label %52, label %150
+158:
+  %159 = phi i64 [ %116, %115 ], [ %69, %125 ]
+  %160 = phi i64 [ %66, %115 ], [ %130, %125 ]
+  %161 = phi i64 [ %67, %115 ], [ %129, %125 ]
+  %162 = phi i64 [ %95, %115 ], [ %68, %125 ]
+  %163 = add nsw i64 %162, 1
+  %164 = add i64 %161, %159
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load i64, ptr %165, align 8
+  %167 = add nsw i64 %163, %166
+  %168 = icmp slt i64 %167, %160
+  br i1 %168, label %65, label %169
+169:
+  %170 = phi ptr [ %45, %44 ], [ %54, %52 ], [ %54, %158 ]
+  %171 = load i64, ptr %170, align 8
+  %172 = shl i64 %10, 3
+  %173 = add i64 %171, %172
+  %174 = inttoptr i64 %173 to ptr
+  store i64 %7, ptr %174, align 8
+  %175 = tail call i64 @llvm.smax.i64(i64 %7, i64 0)
+  %176 = icmp eq i64 %175, 0
+  br i1 %176, label %181, label %177
+177:
+  %178 = add nsw i64 %10, 1
+  %179 = add i64 %1, 80
+  %180 = inttoptr i64 %179 to ptr
+  br label %274
+181:
+  %182 = icmp eq i64 %7, 1
+  %183 = load i64, ptr %170, align 8
+  br i1 %182, label %184, label %190
+184:
+  %185 = add i64 %172, 8
+  %186 = add i64 %185, %183
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i64, ptr %187, align 8
+  %189 = icmp ult i64 %188, 4294967296
+  br i1 %189, label %41, label %190
+190:
+  %191 = add nsw i64 %10, 1
+  %192 = add i64 %183, %172
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load i64, ptr %193, align 8
+  %195 = add i64 %194, 1
+  %196 = icmp ugt i64 %194, 9223372036854775806
+  br i1 %196, label %197, label %251
+197:
+  %198 = phi i64 [ 0, %190 ], [ %268, %251 ]
+  %199 = add i64 %1, 32
+  %200 = inttoptr i64 %199 to ptr
+  %201 = load i64, ptr %200, align 8
+  %202 = load i64, ptr %16, align 8
+  %203 = add nsw i64 %202, -1
+  %204 = and i64 %198, %203
+  %205 = shl i64 %204, 3
+  %206 = add i64 %205, %201
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i64, ptr %207, align 8
+  %209 = icmp eq i64 %208, 0
+  br i1 %209, label %247, label %210
+210:
+  %211 = lshr i64 %198, 32
+  %212 = icmp ult i64 %194, 9223372036854775807
+  br label %213
+213:
+  %214 = phi i64 [ %208, %210 ], [ %245, %239 ]
+  %215 = phi i64 [ %204, %210 ], [ %241, %239 ]
+  %216 = ashr i64 %214, 32
+  %217 = icmp eq i64 %216, %211
+  br i1 %217, label %218, label %239
+218:
+  %219 = and i64 %214, 2147483647
+  br i1 %212, label %220, label %236
 220:
-  %221 = lshr i64 %208, 32
-  %222 = icmp ult i64 %204, 9223372036854775807
-  br label %223
-223:
-  %224 = phi i64 [ %260, %258 ], [ %214, %220 ]
-  %225 = shl i64 %224, 3
-  %226 = add i64 %225, %211
-  %227 = inttoptr i64 %226 to ptr
-  %228 = load i64, ptr %227, align 8
-  %229 = ashr i64 %228, 32
-  %230 = icmp eq i64 %229, %221
-  br i1 %230, label %231, label %258
-231:
-  br i1 %222, label %232, label %255
-232:
-  %233 = and i64 %228, 2147483647
-  %234 = shl nuw nsw i64 %233, 3
-  %235 = add i64 %234, %193
-  %236 = inttoptr i64 %235 to ptr
-  %237 = load i64, ptr %236, align 8
-  %238 = icmp eq i64 %237, %204
-  br i1 %238, label %239, label %255
+  %221 = phi i64 [ %234, %233 ], [ 0, %218 ]
+  %222 = add nuw nsw i64 %221, %219
+  %223 = shl i64 %222, 3
+  %224 = add i64 %223, %183
+  %225 = inttoptr i64 %224 to ptr
+  %226 = load i64, ptr %225, align 8
+  %227 = add nsw i64 %221, %10
+  %228 = shl i64 %227, 3
+  %229 = add i64 %228, %183
+  %230 = inttoptr i64 %229 to ptr
+  %231 = load i64, ptr %230, align 8
+  %232 = icmp eq i64 %226, %231
+  br i1 %232, label %233, label %236
+233:
+  %234 = add nuw nsw i64 %221, 1
+  %235 = icmp eq i64 %221, %194
+  br i1 %235, label %288, label %220
+236:
+  %237 = phi i64 [ 0, %218 ], [ %221, %220 ]
+  %238 = icmp eq i64 %237, %195
+  br i1 %238, label %288, label %239
 239:
-  %240 = phi i64 [ %243, %242 ], [ 0, %232 ]
-  %241 = icmp eq i64 %240, %204
-  br i1 %241, label %307, label %242
-242:
-  %243 = add nuw nsw i64 %240, 1
-  %244 = add nuw nsw i64 %243, %233
-  %245 = shl i64 %244, 3
-  %246 = add i64 %245, %193
-  %247 = inttoptr i64 %246 to ptr
-  %248 = load i64, ptr %247, align 8
-  %249 = add nsw i64 %243, %10
-  %250 = shl i64 %249, 3
-  %251 = add i64 %250, %193
-  %252 = inttoptr i64 %251 to ptr
-  %253 = load i64, ptr %252, align 8
-  %254 = icmp eq i64 %248, %253
-  br i1 %254, label %239, label %255
-255:
-  %256 = phi i64 [ 0, %232 ], [ 0, %231 ], [ %243, %242 ]
-  %257 = icmp eq i64 %256, %205
-  br i1 %257, label %307, label %258
-258:
-  %259 = add nuw nsw i64 %224, 1
-  %260 = and i64 %259, %213
-  %261 = shl i64 %260, 3
-  %262 = add i64 %261, %211
-  %263 = inttoptr i64 %262 to ptr
-  %264 = load i64, ptr %263, align 8
-  %265 = icmp eq i64 %264, 0
-  br i1 %265, label %266, label %223
-266:
-  %267 = phi ptr [ %217, %207 ], [ %263, %258 ]
-  %268 = and i64 %208, 9223372032559808512
-  %269 = or i64 %268, %10
-  store i64 %269, ptr %267, align 8
-  br label %289
+  %240 = add nuw nsw i64 %215, 1
+  %241 = and i64 %240, %203
+  %242 = shl i64 %241, 3
+  %243 = add i64 %242, %201
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load i64, ptr %244, align 8
+  %246 = icmp eq i64 %245, 0
+  br i1 %246, label %247, label %213
+247:
+  %248 = phi ptr [ %207, %197 ], [ %244, %239 ]
+  %249 = and i64 %198, 9223372032559808512
+  %250 = or i64 %249, %10
+  store i64 %250, ptr %248, align 8
+  br label %270
+251:
+  %252 = phi i64 [ %268, %251 ], [ 0, %190 ]
+  %253 = phi i64 [ %255, %251 ], [ %195, %190 ]
+  %254 = phi i64 [ %256, %251 ], [ 0, %190 ]
+  %255 = add nsw i64 %253, -1
+  %256 = add nuw nsw i64 %254, 1
+  %257 = add nsw i64 %254, %10
+  %258 = shl i64 %257, 3
+  %259 = add i64 %258, %183
+  %260 = inttoptr i64 %259 to ptr
+  %261 = load i64, ptr %260, align 8
+  %262 = xor i64 %261, %252
+  %263 = zext i64 %262 to i128
+  %264 = mul nuw i128 %263, 11400714819323198485
+  %265 = lshr i128 %264, 64
+  %266 = xor i128 %265, %264
+  %267 = trunc i128 %266 to i64
+  %268 = lshr i64 %267, 1
+  %269 = icmp samesign ugt i64 %253, 1
+  br i1 %269, label %251, label %197
 270:
-  %271 = phi i64 [ %287, %270 ], [ 0, %200 ]
-  %272 = phi i64 [ %274, %270 ], [ %205, %200 ]
-  %273 = phi i64 [ %275, %270 ], [ 0, %200 ]
-  %274 = add nsw i64 %272, -1
-  %275 = add nuw nsw i64 %273, 1
-  %276 = add nsw i64 %273, %10
-  %277 = shl i64 %276, 3
-  %278 = add i64 %277, %193
-  %279 = inttoptr i64 %278 to ptr
-  %280 = load i64, ptr %279, align 8
-  %281 = xor i64 %280, %271
-  %282 = zext i64 %281 to i128
-  %283 = mul nuw i128 %282, 11400714819323198485
-  %284 = lshr i128 %283, 64
-  %285 = xor i128 %284, %283
-  %286 = trunc i128 %285 to i64
-  %287 = lshr i64 %286, 1
-  %288 = icmp samesign ugt i64 %272, 1
-  br i1 %288, label %270, label %207
-289:
-  %290 = add nsw i64 %201, %7
-  store i64 %290, ptr %9, align 8
-  %291 = load i64, ptr %12, align 8
-  %292 = add nsw i64 %291, 1
-  store i64 %292, ptr %12, align 8
+  %271 = add nsw i64 %191, %7
+  store i64 %271, ptr %9, align 8
+  %272 = load i64, ptr %12, align 8
+  %273 = add nsw i64 %272, 1
+  store i64 %273, ptr %12, align 8
   br label %41
-293:
-  %294 = phi i64 [ 0, %187 ], [ %295, %293 ]
-  %295 = add nuw nsw i64 %294, 1
-  %296 = add nsw i64 %188, %294
-  %297 = load i64, ptr %190, align 8
-  %298 = add nsw i64 %294, %2
-  %299 = shl i64 %298, 3
-  %300 = add i64 %297, %299
-  %301 = inttoptr i64 %300 to ptr
-  %302 = load i64, ptr %301, align 8
-  %303 = shl i64 %296, 3
-  %304 = add i64 %303, %181
-  %305 = inttoptr i64 %304 to ptr
-  store i64 %302, ptr %305, align 8
-  %306 = icmp eq i64 %7, %295
-  br i1 %306, label %191, label %293
-307:
-  %308 = and i64 %228, 2147483647
-  %309 = icmp eq i64 %308, %10
-  br i1 %309, label %289, label %41
+274:
+  %275 = phi i64 [ 0, %177 ], [ %276, %274 ]
+  %276 = add nuw nsw i64 %275, 1
+  %277 = add nsw i64 %178, %275
+  %278 = load i64, ptr %180, align 8
+  %279 = add nsw i64 %275, %2
+  %280 = shl i64 %279, 3
+  %281 = add i64 %278, %280
+  %282 = inttoptr i64 %281 to ptr
+  %283 = load i64, ptr %282, align 8
+  %284 = shl i64 %277, 3
+  %285 = add i64 %284, %171
+  %286 = inttoptr i64 %285 to ptr
+  store i64 %283, ptr %286, align 8
+  %287 = icmp eq i64 %7, %276
+  br i1 %287, label %181, label %274
+288:
+  %289 = icmp eq i64 %219, %10
+  br i1 %289, label %270, label %41
 }
 define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -392,7 +370,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %27 = icmp eq i64 %26, 0
   br i1 %27, label %28, label %30
 28:
-  %29 = phi i64 [ %179, %177 ], [ %3, %4 ], [ %3, %20 ], [ 0, %30 ], [ %63, %57 ]
+  %29 = phi i64 [ %173, %171 ], [ %3, %4 ], [ %3, %20 ], [ 0, %30 ], [ %63, %57 ]
   store i64 %29, ptr %0, align 8
   ret void
 30:
@@ -469,130 +447,130 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %96 = add nsw i64 %2, 1
   br label %97
 97:
-  %98 = phi i64 [ %83, %82 ], [ %169, %176 ]
+  %98 = phi i64 [ %83, %82 ], [ %176, %174 ]
   %99 = icmp slt i64 %70, %98
-  br i1 %99, label %100, label %177
+  br i1 %99, label %100, label %171
 100:
   %101 = load i64, ptr %50, align 8
   %102 = icmp eq i64 %101, 0
-  br i1 %102, label %103, label %177
+  br i1 %102, label %106, label %171
 103:
-  %104 = phi i64 [ %169, %173 ], [ %98, %100 ]
-  %105 = phi i1 [ %171, %173 ], [ false, %100 ]
-  %106 = phi i64 [ %170, %173 ], [ %70, %100 ]
-  %107 = shl i64 %106, 3
-  %108 = add i64 %107, %67
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load i64, ptr %109, align 8
-  %111 = and i64 %110, 2147483648
-  %112 = icmp eq i64 %111, 0
-  br i1 %112, label %166, label %113
-113:
-  %114 = and i64 %110, -2147483649
-  store i64 %114, ptr %109, align 8
-  %115 = load i64, ptr %69, align 8
-  %116 = load i64, ptr %79, align 8
-  %117 = icmp eq i64 %115, %116
-  br i1 %117, label %118, label %119
-118:
+  %104 = load i64, ptr %50, align 8
+  %105 = icmp eq i64 %104, 0
+  br i1 %105, label %106, label %174
+106:
+  %107 = phi i1 [ %178, %103 ], [ false, %100 ]
+  %108 = phi i64 [ %177, %103 ], [ %70, %100 ]
+  %109 = phi i64 [ %176, %103 ], [ %98, %100 ]
+  %110 = shl i64 %108, 3
+  %111 = add i64 %110, %67
+  %112 = inttoptr i64 %111 to ptr
+  %113 = load i64, ptr %112, align 8
+  %114 = and i64 %113, 2147483648
+  %115 = icmp eq i64 %114, 0
+  br i1 %115, label %169, label %116
+116:
+  %117 = and i64 %113, -2147483649
+  store i64 %117, ptr %112, align 8
+  %118 = load i64, ptr %69, align 8
+  %119 = load i64, ptr %79, align 8
+  %120 = icmp eq i64 %118, %119
+  br i1 %120, label %121, label %122
+121:
   store i64 2, ptr %50, align 8
-  br label %128
-119:
-  %120 = and i64 %110, 2147483647
-  %121 = icmp eq i64 %120, 0
-  br i1 %121, label %128, label %122
+  br label %131
 122:
-  %123 = load i64, ptr %66, align 8
-  %124 = shl i64 %115, 3
-  %125 = add i64 %123, %124
-  %126 = inttoptr i64 %125 to ptr
-  store i64 %114, ptr %126, align 8
-  %127 = add nsw i64 %115, 1
-  store i64 %127, ptr %69, align 8
-  br label %128
-128:
+  %123 = and i64 %113, 2147483647
+  %124 = icmp eq i64 %123, 0
+  br i1 %124, label %131, label %125
+125:
+  %126 = load i64, ptr %66, align 8
+  %127 = shl i64 %118, 3
+  %128 = add i64 %126, %127
+  %129 = inttoptr i64 %128 to ptr
+  store i64 %117, ptr %129, align 8
+  %130 = add nsw i64 %118, 1
+  store i64 %130, ptr %69, align 8
+  br label %131
+131:
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, i64 %1, i64 %115)
-  %129 = load i64, ptr %6, align 8
-  %130 = load i64, ptr %50, align 8
-  %131 = icmp eq i64 %130, 0
-  br i1 %131, label %132, label %163
-132:
-  %133 = load i64, ptr %85, align 8
-  %134 = add i64 %133, %15
-  %135 = inttoptr i64 %134 to ptr
-  %136 = load i64, ptr %135, align 8
+  call fastcc void @0(ptr %6, i64 %1, i64 %118)
+  %132 = load i64, ptr %6, align 8
+  %133 = load i64, ptr %50, align 8
+  %134 = icmp eq i64 %133, 0
+  br i1 %134, label %135, label %166
+135:
+  %136 = load i64, ptr %85, align 8
+  %137 = add i64 %136, %15
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i64, ptr %138, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %1, i64 %129, i64 %136)
-  %137 = load i64, ptr %5, align 8
-  %138 = icmp eq i64 %137, 0
-  br i1 %138, label %163, label %139
-139:
-  %140 = phi i64 [ %160, %155 ], [ %137, %132 ]
-  %141 = load i64, ptr %50, align 8
-  %142 = icmp eq i64 %141, 0
-  br i1 %142, label %143, label %163
-143:
-  %144 = load i64, ptr %87, align 8
+  call fastcc void @7(ptr %5, i64 %1, i64 %132, i64 %139)
+  %140 = load i64, ptr %5, align 8
+  %141 = icmp eq i64 %140, 0
+  br i1 %141, label %166, label %142
+142:
+  %143 = phi i64 [ %163, %158 ], [ %140, %135 ]
+  %144 = load i64, ptr %50, align 8
   %145 = icmp eq i64 %144, 0
-  br i1 %145, label %146, label %155
+  br i1 %145, label %146, label %166
 146:
+  %147 = load i64, ptr %87, align 8
+  %148 = icmp eq i64 %147, 0
+  br i1 %148, label %149, label %158
+149:
   store i64 2, ptr %87, align 8
   store i64 %2, ptr %89, align 8
-  store i64 %140, ptr %91, align 8
+  store i64 %143, ptr %91, align 8
   store i64 -1, ptr %93, align 8
-  %147 = load i64, ptr %95, align 8
-  %148 = inttoptr i64 %147 to ptr
-  %149 = tail call i64 %148()
+  %150 = load i64, ptr %95, align 8
+  %151 = inttoptr i64 %150 to ptr
+  %152 = tail call i64 %151()
   store i64 0, ptr %87, align 8
-  %150 = load i64, ptr %93, align 8
-  %151 = icmp eq i64 %150, -1
-  br i1 %151, label %162, label %152
-152:
-  %153 = load i64, ptr %50, align 8
-  %154 = icmp eq i64 %153, 0
-  br i1 %154, label %155, label %163
+  %153 = load i64, ptr %93, align 8
+  %154 = icmp eq i64 %153, -1
+  br i1 %154, label %165, label %155
 155:
-  %156 = load i64, ptr %85, align 8
-  %157 = add i64 %156, %15
-  %158 = inttoptr i64 %157 to ptr
-  %159 = load i64, ptr %158, align 8
+  %156 = load i64, ptr %50, align 8
+  %157 = icmp eq i64 %156, 0
+  br i1 %157, label %158, label %166
+158:
+  %159 = load i64, ptr %85, align 8
+  %160 = add i64 %159, %15
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %1, i64 %129, i64 %159)
-  %160 = load i64, ptr %5, align 8
-  %161 = icmp eq i64 %160, 0
-  br i1 %161, label %163, label %139
-162:
+  call fastcc void @7(ptr %5, i64 %1, i64 %132, i64 %162)
+  %163 = load i64, ptr %5, align 8
+  %164 = icmp eq i64 %163, 0
+  br i1 %164, label %166, label %142
+165:
   store i64 1, ptr %50, align 8
-  br label %163
-163:
-  %164 = load i64, ptr %17, align 8
-  call fastcc void @4(ptr %7, i64 %1, i64 %70, i64 %96, i64 %110, i64 %164, i64 2147483648)
-  %165 = load i64, ptr %69, align 8
-  br label %168
+  br label %166
 166:
-  %167 = add nsw i64 %106, 1
-  br label %168
-168:
-  %169 = phi i64 [ %165, %163 ], [ %104, %166 ]
-  %170 = phi i64 [ %106, %163 ], [ %167, %166 ]
-  %171 = phi i1 [ true, %163 ], [ %105, %166 ]
-  %172 = icmp slt i64 %170, %169
-  br i1 %172, label %173, label %176
-173:
-  %174 = load i64, ptr %50, align 8
-  %175 = icmp eq i64 %174, 0
-  br i1 %175, label %103, label %176
-176:
-  br i1 %171, label %97, label %177
-177:
+  %167 = load i64, ptr %17, align 8
+  call fastcc void @4(ptr %7, i64 %1, i64 %70, i64 %96, i64 %113, i64 %167, i64 2147483648)
+  %168 = load i64, ptr %69, align 8
+  br label %175
+169:
+  %170 = add nsw i64 %108, 1
+  br label %175
+171:
   store i64 0, ptr %8, align 8
   call fastcc void @0(ptr %8, i64 %1, i64 %70)
-  %178 = load i64, ptr %8, align 8
+  %172 = load i64, ptr %8, align 8
   store i64 0, ptr %9, align 8
-  call fastcc void @3(ptr %9, i64 %1, i64 8, i64 %3, i64 0, i64 %178)
-  %179 = load i64, ptr %9, align 8
+  call fastcc void @3(ptr %9, i64 %1, i64 8, i64 %3, i64 0, i64 %172)
+  %173 = load i64, ptr %9, align 8
   br label %28
+174:
+  br i1 %178, label %97, label %171
+175:
+  %176 = phi i64 [ %168, %166 ], [ %109, %169 ]
+  %177 = phi i64 [ %108, %166 ], [ %170, %169 ]
+  %178 = phi i1 [ true, %166 ], [ %107, %169 ]
+  %179 = icmp slt i64 %177, %176
+  br i1 %179, label %103, label %174
 180:
   %181 = phi i64 [ %183, %201 ], [ %3, %64 ]
   %182 = phi i64 [ %184, %201 ], [ %76, %64 ]
@@ -630,12 +608,12 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %7 = alloca i64, align 8
   %8 = tail call i64 @llvm.smin.i64(i64 %3, i64 %2)
   %9 = tail call i64 @llvm.smax.i64(i64 %3, i64 %2)
-  %10 = icmp ne i64 %3, %2
-  %11 = icmp ne i64 %8, 0
-  %12 = and i1 %10, %11
-  br i1 %12, label %15, label %13
+  %10 = icmp eq i64 %3, %2
+  %11 = icmp eq i64 %8, 0
+  %12 = or i1 %10, %11
+  br i1 %12, label %13, label %15
 13:
-  %14 = phi i64 [ %122, %120 ], [ %9, %4 ], [ 0, %15 ], [ %49, %43 ]
+  %14 = phi i64 [ %111, %109 ], [ %9, %4 ], [ 0, %15 ], [ %49, %43 ]
   store i64 %14, ptr %0, align 8
   ret void
 15:
@@ -680,191 +658,167 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %51 = add i64 %1, 88
   %52 = inttoptr i64 %51 to ptr
   %53 = load i64, ptr %52, align 8
-  %54 = add nsw i64 %9, 1
+  %54 = add i64 %9, 1
   %55 = inttoptr i64 %1 to ptr
   %56 = load i64, ptr %55, align 8
   %57 = shl i64 %9, 3
   %58 = add i64 %56, %57
   %59 = inttoptr i64 %58 to ptr
   %60 = load i64, ptr %59, align 8
-  %61 = add nsw i64 %60, %54
+  %61 = add i64 %60, %54
   %62 = shl i64 %8, 3
   %63 = add i64 %56, %62
   %64 = inttoptr i64 %63 to ptr
   %65 = load i64, ptr %64, align 8
   %66 = icmp slt i64 %65, 1
-  br i1 %66, label %111, label %67
+  br i1 %66, label %100, label %67
 67:
   %68 = add i64 %1, 96
   %69 = inttoptr i64 %68 to ptr
   %70 = add i64 %1, 80
   %71 = inttoptr i64 %70 to ptr
-  %72 = add i64 %60, %9
-  br label %123
-73:
-  %74 = phi i64 [ %159, %158 ], [ %130, %137 ]
-  %75 = phi i64 [ %156, %158 ], [ %125, %137 ]
-  %76 = shl i64 %75, 3
-  %77 = add i64 %74, %76
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i64, ptr %78, align 8
-  %80 = load i64, ptr %52, align 8
-  %81 = load i64, ptr %69, align 8
-  %82 = icmp eq i64 %80, %81
-  br i1 %82, label %144, label %145
+  br label %112
+72:
+  %73 = phi i64 [ %142, %141 ], [ %114, %112 ]
+  %74 = shl i64 %73, 3
+  %75 = load i64, ptr %55, align 8
+  %76 = add i64 %75, %74
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  %79 = ashr i64 %78, 32
+  %80 = icmp slt i64 %79, %123
+  br i1 %80, label %126, label %81
+81:
+  %82 = icmp eq i64 %79, %123
+  br i1 %82, label %144, label %83
 83:
-  %84 = phi i64 [ %125, %137 ], [ %125, %123 ], [ %156, %155 ], [ %156, %158 ]
-  %85 = icmp slt i64 %84, %61
-  br i1 %85, label %86, label %94
-86:
-  %87 = shl i64 %84, 3
-  %88 = load i64, ptr %55, align 8
-  %89 = add i64 %88, %87
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load i64, ptr %90, align 8
-  %92 = ashr i64 %91, 32
-  %93 = icmp eq i64 %92, %134
-  br i1 %93, label %166, label %94
-94:
-  %95 = phi i64 [ %169, %166 ], [ %84, %86 ], [ %84, %83 ]
-  %96 = phi i64 [ %168, %166 ], [ %135, %86 ], [ %135, %83 ]
-  %97 = load i64, ptr %52, align 8
-  %98 = load i64, ptr %69, align 8
-  %99 = icmp eq i64 %97, %98
-  br i1 %99, label %100, label %101
-100:
+  %84 = phi i64 [ %147, %144 ], [ %73, %81 ], [ %114, %112 ], [ %61, %141 ]
+  %85 = phi i64 [ %146, %144 ], [ %124, %81 ], [ %124, %112 ], [ %124, %141 ]
+  %86 = load i64, ptr %52, align 8
+  %87 = load i64, ptr %69, align 8
+  %88 = icmp eq i64 %86, %87
+  br i1 %88, label %89, label %90
+89:
   store i64 2, ptr %36, align 8
-  br label %170
-101:
-  %102 = icmp eq i64 %96, 0
-  br i1 %102, label %170, label %103
-103:
-  %104 = load i64, ptr %71, align 8
-  %105 = and i64 %133, -4294967296
-  %106 = or i64 %96, %105
-  %107 = shl i64 %97, 3
-  %108 = add i64 %104, %107
-  %109 = inttoptr i64 %108 to ptr
-  store i64 %106, ptr %109, align 8
-  %110 = add nsw i64 %97, 1
-  store i64 %110, ptr %52, align 8
-  br label %170
-111:
-  %112 = phi i64 [ %54, %50 ], [ %95, %170 ]
-  %113 = sub i64 %61, %112
-  %114 = icmp slt i64 %113, 1
-  br i1 %114, label %120, label %115
-115:
-  %116 = add i64 %1, 96
-  %117 = inttoptr i64 %116 to ptr
-  %118 = add i64 %1, 80
-  %119 = inttoptr i64 %118 to ptr
-  br label %172
-120:
+  br label %148
+90:
+  %91 = icmp eq i64 %85, 0
+  br i1 %91, label %148, label %92
+92:
+  %93 = load i64, ptr %71, align 8
+  %94 = and i64 %122, -4294967296
+  %95 = or i64 %85, %94
+  %96 = shl i64 %86, 3
+  %97 = add i64 %93, %96
+  %98 = inttoptr i64 %97 to ptr
+  store i64 %95, ptr %98, align 8
+  %99 = add nsw i64 %86, 1
+  store i64 %99, ptr %52, align 8
+  br label %148
+100:
+  %101 = phi i64 [ %54, %50 ], [ %84, %148 ]
+  %102 = sub i64 %61, %101
+  %103 = icmp slt i64 %102, 1
+  br i1 %103, label %109, label %104
+104:
+  %105 = add i64 %1, 96
+  %106 = inttoptr i64 %105 to ptr
+  %107 = add i64 %1, 80
+  %108 = inttoptr i64 %107 to ptr
+  br label %150
+109:
   store i64 0, ptr %6, align 8
   call fastcc void @0(ptr %6, i64 %1, i64 %53)
-  %121 = load i64, ptr %6, align 8
+  %110 = load i64, ptr %6, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %1, i64 1, i64 %8, i64 %9, i64 %121)
-  %122 = load i64, ptr %7, align 8
+  call fastcc void @3(ptr %7, i64 %1, i64 1, i64 %8, i64 %9, i64 %110)
+  %111 = load i64, ptr %7, align 8
   br label %13
-123:
-  %124 = phi i64 [ %8, %67 ], [ %127, %170 ]
-  %125 = phi i64 [ %54, %67 ], [ %95, %170 ]
-  %126 = phi i64 [ %65, %67 ], [ %128, %170 ]
-  %127 = add i64 %124, 1
-  %128 = add nsw i64 %126, -1
-  %129 = shl i64 %127, 3
-  %130 = load i64, ptr %55, align 8
-  %131 = add i64 %130, %129
-  %132 = inttoptr i64 %131 to ptr
-  %133 = load i64, ptr %132, align 8
-  %134 = ashr i64 %133, 32
-  %135 = and i64 %133, 2147483647
-  %136 = icmp slt i64 %125, %61
-  br i1 %136, label %137, label %83
-137:
-  %138 = shl i64 %125, 3
-  %139 = add i64 %130, %138
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load i64, ptr %140, align 8
-  %142 = ashr i64 %141, 32
-  %143 = icmp slt i64 %142, %134
-  br i1 %143, label %73, label %83
+112:
+  %113 = phi i64 [ %8, %67 ], [ %116, %148 ]
+  %114 = phi i64 [ %54, %67 ], [ %84, %148 ]
+  %115 = phi i64 [ %65, %67 ], [ %117, %148 ]
+  %116 = add i64 %113, 1
+  %117 = add nsw i64 %115, -1
+  %118 = shl i64 %116, 3
+  %119 = load i64, ptr %55, align 8
+  %120 = add i64 %119, %118
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = ashr i64 %122, 32
+  %124 = and i64 %122, 2147483647
+  %125 = icmp slt i64 %114, %61
+  br i1 %125, label %72, label %83
+126:
+  %127 = load i64, ptr %52, align 8
+  %128 = load i64, ptr %69, align 8
+  %129 = icmp eq i64 %127, %128
+  br i1 %129, label %130, label %131
+130:
+  store i64 2, ptr %36, align 8
+  br label %141
+131:
+  %132 = and i64 %78, 2147483647
+  %133 = icmp eq i64 %132, 0
+  br i1 %133, label %141, label %134
+134:
+  %135 = load i64, ptr %71, align 8
+  %136 = and i64 %78, -2147483649
+  %137 = shl i64 %127, 3
+  %138 = add i64 %135, %137
+  %139 = inttoptr i64 %138 to ptr
+  store i64 %136, ptr %139, align 8
+  %140 = add nsw i64 %127, 1
+  store i64 %140, ptr %52, align 8
+  br label %141
+141:
+  %142 = add i64 %73, 1
+  %143 = icmp eq i64 %142, %61
+  br i1 %143, label %83, label %72
 144:
-  store i64 2, ptr %36, align 8
-  br label %155
-145:
-  %146 = and i64 %79, 2147483647
-  %147 = icmp eq i64 %146, 0
-  br i1 %147, label %155, label %148
-148:
-  %149 = load i64, ptr %71, align 8
-  %150 = and i64 %79, -2147483649
-  %151 = shl i64 %80, 3
-  %152 = add i64 %149, %151
-  %153 = inttoptr i64 %152 to ptr
-  store i64 %150, ptr %153, align 8
-  %154 = add nsw i64 %80, 1
-  store i64 %154, ptr %52, align 8
-  br label %155
-155:
-  %156 = add i64 %75, 1
-  %157 = icmp eq i64 %75, %72
-  br i1 %157, label %83, label %158
-158:
-  %159 = load i64, ptr %55, align 8
-  %160 = shl i64 %156, 3
-  %161 = add i64 %159, %160
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = ashr i64 %163, 32
-  %165 = icmp slt i64 %164, %134
-  br i1 %165, label %73, label %83
-166:
-  %167 = and i64 %91, 2147483647
+  %145 = and i64 %78, 2147483647
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %1, i64 %135, i64 %167)
-  %168 = load i64, ptr %5, align 8
-  %169 = add nsw i64 %84, 1
-  br label %94
-170:
-  %171 = icmp sgt i64 %126, 1
-  br i1 %171, label %123, label %111
-172:
-  %173 = phi i64 [ %113, %115 ], [ %175, %196 ]
-  %174 = phi i64 [ %112, %115 ], [ %176, %196 ]
-  %175 = add nsw i64 %173, -1
-  %176 = add i64 %174, 1
-  %177 = shl i64 %174, 3
-  %178 = load i64, ptr %55, align 8
-  %179 = add i64 %178, %177
-  %180 = inttoptr i64 %179 to ptr
-  %181 = load i64, ptr %180, align 8
-  %182 = load i64, ptr %52, align 8
-  %183 = load i64, ptr %117, align 8
-  %184 = icmp eq i64 %182, %183
-  br i1 %184, label %185, label %186
-185:
+  call fastcc void @2(ptr %5, i64 %1, i64 %124, i64 %145)
+  %146 = load i64, ptr %5, align 8
+  %147 = add nsw i64 %73, 1
+  br label %83
+148:
+  %149 = icmp sgt i64 %115, 1
+  br i1 %149, label %112, label %100
+150:
+  %151 = phi i64 [ %102, %104 ], [ %153, %174 ]
+  %152 = phi i64 [ %101, %104 ], [ %154, %174 ]
+  %153 = add nsw i64 %151, -1
+  %154 = add i64 %152, 1
+  %155 = shl i64 %152, 3
+  %156 = load i64, ptr %55, align 8
+  %157 = add i64 %156, %155
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load i64, ptr %158, align 8
+  %160 = load i64, ptr %52, align 8
+  %161 = load i64, ptr %106, align 8
+  %162 = icmp eq i64 %160, %161
+  br i1 %162, label %163, label %164
+163:
   store i64 2, ptr %36, align 8
-  br label %196
-186:
-  %187 = and i64 %181, 2147483647
-  %188 = icmp eq i64 %187, 0
-  br i1 %188, label %196, label %189
-189:
-  %190 = load i64, ptr %119, align 8
-  %191 = and i64 %181, -2147483649
-  %192 = shl i64 %182, 3
-  %193 = add i64 %190, %192
-  %194 = inttoptr i64 %193 to ptr
-  store i64 %191, ptr %194, align 8
-  %195 = add nsw i64 %182, 1
-  store i64 %195, ptr %52, align 8
-  br label %196
-196:
-  %197 = icmp samesign ugt i64 %173, 1
-  br i1 %197, label %172, label %120
+  br label %174
+164:
+  %165 = and i64 %159, 2147483647
+  %166 = icmp eq i64 %165, 0
+  br i1 %166, label %174, label %167
+167:
+  %168 = load i64, ptr %108, align 8
+  %169 = and i64 %159, -2147483649
+  %170 = shl i64 %160, 3
+  %171 = add i64 %168, %170
+  %172 = inttoptr i64 %171 to ptr
+  store i64 %169, ptr %172, align 8
+  %173 = add nsw i64 %160, 1
+  store i64 %173, ptr %52, align 8
+  br label %174
+174:
+  %175 = icmp samesign ugt i64 %151, 1
+  br i1 %175, label %150, label %109
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = add i64 %1, 72
@@ -1006,9 +960,9 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %32 = icmp sgt i64 %30, 0
   br i1 %32, label %33, label %158
 33:
-  %34 = phi i64 [ %45, %33 ], [ %31, %27 ]
-  %35 = phi i64 [ %44, %33 ], [ %14, %27 ]
-  %36 = add nsw i64 %35, %34
+  %34 = phi i64 [ %44, %33 ], [ %14, %27 ]
+  %35 = phi i64 [ %45, %33 ], [ %31, %27 ]
+  %36 = add nsw i64 %34, %35
   %37 = ashr i64 %36, 1
   %38 = shl i64 %37, 3
   %39 = add i64 %38, %29
@@ -1016,8 +970,8 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %41 = load i64, ptr %40, align 8
   %42 = icmp slt i64 %41, 4611686018427387904
   %43 = add nsw i64 %37, 1
-  %44 = select i1 %42, i64 %43, i64 %35
-  %45 = select i1 %42, i64 %34, i64 %37
+  %44 = select i1 %42, i64 %43, i64 %34
+  %45 = select i1 %42, i64 %35, i64 %37
   %46 = icmp slt i64 %44, %45
   br i1 %46, label %33, label %158
 47:
@@ -1025,11 +979,11 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %49 = icmp samesign ult i64 %48, 2
   br i1 %49, label %177, label %180
 50:
-  %51 = icmp samesign ugt i64 %166, 1
-  br i1 %51, label %165, label %52
-52:
   store ptr null, ptr %0, align 8
   ret void
+51:
+  %52 = icmp samesign ugt i64 %166, 1
+  br i1 %52, label %165, label %50
 53:
   %54 = shl i64 %77, 3
   %55 = add i64 %54, %16
@@ -1041,9 +995,9 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %61 = and i64 %58, 2147483647
   br i1 %60, label %79, label %83
 62:
-  %63 = phi i64 [ %74, %62 ], [ %14, %7 ]
-  %64 = phi i64 [ %73, %62 ], [ %21, %7 ]
-  %65 = add nsw i64 %64, %63
+  %63 = phi i64 [ %73, %62 ], [ %21, %7 ]
+  %64 = phi i64 [ %74, %62 ], [ %14, %7 ]
+  %65 = add nsw i64 %63, %64
   %66 = ashr i64 %65, 1
   %67 = shl i64 %66, 3
   %68 = add i64 %67, %16
@@ -1051,8 +1005,8 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %70 = load i64, ptr %69, align 8
   %71 = icmp slt i64 %70, 4294967296
   %72 = add nsw i64 %66, 1
-  %73 = select i1 %71, i64 %64, i64 %66
-  %74 = select i1 %71, i64 %72, i64 %63
+  %73 = select i1 %71, i64 %63, i64 %66
+  %74 = select i1 %71, i64 %72, i64 %64
   %75 = icmp slt i64 %74, %73
   br i1 %75, label %62, label %76
 76:
@@ -1095,9 +1049,9 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %106 = select i1 %104, i64 %105, i64 0
   br label %125
 107:
-  %108 = phi i64 [ %120, %107 ], [ %96, %90 ]
-  %109 = phi i64 [ %119, %107 ], [ %14, %90 ]
-  %110 = add nsw i64 %109, %108
+  %108 = phi i64 [ %119, %107 ], [ %14, %90 ]
+  %109 = phi i64 [ %120, %107 ], [ %96, %90 ]
+  %110 = add nsw i64 %108, %109
   %111 = ashr i64 %110, 1
   %112 = shl i64 %111, 3
   %113 = add i64 %112, %92
@@ -1106,8 +1060,8 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %116 = ashr i64 %115, 32
   %117 = icmp slt i64 %116, %12
   %118 = add nsw i64 %111, 1
-  %119 = select i1 %117, i64 %118, i64 %109
-  %120 = select i1 %117, i64 %108, i64 %111
+  %119 = select i1 %117, i64 %118, i64 %108
+  %120 = select i1 %117, i64 %109, i64 %111
   %121 = icmp slt i64 %119, %120
   br i1 %121, label %107, label %122
 122:
@@ -1158,14 +1112,14 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %159 = phi i64 [ %14, %27 ], [ %44, %33 ]
   %160 = sub i64 %31, %159
   %161 = icmp slt i64 %160, 1
-  br i1 %161, label %52, label %162
+  br i1 %161, label %50, label %162
 162:
   %163 = add i64 %1, 120
   %164 = inttoptr i64 %163 to ptr
   br label %165
 165:
-  %166 = phi i64 [ %160, %162 ], [ %168, %50 ]
-  %167 = phi i64 [ %159, %162 ], [ %169, %50 ]
+  %166 = phi i64 [ %160, %162 ], [ %168, %51 ]
+  %167 = phi i64 [ %159, %162 ], [ %169, %51 ]
   %168 = add nsw i64 %166, -1
   %169 = add i64 %167, 1
   %170 = shl i64 %167, 3
@@ -1176,7 +1130,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   call fastcc void @6(ptr %10, i64 %1, i64 %174, i64 %12)
   %175 = load i64, ptr %10, align 8
   %176 = icmp eq i64 %175, 0
-  br i1 %176, label %50, label %47
+  br i1 %176, label %51, label %47
 177:
   %178 = icmp eq i64 %48, 0
   %179 = select i1 %178, i64 0, i64 %13
@@ -1189,7 +1143,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 184:
   %185 = phi i64 [ %179, %177 ], [ %183, %180 ]
   call fastcc void @5(ptr %11, i64 %1, i64 %2, i64 %175, i64 %185, i64 %6)
-  br label %50
+  br label %51
 }
 define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = alloca i64, align 8
@@ -1208,9 +1162,9 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %17 = icmp slt i64 %2, %16
   br i1 %17, label %18, label %63
 18:
-  %19 = phi i64 [ %30, %18 ], [ %16, %10 ]
-  %20 = phi i64 [ %31, %18 ], [ %2, %10 ]
-  %21 = add nsw i64 %20, %19
+  %19 = phi i64 [ %31, %18 ], [ %2, %10 ]
+  %20 = phi i64 [ %30, %18 ], [ %16, %10 ]
+  %21 = add nsw i64 %19, %20
   %22 = ashr i64 %21, 1
   %23 = shl i64 %22, 3
   %24 = add i64 %23, %13
@@ -1219,8 +1173,8 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %27 = ashr i64 %26, 32
   %28 = icmp slt i64 %27, %3
   %29 = add nsw i64 %22, 1
-  %30 = select i1 %28, i64 %19, i64 %22
-  %31 = select i1 %28, i64 %29, i64 %20
+  %30 = select i1 %28, i64 %20, i64 %22
+  %31 = select i1 %28, i64 %29, i64 %19
   %32 = icmp slt i64 %31, %30
   br i1 %32, label %18, label %63
 33:
@@ -1405,7 +1359,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %18 = icmp ult i64 %3, 2
   br i1 %18, label %19, label %21
 19:
-  %20 = phi i64 [ %144, %142 ], [ %3, %4 ], [ 0, %21 ], [ %55, %49 ]
+  %20 = phi i64 [ %142, %140 ], [ %3, %4 ], [ 0, %21 ], [ %55, %49 ]
   store i64 %20, ptr %0, align 8
   ret void
 21:
@@ -1499,9 +1453,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %98 = select i1 %96, i64 %97, i64 0
   br label %145
 99:
-  %100 = phi i64 [ %111, %99 ], [ %60, %82 ]
-  %101 = phi i64 [ %110, %99 ], [ %88, %82 ]
-  %102 = add nsw i64 %101, %100
+  %100 = phi i64 [ %110, %99 ], [ %88, %82 ]
+  %101 = phi i64 [ %111, %99 ], [ %60, %82 ]
+  %102 = add nsw i64 %100, %101
   %103 = ashr i64 %102, 1
   %104 = shl i64 %103, 3
   %105 = add i64 %104, %83
@@ -1509,8 +1463,8 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %107 = load i64, ptr %106, align 8
   %108 = icmp slt i64 %107, 4294967296
   %109 = add nsw i64 %103, 1
-  %110 = select i1 %108, i64 %101, i64 %103
-  %111 = select i1 %108, i64 %109, i64 %100
+  %110 = select i1 %108, i64 %100, i64 %103
+  %111 = select i1 %108, i64 %109, i64 %101
   %112 = icmp slt i64 %111, %110
   br i1 %112, label %99, label %113
 113:
@@ -1519,7 +1473,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %115, label %90, label %145
 116:
   %117 = icmp sgt i64 %200, 1
-  br i1 %117, label %199, label %124
+  br i1 %117, label %199, label %122
 118:
   %119 = ashr i64 %263, 32
   %120 = and i64 %263, 2147483647
@@ -1527,43 +1481,43 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   call fastcc void @7(ptr %10, i64 %1, i64 %210, i64 %120)
   %121 = load i64, ptr %10, align 8
   call fastcc void @5(ptr %11, i64 %1, i64 %59, i64 %119, i64 %121, i64 0)
-  br label %122
+  br label %143
 122:
-  %123 = icmp samesign ugt i64 %255, 1
-  br i1 %123, label %254, label %116
+  %123 = icmp eq i64 %174, 0
+  br i1 %123, label %140, label %124
 124:
-  %125 = icmp eq i64 %174, 0
-  br i1 %125, label %142, label %126
-126:
-  %127 = load i64, ptr %58, align 8
-  %128 = load i64, ptr %61, align 8
-  %129 = add i64 %128, %192
-  %130 = inttoptr i64 %129 to ptr
-  %131 = load i64, ptr %130, align 8
-  %132 = icmp slt i64 %131, 1
-  br i1 %132, label %140, label %133
-133:
-  %134 = add nuw nsw i64 %174, 1
-  %135 = shl nuw nsw i64 %174, 3
-  %136 = add i64 %1, 96
+  %125 = load i64, ptr %58, align 8
+  %126 = load i64, ptr %61, align 8
+  %127 = add i64 %126, %192
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = icmp slt i64 %129, 1
+  br i1 %130, label %138, label %131
+131:
+  %132 = add nuw nsw i64 %174, 1
+  %133 = shl nuw nsw i64 %174, 3
+  %134 = add i64 %1, 96
+  %135 = inttoptr i64 %134 to ptr
+  %136 = add i64 %1, 80
   %137 = inttoptr i64 %136 to ptr
-  %138 = add i64 %1, 80
-  %139 = inttoptr i64 %138 to ptr
   br label %266
-140:
+138:
   store i64 0, ptr %14, align 8
-  call fastcc void @0(ptr %14, i64 %1, i64 %127)
-  %141 = load i64, ptr %14, align 8
-  call fastcc void @5(ptr %15, i64 %1, i64 %59, i64 2, i64 %141, i64 0)
-  br label %142
-142:
+  call fastcc void @0(ptr %14, i64 %1, i64 %125)
+  %139 = load i64, ptr %14, align 8
+  call fastcc void @5(ptr %15, i64 %1, i64 %59, i64 2, i64 %139, i64 0)
+  br label %140
+140:
   store i64 0, ptr %16, align 8
   call fastcc void @0(ptr %16, i64 %1, i64 %59)
-  %143 = load i64, ptr %16, align 8
+  %141 = load i64, ptr %16, align 8
   store i64 0, ptr %17, align 8
-  call fastcc void @3(ptr %17, i64 %1, i64 5, i64 %2, i64 %3, i64 %143)
-  %144 = load i64, ptr %17, align 8
+  call fastcc void @3(ptr %17, i64 %1, i64 5, i64 %2, i64 %3, i64 %141)
+  %142 = load i64, ptr %17, align 8
   br label %19
+143:
+  %144 = icmp samesign ugt i64 %255, 1
+  br i1 %144, label %254, label %116
 145:
   %146 = phi i64 [ %98, %90 ], [ 0, %113 ]
   br i1 %89, label %156, label %170
@@ -1580,7 +1534,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 156:
   %157 = phi i64 [ %168, %156 ], [ %60, %145 ]
   %158 = phi i64 [ %167, %156 ], [ %88, %145 ]
-  %159 = add nsw i64 %158, %157
+  %159 = add nsw i64 %157, %158
   %160 = ashr i64 %159, 1
   %161 = shl i64 %160, 3
   %162 = add i64 %161, %83
@@ -1600,9 +1554,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %174 = phi i64 [ %155, %147 ], [ 0, %170 ]
   br i1 %89, label %175, label %189
 175:
-  %176 = phi i64 [ %187, %175 ], [ %88, %173 ]
-  %177 = phi i64 [ %186, %175 ], [ %60, %173 ]
-  %178 = add nsw i64 %177, %176
+  %176 = phi i64 [ %186, %175 ], [ %60, %173 ]
+  %177 = phi i64 [ %187, %175 ], [ %88, %173 ]
+  %178 = add nsw i64 %176, %177
   %179 = ashr i64 %178, 1
   %180 = shl i64 %179, 3
   %181 = add i64 %180, %83
@@ -1610,8 +1564,8 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %183 = load i64, ptr %182, align 8
   %184 = icmp slt i64 %183, 4611686018427387904
   %185 = add nsw i64 %179, 1
-  %186 = select i1 %184, i64 %185, i64 %177
-  %187 = select i1 %184, i64 %176, i64 %179
+  %186 = select i1 %184, i64 %185, i64 %176
+  %187 = select i1 %184, i64 %177, i64 %179
   %188 = icmp slt i64 %186, %187
   br i1 %188, label %175, label %189
 189:
@@ -1622,7 +1576,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %194 = inttoptr i64 %193 to ptr
   %195 = load i64, ptr %194, align 8
   %196 = icmp slt i64 %195, 1
-  br i1 %196, label %124, label %197
+  br i1 %196, label %122, label %197
 197:
   %198 = sub i64 %60, %190
   br label %199
@@ -1660,9 +1614,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %226 = select i1 %224, i64 %225, i64 0
   br label %245
 227:
-  %228 = phi i64 [ %240, %227 ], [ %216, %199 ]
-  %229 = phi i64 [ %239, %227 ], [ %60, %199 ]
-  %230 = add nsw i64 %229, %228
+  %228 = phi i64 [ %239, %227 ], [ %60, %199 ]
+  %229 = phi i64 [ %240, %227 ], [ %216, %199 ]
+  %230 = add nsw i64 %228, %229
   %231 = ashr i64 %230, 1
   %232 = shl i64 %231, 3
   %233 = add i64 %232, %212
@@ -1671,8 +1625,8 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %236 = ashr i64 %235, 32
   %237 = icmp slt i64 %236, %209
   %238 = add nsw i64 %231, 1
-  %239 = select i1 %237, i64 %238, i64 %229
-  %240 = select i1 %237, i64 %228, i64 %231
+  %239 = select i1 %237, i64 %238, i64 %228
+  %240 = select i1 %237, i64 %229, i64 %231
   %241 = icmp slt i64 %239, %240
   br i1 %241, label %227, label %242
 242:
@@ -1693,8 +1647,8 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %253 = icmp slt i64 %252, 1
   br i1 %253, label %116, label %254
 254:
-  %255 = phi i64 [ %257, %122 ], [ %252, %245 ]
-  %256 = phi i64 [ %258, %122 ], [ %190, %245 ]
+  %255 = phi i64 [ %257, %143 ], [ %252, %245 ]
+  %256 = phi i64 [ %258, %143 ], [ %190, %245 ]
   %257 = add nsw i64 %255, -1
   %258 = add i64 %256, 1
   %259 = shl i64 %256, 3
@@ -1705,10 +1659,10 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   call fastcc void @6(ptr %9, i64 %1, i64 %263, i64 %209)
   %264 = load i64, ptr %9, align 8
   %265 = icmp eq i64 %264, 0
-  br i1 %265, label %122, label %118
+  br i1 %265, label %143, label %118
 266:
-  %267 = phi i64 [ %131, %133 ], [ %269, %356 ]
-  %268 = phi i64 [ %191, %133 ], [ %270, %356 ]
+  %267 = phi i64 [ %129, %131 ], [ %269, %356 ]
+  %268 = phi i64 [ %191, %131 ], [ %270, %356 ]
   %269 = add nsw i64 %267, -1
   %270 = add i64 %268, 1
   %271 = shl i64 %268, 3
@@ -1718,10 +1672,10 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %275 = load i64, ptr %274, align 8
   %276 = ashr i64 %275, 32
   %277 = and i64 %275, 2147483647
-  %278 = add i64 %272, %135
+  %278 = add i64 %272, %133
   %279 = inttoptr i64 %278 to ptr
   %280 = load i64, ptr %279, align 8
-  %281 = add nsw i64 %280, %134
+  %281 = add nsw i64 %280, %132
   %282 = icmp sgt i64 %280, 0
   br i1 %282, label %292, label %306
 283:
@@ -1735,9 +1689,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %291 = select i1 %289, i64 %290, i64 0
   br label %309
 292:
-  %293 = phi i64 [ %304, %292 ], [ %281, %266 ]
-  %294 = phi i64 [ %303, %292 ], [ %134, %266 ]
-  %295 = add nuw nsw i64 %294, %293
+  %293 = phi i64 [ %303, %292 ], [ %132, %266 ]
+  %294 = phi i64 [ %304, %292 ], [ %281, %266 ]
+  %295 = add nuw nsw i64 %293, %294
   %296 = lshr i64 %295, 1
   %297 = shl i64 %296, 3
   %298 = add i64 %297, %272
@@ -1745,12 +1699,12 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %300 = load i64, ptr %299, align 8
   %301 = icmp slt i64 %300, 4294967296
   %302 = add nuw nsw i64 %296, 1
-  %303 = select i1 %301, i64 %302, i64 %294
-  %304 = select i1 %301, i64 %293, i64 %296
+  %303 = select i1 %301, i64 %302, i64 %293
+  %304 = select i1 %301, i64 %294, i64 %296
   %305 = icmp slt i64 %303, %304
   br i1 %305, label %292, label %306
 306:
-  %307 = phi i64 [ %134, %266 ], [ %303, %292 ]
+  %307 = phi i64 [ %132, %266 ], [ %303, %292 ]
   %308 = icmp slt i64 %307, %281
   br i1 %308, label %283, label %309
 309:
@@ -1767,9 +1721,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %319 = select i1 %317, i64 %318, i64 0
   br label %338
 320:
-  %321 = phi i64 [ %333, %320 ], [ %281, %309 ]
-  %322 = phi i64 [ %332, %320 ], [ %134, %309 ]
-  %323 = add nuw nsw i64 %322, %321
+  %321 = phi i64 [ %332, %320 ], [ %132, %309 ]
+  %322 = phi i64 [ %333, %320 ], [ %281, %309 ]
+  %323 = add nuw nsw i64 %321, %322
   %324 = lshr i64 %323, 1
   %325 = shl i64 %324, 3
   %326 = add i64 %325, %272
@@ -1778,12 +1732,12 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %329 = ashr i64 %328, 32
   %330 = icmp slt i64 %329, %276
   %331 = add nuw nsw i64 %324, 1
-  %332 = select i1 %330, i64 %331, i64 %322
-  %333 = select i1 %330, i64 %321, i64 %324
+  %332 = select i1 %330, i64 %331, i64 %321
+  %333 = select i1 %330, i64 %322, i64 %324
   %334 = icmp slt i64 %332, %333
   br i1 %334, label %320, label %335
 335:
-  %336 = phi i64 [ %134, %309 ], [ %332, %320 ]
+  %336 = phi i64 [ %132, %309 ], [ %332, %320 ]
   %337 = icmp slt i64 %336, %281
   br i1 %337, label %311, label %338
 338:
@@ -1795,7 +1749,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   call fastcc void @7(ptr %13, i64 %1, i64 %277, i64 %340)
   %341 = load i64, ptr %13, align 8
   %342 = load i64, ptr %58, align 8
-  %343 = load i64, ptr %137, align 8
+  %343 = load i64, ptr %135, align 8
   %344 = icmp eq i64 %342, %343
   br i1 %344, label %345, label %346
 345:
@@ -1805,7 +1759,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %347 = icmp eq i64 %341, 0
   br i1 %347, label %356, label %348
 348:
-  %349 = load i64, ptr %139, align 8
+  %349 = load i64, ptr %137, align 8
   %350 = and i64 %275, -4294967296
   %351 = or i64 %341, %350
   %352 = shl i64 %342, 3
@@ -1817,16 +1771,16 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %356
 356:
   %357 = icmp samesign ugt i64 %267, 1
-  br i1 %357, label %266, label %140
+  br i1 %357, label %266, label %138
 }
 define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
-  %8 = icmp ne i64 %2, %3
-  %9 = icmp ne i64 %2, 0
-  %10 = and i1 %9, %8
-  br i1 %10, label %13, label %11
+  %8 = icmp eq i64 %2, %3
+  %9 = icmp eq i64 %2, 0
+  %10 = or i1 %9, %8
+  br i1 %10, label %11, label %13
 11:
   %12 = phi i64 [ %70, %68 ], [ %2, %13 ], [ 0, %4 ], [ 0, %15 ], [ %49, %43 ]
   store i64 %12, ptr %0, align 8
@@ -1929,9 +1883,9 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %96 = select i1 %94, i64 %95, i64 0
   br label %115
 97:
-  %98 = phi i64 [ %110, %97 ], [ %86, %71 ]
-  %99 = phi i64 [ %109, %97 ], [ %62, %71 ]
-  %100 = add nsw i64 %99, %98
+  %98 = phi i64 [ %109, %97 ], [ %62, %71 ]
+  %99 = phi i64 [ %110, %97 ], [ %86, %71 ]
+  %100 = add nsw i64 %98, %99
   %101 = ashr i64 %100, 1
   %102 = shl i64 %101, 3
   %103 = add i64 %102, %77
@@ -1940,8 +1894,8 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %106 = ashr i64 %105, 32
   %107 = icmp slt i64 %106, %81
   %108 = add nsw i64 %101, 1
-  %109 = select i1 %107, i64 %108, i64 %99
-  %110 = select i1 %107, i64 %98, i64 %101
+  %109 = select i1 %107, i64 %108, i64 %98
+  %110 = select i1 %107, i64 %99, i64 %101
   %111 = icmp slt i64 %109, %110
   br i1 %111, label %97, label %112
 112:
@@ -2125,12 +2079,12 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %8 = alloca i64, align 8
   %9 = alloca i64, align 8
   %10 = alloca i64, align 8
-  %11 = icmp ne i64 %2, 0
-  %12 = icmp ne i64 %3, 0
-  %13 = select i1 %11, i1 %12, i1 false
-  br i1 %13, label %16, label %14
+  %11 = icmp eq i64 %2, 0
+  %12 = icmp eq i64 %3, 0
+  %13 = select i1 %11, i1 true, i1 %12
+  br i1 %13, label %14, label %16
 14:
-  %15 = phi i64 [ %96, %94 ], [ 0, %16 ], [ %2, %4 ], [ 0, %25 ], [ %59, %53 ]
+  %15 = phi i64 [ %93, %91 ], [ 0, %16 ], [ %2, %4 ], [ 0, %25 ], [ %59, %53 ]
   store i64 %15, ptr %0, align 8
   ret void
 16:
@@ -2190,7 +2144,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %66 = inttoptr i64 %65 to ptr
   %67 = load i64, ptr %66, align 8
   %68 = icmp slt i64 %67, 1
-  br i1 %68, label %94, label %69
+  br i1 %68, label %91, label %69
 69:
   %70 = shl i64 %3, 3
   %71 = add i64 %1, 96
@@ -2199,40 +2153,40 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %74 = inttoptr i64 %73 to ptr
   br label %97
 75:
-  %76 = phi i64 [ %224, %218 ], [ %204, %211 ], [ 0, %203 ]
-  %77 = icmp samesign ugt i64 %205, 1
-  br i1 %77, label %203, label %78
-78:
-  %79 = phi i64 [ %178, %199 ], [ %76, %75 ]
-  %80 = load i64, ptr %62, align 8
-  %81 = load i64, ptr %72, align 8
-  %82 = icmp eq i64 %80, %81
-  br i1 %82, label %83, label %84
-83:
+  %76 = phi i64 [ %178, %199 ], [ %95, %94 ]
+  %77 = load i64, ptr %62, align 8
+  %78 = load i64, ptr %72, align 8
+  %79 = icmp eq i64 %77, %78
+  br i1 %79, label %80, label %81
+80:
   store i64 2, ptr %46, align 8
   br label %225
-84:
-  %85 = icmp eq i64 %79, 0
-  br i1 %85, label %225, label %86
-86:
-  %87 = load i64, ptr %74, align 8
-  %88 = and i64 %106, -4294967296
-  %89 = or i64 %79, %88
-  %90 = shl i64 %80, 3
-  %91 = add i64 %87, %90
-  %92 = inttoptr i64 %91 to ptr
-  store i64 %89, ptr %92, align 8
-  %93 = add nsw i64 %80, 1
-  store i64 %93, ptr %62, align 8
+81:
+  %82 = icmp eq i64 %76, 0
+  br i1 %82, label %225, label %83
+83:
+  %84 = load i64, ptr %74, align 8
+  %85 = and i64 %106, -4294967296
+  %86 = or i64 %76, %85
+  %87 = shl i64 %77, 3
+  %88 = add i64 %84, %87
+  %89 = inttoptr i64 %88 to ptr
+  store i64 %86, ptr %89, align 8
+  %90 = add nsw i64 %77, 1
+  store i64 %90, ptr %62, align 8
   br label %225
-94:
+91:
   store i64 0, ptr %9, align 8
   call fastcc void @0(ptr %9, i64 %1, i64 %63)
-  %95 = load i64, ptr %9, align 8
+  %92 = load i64, ptr %9, align 8
   store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %1, i64 3, i64 %2, i64 %3, i64 %95)
-  %96 = load i64, ptr %10, align 8
+  call fastcc void @3(ptr %10, i64 %1, i64 3, i64 %2, i64 %3, i64 %92)
+  %93 = load i64, ptr %10, align 8
   br label %14
+94:
+  %95 = phi i64 [ %224, %218 ], [ 0, %203 ], [ %204, %211 ]
+  %96 = icmp samesign ugt i64 %205, 1
+  br i1 %96, label %203, label %75
 97:
   %98 = phi i64 [ %2, %69 ], [ %100, %225 ]
   %99 = phi i64 [ %67, %69 ], [ %101, %225 ]
@@ -2262,9 +2216,9 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %122 = select i1 %120, i64 %121, i64 0
   br label %140
 123:
-  %124 = phi i64 [ %135, %123 ], [ %112, %97 ]
-  %125 = phi i64 [ %134, %123 ], [ %17, %97 ]
-  %126 = add nsw i64 %125, %124
+  %124 = phi i64 [ %134, %123 ], [ %17, %97 ]
+  %125 = phi i64 [ %135, %123 ], [ %112, %97 ]
+  %126 = add nsw i64 %124, %125
   %127 = ashr i64 %126, 1
   %128 = shl i64 %127, 3
   %129 = add i64 %128, %103
@@ -2272,8 +2226,8 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %131 = load i64, ptr %130, align 8
   %132 = icmp slt i64 %131, 4294967296
   %133 = add nsw i64 %127, 1
-  %134 = select i1 %132, i64 %133, i64 %125
-  %135 = select i1 %132, i64 %124, i64 %127
+  %134 = select i1 %132, i64 %133, i64 %124
+  %135 = select i1 %132, i64 %125, i64 %127
   %136 = icmp slt i64 %134, %135
   br i1 %136, label %123, label %137
 137:
@@ -2303,9 +2257,9 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %157 = select i1 %155, i64 %156, i64 0
   br label %176
 158:
-  %159 = phi i64 [ %171, %158 ], [ %147, %140 ]
-  %160 = phi i64 [ %170, %158 ], [ %17, %140 ]
-  %161 = add nsw i64 %160, %159
+  %159 = phi i64 [ %170, %158 ], [ %17, %140 ]
+  %160 = phi i64 [ %171, %158 ], [ %147, %140 ]
+  %161 = add nsw i64 %159, %160
   %162 = ashr i64 %161, 1
   %163 = shl i64 %162, 3
   %164 = add i64 %163, %143
@@ -2314,8 +2268,8 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %167 = ashr i64 %166, 32
   %168 = icmp slt i64 %167, %107
   %169 = add nsw i64 %162, 1
-  %170 = select i1 %168, i64 %169, i64 %160
-  %171 = select i1 %168, i64 %159, i64 %162
+  %170 = select i1 %168, i64 %169, i64 %159
+  %171 = select i1 %168, i64 %160, i64 %162
   %172 = icmp slt i64 %170, %171
   br i1 %172, label %158, label %173
 173:
@@ -2335,9 +2289,9 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %184 = icmp sgt i64 %182, 0
   br i1 %184, label %185, label %199
 185:
-  %186 = phi i64 [ %197, %185 ], [ %183, %176 ]
-  %187 = phi i64 [ %196, %185 ], [ %17, %176 ]
-  %188 = add nsw i64 %187, %186
+  %186 = phi i64 [ %196, %185 ], [ %17, %176 ]
+  %187 = phi i64 [ %197, %185 ], [ %183, %176 ]
+  %188 = add nsw i64 %186, %187
   %189 = ashr i64 %188, 1
   %190 = shl i64 %189, 3
   %191 = add i64 %190, %179
@@ -2345,24 +2299,24 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %193 = load i64, ptr %192, align 8
   %194 = icmp slt i64 %193, 4611686018427387904
   %195 = add nsw i64 %189, 1
-  %196 = select i1 %194, i64 %195, i64 %187
-  %197 = select i1 %194, i64 %186, i64 %189
+  %196 = select i1 %194, i64 %195, i64 %186
+  %197 = select i1 %194, i64 %187, i64 %189
   %198 = icmp slt i64 %196, %197
   br i1 %198, label %185, label %199
 199:
   %200 = phi i64 [ %17, %176 ], [ %196, %185 ]
   %201 = sub i64 %183, %200
   %202 = icmp slt i64 %201, 1
-  br i1 %202, label %78, label %203
+  br i1 %202, label %75, label %203
 203:
-  %204 = phi i64 [ %76, %75 ], [ %178, %199 ]
-  %205 = phi i64 [ %207, %75 ], [ %201, %199 ]
-  %206 = phi i64 [ %208, %75 ], [ %200, %199 ]
+  %204 = phi i64 [ %95, %94 ], [ %178, %199 ]
+  %205 = phi i64 [ %207, %94 ], [ %201, %199 ]
+  %206 = phi i64 [ %208, %94 ], [ %200, %199 ]
   %207 = add nsw i64 %205, -1
   %208 = add i64 %206, 1
   %209 = shl i64 %206, 3
   %210 = icmp eq i64 %204, 0
-  br i1 %210, label %75, label %211
+  br i1 %210, label %94, label %211
 211:
   %212 = load i64, ptr %18, align 8
   %213 = add i64 %212, %209
@@ -2371,7 +2325,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   call fastcc void @6(ptr %7, i64 %1, i64 %215, i64 %107)
   %216 = load i64, ptr %7, align 8
   %217 = icmp eq i64 %216, 0
-  br i1 %217, label %75, label %218
+  br i1 %217, label %94, label %218
 218:
   %219 = load i64, ptr %18, align 8
   %220 = add i64 %219, %209
@@ -2381,10 +2335,10 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 0, ptr %8, align 8
   call fastcc void @9(ptr %8, i64 %1, i64 %204, i64 %223)
   %224 = load i64, ptr %8, align 8
-  br label %75
+  br label %94
 225:
   %226 = icmp sgt i64 %99, 1
-  br i1 %226, label %97, label %94
+  br i1 %226, label %97, label %91
 }
 define i64 @reject(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8

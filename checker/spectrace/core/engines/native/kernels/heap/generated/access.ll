@@ -1,5 +1,5 @@
-; made from 0d87158053dfc0ade8456816706b6954061f52d40803c109db495b3741142598
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 92360025099760d3b16b937af3c76a3d7486fc80daca789ec1cbb13d7d87b0ff
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
   %4 = icmp eq i64 %3, 2
@@ -41,8 +41,8 @@ define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
   %20 = or i1 %17, %19
   %21 = and i64 %1, 2
   %22 = icmp eq i64 %21, 0
-  %23 = select i1 %22, i64 4, i64 255
-  %24 = and i64 %23, %1
+  %23 = and i64 %1, 4
+  %24 = select i1 %22, i64 %23, i64 %18
   %25 = select i1 %20, i64 1, i64 %24
   %26 = and i64 %2, 1
   %27 = icmp ne i64 %26, 0
@@ -51,8 +51,8 @@ define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
   %30 = or i1 %27, %29
   %31 = and i64 %2, 2
   %32 = icmp eq i64 %31, 0
-  %33 = select i1 %32, i64 4, i64 255
-  %34 = and i64 %33, %2
+  %33 = and i64 %2, 4
+  %34 = select i1 %32, i64 %33, i64 %28
   %35 = select i1 %30, i64 1, i64 %34
   %36 = icmp eq i64 %25, %35
   %37 = icmp eq i64 %25, 14
@@ -68,7 +68,7 @@ define i64 @equal(i64 %0, i64 %1, i64 %2) nounwind {
   store i64 %45, ptr %43, align 8
   br label %46
 46:
-  %47 = phi i64 [ 1, %3 ], [ %14, %9 ], [ 0, %15 ], [ 0, %41 ]
+  %47 = phi i64 [ 0, %41 ], [ 1, %3 ], [ %14, %9 ], [ 0, %15 ]
   ret i64 %47
 }
 define i64 @equal_empty(i64 %0, i64 %1, i64 %2) nounwind {
@@ -129,8 +129,8 @@ define i64 @has_class(i64 %0, i64 %1, i64 %2) nounwind {
   %8 = or i1 %5, %7
   %9 = and i64 %1, 2
   %10 = icmp eq i64 %9, 0
-  %11 = select i1 %10, i64 4, i64 255
-  %12 = and i64 %11, %1
+  %11 = and i64 %1, 4
+  %12 = select i1 %10, i64 %11, i64 %6
   %13 = select i1 %8, i64 1, i64 %12
   %14 = icmp eq i64 %13, %2
   br i1 %14, label %22, label %15
@@ -145,7 +145,7 @@ define i64 @has_class(i64 %0, i64 %1, i64 %2) nounwind {
   store i64 %21, ptr %19, align 8
   br label %22
 22:
-  %23 = phi i64 [ 1, %3 ], [ 0, %15 ], [ 0, %17 ]
+  %23 = phi i64 [ 0, %17 ], [ 1, %3 ], [ 0, %15 ]
   ret i64 %23
 }
 define i64 @is_any_sequence(i64 %0, i64 %1) nounwind {
@@ -175,7 +175,7 @@ define i64 @is_any_sequence(i64 %0, i64 %1) nounwind {
   store i64 %22, ptr %20, align 8
   br label %23
 23:
-  %24 = phi i64 [ 1, %5 ], [ 0, %15 ], [ 0, %18 ]
+  %24 = phi i64 [ 0, %18 ], [ 1, %5 ], [ 0, %15 ]
   ret i64 %24
 }
 define i64 @has_domain(i64 %0, i64 %1, i64 %2) nounwind {
@@ -224,7 +224,7 @@ define i64 @has_domain(i64 %0, i64 %1, i64 %2) nounwind {
   %38 = tail call i64 %37(i64 %0, i64 %31, i64 %2)
   br label %39
 39:
-  %40 = phi i64 [ 0, %6 ], [ %38, %33 ], [ 0, %17 ], [ 0, %14 ], [ 1, %22 ]
+  %40 = phi i64 [ 0, %17 ], [ 0, %6 ], [ %38, %33 ], [ 0, %14 ], [ 1, %22 ]
   ret i64 %40
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
@@ -312,7 +312,7 @@ define i64 @count_common_fields(i64 %0, i64 %1, i64 %2) nounwind {
   %71 = icmp samesign ult i64 %70, %29
   br i1 %71, label %53, label %72
 72:
-  %73 = phi i64 [ 0, %38 ], [ 0, %33 ], [ %29, %14 ], [ 0, %9 ], [ 0, %6 ], [ %68, %65 ], [ %70, %69 ]
+  %73 = phi i64 [ 0, %38 ], [ 0, %33 ], [ 0, %9 ], [ %29, %14 ], [ 0, %6 ], [ %68, %65 ], [ %70, %69 ]
   ret i64 %73
 }
 define i64 @calculate(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -554,10 +554,11 @@ define i64 @is_between(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 9:
   %10 = trunc i64 %2 to i32
   %11 = trunc i64 %1 to i32
-  %12 = icmp sle i32 %10, %11
-  %13 = trunc i64 %3 to i32
-  %14 = icmp sle i32 %11, %13
-  %15 = and i1 %12, %14
+  %12 = icmp sgt i32 %10, %11
+  br i1 %12, label %32, label %13
+13:
+  %14 = trunc i64 %3 to i32
+  %15 = icmp sle i32 %11, %14
   br label %32
 16:
   %17 = and i64 %1, 255
@@ -579,7 +580,7 @@ define i64 @is_between(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %31 = icmp slt i64 %30, 1
   br label %32
 32:
-  %33 = phi i1 [ %31, %25 ], [ false, %23 ], [ %15, %9 ]
+  %33 = phi i1 [ %31, %25 ], [ false, %23 ], [ %15, %13 ], [ false, %9 ]
   %34 = zext i1 %33 to i64
   ret i64 %34
 }
@@ -662,7 +663,7 @@ define i64 @look_up(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %49 = tail call i64 %48(i64 %0, i64 %16, i64 %2)
   br label %50
 50:
-  %51 = phi i64 [ %49, %44 ], [ %74, %71 ], [ %43, %38 ], [ %76, %75 ]
+  %51 = phi i64 [ %43, %38 ], [ %74, %71 ], [ %49, %44 ], [ %76, %75 ]
   %52 = icmp sgt i64 %51, -1
   %53 = icmp slt i64 %51, %22
   %54 = select i1 %52, i1 %53, i1 false
@@ -707,7 +708,7 @@ define i64 @look_up(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %86 = zext i32 %85 to i64
   br label %87
 87:
-  %88 = phi i64 [ %86, %78 ], [ 0, %55 ], [ 0, %57 ]
+  %88 = phi i64 [ 0, %57 ], [ %86, %78 ], [ 0, %55 ]
   ret i64 %88
 }
 define i64 @peek(i64 %0, i64 %1, i64 %2) nounwind {
@@ -918,7 +919,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %22 = load i64, ptr %21, align 8
   %23 = or i64 %22, 1
   store i64 %23, ptr %21, align 8
-  br label %170
+  br label %162
 24:
   %25 = shl nsw i64 %1, 1
   %26 = load i64, ptr %10, align 8
@@ -934,7 +935,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = lshr i64 %30, 1
   %36 = icmp sgt i64 %34, %35
   %37 = add nsw i64 %34, -1
-  br i1 %36, label %72, label %164
+  br i1 %36, label %72, label %156
 38:
   %39 = phi i64 [ %27, %24 ], [ %14, %11 ]
   %40 = phi i64 [ %26, %24 ], [ %12, %11 ]
@@ -955,7 +956,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %54 = load i64, ptr %53, align 8
   %55 = inttoptr i64 %54 to ptr
   %56 = tail call i64 %55(i64 %0, i64 %45, i64 %2)
-  br label %164
+  br label %156
 57:
   %58 = lshr i32 %49, 1
   %59 = zext nneg i32 %58 to i64
@@ -971,11 +972,11 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %69 = or disjoint i64 %68, 256
   %70 = tail call i64 @llvm.cttz.i64(i64 %69, i1 true)
   %71 = icmp samesign ult i64 %70, %59
-  br i1 %71, label %170, label %72
+  br i1 %71, label %162, label %72
 72:
-  %73 = phi i64 [ %165, %168 ], [ %41, %57 ], [ %25, %33 ]
-  %74 = phi i64 [ %169, %168 ], [ %40, %57 ], [ %26, %33 ]
-  %75 = phi i64 [ %166, %168 ], [ -1, %57 ], [ -1, %33 ]
+  %73 = phi i64 [ %157, %160 ], [ %41, %57 ], [ %25, %33 ]
+  %74 = phi i64 [ %161, %160 ], [ %40, %57 ], [ %26, %33 ]
+  %75 = phi i64 [ %158, %160 ], [ -1, %57 ], [ -1, %33 ]
   %76 = add nuw nsw i64 %73, 4
   %77 = add i64 %76, %74
   %78 = inttoptr i64 %77 to ptr
@@ -986,107 +987,97 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %83 = add i64 %82, %74
   %84 = inttoptr i64 %83 to ptr
   %85 = load i32, ptr %84, align 4
-  %86 = icmp eq i32 %85, 6
-  br i1 %86, label %93, label %103
-87:
-  %88 = and i64 %2, 2
-  %89 = icmp eq i64 %88, 0
-  %90 = select i1 %89, i64 4, i64 254
-  %91 = and i64 %90, %2
-  %92 = icmp eq i64 %91, 6
-  br i1 %92, label %103, label %97
-93:
-  %94 = and i64 %2, 255
-  %95 = icmp eq i64 %94, 10
-  %96 = or i1 %8, %95
-  br i1 %96, label %97, label %87
-97:
-  %98 = add i64 %0, 40
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = or i64 %100, 1
-  store i64 %101, ptr %99, align 8
-  %102 = load i64, ptr %10, align 8
-  br label %103
-103:
-  %104 = phi i64 [ %102, %97 ], [ %74, %87 ], [ %74, %72 ]
-  %105 = and i64 %2, 3
-  %106 = icmp eq i64 %105, 0
-  br i1 %106, label %107, label %141
-107:
-  %108 = add nsw i64 %104, %81
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load i32, ptr %109, align 4
-  %111 = icmp ult i32 %110, 2
-  br i1 %111, label %141, label %112
-112:
-  %113 = shl i64 %2, 32
-  %114 = or disjoint i64 %113, %80
-  %115 = xor i64 %114, -7046029254386353131
-  %116 = zext i64 %115 to i128
-  %117 = mul nuw i128 %116, 15485907386658061781
-  %118 = lshr i128 %117, 64
-  %119 = xor i128 %118, %117
-  %120 = trunc i128 %119 to i64
-  %121 = add nsw i64 %0, 35914240
-  %122 = and i64 %120, 32752
-  %123 = add nsw i64 %121, %122
-  %124 = add i64 %123, 8
-  %125 = inttoptr i64 %124 to ptr
-  %126 = load i64, ptr %125, align 8
-  %127 = inttoptr i64 %123 to ptr
-  %128 = load i64, ptr %127, align 8
-  %129 = and i64 %126, 4294967295
-  %130 = icmp ne i64 %128, %114
-  %131 = icmp ne i64 %129, 70
-  %132 = or i1 %130, %131
-  %133 = icmp ult i64 %126, 4294967296
-  %134 = or i1 %133, %132
-  br i1 %134, label %135, label %170
-135:
-  %136 = add i64 %0, 312
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i64, ptr %137, align 8
-  %139 = inttoptr i64 %138 to ptr
-  %140 = tail call i64 %139(i64 %0, i64 %80, i64 %2)
-  br label %170
-141:
-  %142 = add i64 %82, %104
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i32, ptr %143, align 4
-  %145 = zext i32 %144 to i64
-  %146 = and i64 %2, 255
-  %147 = icmp eq i64 %146, 10
-  %148 = or i1 %8, %147
-  %149 = and i64 %2, 2
-  %150 = icmp eq i64 %149, 0
-  %151 = select i1 %150, i64 4, i64 255
-  %152 = and i64 %151, %2
-  %153 = select i1 %148, i64 1, i64 %152
-  %154 = icmp eq i64 %153, %145
-  %155 = icmp eq i32 %144, 14
-  %156 = or i1 %155, %154
-  %157 = icmp eq i64 %153, 14
-  %158 = or i1 %157, %156
-  br i1 %158, label %170, label %159
-159:
-  %160 = add i64 %0, 40
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i64, ptr %161, align 8
-  %163 = or i64 %162, 1
-  store i64 %163, ptr %161, align 8
-  br label %170
-164:
-  %165 = phi i64 [ %25, %33 ], [ %41, %51 ]
-  %166 = phi i64 [ %37, %33 ], [ %56, %51 ]
-  %167 = icmp slt i64 %166, 0
-  br i1 %167, label %168, label %170
-168:
-  %169 = load i64, ptr %10, align 8
+  %86 = icmp ne i32 %85, 6
+  %87 = and i64 %2, 255
+  %88 = icmp eq i64 %87, 6
+  %89 = select i1 %86, i1 true, i1 %88
+  br i1 %89, label %96, label %90
+90:
+  %91 = add i64 %0, 40
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = or i64 %93, 1
+  store i64 %94, ptr %92, align 8
+  %95 = load i64, ptr %10, align 8
+  br label %96
+96:
+  %97 = phi i64 [ %74, %72 ], [ %95, %90 ]
+  %98 = and i64 %2, 3
+  %99 = icmp eq i64 %98, 0
+  br i1 %99, label %100, label %134
+100:
+  %101 = add nsw i64 %97, %81
+  %102 = inttoptr i64 %101 to ptr
+  %103 = load i32, ptr %102, align 4
+  %104 = icmp ult i32 %103, 2
+  br i1 %104, label %134, label %105
+105:
+  %106 = shl i64 %2, 32
+  %107 = or disjoint i64 %106, %80
+  %108 = xor i64 %107, -7046029254386353131
+  %109 = zext i64 %108 to i128
+  %110 = mul nuw i128 %109, 15485907386658061781
+  %111 = lshr i128 %110, 64
+  %112 = xor i128 %111, %110
+  %113 = trunc i128 %112 to i64
+  %114 = add nsw i64 %0, 35914240
+  %115 = and i64 %113, 32752
+  %116 = add nsw i64 %114, %115
+  %117 = add i64 %116, 8
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i64, ptr %118, align 8
+  %120 = inttoptr i64 %116 to ptr
+  %121 = load i64, ptr %120, align 8
+  %122 = and i64 %119, 4294967295
+  %123 = icmp ne i64 %121, %107
+  %124 = icmp ne i64 %122, 70
+  %125 = or i1 %123, %124
+  %126 = icmp ult i64 %119, 4294967296
+  %127 = or i1 %126, %125
+  br i1 %127, label %128, label %162
+128:
+  %129 = add i64 %0, 312
+  %130 = inttoptr i64 %129 to ptr
+  %131 = load i64, ptr %130, align 8
+  %132 = inttoptr i64 %131 to ptr
+  %133 = tail call i64 %132(i64 %0, i64 %80, i64 %2)
+  br label %162
+134:
+  %135 = add i64 %82, %97
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i32, ptr %136, align 4
+  %138 = zext i32 %137 to i64
+  %139 = icmp eq i64 %87, 10
+  %140 = or i1 %8, %139
+  %141 = and i64 %2, 2
+  %142 = icmp eq i64 %141, 0
+  %143 = and i64 %2, 4
+  %144 = select i1 %142, i64 %143, i64 %87
+  %145 = select i1 %140, i64 1, i64 %144
+  %146 = icmp eq i64 %145, %138
+  %147 = icmp eq i32 %137, 14
+  %148 = or i1 %147, %146
+  %149 = icmp eq i64 %145, 14
+  %150 = or i1 %149, %148
+  br i1 %150, label %162, label %151
+151:
+  %152 = add i64 %0, 40
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = or i64 %154, 1
+  store i64 %155, ptr %153, align 8
+  br label %162
+156:
+  %157 = phi i64 [ %41, %51 ], [ %25, %33 ]
+  %158 = phi i64 [ %56, %51 ], [ %37, %33 ]
+  %159 = icmp slt i64 %158, 0
+  br i1 %159, label %160, label %162
+160:
+  %161 = load i64, ptr %10, align 8
   br label %72
-170:
-  %171 = phi i64 [ -1, %19 ], [ %166, %164 ], [ %75, %135 ], [ %75, %112 ], [ %75, %141 ], [ %75, %159 ], [ %70, %57 ]
-  ret i64 %171
+162:
+  %163 = phi i64 [ -1, %19 ], [ %158, %156 ], [ %75, %128 ], [ %75, %151 ], [ %75, %105 ], [ %75, %134 ], [ %70, %57 ]
+  ret i64 %163
 }
 define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -1168,8 +1159,8 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %72 = add i64 %71, %63
   br i1 %70, label %87, label %120
 73:
-  %74 = phi i64 [ %14, %25 ], [ %46, %40 ]
-  %75 = phi i64 [ %29, %25 ], [ %45, %40 ]
+  %74 = phi i64 [ %46, %40 ], [ %14, %25 ]
+  %75 = phi i64 [ %45, %40 ], [ %29, %25 ]
   %76 = icmp sgt i64 %75, -1
   br i1 %76, label %77, label %62
 77:
@@ -1229,8 +1220,8 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %127 = or i1 %21, %126
   %128 = and i64 %2, 2
   %129 = icmp eq i64 %128, 0
-  %130 = select i1 %129, i64 4, i64 255
-  %131 = and i64 %130, %2
+  %130 = and i64 %2, 4
+  %131 = select i1 %129, i64 %130, i64 %125
   %132 = select i1 %127, i64 1, i64 %131
   %133 = icmp eq i64 %132, %124
   %134 = icmp eq i32 %123, 14
@@ -1246,7 +1237,7 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   store i64 %142, ptr %140, align 8
   br label %143
 143:
-  %144 = phi i64 [ 0, %6 ], [ %86, %77 ], [ 1, %91 ], [ 1, %138 ], [ 1, %120 ], [ 1, %114 ]
+  %144 = phi i64 [ 0, %6 ], [ %86, %77 ], [ 1, %91 ], [ 1, %120 ], [ 1, %138 ], [ 1, %114 ]
   ret i64 %144
 }
 define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
@@ -1270,17 +1261,17 @@ define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
   %19 = load i64, ptr %18, align 8
   %20 = or i64 %19, 1
   store i64 %20, ptr %18, align 8
-  br label %54
+  br label %48
 21:
   %22 = add i64 %0, 40
   %23 = inttoptr i64 %22 to ptr
   %24 = load i64, ptr %23, align 8
   %25 = or i64 %24, 1
   store i64 %25, ptr %23, align 8
-  br label %54
+  br label %48
 26:
   %27 = icmp eq i64 %2, 0
-  br i1 %27, label %54, label %28
+  br i1 %27, label %48, label %28
 28:
   %29 = inttoptr i64 %11 to ptr
   %30 = load i32, ptr %29, align 4
@@ -1291,28 +1282,21 @@ define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = inttoptr i64 %34 to ptr
   %36 = load i32, ptr %35, align 4
   %37 = zext i32 %36 to i64
-  br label %54
+  br label %48
 38:
   %39 = add nsw i64 %11, 8
   %40 = inttoptr i64 %39 to ptr
   %41 = load i32, ptr %40, align 4
   %42 = zext i32 %41 to i64
-  %43 = and i32 %41, 1
-  %44 = icmp ne i32 %43, 0
-  %45 = and i64 %42, 255
-  %46 = icmp eq i64 %45, 10
-  %47 = or i1 %44, %46
-  br i1 %47, label %26, label %48
+  %43 = and i64 %42, 255
+  %44 = and i32 %41, 3
+  %45 = icmp eq i32 %44, 2
+  %46 = icmp eq i64 %43, 14
+  %47 = and i1 %45, %46
+  br i1 %47, label %21, label %26
 48:
-  %49 = and i32 %41, 2
-  %50 = icmp eq i32 %49, 0
-  %51 = select i1 %50, i64 4, i64 254
-  %52 = and i64 %51, %42
-  %53 = icmp eq i64 %52, 14
-  br i1 %53, label %21, label %26
-54:
-  %55 = phi i64 [ 0, %21 ], [ 0, %16 ], [ %37, %28 ], [ %42, %26 ]
-  ret i64 %55
+  %49 = phi i64 [ %37, %28 ], [ 0, %21 ], [ 0, %16 ], [ %42, %26 ]
+  ret i64 %49
 }
 define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -1334,107 +1318,107 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %17 = inttoptr i64 %16 to ptr
   %18 = load i32, ptr %17, align 4
   %19 = icmp ugt i32 %18, 17
-  br i1 %19, label %99, label %20
+  br i1 %19, label %20, label %93
 20:
-  %21 = lshr i32 %18, 1
-  %22 = zext nneg i32 %21 to i64
-  %23 = add nsw i64 %16, 8
-  %24 = trunc i64 %2 to i32
-  %25 = insertelement <8 x i32> poison, i32 %24, i64 0
-  %26 = shufflevector <8 x i32> %25, <8 x i32> poison, <8 x i32> zeroinitializer
-  %27 = inttoptr i64 %23 to ptr
-  %28 = load <8 x i32>, ptr %27, align 4
-  %29 = icmp eq <8 x i32> %28, %26
-  %30 = bitcast <8 x i1> %29 to i8
-  %31 = zext i8 %30 to i64
-  %32 = or disjoint i64 %31, 256
-  %33 = tail call i64 @llvm.cttz.i64(i64 %32, i1 true)
-  %34 = icmp samesign ult i64 %33, %22
-  br i1 %34, label %108, label %35
-35:
-  %36 = phi i64 [ %107, %106 ], [ %14, %20 ]
-  %37 = and i64 %2, 3
-  %38 = icmp eq i64 %37, 0
-  br i1 %38, label %39, label %73
-39:
-  %40 = add nsw i64 %36, %15
-  %41 = inttoptr i64 %40 to ptr
-  %42 = load i32, ptr %41, align 4
-  %43 = icmp ult i32 %42, 2
-  br i1 %43, label %73, label %44
-44:
-  %45 = shl i64 %2, 32
-  %46 = or i64 %45, %1
-  %47 = xor i64 %46, -7046029254386353131
-  %48 = zext i64 %47 to i128
-  %49 = mul nuw i128 %48, 15485907386658061781
-  %50 = lshr i128 %49, 64
-  %51 = xor i128 %50, %49
-  %52 = trunc i128 %51 to i64
-  %53 = add nsw i64 %0, 35914240
-  %54 = and i64 %52, 32752
-  %55 = add nsw i64 %53, %54
-  %56 = add i64 %55, 8
-  %57 = inttoptr i64 %56 to ptr
-  %58 = load i64, ptr %57, align 8
-  %59 = inttoptr i64 %55 to ptr
-  %60 = load i64, ptr %59, align 8
-  %61 = and i64 %58, 4294967295
-  %62 = icmp ne i64 %60, %46
-  %63 = icmp ne i64 %61, 70
-  %64 = or i1 %62, %63
-  %65 = icmp ult i64 %58, 4294967296
-  %66 = or i1 %65, %64
-  br i1 %66, label %67, label %108
+  %21 = add i64 %0, 104
+  %22 = inttoptr i64 %21 to ptr
+  %23 = load i64, ptr %22, align 8
+  %24 = inttoptr i64 %23 to ptr
+  %25 = tail call i64 %24(i64 %0, i64 %1, i64 %2)
+  %26 = icmp sgt i64 %25, -1
+  br i1 %26, label %108, label %27
+27:
+  %28 = load i64, ptr %13, align 8
+  br label %29
+29:
+  %30 = phi i64 [ %28, %27 ], [ %14, %93 ]
+  %31 = and i64 %2, 3
+  %32 = icmp eq i64 %31, 0
+  br i1 %32, label %33, label %67
+33:
+  %34 = add nsw i64 %30, %15
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i32, ptr %35, align 4
+  %37 = icmp ult i32 %36, 2
+  br i1 %37, label %67, label %38
+38:
+  %39 = shl i64 %2, 32
+  %40 = or i64 %39, %1
+  %41 = xor i64 %40, -7046029254386353131
+  %42 = zext i64 %41 to i128
+  %43 = mul nuw i128 %42, 15485907386658061781
+  %44 = lshr i128 %43, 64
+  %45 = xor i128 %44, %43
+  %46 = trunc i128 %45 to i64
+  %47 = add nsw i64 %0, 35914240
+  %48 = and i64 %46, 32752
+  %49 = add nsw i64 %47, %48
+  %50 = add i64 %49, 8
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = inttoptr i64 %49 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = and i64 %52, 4294967295
+  %56 = icmp ne i64 %54, %40
+  %57 = icmp ne i64 %55, 70
+  %58 = or i1 %56, %57
+  %59 = icmp ult i64 %52, 4294967296
+  %60 = or i1 %59, %58
+  br i1 %60, label %61, label %108
+61:
+  %62 = add i64 %0, 312
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = inttoptr i64 %64 to ptr
+  %66 = tail call i64 %65(i64 %0, i64 %1, i64 %2)
+  br label %108
 67:
-  %68 = add i64 %0, 312
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i64, ptr %69, align 8
-  %71 = inttoptr i64 %70 to ptr
-  %72 = tail call i64 %71(i64 %0, i64 %1, i64 %2)
+  %68 = or disjoint i64 %15, 4
+  %69 = add i64 %68, %30
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load i32, ptr %70, align 4
+  %72 = zext i32 %71 to i64
+  %73 = and i64 %2, 1
+  %74 = icmp ne i64 %73, 0
+  %75 = and i64 %2, 255
+  %76 = icmp eq i64 %75, 10
+  %77 = or i1 %74, %76
+  %78 = and i64 %2, 2
+  %79 = icmp eq i64 %78, 0
+  %80 = and i64 %2, 4
+  %81 = select i1 %79, i64 %80, i64 %75
+  %82 = select i1 %77, i64 1, i64 %81
+  %83 = icmp eq i64 %82, %72
+  %84 = icmp eq i32 %71, 14
+  %85 = or i1 %84, %83
+  %86 = icmp eq i64 %82, 14
+  %87 = or i1 %86, %85
+  br i1 %87, label %108, label %88
+88:
+  %89 = add i64 %0, 40
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 8
+  %92 = or i64 %91, 1
+  store i64 %92, ptr %90, align 8
   br label %108
-73:
-  %74 = or disjoint i64 %15, 4
-  %75 = add i64 %74, %36
-  %76 = inttoptr i64 %75 to ptr
-  %77 = load i32, ptr %76, align 4
-  %78 = zext i32 %77 to i64
-  %79 = and i64 %2, 1
-  %80 = icmp ne i64 %79, 0
-  %81 = and i64 %2, 255
-  %82 = icmp eq i64 %81, 10
-  %83 = or i1 %80, %82
-  %84 = and i64 %2, 2
-  %85 = icmp eq i64 %84, 0
-  %86 = select i1 %85, i64 4, i64 255
-  %87 = and i64 %86, %2
-  %88 = select i1 %83, i64 1, i64 %87
-  %89 = icmp eq i64 %88, %78
-  %90 = icmp eq i32 %77, 14
-  %91 = or i1 %90, %89
-  %92 = icmp eq i64 %88, 14
-  %93 = or i1 %92, %91
-  br i1 %93, label %108, label %94
-94:
-  %95 = add i64 %0, 40
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = or i64 %97, 1
-  store i64 %98, ptr %96, align 8
-  br label %108
-99:
-  %100 = add i64 %0, 104
-  %101 = inttoptr i64 %100 to ptr
-  %102 = load i64, ptr %101, align 8
-  %103 = inttoptr i64 %102 to ptr
-  %104 = tail call i64 %103(i64 %0, i64 %1, i64 %2)
-  %105 = icmp sgt i64 %104, -1
-  br i1 %105, label %108, label %106
-106:
-  %107 = load i64, ptr %13, align 8
-  br label %35
+93:
+  %94 = lshr i32 %18, 1
+  %95 = zext nneg i32 %94 to i64
+  %96 = add nsw i64 %16, 8
+  %97 = trunc i64 %2 to i32
+  %98 = insertelement <8 x i32> poison, i32 %97, i64 0
+  %99 = shufflevector <8 x i32> %98, <8 x i32> poison, <8 x i32> zeroinitializer
+  %100 = inttoptr i64 %96 to ptr
+  %101 = load <8 x i32>, ptr %100, align 4
+  %102 = icmp eq <8 x i32> %101, %99
+  %103 = bitcast <8 x i1> %102 to i8
+  %104 = zext i8 %103 to i64
+  %105 = or disjoint i64 %104, 256
+  %106 = tail call i64 @llvm.cttz.i64(i64 %105, i1 true)
+  %107 = icmp samesign ult i64 %106, %95
+  br i1 %107, label %108, label %29
 108:
-  %109 = phi i64 [ 1, %99 ], [ 0, %6 ], [ 1, %20 ], [ 0, %44 ], [ %72, %67 ], [ 0, %73 ], [ 0, %94 ]
+  %109 = phi i64 [ 1, %93 ], [ 0, %6 ], [ 1, %20 ], [ 0, %88 ], [ %66, %61 ], [ 0, %38 ], [ 0, %67 ]
   ret i64 %109
 }
 define i64 @domain(i64 %0, i64 %1) nounwind {
@@ -1460,7 +1444,7 @@ define i64 @domain(i64 %0, i64 %1) nounwind {
   %19 = zext i32 %18 to i64
   br label %20
 20:
-  %21 = phi i64 [ %19, %10 ], [ 0, %5 ]
+  %21 = phi i64 [ 0, %5 ], [ %19, %10 ]
   ret i64 %21
 }
 define i64 @count_elements(i64 %0, i64 %1) nounwind {
@@ -1486,7 +1470,7 @@ define i64 @count_elements(i64 %0, i64 %1) nounwind {
   %19 = zext nneg i32 %18 to i64
   br label %20
 20:
-  %21 = phi i64 [ %19, %10 ], [ 0, %5 ]
+  %21 = phi i64 [ 0, %5 ], [ %19, %10 ]
   ret i64 %21
 }
 define i64 @count_values(i64 %0, i64 %1) nounwind {
@@ -1512,7 +1496,7 @@ define i64 @count_values(i64 %0, i64 %1) nounwind {
   %19 = zext nneg i32 %18 to i64
   br label %20
 20:
-  %21 = phi i64 [ %19, %10 ], [ 0, %5 ]
+  %21 = phi i64 [ 0, %5 ], [ %19, %10 ]
   ret i64 %21
 }
 define i64 @count_entries(i64 %0, i64 %1) nounwind {
@@ -1542,7 +1526,7 @@ define i64 @count_entries(i64 %0, i64 %1) nounwind {
   %22 = zext nneg i32 %21 to i64
   br label %23
 23:
-  %24 = phi i64 [ %22, %20 ], [ 0, %15 ]
+  %24 = phi i64 [ 0, %15 ], [ %22, %20 ]
   ret i64 %24
 }
 define i64 @length(i64 %0, i64 %1) nounwind {

@@ -1,57 +1,57 @@
-; made from 795505071e45ed07f6c390ed44d5d5f2ec53b8d5942f830a424fad8144f29ade
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from a4bee3f47feb5dab8a5ca2a11b8cca7a5b331bc6dda3391fca38bbb9455fc9f9
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @mark(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5) nounwind {
   %7 = icmp sgt i64 %3, 0
-  br i1 %7, label %44, label %12
+  br i1 %7, label %44, label %10
 8:
   %9 = getelementptr i32, ptr %4, i64 %56
   store i32 1, ptr %9, align 4
-  br label %10
+  br label %42
 10:
-  %11 = icmp eq i64 %49, %3
-  br i1 %11, label %12, label %44
+  %11 = icmp slt i64 %5, 1
+  br i1 %11, label %82, label %12
 12:
-  %13 = icmp slt i64 %5, 1
-  br i1 %13, label %82, label %14
-14:
-  %15 = add nsw i64 %1, %0
+  %13 = add nsw i64 %1, %0
   br label %58
-16:
-  %17 = shl nsw i64 %61, 3
-  %18 = add nsw i64 %17, %1
-  %19 = add nsw i64 %18, %0
-  %20 = inttoptr i64 %19 to ptr
-  %21 = load i32, ptr %20, align 4
-  %22 = lshr i32 %21, 1
-  %23 = zext nneg i32 %22 to i64
-  %24 = and i64 %18, 14
-  %25 = icmp eq i64 %24, 8
-  %26 = shl nuw nsw i64 %23, 2
-  %27 = add nuw nsw i64 %26, 7
-  %28 = and i64 %27, 17179869176
-  %29 = add i64 %60, 8
-  %30 = add i64 %29, %28
-  %31 = zext i1 %25 to i64
-  %32 = add nuw nsw i64 %23, %31
-  %33 = icmp eq i64 %32, 0
-  br i1 %33, label %41, label %34
-34:
-  %35 = select i1 %25, i64 1, i64 2
-  %36 = add nsw i64 %15, %17
+14:
+  %15 = shl nsw i64 %61, 3
+  %16 = add nsw i64 %15, %1
+  %17 = add nsw i64 %16, %0
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i32, ptr %18, align 4
+  %20 = lshr i32 %19, 1
+  %21 = zext nneg i32 %20 to i64
+  %22 = and i64 %16, 14
+  %23 = icmp eq i64 %22, 8
+  %24 = shl nuw nsw i64 %21, 2
+  %25 = add nuw nsw i64 %24, 7
+  %26 = and i64 %25, 17179869176
+  %27 = add i64 %60, 8
+  %28 = add i64 %27, %26
+  %29 = zext i1 %23 to i64
+  %30 = add nuw nsw i64 %21, %29
+  %31 = icmp eq i64 %30, 0
+  br i1 %31, label %39, label %32
+32:
+  %33 = select i1 %23, i64 1, i64 2
+  %34 = add nsw i64 %13, %15
   br label %65
+35:
+  %36 = getelementptr i32, ptr %4, i64 %80
+  store i32 1, ptr %36, align 4
+  br label %37
 37:
-  %38 = getelementptr i32, ptr %4, i64 %80
-  store i32 1, ptr %38, align 4
-  br label %39
+  %38 = icmp samesign ugt i64 %66, 1
+  br i1 %38, label %65, label %39
 39:
-  %40 = icmp samesign ugt i64 %66, 1
-  br i1 %40, label %65, label %41
-41:
-  %42 = phi i64 [ %60, %58 ], [ %30, %16 ], [ %30, %39 ]
-  %43 = icmp sgt i64 %59, 1
-  br i1 %43, label %58, label %82
+  %40 = phi i64 [ %60, %58 ], [ %28, %14 ], [ %28, %37 ]
+  %41 = icmp sgt i64 %59, 1
+  br i1 %41, label %58, label %82
+42:
+  %43 = icmp eq i64 %49, %3
+  br i1 %43, label %10, label %44
 44:
-  %45 = phi i64 [ %49, %10 ], [ 0, %6 ]
+  %45 = phi i64 [ %49, %42 ], [ 0, %6 ]
   %46 = shl i64 %45, 2
   %47 = getelementptr i8, ptr %2, i64 %46
   %48 = load i32, ptr %47, align 4
@@ -64,22 +64,22 @@ define i64 @mark(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5) nounwi
   %55 = ashr i64 %54, 3
   %56 = select i1 %52, i64 %55, i64 -1
   %57 = icmp sgt i64 %56, -1
-  br i1 %57, label %8, label %10
+  br i1 %57, label %8, label %42
 58:
-  %59 = phi i64 [ %5, %14 ], [ %61, %41 ]
-  %60 = phi i64 [ 0, %14 ], [ %42, %41 ]
+  %59 = phi i64 [ %5, %12 ], [ %61, %39 ]
+  %60 = phi i64 [ 0, %12 ], [ %40, %39 ]
   %61 = add nsw i64 %59, -1
   %62 = getelementptr i32, ptr %4, i64 %61
   %63 = load i32, ptr %62, align 4
   %64 = icmp eq i32 %63, 0
-  br i1 %64, label %41, label %16
+  br i1 %64, label %39, label %14
 65:
-  %66 = phi i64 [ %32, %34 ], [ %68, %39 ]
-  %67 = phi i64 [ %35, %34 ], [ %69, %39 ]
+  %66 = phi i64 [ %30, %32 ], [ %68, %37 ]
+  %67 = phi i64 [ %33, %32 ], [ %69, %37 ]
   %68 = add nsw i64 %66, -1
   %69 = add nuw nsw i64 %67, 1
   %70 = shl i64 %67, 2
-  %71 = add i64 %36, %70
+  %71 = add i64 %34, %70
   %72 = inttoptr i64 %71 to ptr
   %73 = load i32, ptr %72, align 4
   %74 = zext i32 %73 to i64
@@ -90,9 +90,9 @@ define i64 @mark(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5) nounwi
   %79 = ashr i64 %78, 3
   %80 = select i1 %76, i64 %79, i64 -1
   %81 = icmp sgt i64 %80, -1
-  br i1 %81, label %37, label %39
+  br i1 %81, label %35, label %37
 82:
-  %83 = phi i64 [ 0, %12 ], [ %42, %41 ]
+  %83 = phi i64 [ 0, %10 ], [ %40, %39 ]
   ret i64 %83
 }
 define i64 @compact(i64 %0, i64 %1, ptr %2, i64 %3, ptr %4, i64 %5) nounwind {
@@ -214,96 +214,85 @@ define noundef i64 @unregister(i64 %0, i64 %1) nounwind {
   %6 = inttoptr i64 %5 to ptr
   %7 = add i64 %0, 96
   %8 = inttoptr i64 %7 to ptr
-  br label %43
+  br label %38
 9:
-  %10 = phi i64 [ %11, %9 ], [ 0, %43 ]
-  %11 = add nuw nsw i64 %10, 1
-  %12 = shl i64 %11, 3
-  %13 = add i64 %12, %55
-  %14 = inttoptr i64 %13 to ptr
-  %15 = load i64, ptr %14, align 8
-  %16 = icmp eq i64 %15, 0
-  br i1 %16, label %17, label %9
+  %10 = phi i64 [ 0, %38 ], [ %16, %9 ]
+  %11 = shl i64 %10, 3
+  %12 = add i64 %11, %49
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = icmp eq i64 %14, 0
+  %16 = add nuw nsw i64 %10, 1
+  br i1 %15, label %17, label %9
 17:
-  %18 = phi i64 [ 0, %43 ], [ %11, %9 ]
-  %19 = icmp eq i64 %53, 0
-  br i1 %19, label %77, label %61
-20:
-  %21 = lshr i64 %71, 32
-  %22 = and i64 %21, %57
-  %23 = shl nuw nsw i64 %22, 3
-  %24 = add i64 %23, %55
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i64, ptr %25, align 8
-  %27 = icmp eq i64 %26, 0
-  br i1 %27, label %37, label %28
-28:
-  %29 = phi i64 [ %31, %28 ], [ %22, %20 ]
-  %30 = add nuw nsw i64 %29, 1
-  %31 = and i64 %30, %57
-  %32 = shl i64 %31, 3
-  %33 = add i64 %32, %55
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = icmp eq i64 %35, 0
-  br i1 %36, label %37, label %28
-37:
-  %38 = phi ptr [ %25, %20 ], [ %34, %28 ]
-  store atomic i64 %71, ptr %38 release, align 8
-  %39 = add nsw i64 %63, 1
-  br label %40
-40:
-  %41 = phi i64 [ %39, %37 ], [ %63, %73 ], [ %63, %61 ]
-  %42 = icmp samesign ugt i64 %64, 1
-  br i1 %42, label %61, label %77
-43:
-  %44 = phi i64 [ 0, %2 ], [ %45, %77 ]
-  %45 = add nuw nsw i64 %44, 1
-  %46 = load i64, ptr %4, align 8
-  %47 = shl i64 %44, 3
-  %48 = add i64 %46, %47
-  %49 = inttoptr i64 %48 to ptr
-  %50 = load i64, ptr %49, align 8
-  %51 = load i64, ptr %6, align 8
-  %52 = add nuw nsw i64 %47, 2048
-  %53 = add nsw i64 %50, -8
-  %54 = shl i64 %52, %53
-  %55 = add nsw i64 %54, %51
-  %56 = shl nsw i64 -1, %53
-  %57 = xor i64 %56, -1
-  %58 = inttoptr i64 %55 to ptr
-  %59 = load i64, ptr %58, align 8
-  %60 = icmp eq i64 %59, 0
-  br i1 %60, label %17, label %9
-61:
-  %62 = phi i64 [ %65, %40 ], [ %18, %17 ]
-  %63 = phi i64 [ %41, %40 ], [ 0, %17 ]
-  %64 = phi i64 [ %66, %40 ], [ %57, %17 ]
-  %65 = add nuw i64 %62, 1
-  %66 = add nsw i64 %64, -1
-  %67 = and i64 %65, %57
-  %68 = shl i64 %67, 3
-  %69 = add i64 %68, %55
-  %70 = inttoptr i64 %69 to ptr
-  %71 = load i64, ptr %70, align 8
-  store i64 0, ptr %70, align 8
-  %72 = icmp eq i64 %71, 0
-  br i1 %72, label %40, label %73
+  %18 = add nuw nsw i64 %39, 1
+  %19 = shl nsw i64 -1, %47
+  %20 = xor i64 %19, -1
+  %21 = icmp eq i64 %47, 0
+  br i1 %21, label %66, label %50
+22:
+  %23 = lshr i64 %60, 32
+  br label %24
+24:
+  %25 = phi i64 [ %23, %22 ], [ %32, %24 ]
+  %26 = and i64 %25, %20
+  %27 = shl i64 %26, 3
+  %28 = add i64 %27, %49
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = icmp eq i64 %30, 0
+  %32 = add nuw nsw i64 %26, 1
+  br i1 %31, label %33, label %24
+33:
+  store atomic i64 %60, ptr %29 release, align 8
+  %34 = add nsw i64 %52, 1
+  br label %35
+35:
+  %36 = phi i64 [ %34, %33 ], [ %52, %50 ], [ %52, %62 ]
+  %37 = icmp samesign ugt i64 %53, 1
+  br i1 %37, label %50, label %66
+38:
+  %39 = phi i64 [ 0, %2 ], [ %18, %66 ]
+  %40 = load i64, ptr %4, align 8
+  %41 = shl i64 %39, 3
+  %42 = add i64 %40, %41
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = load i64, ptr %6, align 8
+  %46 = add nuw nsw i64 %41, 2048
+  %47 = add nsw i64 %44, -8
+  %48 = shl i64 %46, %47
+  %49 = add nsw i64 %48, %45
+  br label %9
+50:
+  %51 = phi i64 [ %54, %35 ], [ %10, %17 ]
+  %52 = phi i64 [ %36, %35 ], [ 0, %17 ]
+  %53 = phi i64 [ %55, %35 ], [ %20, %17 ]
+  %54 = add nuw i64 %51, 1
+  %55 = add nsw i64 %53, -1
+  %56 = and i64 %54, %20
+  %57 = shl i64 %56, 3
+  %58 = add i64 %57, %49
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  store i64 0, ptr %59, align 8
+  %61 = icmp eq i64 %60, 0
+  br i1 %61, label %35, label %62
+62:
+  %63 = shl i64 %60, 1
+  %64 = and i64 %63, 8589934590
+  %65 = icmp slt i64 %64, %1
+  br i1 %65, label %22, label %35
+66:
+  %67 = phi i64 [ 0, %17 ], [ %36, %35 ]
+  %68 = load i64, ptr %8, align 8
+  %69 = shl nsw i64 %39, 7
+  %70 = add nsw i64 %68, %69
+  %71 = inttoptr i64 %70 to ptr
+  store i64 %67, ptr %71, align 8
+  %72 = icmp eq i64 %18, 256
+  br i1 %72, label %73, label %38
 73:
-  %74 = shl i64 %71, 1
-  %75 = and i64 %74, 8589934590
-  %76 = icmp slt i64 %75, %1
-  br i1 %76, label %20, label %40
-77:
-  %78 = phi i64 [ 0, %17 ], [ %41, %40 ]
-  %79 = load i64, ptr %8, align 8
-  %80 = shl nsw i64 %44, 7
-  %81 = add nsw i64 %79, %80
-  %82 = inttoptr i64 %81 to ptr
-  store i64 %78, ptr %82, align 8
-  %83 = icmp eq i64 %45, 256
-  br i1 %83, label %84, label %43
-84:
   ret i64 0
 }
 define noundef i64 @purge_memos(i64 %0, i64 %1, i64 %2) nounwind {
@@ -595,9 +584,9 @@ define noundef i64 @index_rows(ptr %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) n
   %185 = icmp samesign ult i64 %24, 13
   br i1 %185, label %228, label %186
 186:
-  %187 = phi i64 [ %226, %186 ], [ 0, %183 ]
-  %188 = phi i64 [ %225, %186 ], [ -7046029254386353131, %183 ]
-  %189 = shl nsw i64 %187, 3
+  %187 = phi i64 [ %225, %186 ], [ -7046029254386353131, %183 ]
+  %188 = phi i64 [ %226, %186 ], [ 0, %183 ]
+  %189 = shl nsw i64 %188, 3
   %190 = add nsw i64 %189, %182
   %191 = inttoptr i64 %190 to ptr
   %192 = load <8 x i32>, ptr %191, align 8
@@ -628,13 +617,13 @@ define noundef i64 @index_rows(ptr %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) n
   %217 = add <4 x i64> %210, %204
   %218 = add <4 x i64> %217, %216
   %219 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %218)
-  %220 = xor i64 %219, %188
+  %220 = xor i64 %219, %187
   %221 = zext i64 %220 to i128
   %222 = mul nuw i128 %221, 15485907386658061715
   %223 = lshr i128 %222, 64
   %224 = xor i128 %223, %222
   %225 = trunc i128 %224 to i64
-  %226 = add nuw nsw i64 %187, 12
+  %226 = add nuw nsw i64 %188, 12
   %227 = icmp slt i64 %226, %184
   br i1 %227, label %186, label %228
 228:
@@ -762,23 +751,23 @@ define noundef i64 @index_rows(ptr %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) n
   %342 = icmp eq i8 %341, 0
   br i1 %342, label %343, label %356
 343:
-  %344 = phi i64 [ %347, %343 ], [ %333, %326 ]
-  %345 = phi i64 [ %354, %343 ], [ 0, %326 ]
-  %346 = add nsw i64 %344, 64
+  %344 = phi i64 [ %352, %343 ], [ 0, %326 ]
+  %345 = phi i64 [ %347, %343 ], [ %333, %326 ]
+  %346 = add nsw i64 %345, 64
   %347 = and i64 %346, %335
   %348 = add nsw i64 %347, %178
   %349 = inttoptr i64 %348 to ptr
   %350 = load <16 x i32>, ptr %349, align 64
   %351 = shufflevector <16 x i32> %350, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %352 = icmp eq <8 x i32> %351, zeroinitializer
-  %353 = bitcast <8 x i1> %352 to i8
-  %354 = add nuw nsw i64 %345, 1
-  %355 = icmp eq i8 %353, 0
+  %352 = add nuw nsw i64 %344, 1
+  %353 = icmp eq <8 x i32> %351, zeroinitializer
+  %354 = bitcast <8 x i1> %353 to i8
+  %355 = icmp eq i8 %354, 0
   br i1 %355, label %343, label %356
 356:
   %357 = phi i64 [ %336, %326 ], [ %348, %343 ]
-  %358 = phi i64 [ 0, %326 ], [ %354, %343 ]
-  %359 = phi i8 [ %341, %326 ], [ %353, %343 ]
+  %358 = phi i64 [ 0, %326 ], [ %352, %343 ]
+  %359 = phi i8 [ %341, %326 ], [ %354, %343 ]
   %360 = tail call i8 @llvm.cttz.i8(i8 %359, i1 true)
   %361 = shl nuw nsw i8 %360, 3
   %362 = zext nneg i8 %361 to i64

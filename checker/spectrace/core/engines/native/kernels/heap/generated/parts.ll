@@ -1,5 +1,5 @@
-; made from 99e423ace09ada6b64b53773c6bf79207f86a1ada071b94b7024903afc160339
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 0d1a06263e2e48d2b06e9bd7ff3897c01ae81449818d4b113704d3892578400b
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -40,7 +40,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %39 = or i1 %37, %38
   %40 = icmp ult i64 %33, 4294967296
   %41 = or i1 %40, %39
-  br i1 %41, label %42, label %470
+  br i1 %41, label %42, label %471
 42:
   %43 = add i64 %1, 40
   %44 = inttoptr i64 %43 to ptr
@@ -55,7 +55,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %52 = load i32, ptr %51, align 4
   %53 = lshr i32 %52, 1
   %54 = icmp eq i32 %53, 0
-  br i1 %54, label %419, label %55
+  br i1 %54, label %420, label %55
 55:
   %56 = zext nneg i32 %53 to i64
   %57 = add i64 %48, 8
@@ -64,26 +64,26 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %60 = icmp eq i64 %59, 4
   %61 = shl nsw i64 %4, 1
   %62 = add i64 %61, 8
-  br label %472
+  br label %473
 63:
   br i1 %60, label %67, label %64
 64:
   %65 = load i64, ptr %44, align 8
   %66 = or i64 %65, 1
   store i64 %66, ptr %44, align 8
-  br label %412
+  br label %413
 67:
-  %68 = add nsw i64 %477, %61
+  %68 = add nsw i64 %478, %61
   %69 = add i64 %68, 4
   %70 = inttoptr i64 %69 to ptr
   %71 = load i32, ptr %70, align 4
-  %72 = shl nuw nsw i64 %482, 1
-  %73 = add nsw i64 %72, %477
+  %72 = shl nuw nsw i64 %483, 1
+  %73 = add nsw i64 %72, %478
   %74 = add i64 %73, 4
   %75 = inttoptr i64 %74 to ptr
   %76 = load i32, ptr %75, align 4
   %77 = icmp eq i32 %71, %76
-  br i1 %77, label %392, label %384
+  br i1 %77, label %393, label %385
 78:
   %79 = inttoptr i64 %68 to ptr
   %80 = load i32, ptr %79, align 4
@@ -97,44 +97,44 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %86
 86:
   store i64 0, ptr %12, align 8
-  call fastcc void @3(ptr %12, i64 %1, i64 %482, i64 %4)
+  call fastcc void @3(ptr %12, i64 %1, i64 %483, i64 %4)
   %87 = load i64, ptr %12, align 8
-  br label %412
+  br label %413
 88:
-  %89 = phi i64 [ 0, %392 ], [ %399, %245 ]
-  %90 = icmp eq i64 %89, %396
-  br i1 %90, label %412, label %398
+  %89 = phi i64 [ 0, %393 ], [ %400, %249 ]
+  %90 = icmp eq i64 %89, %397
+  br i1 %90, label %413, label %399
 91:
-  %92 = shl nuw nsw i64 %406, 1
-  %93 = add nsw i64 %92, %401
+  %92 = shl nuw nsw i64 %407, 1
+  %93 = add nsw i64 %92, %402
   %94 = inttoptr i64 %93 to ptr
   %95 = load i32, ptr %94, align 4
   %96 = and i32 %95, 1
   %97 = icmp eq i32 %96, 0
   br i1 %97, label %133, label %111
 98:
-  %99 = zext i32 %410 to i64
+  %99 = zext i32 %411 to i64
   %100 = and i64 %99, 7
   %101 = icmp eq i64 %100, 0
   br i1 %101, label %102, label %122
 102:
-  %103 = shl nuw nsw i64 %406, 1
-  %104 = add nsw i64 %103, %401
+  %103 = shl nuw nsw i64 %407, 1
+  %104 = add nsw i64 %103, %402
   %105 = inttoptr i64 %104 to ptr
   %106 = shl nuw nsw i64 %99, 1
-  %107 = add nsw i64 %106, %401
+  %107 = add nsw i64 %106, %402
   %108 = inttoptr i64 %107 to ptr
   %109 = load i32, ptr %105, align 4
   %110 = load i32, ptr %108, align 4
   br label %125
 111:
-  %112 = zext i32 %410 to i64
+  %112 = zext i32 %411 to i64
   %113 = and i64 %112, 7
   %114 = icmp eq i64 %113, 4
   br i1 %114, label %115, label %122
 115:
   %116 = shl nuw nsw i64 %112, 1
-  %117 = add nsw i64 %116, %401
+  %117 = add nsw i64 %116, %402
   %118 = inttoptr i64 %117 to ptr
   %119 = load i32, ptr %118, align 4
   %120 = and i32 %119, 1
@@ -144,7 +144,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %123 = load i64, ptr %44, align 8
   %124 = or i64 %123, 1
   store i64 %124, ptr %44, align 8
-  br label %412
+  br label %413
 125:
   %126 = phi i32 [ %110, %102 ], [ %119, %115 ]
   %127 = phi i32 [ %109, %102 ], [ %95, %115 ]
@@ -153,39 +153,39 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %130 = lshr i32 %126, 1
   %131 = zext nneg i32 %130 to i64
   %132 = sub nsw i64 %129, %131
-  br label %412
+  br label %413
 133:
-  %134 = add i64 %401, 376
+  %134 = add i64 %402, 376
   %135 = inttoptr i64 %134 to ptr
   %136 = load i64, ptr %135, align 8
-  %137 = and i64 %406, 3
+  %137 = and i64 %407, 3
   %138 = icmp eq i64 %137, 0
-  br i1 %138, label %412, label %139
+  br i1 %138, label %413, label %139
 139:
   %140 = icmp eq i64 %136, 0
-  br i1 %140, label %245, label %141
+  br i1 %140, label %249, label %141
 141:
   %142 = shl nsw i64 %136, 1
-  %143 = add i64 %401, 4
+  %143 = add i64 %402, 4
   %144 = add i64 %143, %142
   %145 = inttoptr i64 %144 to ptr
   %146 = load i32, ptr %145, align 4
   %147 = zext i32 %146 to i64
   %148 = shl nuw nsw i64 %147, 1
-  %149 = add nsw i64 %148, %401
+  %149 = add nsw i64 %148, %402
   %150 = add nsw i64 %149, 8
   %151 = inttoptr i64 %149 to ptr
   %152 = load i32, ptr %151, align 4
   %153 = lshr i32 %152, 1
   %154 = zext nneg i32 %153 to i64
   %155 = icmp ult i32 %152, 258
-  br i1 %155, label %156, label %176
+  br i1 %155, label %156, label %177
 156:
-  %157 = insertelement <8 x i32> poison, i32 %405, i64 0
+  %157 = insertelement <8 x i32> poison, i32 %406, i64 0
   %158 = shufflevector <8 x i32> %157, <8 x i32> poison, <8 x i32> zeroinitializer
   br label %159
 159:
-  %160 = phi i64 [ %174, %173 ], [ 0, %156 ]
+  %160 = phi i64 [ %169, %168 ], [ 0, %156 ]
   %161 = shl nsw i64 %160, 2
   %162 = add nsw i64 %161, %150
   %163 = inttoptr i64 %162 to ptr
@@ -193,132 +193,132 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %165 = icmp eq <8 x i32> %164, %158
   %166 = bitcast <8 x i1> %165 to i8
   %167 = icmp eq i8 %166, 0
-  br i1 %167, label %173, label %168
+  br i1 %167, label %168, label %171
 168:
-  %169 = tail call i8 @llvm.cttz.i8(i8 %166, i1 true)
-  %170 = zext nneg i8 %169 to i64
-  %171 = or disjoint i64 %160, %170
-  %172 = icmp samesign ult i64 %171, %154
-  br i1 %172, label %412, label %245
-173:
-  %174 = add nuw nsw i64 %160, 8
+  %169 = add nuw nsw i64 %160, 8
+  %170 = icmp samesign ult i64 %169, %154
+  br i1 %170, label %159, label %249
+171:
+  %172 = tail call i8 @llvm.cttz.i8(i8 %166, i1 true)
+  %173 = zext nneg i8 %172 to i64
+  %174 = or disjoint i64 %160, %173
   %175 = icmp samesign ult i64 %174, %154
-  br i1 %175, label %159, label %245
-176:
-  %177 = load i64, ptr %44, align 8
-  %178 = shl nuw i64 %406, 32
-  br label %179
-179:
-  %180 = phi i64 [ %154, %176 ], [ %233, %229 ]
-  %181 = phi i64 [ 0, %176 ], [ %232, %229 ]
-  %182 = add nsw i64 %181, %180
-  %183 = ashr i64 %182, 1
-  %184 = shl i64 %183, 2
-  %185 = add i64 %184, %150
-  %186 = inttoptr i64 %185 to ptr
-  %187 = load i32, ptr %186, align 4
-  %188 = zext i32 %187 to i64
-  %189 = or i64 %188, %406
-  %190 = and i64 %189, 3
-  %191 = icmp eq i64 %190, 0
-  br i1 %191, label %195, label %192
-192:
-  store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %1, i64 %188, i64 %406)
-  %193 = load i64, ptr %10, align 8
-  %194 = icmp sgt i64 %193, -1
-  br label %229
+  %176 = freeze i1 %175
+  br i1 %176, label %413, label %249
+177:
+  %178 = load i64, ptr %44, align 8
+  %179 = icmp eq i32 %153, 0
+  br i1 %179, label %238, label %180
+180:
+  %181 = shl nuw i64 %407, 32
+  br label %182
+182:
+  %183 = phi i64 [ 0, %180 ], [ %235, %232 ]
+  %184 = phi i64 [ %154, %180 ], [ %236, %232 ]
+  %185 = add nsw i64 %184, %183
+  %186 = ashr i64 %185, 1
+  %187 = shl i64 %186, 2
+  %188 = add i64 %187, %150
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i32, ptr %189, align 4
+  %191 = zext i32 %190 to i64
+  %192 = or i64 %191, %407
+  %193 = and i64 %192, 3
+  %194 = icmp eq i64 %193, 0
+  br i1 %194, label %198, label %195
 195:
-  %196 = or disjoint i64 %178, %188
-  %197 = xor i64 %196, -7046029254386353131
-  %198 = zext i64 %197 to i128
-  %199 = mul nuw i128 %198, 15485907386658061761
-  %200 = lshr i128 %199, 64
-  %201 = xor i128 %200, %199
-  %202 = trunc i128 %201 to i64
-  %203 = and i64 %202, 262128
-  %204 = add nsw i64 %203, %20
-  %205 = add i64 %204, 8
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load i64, ptr %206, align 8
-  %208 = inttoptr i64 %204 to ptr
-  %209 = load i64, ptr %208, align 8
-  %210 = and i64 %207, 4294967295
-  %211 = icmp ne i64 %209, %196
-  %212 = icmp ne i64 %210, 82
-  %213 = or i1 %211, %212
-  %214 = lshr i64 %207, 32
-  %215 = icmp eq i64 %214, 0
-  %216 = or i1 %215, %213
-  br i1 %216, label %217, label %226
-217:
+  store i64 0, ptr %10, align 8
+  call fastcc void @3(ptr %10, i64 %1, i64 %191, i64 %407)
+  %196 = load i64, ptr %10, align 8
+  %197 = icmp sgt i64 %196, -1
+  br label %232
+198:
+  %199 = or disjoint i64 %181, %191
+  %200 = xor i64 %199, -7046029254386353131
+  %201 = zext i64 %200 to i128
+  %202 = mul nuw i128 %201, 15485907386658061761
+  %203 = lshr i128 %202, 64
+  %204 = xor i128 %203, %202
+  %205 = trunc i128 %204 to i64
+  %206 = and i64 %205, 262128
+  %207 = add nsw i64 %206, %20
+  %208 = add i64 %207, 8
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load i64, ptr %209, align 8
+  %211 = inttoptr i64 %207 to ptr
+  %212 = load i64, ptr %211, align 8
+  %213 = and i64 %210, 4294967295
+  %214 = icmp ne i64 %212, %199
+  %215 = icmp ne i64 %213, 82
+  %216 = or i1 %214, %215
+  %217 = lshr i64 %210, 32
+  %218 = icmp eq i64 %217, 0
+  %219 = or i1 %218, %216
+  br i1 %219, label %220, label %229
+220:
   store i64 0, ptr %11, align 8
-  call fastcc void @3(ptr %11, i64 %1, i64 %188, i64 %406)
-  %218 = load i64, ptr %11, align 8
-  %219 = icmp slt i64 %218, 0
-  %220 = select i1 %219, i64 258, i64 2
-  %221 = load i64, ptr %44, align 8
-  %222 = icmp eq i64 %221, 0
-  br i1 %222, label %223, label %226
-223:
-  store i64 %196, ptr %208, align 8
-  %224 = shl nuw nsw i64 %220, 32
-  %225 = or disjoint i64 %224, 82
-  store i64 %225, ptr %206, align 8
-  br label %226
+  call fastcc void @3(ptr %11, i64 %1, i64 %191, i64 %407)
+  %221 = load i64, ptr %11, align 8
+  %222 = icmp slt i64 %221, 0
+  %223 = select i1 %222, i64 258, i64 2
+  %224 = load i64, ptr %44, align 8
+  %225 = icmp eq i64 %224, 0
+  br i1 %225, label %226, label %229
 226:
-  %227 = phi i64 [ %214, %195 ], [ %220, %223 ], [ %220, %217 ]
-  %228 = icmp ne i64 %227, 258
+  store i64 %199, ptr %211, align 8
+  %227 = shl nuw nsw i64 %223, 32
+  %228 = or disjoint i64 %227, 82
+  store i64 %228, ptr %209, align 8
   br label %229
 229:
-  %230 = phi i1 [ %194, %192 ], [ %228, %226 ]
-  %231 = add nsw i64 %183, 1
-  %232 = select i1 %230, i64 %181, i64 %231
-  %233 = select i1 %230, i64 %183, i64 %180
-  %234 = icmp slt i64 %232, %233
-  br i1 %234, label %179, label %243
-235:
-  %236 = shl i64 %232, 2
-  %237 = add i64 %236, %150
-  %238 = inttoptr i64 %237 to ptr
-  %239 = load i32, ptr %238, align 4
-  %240 = icmp ne i32 %239, %405
-  %241 = icmp slt i64 %232, 0
-  %242 = or i1 %241, %240
-  br i1 %242, label %245, label %412
-243:
-  store i64 %177, ptr %44, align 8
-  %244 = icmp slt i64 %232, %154
-  br i1 %244, label %235, label %245
-245:
-  %246 = icmp eq i32 %410, %405
-  br i1 %246, label %88, label %247
-247:
-  %248 = zext i32 %410 to i64
-  %249 = and i32 %405, 1
-  %250 = icmp ne i32 %249, 0
-  %251 = and i64 %406, 255
-  %252 = icmp eq i64 %251, 10
-  %253 = or i1 %250, %252
-  br i1 %253, label %376, label %254
-254:
-  %255 = and i32 %405, 2
-  %256 = icmp eq i32 %255, 0
-  %257 = select i1 %256, i64 4, i64 254
-  %258 = and i64 %257, %406
-  %259 = icmp samesign ugt i64 %258, 13
-  br i1 %259, label %260, label %376
+  %230 = phi i64 [ %217, %198 ], [ %223, %226 ], [ %223, %220 ]
+  %231 = icmp ne i64 %230, 258
+  br label %232
+232:
+  %233 = phi i1 [ %197, %195 ], [ %231, %229 ]
+  %234 = add nsw i64 %186, 1
+  %235 = select i1 %233, i64 %183, i64 %234
+  %236 = select i1 %233, i64 %186, i64 %184
+  %237 = icmp slt i64 %235, %236
+  br i1 %237, label %182, label %238
+238:
+  %239 = phi i64 [ 0, %177 ], [ %235, %232 ]
+  store i64 %178, ptr %44, align 8
+  %240 = icmp slt i64 %239, %154
+  br i1 %240, label %241, label %249
+241:
+  %242 = shl i64 %239, 2
+  %243 = add i64 %242, %150
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load i32, ptr %244, align 4
+  %246 = icmp ne i32 %245, %406
+  %247 = icmp slt i64 %239, 0
+  %248 = or i1 %247, %246
+  br i1 %248, label %249, label %413
+249:
+  %250 = icmp eq i32 %411, %406
+  br i1 %250, label %88, label %251
+251:
+  %252 = zext i32 %411 to i64
+  %253 = and i64 %407, 255
+  %254 = icmp ne i64 %253, 10
+  %255 = and i32 %406, 3
+  %256 = icmp eq i32 %255, 2
+  %257 = and i1 %256, %254
+  %258 = icmp samesign ugt i64 %253, 13
+  %259 = select i1 %257, i1 %258, i1 false
+  br i1 %259, label %260, label %377
 260:
   %261 = load i64, ptr %47, align 8
   %262 = add i64 %261, 376
   %263 = inttoptr i64 %262 to ptr
   %264 = load i64, ptr %263, align 8
-  %265 = and i64 %248, 3
+  %265 = and i64 %252, 3
   %266 = icmp eq i64 %265, 0
-  br i1 %266, label %379, label %267
+  br i1 %266, label %380, label %267
 267:
   %268 = icmp eq i64 %264, 0
-  br i1 %268, label %376, label %269
+  br i1 %268, label %377, label %269
 269:
   %270 = shl nsw i64 %264, 1
   %271 = add i64 %261, 4
@@ -334,13 +334,13 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %281 = lshr i32 %280, 1
   %282 = zext nneg i32 %281 to i64
   %283 = icmp ult i32 %280, 258
-  br i1 %283, label %284, label %306
+  br i1 %283, label %284, label %305
 284:
-  %285 = insertelement <8 x i32> poison, i32 %410, i64 0
+  %285 = insertelement <8 x i32> poison, i32 %411, i64 0
   %286 = shufflevector <8 x i32> %285, <8 x i32> poison, <8 x i32> zeroinitializer
   br label %287
 287:
-  %288 = phi i64 [ %301, %300 ], [ 0, %284 ]
+  %288 = phi i64 [ %297, %296 ], [ 0, %284 ]
   %289 = shl nsw i64 %288, 2
   %290 = add nsw i64 %289, %278
   %291 = inttoptr i64 %290 to ptr
@@ -348,260 +348,260 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %293 = icmp eq <8 x i32> %292, %286
   %294 = bitcast <8 x i1> %293 to i8
   %295 = icmp eq i8 %294, 0
-  br i1 %295, label %300, label %296
+  br i1 %295, label %296, label %299
 296:
-  %297 = tail call i8 @llvm.cttz.i8(i8 %294, i1 true)
-  %298 = zext nneg i8 %297 to i64
-  %299 = or disjoint i64 %288, %298
-  br label %303
-300:
-  %301 = add nuw nsw i64 %288, 8
-  %302 = icmp samesign ult i64 %301, %282
-  br i1 %302, label %287, label %303
-303:
-  %304 = phi i64 [ %299, %296 ], [ %301, %300 ]
-  %305 = icmp slt i64 %304, %282
-  br i1 %305, label %373, label %376
-306:
-  %307 = load i64, ptr %44, align 8
-  %308 = shl nuw i64 %248, 32
-  br label %309
-309:
-  %310 = phi i64 [ %282, %306 ], [ %363, %359 ]
-  %311 = phi i64 [ 0, %306 ], [ %362, %359 ]
-  %312 = add nsw i64 %311, %310
-  %313 = ashr i64 %312, 1
-  %314 = shl i64 %313, 2
-  %315 = add i64 %314, %278
-  %316 = inttoptr i64 %315 to ptr
-  %317 = load i32, ptr %316, align 4
-  %318 = zext i32 %317 to i64
-  %319 = or i64 %318, %248
-  %320 = and i64 %319, 3
-  %321 = icmp eq i64 %320, 0
-  br i1 %321, label %325, label %322
-322:
+  %297 = add nuw nsw i64 %288, 8
+  %298 = icmp samesign ult i64 %297, %282
+  br i1 %298, label %287, label %377
+299:
+  %300 = tail call i8 @llvm.cttz.i8(i8 %294, i1 true)
+  %301 = zext nneg i8 %300 to i64
+  %302 = or disjoint i64 %288, %301
+  %303 = icmp samesign ult i64 %302, %282
+  %304 = freeze i1 %303
+  br i1 %304, label %380, label %377
+305:
+  %306 = load i64, ptr %44, align 8
+  %307 = icmp eq i32 %281, 0
+  br i1 %307, label %366, label %308
+308:
+  %309 = shl nuw i64 %252, 32
+  br label %310
+310:
+  %311 = phi i64 [ 0, %308 ], [ %363, %360 ]
+  %312 = phi i64 [ %282, %308 ], [ %364, %360 ]
+  %313 = add nsw i64 %312, %311
+  %314 = ashr i64 %313, 1
+  %315 = shl i64 %314, 2
+  %316 = add i64 %315, %278
+  %317 = inttoptr i64 %316 to ptr
+  %318 = load i32, ptr %317, align 4
+  %319 = zext i32 %318 to i64
+  %320 = or i64 %319, %252
+  %321 = and i64 %320, 3
+  %322 = icmp eq i64 %321, 0
+  br i1 %322, label %326, label %323
+323:
   store i64 0, ptr %8, align 8
-  call fastcc void @3(ptr %8, i64 %1, i64 %318, i64 %248)
-  %323 = load i64, ptr %8, align 8
-  %324 = icmp sgt i64 %323, -1
-  br label %359
-325:
-  %326 = or disjoint i64 %308, %318
-  %327 = xor i64 %326, -7046029254386353131
-  %328 = zext i64 %327 to i128
-  %329 = mul nuw i128 %328, 15485907386658061761
-  %330 = lshr i128 %329, 64
-  %331 = xor i128 %330, %329
-  %332 = trunc i128 %331 to i64
-  %333 = and i64 %332, 262128
-  %334 = add nsw i64 %333, %20
-  %335 = add i64 %334, 8
-  %336 = inttoptr i64 %335 to ptr
-  %337 = load i64, ptr %336, align 8
-  %338 = inttoptr i64 %334 to ptr
-  %339 = load i64, ptr %338, align 8
-  %340 = and i64 %337, 4294967295
-  %341 = icmp ne i64 %339, %326
-  %342 = icmp ne i64 %340, 82
-  %343 = or i1 %341, %342
-  %344 = lshr i64 %337, 32
-  %345 = icmp eq i64 %344, 0
-  %346 = or i1 %345, %343
-  br i1 %346, label %347, label %356
-347:
+  call fastcc void @3(ptr %8, i64 %1, i64 %319, i64 %252)
+  %324 = load i64, ptr %8, align 8
+  %325 = icmp sgt i64 %324, -1
+  br label %360
+326:
+  %327 = or disjoint i64 %309, %319
+  %328 = xor i64 %327, -7046029254386353131
+  %329 = zext i64 %328 to i128
+  %330 = mul nuw i128 %329, 15485907386658061761
+  %331 = lshr i128 %330, 64
+  %332 = xor i128 %331, %330
+  %333 = trunc i128 %332 to i64
+  %334 = and i64 %333, 262128
+  %335 = add nsw i64 %334, %20
+  %336 = add i64 %335, 8
+  %337 = inttoptr i64 %336 to ptr
+  %338 = load i64, ptr %337, align 8
+  %339 = inttoptr i64 %335 to ptr
+  %340 = load i64, ptr %339, align 8
+  %341 = and i64 %338, 4294967295
+  %342 = icmp ne i64 %340, %327
+  %343 = icmp ne i64 %341, 82
+  %344 = or i1 %342, %343
+  %345 = lshr i64 %338, 32
+  %346 = icmp eq i64 %345, 0
+  %347 = or i1 %346, %344
+  br i1 %347, label %348, label %357
+348:
   store i64 0, ptr %9, align 8
-  call fastcc void @3(ptr %9, i64 %1, i64 %318, i64 %248)
-  %348 = load i64, ptr %9, align 8
-  %349 = icmp slt i64 %348, 0
-  %350 = select i1 %349, i64 258, i64 2
-  %351 = load i64, ptr %44, align 8
-  %352 = icmp eq i64 %351, 0
-  br i1 %352, label %353, label %356
-353:
-  store i64 %326, ptr %338, align 8
-  %354 = shl nuw nsw i64 %350, 32
-  %355 = or disjoint i64 %354, 82
-  store i64 %355, ptr %336, align 8
-  br label %356
-356:
-  %357 = phi i64 [ %344, %325 ], [ %350, %353 ], [ %350, %347 ]
-  %358 = icmp ne i64 %357, 258
-  br label %359
-359:
-  %360 = phi i1 [ %324, %322 ], [ %358, %356 ]
-  %361 = add nsw i64 %313, 1
-  %362 = select i1 %360, i64 %311, i64 %361
-  %363 = select i1 %360, i64 %313, i64 %310
-  %364 = icmp slt i64 %362, %363
-  br i1 %364, label %309, label %371
-365:
-  %366 = shl i64 %362, 2
-  %367 = add i64 %366, %278
-  %368 = inttoptr i64 %367 to ptr
-  %369 = load i32, ptr %368, align 4
-  %370 = icmp eq i32 %369, %410
-  br i1 %370, label %373, label %376
-371:
-  store i64 %307, ptr %44, align 8
-  %372 = icmp slt i64 %362, %282
-  br i1 %372, label %365, label %376
-373:
-  %374 = phi i64 [ %362, %365 ], [ %304, %303 ]
-  %375 = icmp sgt i64 %374, -1
-  br i1 %375, label %379, label %376
-376:
+  call fastcc void @3(ptr %9, i64 %1, i64 %319, i64 %252)
+  %349 = load i64, ptr %9, align 8
+  %350 = icmp slt i64 %349, 0
+  %351 = select i1 %350, i64 258, i64 2
+  %352 = load i64, ptr %44, align 8
+  %353 = icmp eq i64 %352, 0
+  br i1 %353, label %354, label %357
+354:
+  store i64 %327, ptr %339, align 8
+  %355 = shl nuw nsw i64 %351, 32
+  %356 = or disjoint i64 %355, 82
+  store i64 %356, ptr %337, align 8
+  br label %357
+357:
+  %358 = phi i64 [ %345, %326 ], [ %351, %354 ], [ %351, %348 ]
+  %359 = icmp ne i64 %358, 258
+  br label %360
+360:
+  %361 = phi i1 [ %325, %323 ], [ %359, %357 ]
+  %362 = add nsw i64 %314, 1
+  %363 = select i1 %361, i64 %311, i64 %362
+  %364 = select i1 %361, i64 %314, i64 %312
+  %365 = icmp slt i64 %363, %364
+  br i1 %365, label %310, label %366
+366:
+  %367 = phi i64 [ 0, %305 ], [ %363, %360 ]
+  store i64 %306, ptr %44, align 8
+  %368 = icmp slt i64 %367, %282
+  br i1 %368, label %369, label %377
+369:
+  %370 = shl i64 %367, 2
+  %371 = add i64 %370, %278
+  %372 = inttoptr i64 %371 to ptr
+  %373 = load i32, ptr %372, align 4
+  %374 = icmp eq i32 %373, %411
+  %375 = icmp sgt i64 %367, -1
+  %376 = and i1 %375, %374
+  br i1 %376, label %380, label %377
+377:
   store i8 0, ptr %13, align 1
-  call fastcc void @4(ptr %13, i64 %1, i64 %248)
-  %377 = load i8, ptr %13, align 1
-  %378 = icmp eq i8 %377, 0
-  br i1 %378, label %382, label %379
-379:
-  %380 = load i64, ptr %44, align 8
-  %381 = or i64 %380, 1
-  store i64 %381, ptr %44, align 8
-  br label %382
-382:
+  call fastcc void @4(ptr %13, i64 %1, i64 %252)
+  %378 = load i8, ptr %13, align 1
+  %379 = icmp eq i8 %378, 0
+  br i1 %379, label %383, label %380
+380:
+  %381 = load i64, ptr %44, align 8
+  %382 = or i64 %381, 1
+  store i64 %382, ptr %44, align 8
+  br label %383
+383:
   store i64 0, ptr %14, align 8
-  call fastcc void @3(ptr %14, i64 %1, i64 %406, i64 %248)
-  %383 = load i64, ptr %14, align 8
-  br label %412
-384:
-  %385 = zext i32 %71 to i64
-  %386 = shl nuw nsw i64 %385, 1
-  %387 = add i64 %477, 4
-  %388 = add i64 %387, %386
-  %389 = inttoptr i64 %388 to ptr
-  %390 = load i32, ptr %389, align 4
-  %391 = icmp eq i32 %390, 6
-  br i1 %391, label %86, label %78
-392:
-  %393 = inttoptr i64 %73 to ptr
-  %394 = load i32, ptr %393, align 4
-  %395 = lshr i32 %394, 1
-  %396 = zext nneg i32 %395 to i64
-  %397 = add nuw nsw i64 %72, 8
+  call fastcc void @3(ptr %14, i64 %1, i64 %407, i64 %252)
+  %384 = load i64, ptr %14, align 8
+  br label %413
+385:
+  %386 = zext i32 %71 to i64
+  %387 = shl nuw nsw i64 %386, 1
+  %388 = add i64 %478, 4
+  %389 = add i64 %388, %387
+  %390 = inttoptr i64 %389 to ptr
+  %391 = load i32, ptr %390, align 4
+  %392 = icmp eq i32 %391, 6
+  br i1 %392, label %86, label %78
+393:
+  %394 = inttoptr i64 %73 to ptr
+  %395 = load i32, ptr %394, align 4
+  %396 = lshr i32 %395, 1
+  %397 = zext nneg i32 %396 to i64
+  %398 = add nuw nsw i64 %72, 8
   br label %88
-398:
-  %399 = add nuw nsw i64 %89, 1
-  %400 = shl i64 %89, 2
-  %401 = load i64, ptr %47, align 8
-  %402 = add nuw nsw i64 %397, %400
-  %403 = add i64 %402, %401
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i32, ptr %404, align 4
-  %406 = zext i32 %405 to i64
-  %407 = add i64 %62, %400
-  %408 = add i64 %407, %401
-  %409 = inttoptr i64 %408 to ptr
-  %410 = load i32, ptr %409, align 4
-  %411 = and i64 %406, 7
-  switch i64 %411, label %133 [
+399:
+  %400 = add nuw nsw i64 %89, 1
+  %401 = shl i64 %89, 2
+  %402 = load i64, ptr %47, align 8
+  %403 = add nuw nsw i64 %398, %401
+  %404 = add i64 %403, %402
+  %405 = inttoptr i64 %404 to ptr
+  %406 = load i32, ptr %405, align 4
+  %407 = zext i32 %406 to i64
+  %408 = add i64 %62, %401
+  %409 = add i64 %408, %402
+  %410 = inttoptr i64 %409 to ptr
+  %411 = load i32, ptr %410, align 4
+  %412 = and i64 %407, 7
+  switch i64 %412, label %133 [
     i64 0, label %98
     i64 4, label %91
   ]
-412:
-  %413 = phi i64 [ %383, %382 ], [ %132, %125 ], [ %87, %86 ], [ 0, %64 ], [ 0, %122 ], [ 0, %235 ], [ 0, %168 ], [ 0, %133 ], [ 0, %88 ]
-  br label %462
-414:
+413:
+  %414 = phi i64 [ %384, %383 ], [ %132, %125 ], [ %87, %86 ], [ 0, %64 ], [ 0, %122 ], [ 0, %241 ], [ 0, %171 ], [ 0, %133 ], [ 0, %88 ]
+  br label %463
+415:
   store i64 0, ptr %15, align 8
-  call fastcc void @3(ptr %15, i64 %1, i64 %482, i64 %4)
-  %415 = load i64, ptr %15, align 8
-  br label %462
-416:
-  %417 = load i64, ptr %44, align 8
-  %418 = icmp eq i64 %417, 0
-  br i1 %418, label %419, label %458
-419:
-  %420 = phi i64 [ %466, %416 ], [ 0, %42 ]
-  %421 = and i64 %4, 7
-  %422 = icmp eq i64 %421, 4
-  br i1 %422, label %426, label %423
-423:
+  call fastcc void @3(ptr %15, i64 %1, i64 %483, i64 %4)
+  %416 = load i64, ptr %15, align 8
+  br label %463
+417:
+  %418 = load i64, ptr %44, align 8
+  %419 = icmp eq i64 %418, 0
+  br i1 %419, label %420, label %459
+420:
+  %421 = phi i64 [ %467, %417 ], [ 0, %42 ]
+  %422 = and i64 %4, 7
+  %423 = icmp eq i64 %422, 4
+  br i1 %423, label %427, label %424
+424:
   store i8 0, ptr %6, align 1
   call fastcc void @4(ptr %6, i64 %1, i64 %4)
-  %424 = load i8, ptr %6, align 1
-  %425 = icmp eq i8 %424, 0
-  br i1 %425, label %459, label %458
-426:
-  %427 = shl nsw i64 %4, 1
-  %428 = load i64, ptr %47, align 8
-  %429 = add nsw i64 %428, %427
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load i32, ptr %430, align 4
-  %432 = lshr i32 %431, 1
-  %433 = icmp eq i32 %432, 0
-  br i1 %433, label %434, label %435
-434:
-  br label %459
+  %425 = load i8, ptr %6, align 1
+  %426 = icmp eq i8 %425, 0
+  br i1 %426, label %460, label %459
+427:
+  %428 = shl nsw i64 %4, 1
+  %429 = load i64, ptr %47, align 8
+  %430 = add nsw i64 %429, %428
+  %431 = inttoptr i64 %430 to ptr
+  %432 = load i32, ptr %431, align 4
+  %433 = lshr i32 %432, 1
+  %434 = icmp eq i32 %433, 0
+  br i1 %434, label %435, label %436
 435:
-  %436 = zext nneg i32 %432 to i64
-  %437 = add i64 %429, 4
-  %438 = inttoptr i64 %437 to ptr
-  %439 = load i32, ptr %438, align 4
-  %440 = zext i32 %439 to i64
-  %441 = shl nuw nsw i64 %440, 1
-  %442 = add i64 %428, 8
-  %443 = add i64 %442, %441
-  br label %444
-444:
-  %445 = phi i1 [ false, %435 ], [ %455, %444 ]
-  %446 = phi i64 [ 0, %435 ], [ %447, %444 ]
-  %447 = add nuw nsw i64 %446, 1
-  %448 = shl i64 %446, 2
-  %449 = add i64 %443, %448
-  %450 = inttoptr i64 %449 to ptr
-  %451 = load i32, ptr %450, align 4
-  %452 = zext i32 %451 to i64
+  br label %460
+436:
+  %437 = zext nneg i32 %433 to i64
+  %438 = add i64 %430, 4
+  %439 = inttoptr i64 %438 to ptr
+  %440 = load i32, ptr %439, align 4
+  %441 = zext i32 %440 to i64
+  %442 = shl nuw nsw i64 %441, 1
+  %443 = add i64 %429, 8
+  %444 = add i64 %443, %442
+  br label %445
+445:
+  %446 = phi i1 [ false, %436 ], [ %456, %445 ]
+  %447 = phi i64 [ 0, %436 ], [ %448, %445 ]
+  %448 = add nuw nsw i64 %447, 1
+  %449 = shl i64 %447, 2
+  %450 = add i64 %444, %449
+  %451 = inttoptr i64 %450 to ptr
+  %452 = load i32, ptr %451, align 4
+  %453 = zext i32 %452 to i64
   store i8 0, ptr %7, align 1
-  call fastcc void @4(ptr %7, i64 %1, i64 %452)
-  %453 = load i8, ptr %7, align 1
-  %454 = icmp ne i8 %453, 0
-  %455 = or i1 %445, %454
-  %456 = icmp eq i64 %447, %436
-  br i1 %456, label %457, label %444
-457:
-  br i1 %455, label %458, label %459
+  call fastcc void @4(ptr %7, i64 %1, i64 %453)
+  %454 = load i8, ptr %7, align 1
+  %455 = icmp ne i8 %454, 0
+  %456 = or i1 %446, %455
+  %457 = icmp eq i64 %448, %437
+  br i1 %457, label %458, label %445
 458:
-  br label %459
+  br i1 %456, label %459, label %460
 459:
-  %460 = phi i64 [ -1, %458 ], [ %420, %457 ], [ %420, %434 ], [ %420, %423 ]
+  br label %460
+460:
+  %461 = phi i64 [ -1, %459 ], [ %421, %458 ], [ %421, %435 ], [ %421, %424 ]
   store i64 %45, ptr %44, align 8
-  %461 = icmp eq i64 %45, 0
-  br i1 %461, label %483, label %468
-462:
-  %463 = phi i64 [ %413, %412 ], [ %415, %414 ]
-  %464 = icmp slt i64 %463, 1
-  %465 = zext i1 %464 to i64
-  %466 = add nuw nsw i64 %473, %465
-  %467 = icmp eq i64 %475, %56
-  br i1 %467, label %416, label %472
-468:
-  %469 = phi i64 [ %471, %470 ], [ %460, %459 ], [ %460, %483 ]
-  store i64 %469, ptr %0, align 8
+  %462 = icmp eq i64 %45, 0
+  br i1 %462, label %484, label %469
+463:
+  %464 = phi i64 [ %414, %413 ], [ %416, %415 ]
+  %465 = icmp slt i64 %464, 1
+  %466 = zext i1 %465 to i64
+  %467 = add nuw nsw i64 %474, %466
+  %468 = icmp eq i64 %476, %56
+  br i1 %468, label %417, label %473
+469:
+  %470 = phi i64 [ %472, %471 ], [ %461, %460 ], [ %461, %484 ]
+  store i64 %470, ptr %0, align 8
   ret void
-470:
-  %471 = ashr i64 %33, 33
-  br label %468
-472:
-  %473 = phi i64 [ 0, %55 ], [ %466, %462 ]
-  %474 = phi i64 [ 0, %55 ], [ %475, %462 ]
-  %475 = add nuw nsw i64 %474, 1
-  %476 = shl i64 %474, 2
-  %477 = load i64, ptr %47, align 8
-  %478 = add i64 %57, %476
-  %479 = add i64 %478, %477
-  %480 = inttoptr i64 %479 to ptr
-  %481 = load i32, ptr %480, align 4
-  %482 = zext i32 %481 to i64
-  br i1 %58, label %414, label %63
-483:
-  %484 = shl i64 %460, 33
+471:
+  %472 = ashr i64 %33, 33
+  br label %469
+473:
+  %474 = phi i64 [ 0, %55 ], [ %467, %463 ]
+  %475 = phi i64 [ 0, %55 ], [ %476, %463 ]
+  %476 = add nuw nsw i64 %475, 1
+  %477 = shl i64 %475, 2
+  %478 = load i64, ptr %47, align 8
+  %479 = add i64 %57, %477
+  %480 = add i64 %479, %478
+  %481 = inttoptr i64 %480 to ptr
+  %482 = load i32, ptr %481, align 4
+  %483 = zext i32 %482 to i64
+  br i1 %58, label %415, label %63
+484:
+  %485 = shl i64 %461, 33
   store i64 %19, ptr %34, align 8
-  %485 = or i64 %484, %17
-  %486 = or i64 %485, 4294967296
-  store i64 %486, ptr %32, align 8
-  br label %468
+  %486 = or i64 %485, %17
+  %487 = or i64 %486, 4294967296
+  store i64 %487, ptr %32, align 8
+  br label %469
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = icmp eq i64 %2, %3
@@ -613,38 +613,38 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %10 = inttoptr i64 %9 to ptr
   br label %11
 11:
-  %12 = phi i64 [ %2, %6 ], [ %328, %324 ]
-  %13 = phi i64 [ %3, %6 ], [ %327, %324 ]
-  %14 = and i64 %12, 1
-  %15 = and i64 %14, %13
+  %12 = phi i64 [ %3, %6 ], [ %219, %212 ]
+  %13 = phi i64 [ %2, %6 ], [ %220, %212 ]
+  %14 = and i64 %13, 1
+  %15 = and i64 %14, %12
   %16 = icmp eq i64 %15, 0
   br i1 %16, label %23, label %17
 17:
-  %18 = shl i64 %12, 32
+  %18 = shl i64 %13, 32
   %19 = ashr i64 %18, 33
-  %20 = shl i64 %13, 32
+  %20 = shl i64 %12, 32
   %21 = ashr i64 %20, 33
   %22 = sub nsw i64 %19, %21
   br label %85
 23:
   %24 = icmp ne i64 %14, 0
-  %25 = and i64 %12, 255
+  %25 = and i64 %13, 255
   %26 = icmp eq i64 %25, 10
   %27 = or i1 %24, %26
-  %28 = and i64 %12, 2
+  %28 = and i64 %13, 2
   %29 = icmp eq i64 %28, 0
-  %30 = select i1 %29, i64 4, i64 255
-  %31 = and i64 %30, %12
+  %30 = and i64 %13, 4
+  %31 = select i1 %29, i64 %30, i64 %25
   %32 = select i1 %27, i64 1, i64 %31
-  %33 = and i64 %13, 1
+  %33 = and i64 %12, 1
   %34 = icmp ne i64 %33, 0
-  %35 = and i64 %13, 255
+  %35 = and i64 %12, 255
   %36 = icmp eq i64 %35, 10
   %37 = or i1 %34, %36
-  %38 = and i64 %13, 2
+  %38 = and i64 %12, 2
   %39 = icmp eq i64 %38, 0
-  %40 = select i1 %39, i64 4, i64 255
-  %41 = and i64 %40, %13
+  %40 = and i64 %12, 4
+  %41 = select i1 %39, i64 %40, i64 %35
   %42 = select i1 %37, i64 1, i64 %41
   %43 = icmp ne i64 %32, %42
   %44 = icmp eq i64 %32, 1
@@ -663,31 +663,31 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %54, ptr %8, align 8
   br label %55
 55:
-  br i1 %44, label %240, label %56
+  br i1 %44, label %225, label %56
 56:
   %57 = icmp samesign ult i64 %32, 7
-  br i1 %57, label %237, label %240
+  br i1 %57, label %222, label %225
 58:
-  br i1 %44, label %254, label %59
+  br i1 %44, label %239, label %59
 59:
   %60 = icmp samesign ult i64 %32, 7
-  br i1 %60, label %251, label %254
+  br i1 %60, label %236, label %239
 61:
   br i1 %44, label %83, label %84
 62:
-  %63 = shl i64 %12, 32
+  %63 = shl i64 %13, 32
   %64 = ashr i64 %63, 33
-  br label %264
+  br label %249
 65:
-  %66 = ashr i64 %12, 32
+  %66 = ashr i64 %13, 32
   %67 = icmp eq i64 %66, 0
-  br i1 %67, label %68, label %264
+  br i1 %67, label %68, label %249
 68:
   %69 = load i64, ptr %10, align 8
   %70 = add i64 %69, 200
   %71 = inttoptr i64 %70 to ptr
   %72 = load i64, ptr %71, align 8
-  %73 = lshr i64 %12, 8
+  %73 = lshr i64 %13, 8
   %74 = xor i64 %73, -1
   %75 = shl nsw i64 %74, 3
   %76 = add i64 %72, %75
@@ -697,37 +697,37 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %80 = inttoptr i64 %79 to ptr
   %81 = load i32, ptr %80, align 4
   %82 = sext i32 %81 to i64
-  br label %264
+  br label %249
 83:
   br i1 %24, label %62, label %65
 84:
   br i1 %29, label %89, label %87
 85:
-  %86 = phi i64 [ %292, %290 ], [ %289, %287 ], [ %263, %261 ], [ %22, %17 ], [ %88, %87 ], [ %236, %235 ], [ 0, %4 ], [ 0, %315 ], [ 0, %224 ]
+  %86 = phi i64 [ %277, %275 ], [ %274, %272 ], [ %248, %246 ], [ %22, %17 ], [ %88, %87 ], [ %211, %210 ], [ 0, %4 ], [ 0, %212 ]
   store i64 %86, ptr %0, align 8
   ret void
 87:
-  %88 = sub nsw i64 %12, %13
+  %88 = sub nsw i64 %13, %12
   br label %85
 89:
   %90 = icmp eq i64 %32, 4
   %91 = load i64, ptr %10, align 8
-  %92 = shl nsw i64 %12, 1
+  %92 = shl nsw i64 %13, 1
   br i1 %90, label %95, label %93
 93:
-  %94 = shl nsw i64 %13, 1
-  br label %209
+  %94 = shl nsw i64 %12, 1
+  br label %189
 95:
   %96 = add i64 %91, 4
   %97 = add i64 %96, %92
   %98 = inttoptr i64 %97 to ptr
   %99 = load i32, ptr %98, align 4
-  %100 = shl nsw i64 %13, 1
+  %100 = shl nsw i64 %12, 1
   %101 = add i64 %96, %100
   %102 = inttoptr i64 %101 to ptr
   %103 = load i32, ptr %102, align 4
   %104 = icmp eq i32 %99, %103
-  br i1 %104, label %209, label %105
+  br i1 %104, label %189, label %105
 105:
   %106 = add nsw i64 %91, %92
   %107 = add i64 %106, 4
@@ -752,14 +752,14 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %126 = icmp eq i32 %125, 6
   %127 = icmp eq i32 %115, 6
   %128 = and i1 %127, %126
-  br i1 %128, label %209, label %129
+  br i1 %128, label %189, label %129
 129:
   %130 = inttoptr i64 %122 to ptr
   %131 = load i32, ptr %130, align 4
   %132 = icmp ult i32 %131, 2
-  br i1 %132, label %167, label %133
+  br i1 %132, label %157, label %133
 133:
-  %134 = and i64 %12, 5
+  %134 = and i64 %13, 5
   %135 = icmp eq i64 %134, 4
   br i1 %135, label %136, label %150
 136:
@@ -771,347 +771,308 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 141:
   %142 = xor i32 %138, %131
   %143 = icmp ult i32 %142, 2
-  br i1 %143, label %144, label %167
+  br i1 %143, label %144, label %157
 144:
   %145 = add nsw i64 %122, 8
   %146 = inttoptr i64 %145 to ptr
   %147 = load i32, ptr %146, align 4
   %148 = and i32 %147, 1
   %149 = icmp eq i32 %148, 0
-  br i1 %149, label %205, label %167
+  br i1 %149, label %185, label %157
 150:
   %151 = add nsw i64 %112, 8
   %152 = inttoptr i64 %151 to ptr
   %153 = load i32, ptr %152, align 4
-  %154 = zext i32 %153 to i64
-  %155 = and i32 %153, 1
-  %156 = icmp ne i32 %155, 0
-  %157 = and i64 %154, 255
-  %158 = icmp eq i64 %157, 10
-  %159 = or i1 %156, %158
-  br i1 %159, label %167, label %160
-160:
-  %161 = and i32 %153, 2
-  %162 = icmp eq i32 %161, 0
-  %163 = select i1 %162, i64 4, i64 254
-  %164 = and i64 %163, %154
-  %165 = icmp ne i64 %164, 6
-  %166 = or i1 %165, %126
-  br i1 %166, label %167, label %205
-167:
-  %168 = inttoptr i64 %112 to ptr
-  %169 = load i32, ptr %168, align 4
-  %170 = icmp ult i32 %169, 2
-  br i1 %170, label %209, label %171
-171:
-  %172 = and i64 %13, 7
-  %173 = icmp eq i64 %172, 4
-  br i1 %173, label %174, label %188
-174:
-  %175 = inttoptr i64 %116 to ptr
-  %176 = load i32, ptr %175, align 4
-  %177 = and i32 %176, 1
-  %178 = icmp eq i32 %177, 0
-  br i1 %178, label %188, label %179
-179:
-  %180 = xor i32 %176, %169
-  %181 = icmp ult i32 %180, 2
-  br i1 %181, label %182, label %209
-182:
-  %183 = add nsw i64 %112, 8
-  %184 = inttoptr i64 %183 to ptr
-  %185 = load i32, ptr %184, align 4
-  %186 = and i32 %185, 1
-  %187 = icmp eq i32 %186, 0
-  br i1 %187, label %205, label %209
-188:
-  %189 = add nsw i64 %122, 8
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i32, ptr %190, align 4
-  %192 = zext i32 %191 to i64
-  %193 = and i32 %191, 1
-  %194 = icmp ne i32 %193, 0
-  %195 = and i64 %192, 255
-  %196 = icmp eq i64 %195, 10
-  %197 = or i1 %194, %196
-  br i1 %197, label %209, label %198
-198:
-  %199 = and i32 %191, 2
-  %200 = icmp eq i32 %199, 0
-  %201 = select i1 %200, i64 4, i64 254
-  %202 = and i64 %201, %192
-  %203 = icmp ne i64 %202, 6
-  %204 = or i1 %203, %127
-  br i1 %204, label %209, label %205
-205:
-  %206 = load i64, ptr %8, align 8
-  %207 = or i64 %206, 1
-  store i64 %207, ptr %8, align 8
-  %208 = load i64, ptr %10, align 8
-  br label %209
-209:
-  %210 = phi i64 [ %94, %93 ], [ %100, %188 ], [ %100, %198 ], [ %100, %167 ], [ %100, %179 ], [ %100, %105 ], [ %100, %205 ], [ %100, %182 ], [ %100, %95 ]
-  %211 = phi i64 [ %91, %93 ], [ %91, %188 ], [ %91, %198 ], [ %91, %167 ], [ %91, %179 ], [ %91, %105 ], [ %208, %205 ], [ %91, %182 ], [ %91, %95 ]
-  %212 = phi i1 [ false, %93 ], [ true, %188 ], [ true, %198 ], [ true, %167 ], [ true, %179 ], [ true, %105 ], [ true, %205 ], [ true, %182 ], [ false, %95 ]
-  %213 = add nsw i64 %211, %92
-  %214 = inttoptr i64 %213 to ptr
-  %215 = load i32, ptr %214, align 4
-  %216 = lshr i32 %215, 1
-  %217 = zext nneg i32 %216 to i64
-  %218 = add nsw i64 %211, %210
-  %219 = inttoptr i64 %218 to ptr
-  %220 = load i32, ptr %219, align 4
-  %221 = lshr i32 %220, 1
-  %222 = icmp eq i32 %216, %221
-  br i1 %222, label %223, label %290
-223:
-  br i1 %212, label %224, label %232
-224:
-  %225 = add i64 %213, 4
-  %226 = inttoptr i64 %225 to ptr
-  %227 = load i32, ptr %226, align 4
-  %228 = add i64 %218, 4
-  %229 = inttoptr i64 %228 to ptr
-  %230 = load i32, ptr %229, align 4
-  %231 = icmp eq i32 %227, %230
-  br i1 %231, label %85, label %324
-232:
-  %233 = add nsw i64 %213, 8
-  %234 = add nsw i64 %218, 8
-  br label %293
-235:
-  %236 = sub nsw i64 %12, %13
+  %154 = and i32 %153, 255
+  %155 = icmp ne i32 %154, 6
+  %156 = or i1 %155, %126
+  br i1 %156, label %157, label %185
+157:
+  %158 = inttoptr i64 %112 to ptr
+  %159 = load i32, ptr %158, align 4
+  %160 = icmp ult i32 %159, 2
+  br i1 %160, label %189, label %161
+161:
+  %162 = and i64 %12, 7
+  %163 = icmp eq i64 %162, 4
+  br i1 %163, label %164, label %178
+164:
+  %165 = inttoptr i64 %116 to ptr
+  %166 = load i32, ptr %165, align 4
+  %167 = and i32 %166, 1
+  %168 = icmp eq i32 %167, 0
+  br i1 %168, label %178, label %169
+169:
+  %170 = xor i32 %166, %159
+  %171 = icmp ult i32 %170, 2
+  br i1 %171, label %172, label %189
+172:
+  %173 = add nsw i64 %112, 8
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load i32, ptr %174, align 4
+  %176 = and i32 %175, 1
+  %177 = icmp eq i32 %176, 0
+  br i1 %177, label %185, label %189
+178:
+  %179 = add nsw i64 %122, 8
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i32, ptr %180, align 4
+  %182 = and i32 %181, 255
+  %183 = icmp ne i32 %182, 6
+  %184 = or i1 %183, %127
+  br i1 %184, label %189, label %185
+185:
+  %186 = load i64, ptr %8, align 8
+  %187 = or i64 %186, 1
+  store i64 %187, ptr %8, align 8
+  %188 = load i64, ptr %10, align 8
+  br label %189
+189:
+  %190 = phi i64 [ %94, %93 ], [ %100, %178 ], [ %100, %157 ], [ %100, %169 ], [ %100, %105 ], [ %100, %185 ], [ %100, %172 ], [ %100, %95 ]
+  %191 = phi i64 [ %91, %93 ], [ %91, %178 ], [ %91, %157 ], [ %91, %169 ], [ %91, %105 ], [ %188, %185 ], [ %91, %172 ], [ %91, %95 ]
+  %192 = phi i1 [ false, %93 ], [ true, %178 ], [ true, %157 ], [ true, %169 ], [ true, %105 ], [ true, %185 ], [ true, %172 ], [ false, %95 ]
+  %193 = add nsw i64 %191, %92
+  %194 = inttoptr i64 %193 to ptr
+  %195 = load i32, ptr %194, align 4
+  %196 = lshr i32 %195, 1
+  %197 = zext nneg i32 %196 to i64
+  %198 = add nsw i64 %191, %190
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i32, ptr %199, align 4
+  %201 = lshr i32 %200, 1
+  %202 = icmp eq i32 %196, %201
+  br i1 %202, label %203, label %275
+203:
+  br i1 %192, label %204, label %207
+204:
+  %205 = add i64 %193, 4
+  %206 = add i64 %198, 4
+  br label %212
+207:
+  %208 = add nsw i64 %193, 8
+  %209 = add nsw i64 %198, 8
+  br label %278
+210:
+  %211 = sub nsw i64 %13, %12
   br label %85
-237:
-  %238 = getelementptr inbounds nuw i64, ptr @0, i64 %32
-  %239 = load i64, ptr %238, align 8
-  br label %240
-240:
-  %241 = phi i64 [ %239, %237 ], [ 2, %55 ], [ 0, %56 ]
-  %242 = icmp eq i64 %42, 1
-  br i1 %242, label %248, label %243
+212:
+  %213 = phi i64 [ %205, %204 ], [ %302, %300 ]
+  %214 = phi i64 [ %206, %204 ], [ %303, %300 ]
+  %215 = inttoptr i64 %213 to ptr
+  %216 = load i32, ptr %215, align 4
+  %217 = inttoptr i64 %214 to ptr
+  %218 = load i32, ptr %217, align 4
+  %219 = zext i32 %218 to i64
+  %220 = zext i32 %216 to i64
+  %221 = icmp eq i32 %216, %218
+  br i1 %221, label %85, label %11
+222:
+  %223 = getelementptr inbounds nuw i64, ptr @0, i64 %32
+  %224 = load i64, ptr %223, align 8
+  br label %225
+225:
+  %226 = phi i64 [ %224, %222 ], [ 2, %55 ], [ 0, %56 ]
+  %227 = icmp eq i64 %42, 1
+  br i1 %227, label %233, label %228
+228:
+  %229 = icmp samesign ult i64 %42, 7
+  br i1 %229, label %230, label %233
+230:
+  %231 = getelementptr inbounds nuw i64, ptr @0, i64 %42
+  %232 = load i64, ptr %231, align 8
+  br label %233
+233:
+  %234 = phi i64 [ %232, %230 ], [ 2, %225 ], [ 0, %228 ]
+  %235 = icmp eq i64 %226, %234
+  br i1 %235, label %61, label %58
+236:
+  %237 = getelementptr inbounds nuw i64, ptr @0, i64 %32
+  %238 = load i64, ptr %237, align 8
+  br label %239
+239:
+  %240 = phi i64 [ %238, %236 ], [ 2, %58 ], [ 0, %59 ]
+  br i1 %227, label %246, label %241
+241:
+  %242 = icmp samesign ult i64 %42, 7
+  br i1 %242, label %243, label %246
 243:
-  %244 = icmp samesign ult i64 %42, 7
-  br i1 %244, label %245, label %248
-245:
-  %246 = getelementptr inbounds nuw i64, ptr @0, i64 %42
-  %247 = load i64, ptr %246, align 8
-  br label %248
-248:
-  %249 = phi i64 [ %247, %245 ], [ 2, %240 ], [ 0, %243 ]
-  %250 = icmp eq i64 %241, %249
-  br i1 %250, label %61, label %58
+  %244 = getelementptr inbounds nuw i64, ptr @1, i64 %42
+  %245 = load i64, ptr %244, align 8
+  br label %246
+246:
+  %247 = phi i64 [ %245, %243 ], [ -2, %239 ], [ 0, %241 ]
+  %248 = add nsw i64 %247, %240
+  br label %85
+249:
+  %250 = phi i64 [ %64, %62 ], [ %82, %68 ], [ %66, %65 ]
+  br i1 %34, label %251, label %254
 251:
-  %252 = getelementptr inbounds nuw i64, ptr @0, i64 %32
-  %253 = load i64, ptr %252, align 8
-  br label %254
+  %252 = shl i64 %12, 32
+  %253 = ashr i64 %252, 33
+  br label %272
 254:
-  %255 = phi i64 [ %253, %251 ], [ 2, %58 ], [ 0, %59 ]
-  br i1 %242, label %261, label %256
-256:
-  %257 = icmp samesign ult i64 %42, 7
-  br i1 %257, label %258, label %261
-258:
-  %259 = getelementptr inbounds nuw i64, ptr @1, i64 %42
-  %260 = load i64, ptr %259, align 8
-  br label %261
-261:
-  %262 = phi i64 [ %260, %258 ], [ -2, %254 ], [ 0, %256 ]
-  %263 = add nsw i64 %262, %255
-  br label %85
-264:
-  %265 = phi i64 [ %64, %62 ], [ %82, %68 ], [ %66, %65 ]
-  br i1 %34, label %266, label %269
-266:
-  %267 = shl i64 %13, 32
-  %268 = ashr i64 %267, 33
-  br label %287
-269:
-  %270 = ashr i64 %13, 32
-  %271 = icmp eq i64 %270, 0
-  br i1 %271, label %272, label %287
+  %255 = ashr i64 %12, 32
+  %256 = icmp eq i64 %255, 0
+  br i1 %256, label %257, label %272
+257:
+  %258 = load i64, ptr %10, align 8
+  %259 = add i64 %258, 200
+  %260 = inttoptr i64 %259 to ptr
+  %261 = load i64, ptr %260, align 8
+  %262 = lshr i64 %12, 8
+  %263 = xor i64 %262, -1
+  %264 = shl nsw i64 %263, 3
+  %265 = add i64 %261, %264
+  %266 = inttoptr i64 %265 to ptr
+  %267 = load i64, ptr %266, align 8
+  %268 = add nsw i64 %267, 40
+  %269 = inttoptr i64 %268 to ptr
+  %270 = load i32, ptr %269, align 4
+  %271 = sext i32 %270 to i64
+  br label %272
 272:
-  %273 = load i64, ptr %10, align 8
-  %274 = add i64 %273, 200
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i64, ptr %275, align 8
-  %277 = lshr i64 %13, 8
-  %278 = xor i64 %277, -1
-  %279 = shl nsw i64 %278, 3
-  %280 = add i64 %276, %279
-  %281 = inttoptr i64 %280 to ptr
-  %282 = load i64, ptr %281, align 8
-  %283 = add nsw i64 %282, 40
-  %284 = inttoptr i64 %283 to ptr
-  %285 = load i32, ptr %284, align 4
-  %286 = sext i32 %285 to i64
-  br label %287
-287:
-  %288 = phi i64 [ %268, %266 ], [ %286, %272 ], [ %270, %269 ]
-  %289 = sub nsw i64 %265, %288
+  %273 = phi i64 [ %253, %251 ], [ %271, %257 ], [ %255, %254 ]
+  %274 = sub nsw i64 %250, %273
   br label %85
+275:
+  %276 = zext nneg i32 %201 to i64
+  %277 = sub nsw i64 %197, %276
+  br label %85
+278:
+  %279 = phi i64 [ 0, %207 ], [ %295, %294 ]
+  %280 = shl nsw i64 %279, 2
+  %281 = add nsw i64 %280, %208
+  %282 = add nsw i64 %280, %209
+  %283 = inttoptr i64 %281 to ptr
+  %284 = load <8 x i32>, ptr %283, align 4
+  %285 = inttoptr i64 %282 to ptr
+  %286 = load <8 x i32>, ptr %285, align 4
+  %287 = icmp ne <8 x i32> %284, %286
+  %288 = bitcast <8 x i1> %287 to i8
+  %289 = icmp eq i8 %288, 0
+  br i1 %289, label %294, label %290
 290:
-  %291 = zext nneg i32 %221 to i64
-  %292 = sub nsw i64 %217, %291
-  br label %85
-293:
-  %294 = phi i64 [ 0, %232 ], [ %310, %309 ]
-  %295 = shl nsw i64 %294, 2
-  %296 = add nsw i64 %295, %233
-  %297 = add nsw i64 %295, %234
-  %298 = inttoptr i64 %296 to ptr
-  %299 = load <8 x i32>, ptr %298, align 4
-  %300 = inttoptr i64 %297 to ptr
-  %301 = load <8 x i32>, ptr %300, align 4
-  %302 = icmp ne <8 x i32> %299, %301
-  %303 = bitcast <8 x i1> %302 to i8
-  %304 = icmp eq i8 %303, 0
-  br i1 %304, label %309, label %305
-305:
-  %306 = tail call i8 @llvm.cttz.i8(i8 %303, i1 true)
-  %307 = zext nneg i8 %306 to i64
-  %308 = or disjoint i64 %294, %307
-  br label %312
-309:
-  %310 = add nuw nsw i64 %294, 8
-  %311 = icmp samesign ult i64 %310, %217
-  br i1 %311, label %293, label %312
-312:
-  %313 = phi i64 [ %308, %305 ], [ %310, %309 ]
-  %314 = icmp slt i64 %313, %217
-  br i1 %314, label %315, label %235
-315:
-  %316 = shl i64 %313, 2
-  %317 = add i64 %316, %233
-  %318 = inttoptr i64 %317 to ptr
-  %319 = load i32, ptr %318, align 4
-  %320 = add i64 %316, %234
-  %321 = inttoptr i64 %320 to ptr
-  %322 = load i32, ptr %321, align 4
-  %323 = icmp eq i32 %319, %322
-  br i1 %323, label %85, label %324
-324:
-  %325 = phi i32 [ %319, %315 ], [ %227, %224 ]
-  %326 = phi i32 [ %322, %315 ], [ %230, %224 ]
-  %327 = zext i32 %326 to i64
-  %328 = zext i32 %325 to i64
-  br label %11
+  %291 = tail call i8 @llvm.cttz.i8(i8 %288, i1 true)
+  %292 = zext nneg i8 %291 to i64
+  %293 = or disjoint i64 %279, %292
+  br label %297
+294:
+  %295 = add nuw nsw i64 %279, 8
+  %296 = icmp samesign ult i64 %295, %197
+  br i1 %296, label %278, label %297
+297:
+  %298 = phi i64 [ %293, %290 ], [ %295, %294 ]
+  %299 = icmp slt i64 %298, %197
+  br i1 %299, label %300, label %210
+300:
+  %301 = shl i64 %298, 2
+  %302 = add i64 %301, %208
+  %303 = add i64 %301, %209
+  br label %212
 }
 define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
-  %5 = and i64 %2, 1
-  %6 = icmp ne i64 %5, 0
-  %7 = and i64 %2, 255
-  %8 = icmp eq i64 %7, 10
-  %9 = or i1 %6, %8
-  br i1 %9, label %97, label %10
-10:
-  %11 = and i64 %2, 2
-  %12 = icmp eq i64 %11, 0
-  %13 = select i1 %12, i64 4, i64 254
-  %14 = and i64 %13, %2
-  %15 = icmp eq i64 %14, 6
-  br i1 %15, label %16, label %97
-16:
-  %17 = add i64 %1, 32
-  %18 = inttoptr i64 %17 to ptr
-  %19 = load i64, ptr %18, align 8
-  %20 = add i64 %19, 376
-  %21 = inttoptr i64 %20 to ptr
-  %22 = load i64, ptr %21, align 8
-  %23 = icmp eq i64 %22, 0
-  br i1 %23, label %97, label %24
-24:
-  %25 = shl nsw i64 %22, 1
-  %26 = add i64 %19, 4
-  %27 = add i64 %26, %25
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i32, ptr %28, align 4
-  %30 = zext i32 %29 to i64
-  %31 = shl nuw nsw i64 %30, 1
-  %32 = add nsw i64 %31, %19
-  %33 = add nsw i64 %32, 8
-  %34 = inttoptr i64 %32 to ptr
-  %35 = load i32, ptr %34, align 4
-  %36 = lshr i32 %35, 1
-  %37 = zext nneg i32 %36 to i64
-  %38 = icmp ult i32 %35, 258
-  br i1 %38, label %39, label %63
-39:
-  %40 = trunc i64 %2 to i32
-  %41 = insertelement <8 x i32> poison, i32 %40, i64 0
-  %42 = shufflevector <8 x i32> %41, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %43
+  %5 = and i64 %2, 255
+  %6 = icmp eq i64 %5, 6
+  br i1 %6, label %7, label %88
+7:
+  %8 = add i64 %1, 32
+  %9 = inttoptr i64 %8 to ptr
+  %10 = load i64, ptr %9, align 8
+  %11 = add i64 %10, 376
+  %12 = inttoptr i64 %11 to ptr
+  %13 = load i64, ptr %12, align 8
+  %14 = icmp eq i64 %13, 0
+  br i1 %14, label %85, label %15
+15:
+  %16 = shl nsw i64 %13, 1
+  %17 = add i64 %10, 4
+  %18 = add i64 %17, %16
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i32, ptr %19, align 4
+  %21 = zext i32 %20 to i64
+  %22 = shl nuw nsw i64 %21, 1
+  %23 = add nsw i64 %22, %10
+  %24 = add nsw i64 %23, 8
+  %25 = inttoptr i64 %23 to ptr
+  %26 = load i32, ptr %25, align 4
+  %27 = lshr i32 %26, 1
+  %28 = zext nneg i32 %27 to i64
+  %29 = icmp ult i32 %26, 258
+  br i1 %29, label %30, label %52
+30:
+  %31 = trunc i64 %2 to i32
+  %32 = insertelement <8 x i32> poison, i32 %31, i64 0
+  %33 = shufflevector <8 x i32> %32, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %34
+34:
+  %35 = phi i64 [ %44, %43 ], [ 0, %30 ]
+  %36 = shl nsw i64 %35, 2
+  %37 = add nsw i64 %36, %24
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load <8 x i32>, ptr %38, align 4
+  %40 = icmp eq <8 x i32> %39, %33
+  %41 = bitcast <8 x i1> %40 to i8
+  %42 = icmp eq i8 %41, 0
+  br i1 %42, label %43, label %46
 43:
-  %44 = phi i64 [ %57, %56 ], [ 0, %39 ]
-  %45 = shl nsw i64 %44, 2
-  %46 = add nsw i64 %45, %33
-  %47 = inttoptr i64 %46 to ptr
-  %48 = load <8 x i32>, ptr %47, align 4
-  %49 = icmp eq <8 x i32> %48, %42
-  %50 = bitcast <8 x i1> %49 to i8
-  %51 = icmp eq i8 %50, 0
-  br i1 %51, label %56, label %52
+  %44 = add nuw nsw i64 %35, 8
+  %45 = icmp samesign ult i64 %44, %28
+  br i1 %45, label %34, label %85
+46:
+  %47 = tail call i8 @llvm.cttz.i8(i8 %41, i1 true)
+  %48 = zext nneg i8 %47 to i64
+  %49 = or disjoint i64 %35, %48
+  %50 = icmp samesign ult i64 %49, %28
+  %51 = freeze i1 %50
+  br label %85
 52:
-  %53 = tail call i8 @llvm.cttz.i8(i8 %50, i1 true)
-  %54 = zext nneg i8 %53 to i64
-  %55 = or disjoint i64 %44, %54
-  br label %59
-56:
-  %57 = add nuw nsw i64 %44, 8
-  %58 = icmp samesign ult i64 %57, %37
-  br i1 %58, label %43, label %59
-59:
-  %60 = phi i64 [ %55, %52 ], [ %57, %56 ]
-  %61 = icmp slt i64 %60, %37
-  %62 = select i1 %61, i64 %60, i64 -1
-  br label %93
-63:
-  %64 = add i64 %1, 40
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  br label %67
-67:
-  %68 = phi i64 [ %37, %63 ], [ %81, %67 ]
-  %69 = phi i64 [ 0, %63 ], [ %80, %67 ]
-  %70 = add nsw i64 %69, %68
-  %71 = ashr i64 %70, 1
-  %72 = shl i64 %71, 2
-  %73 = add i64 %72, %33
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i32, ptr %74, align 4
-  %76 = zext i32 %75 to i64
+  %53 = add i64 %1, 40
+  %54 = inttoptr i64 %53 to ptr
+  %55 = load i64, ptr %54, align 8
+  %56 = icmp eq i32 %27, 0
+  br i1 %56, label %82, label %57
+57:
+  %58 = phi i64 [ %70, %57 ], [ 0, %52 ]
+  %59 = phi i64 [ %71, %57 ], [ %28, %52 ]
+  %60 = add nsw i64 %58, %59
+  %61 = ashr i64 %60, 1
+  %62 = shl i64 %61, 2
+  %63 = add i64 %62, %24
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i32, ptr %64, align 4
+  %66 = zext i32 %65 to i64
   store i64 0, ptr %4, align 8
-  call fastcc void @3(ptr %4, i64 %1, i64 %76, i64 %2)
-  %77 = load i64, ptr %4, align 8
-  %78 = icmp sgt i64 %77, -1
-  %79 = add nsw i64 %71, 1
-  %80 = select i1 %78, i64 %69, i64 %79
-  %81 = select i1 %78, i64 %71, i64 %68
-  %82 = icmp slt i64 %80, %81
-  br i1 %82, label %67, label %91
-83:
-  %84 = shl i64 %80, 2
-  %85 = add i64 %84, %33
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i32, ptr %86, align 4
-  %88 = zext i32 %87 to i64
-  %89 = icmp eq i64 %2, %88
-  br i1 %89, label %93, label %90
-90:
-  br label %93
-91:
-  store i64 %66, ptr %65, align 8
-  %92 = icmp slt i64 %80, %37
-  br i1 %92, label %83, label %90
-93:
-  %94 = phi i64 [ %62, %59 ], [ -1, %90 ], [ %80, %83 ]
-  %95 = icmp sgt i64 %94, -1
-  %96 = zext i1 %95 to i8
-  br label %97
-97:
-  %98 = phi i8 [ 0, %3 ], [ 0, %10 ], [ 0, %16 ], [ %96, %93 ]
-  store i8 %98, ptr %0, align 1
+  call fastcc void @3(ptr %4, i64 %1, i64 %66, i64 %2)
+  %67 = load i64, ptr %4, align 8
+  %68 = icmp sgt i64 %67, -1
+  %69 = add nsw i64 %61, 1
+  %70 = select i1 %68, i64 %58, i64 %69
+  %71 = select i1 %68, i64 %61, i64 %59
+  %72 = icmp slt i64 %70, %71
+  br i1 %72, label %57, label %82
+73:
+  %74 = shl i64 %83, 2
+  %75 = add i64 %74, %24
+  %76 = inttoptr i64 %75 to ptr
+  %77 = load i32, ptr %76, align 4
+  %78 = zext i32 %77 to i64
+  %79 = icmp eq i64 %2, %78
+  %80 = icmp sgt i64 %83, -1
+  %81 = and i1 %80, %79
+  br label %85
+82:
+  %83 = phi i64 [ 0, %52 ], [ %70, %57 ]
+  store i64 %55, ptr %54, align 8
+  %84 = icmp slt i64 %83, %28
+  br i1 %84, label %73, label %85
+85:
+  %86 = phi i1 [ %51, %46 ], [ false, %7 ], [ false, %82 ], [ %81, %73 ], [ false, %43 ]
+  %87 = zext i1 %86 to i8
+  br label %88
+88:
+  %89 = phi i8 [ %87, %85 ], [ 0, %3 ]
+  store i8 %89, ptr %0, align 1
   ret void
 }
 define i64 @find_part(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -1125,208 +1086,200 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
   %9 = alloca i64, align 8
-  %10 = alloca i64, align 8
-  %11 = and i64 %4, 3
-  %12 = icmp eq i64 %11, 0
-  br i1 %12, label %13, label %18
-13:
-  %14 = add i64 %1, 40
-  %15 = inttoptr i64 %14 to ptr
-  %16 = load i64, ptr %15, align 8
-  %17 = icmp eq i64 %16, 0
-  br i1 %17, label %20, label %18
-18:
-  %19 = phi i8 [ %173, %165 ], [ 0, %6 ], [ 0, %13 ]
-  store i8 %19, ptr %0, align 1
+  %10 = and i64 %4, 3
+  %11 = icmp eq i64 %10, 0
+  br i1 %11, label %12, label %17
+12:
+  %13 = add i64 %1, 40
+  %14 = inttoptr i64 %13 to ptr
+  %15 = load i64, ptr %14, align 8
+  %16 = icmp eq i64 %15, 0
+  br i1 %16, label %19, label %17
+17:
+  %18 = phi i8 [ %167, %159 ], [ 0, %12 ], [ 0, %6 ]
+  store i8 %18, ptr %0, align 1
   ret void
-20:
-  %21 = and i64 %4, 4
-  %22 = icmp eq i64 %21, 0
-  %23 = add i64 %1, 32
-  %24 = inttoptr i64 %23 to ptr
-  br i1 %22, label %25, label %27
-25:
-  %26 = shl nsw i64 %4, 1
-  br label %138
-27:
-  %28 = load i64, ptr %24, align 8
-  %29 = shl nsw i64 %4, 1
-  %30 = or disjoint i64 %29, 4
-  %31 = add i64 %30, %28
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i32, ptr %32, align 4
-  %34 = zext i32 %33 to i64
-  %35 = shl nuw nsw i64 %34, 1
-  br label %138
-36:
-  %37 = shl i64 %155, 2
-  %38 = add i64 %37, %143
+19:
+  %20 = and i64 %4, 4
+  %21 = icmp eq i64 %20, 0
+  %22 = add i64 %1, 32
+  %23 = inttoptr i64 %22 to ptr
+  br i1 %21, label %24, label %26
+24:
+  %25 = shl nsw i64 %4, 1
+  br label %132
+26:
+  %27 = load i64, ptr %23, align 8
+  %28 = shl nsw i64 %4, 1
+  %29 = or disjoint i64 %28, 4
+  %30 = add i64 %29, %27
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i32, ptr %31, align 4
+  %33 = zext i32 %32 to i64
+  %34 = shl nuw nsw i64 %33, 1
+  br label %132
+35:
+  %36 = phi i64 [ %49, %48 ], [ %149, %148 ]
+  %37 = shl i64 %36, 2
+  %38 = add i64 %144, %37
   %39 = inttoptr i64 %38 to ptr
   %40 = load i32, ptr %39, align 4
   %41 = zext i32 %40 to i64
   store i64 0, ptr %9, align 8
   call fastcc void @2(ptr %9, i64 %1, i64 %2, i64 %3, i64 %41)
   %42 = load i64, ptr %9, align 8
-  %43 = icmp eq i64 %42, %156
-  br i1 %43, label %44, label %62
-44:
-  %45 = phi i64 [ %46, %54 ], [ %155, %36 ]
-  %46 = add nsw i64 %45, 1
-  %47 = load i64, ptr %24, align 8
-  %48 = add nsw i64 %47, %140
-  %49 = inttoptr i64 %48 to ptr
-  %50 = load i32, ptr %49, align 4
-  %51 = lshr i32 %50, 1
-  %52 = zext nneg i32 %51 to i64
-  %53 = icmp slt i64 %46, %52
-  br i1 %53, label %54, label %62
-54:
-  %55 = shl i64 %46, 2
-  %56 = add i64 %55, %143
-  %57 = inttoptr i64 %56 to ptr
-  %58 = load i32, ptr %57, align 4
-  %59 = zext i32 %58 to i64
-  store i64 0, ptr %10, align 8
-  call fastcc void @2(ptr %10, i64 %1, i64 %2, i64 %3, i64 %59)
-  %60 = load i64, ptr %10, align 8
-  %61 = icmp eq i64 %60, %156
-  br i1 %61, label %44, label %62
-62:
-  %63 = phi i64 [ %155, %36 ], [ %155, %154 ], [ %46, %44 ], [ %46, %54 ]
-  %64 = sub nsw i64 %63, %155
-  %65 = load i64, ptr %24, align 8
-  %66 = add nsw i64 %65, %140
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load i32, ptr %67, align 4
-  %69 = lshr i32 %68, 1
-  %70 = zext nneg i32 %69 to i64
-  %71 = icmp eq i64 %64, %70
-  br i1 %71, label %131, label %72
-72:
-  %73 = load i64, ptr %152, align 8
-  br i1 %22, label %79, label %74
-74:
-  %75 = add i64 %66, 4
-  %76 = inttoptr i64 %75 to ptr
-  %77 = load i32, ptr %76, align 4
-  %78 = zext i32 %77 to i64
-  br label %79
-79:
-  %80 = phi i64 [ %78, %74 ], [ %4, %72 ]
-  %81 = shl nsw i64 %155, 2
-  %82 = add nuw i64 %64, 7
-  %83 = lshr i64 %82, 3
-  %84 = icmp slt i64 %64, 1
-  %85 = icmp eq i64 %83, 0
-  %86 = select i1 %84, i1 true, i1 %85
-  br i1 %86, label %92, label %87
-87:
-  %88 = shl nsw i64 %80, 1
-  %89 = add i64 %81, 8
-  %90 = add i64 %89, %65
-  %91 = add i64 %90, %88
-  br label %98
-92:
-  %93 = shl nsw i64 %64, 2
-  %94 = add nsw i64 %73, %93
-  store i64 %94, ptr %152, align 8
+  %43 = icmp eq i64 %42, %150
+  %44 = load i64, ptr %23, align 8
+  br i1 %43, label %48, label %45
+45:
+  %46 = add nsw i64 %44, %134
+  %47 = inttoptr i64 %46 to ptr
+  br label %56
+48:
+  %49 = add nsw i64 %36, 1
+  %50 = add nsw i64 %44, %134
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i32, ptr %51, align 4
+  %53 = lshr i32 %52, 1
+  %54 = zext nneg i32 %53 to i64
+  %55 = icmp slt i64 %49, %54
+  br i1 %55, label %35, label %56
+56:
+  %57 = phi ptr [ %154, %148 ], [ %47, %45 ], [ %51, %48 ]
+  %58 = phi i64 [ %153, %148 ], [ %46, %45 ], [ %50, %48 ]
+  %59 = phi i64 [ %152, %148 ], [ %44, %45 ], [ %44, %48 ]
+  %60 = phi i64 [ %149, %148 ], [ %36, %45 ], [ %49, %48 ]
+  %61 = sub nsw i64 %60, %149
+  %62 = load i32, ptr %57, align 4
+  %63 = lshr i32 %62, 1
+  %64 = zext nneg i32 %63 to i64
+  %65 = icmp eq i64 %61, %64
+  br i1 %65, label %125, label %66
+66:
+  %67 = load i64, ptr %146, align 8
+  br i1 %21, label %73, label %68
+68:
+  %69 = add i64 %58, 4
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load i32, ptr %70, align 4
+  %72 = zext i32 %71 to i64
+  br label %73
+73:
+  %74 = phi i64 [ %72, %68 ], [ %4, %66 ]
+  %75 = shl nsw i64 %149, 2
+  %76 = add nuw i64 %61, 7
+  %77 = lshr i64 %76, 3
+  %78 = icmp slt i64 %61, 1
+  %79 = icmp eq i64 %77, 0
+  %80 = select i1 %78, i1 true, i1 %79
+  br i1 %80, label %86, label %81
+81:
+  %82 = shl nsw i64 %74, 1
+  %83 = add i64 %75, 8
+  %84 = add i64 %83, %59
+  %85 = add i64 %84, %82
+  br label %92
+86:
+  %87 = shl nsw i64 %61, 2
+  %88 = add nsw i64 %67, %87
+  store i64 %88, ptr %146, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %73, i64 0)
-  %95 = load i64, ptr %7, align 8
-  %96 = icmp eq i64 %95, 0
-  %97 = select i1 %22, i1 true, i1 %96
-  br i1 %97, label %131, label %110
-98:
-  %99 = phi i64 [ %83, %87 ], [ %101, %98 ]
-  %100 = phi i64 [ 0, %87 ], [ %102, %98 ]
-  %101 = add nsw i64 %99, -1
-  %102 = add nuw i64 %100, 8
-  %103 = shl nsw i64 %100, 2
-  %104 = add nsw i64 %91, %103
-  %105 = add nsw i64 %103, %73
-  %106 = inttoptr i64 %104 to ptr
-  %107 = load <8 x i32>, ptr %106, align 4
-  %108 = inttoptr i64 %105 to ptr
-  store <8 x i32> %107, ptr %108, align 4
-  %109 = icmp samesign ugt i64 %99, 1
-  br i1 %109, label %98, label %92
+  call fastcc void @6(ptr %7, i64 %1, i64 %67, i64 0)
+  %89 = load i64, ptr %7, align 8
+  %90 = icmp eq i64 %89, 0
+  %91 = select i1 %21, i1 true, i1 %90
+  br i1 %91, label %125, label %104
+92:
+  %93 = phi i64 [ %77, %81 ], [ %95, %92 ]
+  %94 = phi i64 [ 0, %81 ], [ %96, %92 ]
+  %95 = add nsw i64 %93, -1
+  %96 = add nuw i64 %94, 8
+  %97 = shl nsw i64 %94, 2
+  %98 = add nsw i64 %85, %97
+  %99 = add nsw i64 %97, %67
+  %100 = inttoptr i64 %98 to ptr
+  %101 = load <8 x i32>, ptr %100, align 4
+  %102 = inttoptr i64 %99 to ptr
+  store <8 x i32> %101, ptr %102, align 4
+  %103 = icmp samesign ugt i64 %93, 1
+  br i1 %103, label %92, label %86
+104:
+  %105 = load i64, ptr %146, align 8
+  br i1 %80, label %110, label %106
+106:
+  %107 = load i64, ptr %23, align 8
+  %108 = add i64 %147, %75
+  %109 = add i64 %108, %107
+  br label %113
 110:
-  %111 = load i64, ptr %152, align 8
-  br i1 %86, label %116, label %112
-112:
-  %113 = load i64, ptr %24, align 8
-  %114 = add i64 %153, %81
-  %115 = add i64 %114, %113
-  br label %119
-116:
-  %117 = add nsw i64 %111, %93
-  store i64 %117, ptr %152, align 8
+  %111 = add nsw i64 %105, %87
+  store i64 %111, ptr %146, align 8
   store i64 0, ptr %8, align 8
-  call fastcc void @6(ptr %8, i64 %1, i64 %73, i64 %95)
-  %118 = load i64, ptr %8, align 8
-  br label %131
-119:
-  %120 = phi i64 [ %83, %112 ], [ %122, %119 ]
-  %121 = phi i64 [ 0, %112 ], [ %123, %119 ]
-  %122 = add nsw i64 %120, -1
-  %123 = add nuw i64 %121, 8
-  %124 = shl nsw i64 %121, 2
-  %125 = add nsw i64 %115, %124
-  %126 = add nsw i64 %124, %111
-  %127 = inttoptr i64 %125 to ptr
-  %128 = load <8 x i32>, ptr %127, align 4
-  %129 = inttoptr i64 %126 to ptr
-  store <8 x i32> %128, ptr %129, align 4
-  %130 = icmp samesign ugt i64 %120, 1
-  br i1 %130, label %119, label %116
-131:
-  %132 = phi i64 [ %118, %116 ], [ %4, %62 ], [ %95, %92 ]
-  %133 = trunc i64 %132 to i32
-  %134 = shl i64 %156, 2
-  %135 = add i64 %134, %5
-  %136 = inttoptr i64 %135 to ptr
-  store i32 %133, ptr %136, align 4
-  %137 = icmp eq i64 %157, %150
-  br i1 %137, label %165, label %154
-138:
-  %139 = phi i64 [ %26, %25 ], [ %35, %27 ]
-  %140 = phi i64 [ %26, %25 ], [ %29, %27 ]
-  %141 = load i64, ptr %24, align 8
-  %142 = add i64 %139, 8
-  %143 = add i64 %142, %141
-  %144 = shl nsw i64 %2, 1
-  %145 = add nsw i64 %141, %144
+  call fastcc void @6(ptr %8, i64 %1, i64 %67, i64 %89)
+  %112 = load i64, ptr %8, align 8
+  br label %125
+113:
+  %114 = phi i64 [ %77, %106 ], [ %116, %113 ]
+  %115 = phi i64 [ 0, %106 ], [ %117, %113 ]
+  %116 = add nsw i64 %114, -1
+  %117 = add nuw i64 %115, 8
+  %118 = shl nsw i64 %115, 2
+  %119 = add nsw i64 %109, %118
+  %120 = add nsw i64 %118, %105
+  %121 = inttoptr i64 %119 to ptr
+  %122 = load <8 x i32>, ptr %121, align 4
+  %123 = inttoptr i64 %120 to ptr
+  store <8 x i32> %122, ptr %123, align 4
+  %124 = icmp samesign ugt i64 %114, 1
+  br i1 %124, label %113, label %110
+125:
+  %126 = phi i64 [ %112, %110 ], [ %4, %56 ], [ %89, %86 ]
+  %127 = trunc i64 %126 to i32
+  %128 = shl i64 %150, 2
+  %129 = add i64 %128, %5
+  %130 = inttoptr i64 %129 to ptr
+  store i32 %127, ptr %130, align 4
+  %131 = icmp eq i64 %151, %142
+  br i1 %131, label %159, label %148
+132:
+  %133 = phi i64 [ %25, %24 ], [ %34, %26 ]
+  %134 = phi i64 [ %25, %24 ], [ %28, %26 ]
+  %135 = load i64, ptr %23, align 8
+  %136 = shl nsw i64 %2, 1
+  %137 = add nsw i64 %135, %136
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i32, ptr %138, align 4
+  %140 = lshr i32 %139, 1
+  %141 = add nuw i32 %140, 1
+  %142 = zext i32 %141 to i64
+  %143 = add i64 %133, 8
+  %144 = add i64 %143, %135
+  %145 = add i64 %1, 48
   %146 = inttoptr i64 %145 to ptr
-  %147 = load i32, ptr %146, align 4
-  %148 = lshr i32 %147, 1
-  %149 = add nuw i32 %148, 1
-  %150 = zext i32 %149 to i64
-  %151 = add i64 %1, 48
-  %152 = inttoptr i64 %151 to ptr
-  %153 = add i64 %140, 8
-  br label %154
-154:
-  %155 = phi i64 [ 0, %138 ], [ %63, %131 ]
-  %156 = phi i64 [ 0, %138 ], [ %157, %131 ]
-  %157 = add nuw nsw i64 %156, 1
-  %158 = load i64, ptr %24, align 8
-  %159 = add nsw i64 %158, %140
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load i32, ptr %160, align 4
-  %162 = lshr i32 %161, 1
-  %163 = zext nneg i32 %162 to i64
-  %164 = icmp slt i64 %155, %163
-  br i1 %164, label %36, label %62
-165:
-  %166 = load i64, ptr %24, align 8
-  %167 = add nsw i64 %166, %140
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load i32, ptr %168, align 4
-  %170 = lshr i32 %169, 1
-  %171 = zext nneg i32 %170 to i64
-  %172 = icmp eq i64 %63, %171
-  %173 = zext i1 %172 to i8
-  br label %18
+  %147 = add i64 %134, 8
+  br label %148
+148:
+  %149 = phi i64 [ 0, %132 ], [ %60, %125 ]
+  %150 = phi i64 [ 0, %132 ], [ %151, %125 ]
+  %151 = add nuw nsw i64 %150, 1
+  %152 = load i64, ptr %23, align 8
+  %153 = add nsw i64 %152, %134
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load i32, ptr %154, align 4
+  %156 = lshr i32 %155, 1
+  %157 = zext nneg i32 %156 to i64
+  %158 = icmp slt i64 %149, %157
+  br i1 %158, label %35, label %56
+159:
+  %160 = load i64, ptr %23, align 8
+  %161 = add nsw i64 %160, %134
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i32, ptr %162, align 4
+  %164 = lshr i32 %163, 1
+  %165 = zext nneg i32 %164 to i64
+  %166 = icmp eq i64 %60, %165
+  %167 = zext i1 %166 to i8
+  br label %17
 }
 define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -1343,376 +1296,376 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %15 = shl i64 %14, 32
   %16 = or i64 %15, %3
   %17 = xor i64 %16, -7046029254386353131
-  %18 = icmp sgt i64 %14, 3
-  br i1 %18, label %19, label %309
+  %18 = icmp slt i64 %14, 4
+  br i1 %18, label %288, label %19
 19:
   %20 = add i64 %2, 8
-  %21 = add nsw i64 %14, -8
-  br label %289
-22:
+  br label %292
+21:
   store i64 0, ptr %5, align 8
   store i64 0, ptr %6, align 8
-  %23 = add i64 %1, 40
-  %24 = inttoptr i64 %23 to ptr
-  %25 = load i64, ptr %24, align 8
-  %26 = icmp eq i64 %25, 0
-  br i1 %26, label %27, label %285
-27:
-  %28 = load i64, ptr %8, align 8
-  %29 = and i64 %13, -4
-  %30 = add nsw i64 %29, 7
-  %31 = and i64 %30, -8
-  %32 = add nsw i64 %31, 8
-  %33 = add i64 %28, 416
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = icmp eq i64 %35, 0
-  br i1 %36, label %195, label %37
-37:
-  %38 = add i64 %28, 96
-  %39 = inttoptr i64 %38 to ptr
-  %40 = load i64, ptr %39, align 8
-  %41 = shl nuw nsw i64 %340, 7
-  %42 = or disjoint i64 %41, 8
-  %43 = add i64 %42, %40
-  %44 = add i64 %28, 104
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i64, ptr %45, align 8
-  %47 = inttoptr i64 %46 to ptr
-  %48 = tail call i64 %47(i64 %43)
-  %49 = add i64 %28, 120
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load i64, ptr %50, align 8
-  %52 = add i64 %51, %341
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load atomic i64, ptr %53 acquire, align 8
-  %55 = add i64 %28, 80
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = add nsw i64 %54, -8
-  %59 = shl i64 %348, %58
-  %60 = add nsw i64 %59, %57
-  %61 = shl nsw i64 -1, %58
-  %62 = xor i64 %61, -1
-  %63 = and i64 %336, %62
-  %64 = shl nuw nsw i64 %63, 3
-  %65 = add i64 %64, %60
-  %66 = inttoptr i64 %65 to ptr
-  %67 = load atomic i64, ptr %66 acquire, align 8
-  %68 = icmp eq i64 %67, 0
-  br i1 %68, label %69, label %228
-69:
-  %70 = load i64, ptr %8, align 8
-  %71 = icmp slt i64 %14, 1
-  br i1 %71, label %72, label %169
-72:
-  %73 = phi i64 [ %3, %69 ], [ %181, %169 ]
-  %74 = add i64 %1, 360
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load i64, ptr %75, align 8
-  %77 = icmp eq i64 %3, 0
-  %78 = select i1 %77, i64 0, i64 8
-  %79 = and i64 %76, 8
-  %80 = xor i64 %79, %78
-  %81 = add nsw i64 %80, %76
-  %82 = add nsw i64 %81, %32
-  %83 = add i64 %1, 368
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i64, ptr %84, align 8
-  %86 = icmp sgt i64 %82, %85
-  br i1 %86, label %95, label %87
-87:
-  %88 = add i64 %1, 376
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = add i64 %70, 128
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = icmp eq i64 %90, %93
-  br label %95
-95:
-  %96 = phi i1 [ %94, %87 ], [ false, %72 ]
-  %97 = icmp sgt i64 %31, 1023
-  br i1 %97, label %102, label %98
-98:
-  %99 = shl nsw i64 %73, 1
-  %100 = icmp sgt i64 %99, %81
-  %101 = select i1 %96, i1 %100, i1 false
-  br i1 %101, label %102, label %131
-102:
-  %103 = add nsw i64 %31, 16
-  %104 = add i64 %70, 512
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load atomic i64, ptr %105 acquire, align 8
-  %107 = add nsw i64 %106, %103
-  %108 = add i64 %70, 88
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load atomic i64, ptr %109 acquire, align 8
-  %111 = shl i64 8, %110
-  %112 = add nsw i64 %107, %111
-  %113 = add i64 %70, 136
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i64, ptr %114, align 8
-  %116 = icmp sgt i64 %112, %115
-  br i1 %116, label %188, label %117
-117:
-  %118 = atomicrmw add ptr %105, i64 %103 acq_rel, align 8
-  %119 = freeze i64 %118
-  %120 = add nsw i64 %119, %103
-  %121 = load atomic i64, ptr %109 acquire, align 8
-  %122 = shl i64 8, %121
-  %123 = add nsw i64 %120, %122
-  %124 = load i64, ptr %114, align 8
-  %125 = icmp sgt i64 %123, %124
-  br i1 %125, label %188, label %126
+  %22 = add i64 %1, 40
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = icmp eq i64 %24, 0
+  br i1 %25, label %26, label %284
+26:
+  %27 = load i64, ptr %8, align 8
+  %28 = and i64 %13, -4
+  %29 = add nsw i64 %28, 7
+  %30 = and i64 %29, -8
+  %31 = add nsw i64 %30, 8
+  %32 = add i64 %27, 416
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = icmp eq i64 %34, 0
+  br i1 %35, label %194, label %36
+36:
+  %37 = add i64 %27, 96
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = shl nuw nsw i64 %340, 7
+  %41 = or disjoint i64 %40, 8
+  %42 = add i64 %41, %39
+  %43 = add i64 %27, 104
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = inttoptr i64 %45 to ptr
+  %47 = tail call i64 %46(i64 %42)
+  %48 = add i64 %27, 120
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = add i64 %50, %341
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load atomic i64, ptr %52 acquire, align 8
+  %54 = add i64 %27, 80
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = add nsw i64 %53, -8
+  %58 = shl i64 %348, %57
+  %59 = add nsw i64 %58, %56
+  %60 = shl nsw i64 -1, %57
+  %61 = xor i64 %60, -1
+  %62 = and i64 %336, %61
+  %63 = shl nuw nsw i64 %62, 3
+  %64 = add i64 %63, %59
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load atomic i64, ptr %65 acquire, align 8
+  %67 = icmp eq i64 %66, 0
+  br i1 %67, label %68, label %227
+68:
+  %69 = load i64, ptr %8, align 8
+  %70 = icmp slt i64 %14, 1
+  br i1 %70, label %71, label %168
+71:
+  %72 = phi i64 [ %3, %68 ], [ %180, %168 ]
+  %73 = add i64 %1, 360
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i64, ptr %74, align 8
+  %76 = icmp eq i64 %3, 0
+  %77 = select i1 %76, i64 0, i64 8
+  %78 = and i64 %75, 8
+  %79 = xor i64 %78, %77
+  %80 = add nsw i64 %79, %75
+  %81 = add nsw i64 %80, %31
+  %82 = add i64 %1, 368
+  %83 = inttoptr i64 %82 to ptr
+  %84 = load i64, ptr %83, align 8
+  %85 = icmp sgt i64 %81, %84
+  br i1 %85, label %94, label %86
+86:
+  %87 = add i64 %1, 376
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = add i64 %69, 128
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = icmp eq i64 %89, %92
+  br label %94
+94:
+  %95 = phi i1 [ %93, %86 ], [ false, %71 ]
+  %96 = icmp sgt i64 %30, 1023
+  br i1 %96, label %101, label %97
+97:
+  %98 = shl nsw i64 %72, 1
+  %99 = icmp sgt i64 %98, %80
+  %100 = select i1 %95, i1 %99, i1 false
+  br i1 %100, label %101, label %130
+101:
+  %102 = add nsw i64 %30, 16
+  %103 = add i64 %69, 512
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load atomic i64, ptr %104 acquire, align 8
+  %106 = add nsw i64 %105, %102
+  %107 = add i64 %69, 88
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load atomic i64, ptr %108 acquire, align 8
+  %110 = shl i64 8, %109
+  %111 = add nsw i64 %106, %110
+  %112 = add i64 %69, 136
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = icmp sgt i64 %111, %114
+  br i1 %115, label %187, label %116
+116:
+  %117 = atomicrmw add ptr %104, i64 %102 acq_rel, align 8
+  %118 = add nsw i64 %117, %102
+  %119 = load atomic i64, ptr %108 acquire, align 8
+  %120 = shl i64 8, %119
+  %121 = add nsw i64 %118, %120
+  %122 = load i64, ptr %113, align 8
+  %123 = icmp sgt i64 %121, %122
+  %124 = icmp eq i64 %117, 0
+  %125 = or i1 %124, %123
+  br i1 %125, label %187, label %126
 126:
-  %127 = icmp eq i64 %119, 0
-  %128 = and i64 %119, 8
-  %129 = xor i64 %128, %78
-  %130 = add nsw i64 %129, %119
-  br i1 %127, label %188, label %183
+  %127 = and i64 %117, 8
+  %128 = xor i64 %127, %77
+  %129 = add nsw i64 %128, %117
+  br label %182
+130:
+  br i1 %95, label %165, label %131
 131:
-  br i1 %96, label %166, label %132
-132:
-  %133 = add i64 %70, 512
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load atomic i64, ptr %134 acquire, align 8
-  %136 = add nsw i64 %135, 4096
-  %137 = add i64 %70, 88
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load atomic i64, ptr %138 acquire, align 8
-  %140 = shl i64 8, %139
-  %141 = add nsw i64 %136, %140
-  %142 = add i64 %70, 136
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i64, ptr %143, align 8
-  %145 = icmp sgt i64 %141, %144
-  br i1 %145, label %188, label %146
-146:
-  %147 = atomicrmw add ptr %134, i64 4096 acq_rel, align 8
-  %148 = add nsw i64 %147, 4096
-  %149 = load atomic i64, ptr %138 acquire, align 8
-  %150 = shl i64 8, %149
-  %151 = add nsw i64 %150, %148
-  %152 = load i64, ptr %143, align 8
-  %153 = icmp sgt i64 %151, %152
-  %154 = icmp eq i64 %147, 0
-  %155 = or i1 %154, %153
-  br i1 %155, label %188, label %156
-156:
-  %157 = and i64 %147, 8
-  %158 = xor i64 %157, %78
-  %159 = add nsw i64 %158, %147
-  store i64 %148, ptr %84, align 8
-  %160 = add i64 %70, 128
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i64, ptr %161, align 8
-  %163 = add i64 %1, 376
-  %164 = inttoptr i64 %163 to ptr
-  store i64 %162, ptr %164, align 8
-  %165 = add nsw i64 %159, %32
-  br label %166
-166:
-  %167 = phi i64 [ %165, %156 ], [ %82, %131 ]
-  %168 = phi i64 [ %159, %156 ], [ %81, %131 ]
-  store i64 %167, ptr %75, align 8
-  br label %183
-169:
-  %170 = phi i64 [ %181, %169 ], [ %3, %69 ]
-  %171 = phi i64 [ %172, %169 ], [ 0, %69 ]
-  %172 = add nuw nsw i64 %171, 1
-  %173 = shl i64 %171, 2
-  %174 = add i64 %173, %2
-  %175 = inttoptr i64 %174 to ptr
-  %176 = load i32, ptr %175, align 4
-  %177 = zext i32 %176 to i64
-  %178 = and i64 %177, 3
-  %179 = icmp eq i64 %178, 0
-  %180 = select i1 %179, i64 %177, i64 0
-  %181 = tail call i64 @llvm.smax.i64(i64 %180, i64 %170)
-  %182 = icmp eq i64 %14, %172
-  br i1 %182, label %72, label %169
-183:
-  %184 = phi i64 [ %130, %126 ], [ %168, %166 ]
-  %185 = icmp eq i64 %184, 0
-  br i1 %185, label %188, label %186
-186:
+  %132 = add i64 %69, 512
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load atomic i64, ptr %133 acquire, align 8
+  %135 = add nsw i64 %134, 4096
+  %136 = add i64 %69, 88
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load atomic i64, ptr %137 acquire, align 8
+  %139 = shl i64 8, %138
+  %140 = add nsw i64 %135, %139
+  %141 = add i64 %69, 136
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i64, ptr %142, align 8
+  %144 = icmp sgt i64 %140, %143
+  br i1 %144, label %187, label %145
+145:
+  %146 = atomicrmw add ptr %133, i64 4096 acq_rel, align 8
+  %147 = add nsw i64 %146, 4096
+  %148 = load atomic i64, ptr %137 acquire, align 8
+  %149 = shl i64 8, %148
+  %150 = add nsw i64 %149, %147
+  %151 = load i64, ptr %142, align 8
+  %152 = icmp sgt i64 %150, %151
+  %153 = icmp eq i64 %146, 0
+  %154 = or i1 %153, %152
+  br i1 %154, label %187, label %155
+155:
+  %156 = and i64 %146, 8
+  %157 = xor i64 %156, %77
+  %158 = add nsw i64 %157, %146
+  store i64 %147, ptr %83, align 8
+  %159 = add i64 %69, 128
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i64, ptr %160, align 8
+  %162 = add i64 %1, 376
+  %163 = inttoptr i64 %162 to ptr
+  store i64 %161, ptr %163, align 8
+  %164 = add nsw i64 %158, %31
+  br label %165
+165:
+  %166 = phi i64 [ %164, %155 ], [ %81, %130 ]
+  %167 = phi i64 [ %158, %155 ], [ %80, %130 ]
+  store i64 %166, ptr %74, align 8
+  br label %182
+168:
+  %169 = phi i64 [ %180, %168 ], [ %3, %68 ]
+  %170 = phi i64 [ %171, %168 ], [ 0, %68 ]
+  %171 = add nuw nsw i64 %170, 1
+  %172 = shl i64 %170, 2
+  %173 = add i64 %172, %2
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load i32, ptr %174, align 4
+  %176 = zext i32 %175 to i64
+  %177 = and i64 %176, 3
+  %178 = icmp eq i64 %177, 0
+  %179 = select i1 %178, i64 %176, i64 0
+  %180 = tail call i64 @llvm.smax.i64(i64 %179, i64 %169)
+  %181 = icmp eq i64 %14, %171
+  br i1 %181, label %71, label %168
+182:
+  %183 = phi i64 [ %129, %126 ], [ %167, %165 ]
+  %184 = icmp eq i64 %183, 0
+  br i1 %184, label %187, label %185
+185:
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
-  %187 = load i64, ptr %5, align 8
-  br label %188
-188:
-  %189 = phi i64 [ %187, %186 ], [ 0, %183 ], [ 0, %117 ], [ %234, %283 ], [ 0, %146 ], [ 0, %126 ], [ 0, %102 ], [ 0, %132 ]
-  %190 = add i64 %28, 112
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
-  %193 = inttoptr i64 %192 to ptr
-  %194 = tail call i64 %193(i64 %43)
-  br label %216
-195:
-  %196 = add i64 %28, 512
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load i64, ptr %197, align 8
-  %199 = icmp eq i64 %3, 0
-  %200 = select i1 %199, i64 0, i64 8
-  %201 = and i64 %198, 8
-  %202 = xor i64 %201, %200
-  %203 = add nsw i64 %202, %198
-  %204 = add nsw i64 %203, %32
-  %205 = add i64 %28, 88
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load atomic i64, ptr %206 acquire, align 8
-  %208 = shl i64 8, %207
-  %209 = add nsw i64 %204, %208
-  %210 = add i64 %28, 136
-  %211 = inttoptr i64 %210 to ptr
-  %212 = load i64, ptr %211, align 8
-  %213 = icmp sgt i64 %209, %212
-  br i1 %213, label %219, label %214
-214:
+  call fastcc void @7(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
+  %186 = load i64, ptr %5, align 8
+  br label %187
+187:
+  %188 = phi i64 [ %186, %185 ], [ 0, %182 ], [ 0, %116 ], [ %233, %282 ], [ 0, %131 ], [ 0, %145 ], [ 0, %101 ]
+  %189 = add i64 %27, 112
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = inttoptr i64 %191 to ptr
+  %193 = tail call i64 %192(i64 %42)
+  br label %215
+194:
+  %195 = add i64 %27, 512
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
+  %198 = icmp eq i64 %3, 0
+  %199 = select i1 %198, i64 0, i64 8
+  %200 = and i64 %197, 8
+  %201 = xor i64 %200, %199
+  %202 = add nsw i64 %201, %197
+  %203 = add nsw i64 %202, %31
+  %204 = add i64 %27, 88
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = shl i64 8, %206
+  %208 = add nsw i64 %203, %207
+  %209 = add i64 %27, 136
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load i64, ptr %210, align 8
+  %212 = icmp sgt i64 %208, %211
+  br i1 %212, label %218, label %213
+213:
   store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
-  %215 = load i64, ptr %6, align 8
-  store atomic i64 %204, ptr %197 release, align 8
-  br label %216
-216:
-  %217 = phi i64 [ %189, %188 ], [ %215, %214 ]
-  %218 = icmp eq i64 %217, 0
-  br i1 %218, label %219, label %285
-219:
-  %220 = add i64 %28, 144
-  %221 = inttoptr i64 %220 to ptr
-  store i64 1, ptr %221, align 8
-  %222 = add i64 %28, 64
-  %223 = inttoptr i64 %222 to ptr
-  store i64 1, ptr %223, align 8
-  %224 = add i64 %28, 72
-  %225 = inttoptr i64 %224 to ptr
-  %226 = load i64, ptr %225, align 8
-  %227 = inttoptr i64 %226 to ptr
-  store i64 1, ptr %227, align 8
-  store i64 2, ptr %24, align 8
-  br label %285
-228:
-  %229 = phi i64 [ %248, %242 ], [ %67, %37 ]
-  %230 = phi i64 [ %244, %242 ], [ %63, %37 ]
-  %231 = lshr i64 %229, 32
-  %232 = icmp eq i64 %231, %336
-  br i1 %232, label %233, label %242
-233:
-  %234 = and i64 %229, 4294967295
-  %235 = shl nuw nsw i64 %234, 1
-  %236 = add nsw i64 %235, %28
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i32, ptr %237, align 4
-  %239 = lshr i32 %238, 1
-  %240 = zext nneg i32 %239 to i64
-  %241 = icmp eq i64 %14, %240
-  br i1 %241, label %250, label %242
-242:
-  %243 = add nuw nsw i64 %230, 1
-  %244 = and i64 %243, %62
-  %245 = shl i64 %244, 3
-  %246 = add i64 %245, %60
-  %247 = inttoptr i64 %246 to ptr
-  %248 = load atomic i64, ptr %247 acquire, align 8
-  %249 = icmp eq i64 %248, 0
-  br i1 %249, label %69, label %228
-250:
-  %251 = and i64 %229, 7
-  %252 = icmp eq i64 %251, 4
-  br i1 %252, label %253, label %258
-253:
-  %254 = add i64 %236, 4
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i32, ptr %255, align 4
-  %257 = zext i32 %256 to i64
-  br label %258
-258:
-  %259 = phi i64 [ %257, %253 ], [ 0, %250 ]
-  %260 = icmp eq i64 %259, %3
-  br i1 %260, label %261, label %242
-261:
-  %262 = add nsw i64 %236, 8
-  br label %263
-263:
-  %264 = phi i64 [ 0, %261 ], [ %281, %280 ]
-  %265 = shl nsw i64 %264, 2
-  %266 = add nsw i64 %262, %265
-  %267 = add nsw i64 %265, %2
-  %268 = inttoptr i64 %266 to ptr
-  %269 = load <8 x i32>, ptr %268, align 4
-  %270 = inttoptr i64 %267 to ptr
-  %271 = load <8 x i32>, ptr %270, align 4
-  %272 = icmp ne <8 x i32> %269, %271
-  %273 = bitcast <8 x i1> %272 to i8
-  %274 = icmp eq i8 %273, 0
-  br i1 %274, label %280, label %275
-275:
-  %276 = tail call i8 @llvm.cttz.i8(i8 %273, i1 true)
-  %277 = zext nneg i8 %276 to i64
-  %278 = or disjoint i64 %264, %277
-  %279 = icmp slt i64 %278, %14
-  br i1 %279, label %242, label %283
-280:
-  %281 = add nuw nsw i64 %264, 8
-  %282 = icmp slt i64 %281, %14
-  br i1 %282, label %263, label %283
-283:
-  %284 = icmp eq i64 %234, 0
-  br i1 %284, label %69, label %188
-285:
-  %286 = phi i64 [ 0, %22 ], [ 0, %219 ], [ %217, %216 ]
-  br label %287
-287:
-  %288 = phi i64 [ %366, %415 ], [ %286, %285 ]
-  store i64 %288, ptr %0, align 8
+  call fastcc void @7(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
+  %214 = load i64, ptr %6, align 8
+  store atomic i64 %203, ptr %196 release, align 8
+  br label %215
+215:
+  %216 = phi i64 [ %188, %187 ], [ %214, %213 ]
+  %217 = icmp eq i64 %216, 0
+  br i1 %217, label %218, label %284
+218:
+  %219 = add i64 %27, 144
+  %220 = inttoptr i64 %219 to ptr
+  store i64 1, ptr %220, align 8
+  %221 = add i64 %27, 64
+  %222 = inttoptr i64 %221 to ptr
+  store i64 1, ptr %222, align 8
+  %223 = add i64 %27, 72
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i64, ptr %224, align 8
+  %226 = inttoptr i64 %225 to ptr
+  store i64 1, ptr %226, align 8
+  store i64 2, ptr %23, align 8
+  br label %284
+227:
+  %228 = phi i64 [ %247, %241 ], [ %66, %36 ]
+  %229 = phi i64 [ %243, %241 ], [ %62, %36 ]
+  %230 = lshr i64 %228, 32
+  %231 = icmp eq i64 %230, %336
+  br i1 %231, label %232, label %241
+232:
+  %233 = and i64 %228, 4294967295
+  %234 = shl nuw nsw i64 %233, 1
+  %235 = add nsw i64 %234, %27
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load i32, ptr %236, align 4
+  %238 = lshr i32 %237, 1
+  %239 = zext nneg i32 %238 to i64
+  %240 = icmp eq i64 %14, %239
+  br i1 %240, label %249, label %241
+241:
+  %242 = add nuw nsw i64 %229, 1
+  %243 = and i64 %242, %61
+  %244 = shl i64 %243, 3
+  %245 = add i64 %244, %59
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load atomic i64, ptr %246 acquire, align 8
+  %248 = icmp eq i64 %247, 0
+  br i1 %248, label %68, label %227
+249:
+  %250 = and i64 %228, 7
+  %251 = icmp eq i64 %250, 4
+  br i1 %251, label %252, label %257
+252:
+  %253 = add i64 %235, 4
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load i32, ptr %254, align 4
+  %256 = zext i32 %255 to i64
+  br label %257
+257:
+  %258 = phi i64 [ %256, %252 ], [ 0, %249 ]
+  %259 = icmp eq i64 %258, %3
+  br i1 %259, label %260, label %241
+260:
+  %261 = add nsw i64 %235, 8
+  br label %262
+262:
+  %263 = phi i64 [ 0, %260 ], [ %280, %279 ]
+  %264 = shl nsw i64 %263, 2
+  %265 = add nsw i64 %261, %264
+  %266 = add nsw i64 %264, %2
+  %267 = inttoptr i64 %265 to ptr
+  %268 = load <8 x i32>, ptr %267, align 4
+  %269 = inttoptr i64 %266 to ptr
+  %270 = load <8 x i32>, ptr %269, align 4
+  %271 = icmp ne <8 x i32> %268, %270
+  %272 = bitcast <8 x i1> %271 to i8
+  %273 = icmp eq i8 %272, 0
+  br i1 %273, label %279, label %274
+274:
+  %275 = tail call i8 @llvm.cttz.i8(i8 %272, i1 true)
+  %276 = zext nneg i8 %275 to i64
+  %277 = or disjoint i64 %263, %276
+  %278 = icmp slt i64 %277, %14
+  br i1 %278, label %241, label %282
+279:
+  %280 = add nuw nsw i64 %263, 8
+  %281 = icmp slt i64 %280, %14
+  br i1 %281, label %262, label %282
+282:
+  %283 = icmp eq i64 %233, 0
+  br i1 %283, label %68, label %187
+284:
+  %285 = phi i64 [ 0, %21 ], [ 0, %218 ], [ %216, %215 ]
+  br label %286
+286:
+  %287 = phi i64 [ %366, %415 ], [ %285, %284 ]
+  store i64 %287, ptr %0, align 8
   ret void
-289:
-  %290 = phi i64 [ %306, %289 ], [ %17, %19 ]
-  %291 = phi i64 [ %307, %289 ], [ 0, %19 ]
-  %292 = shl i64 %291, 2
-  %293 = add i64 %292, %2
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load i64, ptr %294, align 4
-  %296 = xor i64 %295, -6884282663029611473
-  %297 = add i64 %20, %292
+288:
+  %289 = phi i64 [ %17, %4 ], [ %310, %292 ]
+  %290 = phi i64 [ 0, %4 ], [ %293, %292 ]
+  %291 = icmp slt i64 %290, %14
+  br i1 %291, label %313, label %329
+292:
+  %293 = phi i64 [ 4, %19 ], [ %311, %292 ]
+  %294 = phi i64 [ 0, %19 ], [ %293, %292 ]
+  %295 = phi i64 [ %17, %19 ], [ %310, %292 ]
+  %296 = shl i64 %294, 2
+  %297 = add i64 %296, %2
   %298 = inttoptr i64 %297 to ptr
   %299 = load i64, ptr %298, align 4
-  %300 = xor i64 %299, %290
-  %301 = zext i64 %296 to i128
-  %302 = zext i64 %300 to i128
-  %303 = mul nuw i128 %302, %301
-  %304 = lshr i128 %303, 64
-  %305 = xor i128 %304, %303
-  %306 = trunc i128 %305 to i64
-  %307 = add nuw nsw i64 %291, 4
-  %308 = icmp sgt i64 %291, %21
-  br i1 %308, label %309, label %289
-309:
-  %310 = phi i64 [ %17, %4 ], [ %306, %289 ]
-  %311 = phi i64 [ 0, %4 ], [ %307, %289 ]
-  %312 = icmp slt i64 %311, %14
-  br i1 %312, label %313, label %329
+  %300 = xor i64 %299, -6884282663029611473
+  %301 = add i64 %20, %296
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 4
+  %304 = xor i64 %303, %295
+  %305 = zext i64 %300 to i128
+  %306 = zext i64 %304 to i128
+  %307 = mul nuw i128 %306, %305
+  %308 = lshr i128 %307, 64
+  %309 = xor i128 %308, %307
+  %310 = trunc i128 %309 to i64
+  %311 = add nuw nsw i64 %293, 4
+  %312 = icmp sgt i64 %311, %14
+  br i1 %312, label %288, label %292
 313:
-  %314 = phi i64 [ %326, %313 ], [ %310, %309 ]
-  %315 = phi i64 [ %327, %313 ], [ %311, %309 ]
-  %316 = shl i64 %315, 2
+  %314 = phi i64 [ %327, %313 ], [ %290, %288 ]
+  %315 = phi i64 [ %326, %313 ], [ %289, %288 ]
+  %316 = shl i64 %314, 2
   %317 = add i64 %316, %2
   %318 = inttoptr i64 %317 to ptr
   %319 = load i32, ptr %318, align 4
   %320 = zext i32 %319 to i64
-  %321 = xor i64 %314, %320
+  %321 = xor i64 %315, %320
   %322 = zext i64 %321 to i128
   %323 = mul nuw i128 %322, 15485907386658061715
   %324 = lshr i128 %323, 64
   %325 = xor i128 %324, %323
   %326 = trunc i128 %325 to i64
-  %327 = add nuw nsw i64 %315, 1
+  %327 = add nuw nsw i64 %314, 1
   %328 = icmp eq i64 %327, %14
   br i1 %328, label %329, label %313
 329:
-  %330 = phi i64 [ %310, %309 ], [ %326, %313 ]
+  %330 = phi i64 [ %289, %288 ], [ %326, %313 ]
   %331 = zext i64 %330 to i128
   %332 = mul nuw i128 %331, 15485907386658061715
   %333 = lshr i128 %332, 64
@@ -1724,7 +1677,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %339 = load i64, ptr %338, align 8
   %340 = lshr i64 %336, 24
   %341 = shl nuw nsw i64 %340, 3
-  %342 = add i64 %341, %339
+  %342 = add i64 %339, %341
   %343 = inttoptr i64 %342 to ptr
   %344 = load atomic i64, ptr %343 acquire, align 8
   %345 = add i64 %9, 80
@@ -1742,7 +1695,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %357 = inttoptr i64 %356 to ptr
   %358 = load atomic i64, ptr %357 acquire, align 8
   %359 = icmp eq i64 %358, 0
-  br i1 %359, label %22, label %360
+  br i1 %359, label %21, label %360
 360:
   %361 = phi i64 [ %380, %374 ], [ %358, %329 ]
   %362 = phi i64 [ %376, %374 ], [ %354, %329 ]
@@ -1767,7 +1720,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %379 = inttoptr i64 %378 to ptr
   %380 = load atomic i64, ptr %379 acquire, align 8
   %381 = icmp eq i64 %380, 0
-  br i1 %381, label %22, label %360
+  br i1 %381, label %21, label %360
 382:
   %383 = and i64 %361, 7
   %384 = icmp eq i64 %383, 4
@@ -1810,7 +1763,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %414, label %395, label %415
 415:
   %416 = icmp eq i64 %366, 0
-  br i1 %416, label %22, label %287
+  br i1 %416, label %21, label %286
 }
 define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
@@ -1869,8 +1822,8 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %52 = or i1 %49, %51
   %53 = and i32 %46, 2
   %54 = icmp eq i32 %53, 0
-  %55 = select i1 %54, i64 4, i64 255
-  %56 = and i64 %55, %47
+  %55 = and i64 %47, 4
+  %56 = select i1 %54, i64 %55, i64 %50
   %57 = select i1 %52, i64 1, i64 %56
   %58 = icmp eq i64 %57, %40
   %59 = icmp eq i64 %57, 14
@@ -1927,9 +1880,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %103 = add i64 %1, 80
   %104 = inttoptr i64 %103 to ptr
   %105 = or disjoint i64 %86, 2048
-  br label %221
+  br label %214
 106:
-  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
+  %107 = phi i64 [ %81, %239 ], [ 0, %240 ], [ 0, %244 ]
   store i64 %107, ptr %0, align 8
   ret void
 108:
@@ -1958,7 +1911,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %128 = inttoptr i64 %127 to ptr
   %129 = load i64, ptr %128, align 8
   %130 = icmp sgt i64 %126, %129
-  br i1 %130, label %254, label %131
+  br i1 %130, label %240, label %131
 131:
   %132 = add i64 %1, 80
   %133 = inttoptr i64 %132 to ptr
@@ -1969,155 +1922,141 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %138 = icmp eq i64 %99, 63
   %139 = select i1 %138, i64 0, i64 %100
   %140 = icmp sgt i64 %139, 0
-  br i1 %140, label %141, label %162
+  br i1 %140, label %141, label %154
 141:
   %142 = add nsw i64 %89, -7
   %143 = shl i64 %135, %142
   %144 = shl nsw i64 -1, %142
   %145 = xor i64 %144, -1
-  br label %185
+  br label %179
 146:
   %147 = load i64, ptr %133, align 8
   %148 = add nsw i64 %147, %143
-  %149 = lshr i64 %191, 32
-  %150 = and i64 %149, %145
-  %151 = shl nuw nsw i64 %150, 3
-  %152 = add i64 %148, %151
+  %149 = lshr i64 %185, 32
+  br label %187
+150:
+  %151 = load i64, ptr %84, align 8
+  %152 = add i64 %151, %86
   %153 = inttoptr i64 %152 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = icmp eq i64 %154, 0
-  br i1 %155, label %202, label %193
-156:
-  %157 = icmp eq i64 %187, %139
-  br i1 %157, label %158, label %185
+  br label %154
+154:
+  %155 = phi ptr [ %153, %150 ], [ %88, %131 ]
+  %156 = atomicrmw add ptr %155, i64 1 acq_rel, align 8
+  %157 = add nsw i64 %89, 1
+  br label %197
 158:
-  %159 = load i64, ptr %84, align 8
-  %160 = add i64 %159, %86
-  %161 = inttoptr i64 %160 to ptr
-  br label %162
-162:
-  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
-  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
-  %165 = add nsw i64 %89, 1
-  br label %204
-166:
-  %167 = add i64 %1, 88
-  %168 = inttoptr i64 %167 to ptr
-  store atomic i64 %219, ptr %168 release, align 8
-  %169 = icmp sgt i64 %214, %89
-  %170 = icmp sgt i64 %89, 12
-  %171 = and i1 %170, %169
-  br i1 %171, label %172, label %221
-172:
-  %173 = load i64, ptr %133, align 8
-  %174 = shl i64 2048, %99
-  %175 = add nsw i64 %173, %174
-  %176 = add i64 %1, 152
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = shl i64 8, %89
-  %180 = add i64 %1, 160
-  %181 = inttoptr i64 %180 to ptr
-  %182 = load i64, ptr %181, align 8
-  %183 = inttoptr i64 %178 to ptr
-  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
-  br label %221
-185:
-  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
-  %187 = add nuw nsw i64 %186, 1
-  %188 = shl i64 %186, 3
-  %189 = add i64 %137, %188
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = icmp eq i64 %191, 0
-  br i1 %192, label %156, label %146
-193:
-  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
-  %195 = add nuw nsw i64 %194, 1
-  %196 = and i64 %195, %145
-  %197 = shl i64 %196, 3
-  %198 = add i64 %197, %148
-  %199 = inttoptr i64 %198 to ptr
-  %200 = load i64, ptr %199, align 8
-  %201 = icmp eq i64 %200, 0
-  br i1 %201, label %202, label %193
-202:
-  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
-  store atomic i64 %191, ptr %203 release, align 8
-  br label %156
-204:
-  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
-  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
-  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
-  %208 = add nuw nsw i64 %207, 1
-  %209 = shl i64 %207, 3
-  %210 = load i64, ptr %84, align 8
-  %211 = add i64 %210, %209
-  %212 = inttoptr i64 %211 to ptr
-  %213 = load atomic i64, ptr %212 acquire, align 8
-  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
-  %215 = load i64, ptr %84, align 8
-  %216 = add i64 %215, %209
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load atomic i64, ptr %217 acquire, align 8
-  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
-  %220 = icmp eq i64 %208, 256
-  br i1 %220, label %166, label %204
-221:
-  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
-  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
-  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
-  %225 = load i64, ptr %91, align 8
-  %226 = add nsw i64 %225, %93
-  %227 = inttoptr i64 %226 to ptr
-  store i64 %97, ptr %227, align 8
-  %228 = load i64, ptr %223, align 8
-  %229 = add nsw i64 %224, -8
-  %230 = shl i64 %222, %229
-  %231 = add nsw i64 %228, %230
-  %232 = shl nuw i64 %6, 32
-  %233 = or i64 %232, %81
-  %234 = shl nsw i64 -1, %229
-  %235 = xor i64 %234, -1
-  %236 = lshr i64 %233, 32
-  %237 = and i64 %236, %235
-  %238 = shl nuw nsw i64 %237, 3
-  %239 = add i64 %231, %238
-  %240 = inttoptr i64 %239 to ptr
-  %241 = load i64, ptr %240, align 8
-  %242 = icmp eq i64 %241, 0
-  br i1 %242, label %252, label %243
-243:
-  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
-  %245 = add nuw nsw i64 %244, 1
-  %246 = and i64 %245, %235
-  %247 = shl i64 %246, 3
-  %248 = add i64 %247, %231
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load i64, ptr %249, align 8
-  %251 = icmp eq i64 %250, 0
-  br i1 %251, label %252, label %243
-252:
-  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
-  store atomic i64 %233, ptr %253 release, align 8
+  %159 = add i64 %1, 88
+  %160 = inttoptr i64 %159 to ptr
+  store atomic i64 %212, ptr %160 release, align 8
+  %161 = icmp sgt i64 %207, %89
+  %162 = icmp sgt i64 %89, 12
+  %163 = and i1 %162, %161
+  br i1 %163, label %164, label %214
+164:
+  %165 = load i64, ptr %133, align 8
+  %166 = shl i64 2048, %99
+  %167 = add nsw i64 %165, %166
+  %168 = add i64 %1, 152
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = shl i64 8, %89
+  %172 = add i64 %1, 160
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i64, ptr %173, align 8
+  %175 = inttoptr i64 %170 to ptr
+  %176 = tail call i64 %175(i64 %167, i64 %171, i64 %174)
+  br label %214
+177:
+  %178 = icmp eq i64 %181, %139
+  br i1 %178, label %150, label %179
+179:
+  %180 = phi i64 [ 0, %141 ], [ %181, %177 ]
+  %181 = add nuw nsw i64 %180, 1
+  %182 = shl i64 %180, 3
+  %183 = add i64 %137, %182
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = icmp eq i64 %185, 0
+  br i1 %186, label %177, label %146
+187:
+  %188 = phi i64 [ %149, %146 ], [ %195, %187 ]
+  %189 = and i64 %188, %145
+  %190 = shl i64 %189, 3
+  %191 = add i64 %148, %190
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = icmp eq i64 %193, 0
+  %195 = add nuw nsw i64 %189, 1
+  br i1 %194, label %196, label %187
+196:
+  store atomic i64 %185, ptr %192 release, align 8
+  br label %177
+197:
+  %198 = phi i64 [ %157, %154 ], [ %212, %197 ]
+  %199 = phi i64 [ %157, %154 ], [ %207, %197 ]
+  %200 = phi i64 [ 0, %154 ], [ %201, %197 ]
+  %201 = add nuw nsw i64 %200, 1
+  %202 = shl i64 %200, 3
+  %203 = load i64, ptr %84, align 8
+  %204 = add i64 %203, %202
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = tail call i64 @llvm.smin.i64(i64 %206, i64 %199)
+  %208 = load i64, ptr %84, align 8
+  %209 = add i64 %208, %202
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load atomic i64, ptr %210 acquire, align 8
+  %212 = tail call i64 @llvm.smax.i64(i64 %211, i64 %198)
+  %213 = icmp eq i64 %201, 256
+  br i1 %213, label %158, label %197
+214:
+  %215 = phi i64 [ %105, %102 ], [ %135, %158 ], [ %135, %164 ]
+  %216 = phi ptr [ %104, %102 ], [ %133, %158 ], [ %133, %164 ]
+  %217 = phi i64 [ %89, %102 ], [ %157, %158 ], [ %157, %164 ]
+  %218 = load i64, ptr %91, align 8
+  %219 = add nsw i64 %218, %93
+  %220 = inttoptr i64 %219 to ptr
+  store i64 %97, ptr %220, align 8
+  %221 = load i64, ptr %216, align 8
+  %222 = add nsw i64 %217, -8
+  %223 = shl i64 %215, %222
+  %224 = add nsw i64 %221, %223
+  %225 = shl nuw i64 %6, 32
+  %226 = or i64 %225, %81
+  %227 = shl nsw i64 -1, %222
+  %228 = xor i64 %227, -1
+  %229 = lshr i64 %226, 32
+  br label %230
+230:
+  %231 = phi i64 [ %229, %214 ], [ %238, %230 ]
+  %232 = and i64 %231, %228
+  %233 = shl i64 %232, 3
+  %234 = add i64 %224, %233
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i64, ptr %235, align 8
+  %237 = icmp eq i64 %236, 0
+  %238 = add nuw nsw i64 %232, 1
+  br i1 %237, label %239, label %230
+239:
+  store atomic i64 %226, ptr %235 release, align 8
   br label %106
-254:
-  %255 = icmp sgt i64 %4, -2
-  br i1 %255, label %256, label %106
-256:
-  %257 = add nsw i64 %4, 2
-  br label %258
-258:
-  %259 = phi i64 [ %261, %258 ], [ %257, %256 ]
-  %260 = phi i64 [ %262, %258 ], [ 0, %256 ]
-  %261 = add nsw i64 %259, -1
-  %262 = add nuw nsw i64 %260, 1
-  %263 = shl i64 %260, 2
-  %264 = add i64 %263, %8
-  %265 = inttoptr i64 %264 to ptr
-  store i32 0, ptr %265, align 4
-  %266 = icmp samesign ugt i64 %259, 1
-  br i1 %266, label %258, label %106
+240:
+  %241 = icmp sgt i64 %4, -2
+  br i1 %241, label %242, label %106
+242:
+  %243 = add nsw i64 %4, 2
+  br label %244
+244:
+  %245 = phi i64 [ %247, %244 ], [ %243, %242 ]
+  %246 = phi i64 [ %248, %244 ], [ 0, %242 ]
+  %247 = add nsw i64 %245, -1
+  %248 = add nuw nsw i64 %246, 1
+  %249 = shl i64 %246, 2
+  %250 = add i64 %249, %8
+  %251 = inttoptr i64 %250 to ptr
+  store i32 0, ptr %251, align 4
+  %252 = icmp samesign ugt i64 %245, 1
+  br i1 %252, label %244, label %106
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define noundef i64 @split(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -2370,750 +2309,509 @@ define i64 @equal_parts(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %8 = alloca i64, align 8
   %9 = alloca i64, align 8
   %10 = icmp sgt i64 %3, 0
-  br i1 %10, label %11, label %32
+  br i1 %10, label %11, label %24
 11:
-  %12 = inttoptr i64 %1 to ptr
-  %13 = load i32, ptr %12, align 4
-  %14 = inttoptr i64 %2 to ptr
-  %15 = load i32, ptr %14, align 4
-  %16 = icmp eq i32 %13, %15
-  br i1 %16, label %17, label %32
-17:
-  %18 = add nsw i64 %3, -1
-  br label %19
-19:
-  %20 = phi i64 [ %23, %22 ], [ 0, %17 ]
-  %21 = icmp eq i64 %20, %18
-  br i1 %21, label %666, label %22
-22:
-  %23 = add nuw nsw i64 %20, 1
-  %24 = shl i64 %23, 2
-  %25 = add i64 %24, %1
-  %26 = inttoptr i64 %25 to ptr
-  %27 = load i32, ptr %26, align 4
-  %28 = add i64 %24, %2
+  %12 = phi i64 [ %22, %21 ], [ 0, %4 ]
+  %13 = shl i64 %12, 2
+  %14 = add i64 %13, %1
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i32, ptr %15, align 4
+  %17 = add i64 %13, %2
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i32, ptr %18, align 4
+  %20 = icmp eq i32 %16, %19
+  br i1 %20, label %21, label %24
+21:
+  %22 = add nuw nsw i64 %12, 1
+  %23 = icmp eq i64 %22, %3
+  br i1 %23, label %442, label %11
+24:
+  %25 = phi i64 [ 0, %4 ], [ %12, %11 ]
+  %26 = icmp eq i64 %25, %3
+  br i1 %26, label %442, label %27
+27:
+  %28 = add i64 %1, 4
   %29 = inttoptr i64 %28 to ptr
   %30 = load i32, ptr %29, align 4
-  %31 = icmp eq i32 %27, %30
-  br i1 %31, label %19, label %32
+  %31 = icmp eq i32 %30, 2
+  br i1 %31, label %420, label %32
 32:
-  %33 = phi i64 [ 0, %11 ], [ 0, %4 ], [ %23, %22 ]
-  %34 = icmp eq i64 %33, %3
-  br i1 %34, label %666, label %35
-35:
-  %36 = add i64 %1, 4
-  %37 = inttoptr i64 %36 to ptr
-  %38 = load i32, ptr %37, align 4
-  %39 = icmp eq i32 %38, 2
-  br i1 %39, label %644, label %40
-40:
-  %41 = add i64 %2, 4
-  %42 = inttoptr i64 %41 to ptr
+  %33 = add i64 %2, 4
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i32, ptr %34, align 4
+  %36 = icmp eq i32 %35, 2
+  br i1 %36, label %420, label %37
+37:
+  %38 = inttoptr i64 %1 to ptr
+  %39 = load i32, ptr %38, align 4
+  %40 = and i32 %39, 7
+  %41 = icmp eq i32 %40, 4
+  %42 = inttoptr i64 %2 to ptr
   %43 = load i32, ptr %42, align 4
-  %44 = icmp eq i32 %43, 2
-  br i1 %44, label %644, label %45
-45:
-  %46 = inttoptr i64 %1 to ptr
-  %47 = load i32, ptr %46, align 4
-  %48 = and i32 %47, 7
-  %49 = icmp eq i32 %48, 4
-  %50 = inttoptr i64 %2 to ptr
-  %51 = load i32, ptr %50, align 4
-  %52 = and i32 %51, 7
-  %53 = icmp eq i32 %52, 4
-  %54 = xor i1 %49, %53
-  br i1 %54, label %644, label %55
-55:
-  %56 = and i1 %10, %49
-  br i1 %56, label %57, label %144
-57:
-  %58 = add i64 %0, 32
+  %44 = and i32 %43, 7
+  %45 = icmp eq i32 %44, 4
+  %46 = xor i1 %41, %45
+  br i1 %46, label %420, label %47
+47:
+  %48 = and i1 %10, %41
+  br i1 %48, label %49, label %103
+49:
+  %50 = add i64 %0, 32
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  br label %53
+53:
+  %54 = phi i64 [ 0, %49 ], [ %68, %53 ]
+  %55 = phi i64 [ 0, %49 ], [ %56, %53 ]
+  %56 = add nuw nsw i64 %55, 1
+  %57 = shl i64 %55, 2
+  %58 = add i64 %57, %1
   %59 = inttoptr i64 %58 to ptr
-  %60 = load i64, ptr %59, align 8
-  br label %61
-61:
-  %62 = phi i64 [ 0, %57 ], [ %76, %61 ]
-  %63 = phi i64 [ 0, %57 ], [ %64, %61 ]
-  %64 = add nuw nsw i64 %63, 1
-  %65 = shl i64 %63, 2
-  %66 = add i64 %65, %1
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load i32, ptr %67, align 4
-  %69 = zext i32 %68 to i64
-  %70 = shl nuw nsw i64 %69, 1
-  %71 = add nsw i64 %70, %60
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i32, ptr %72, align 4
-  %74 = lshr i32 %73, 1
-  %75 = zext nneg i32 %74 to i64
-  %76 = add nuw nsw i64 %62, %75
-  %77 = icmp eq i64 %64, %3
-  br i1 %77, label %142, label %61
-78:
-  %79 = zext i32 %47 to i64
-  %80 = shl nuw nsw i64 %79, 1
-  %81 = add nsw i64 %60, %80
-  %82 = inttoptr i64 %81 to ptr
-  %83 = load i32, ptr %82, align 4
-  %84 = icmp ult i32 %83, 2
-  br i1 %84, label %85, label %115
-85:
-  %86 = phi i64 [ %100, %85 ], [ 0, %78 ]
-  %87 = phi i64 [ %99, %85 ], [ 0, %78 ]
-  %88 = shl i64 %86, 2
-  %89 = add i64 %88, %1
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load i32, ptr %90, align 4
-  %92 = zext i32 %91 to i64
-  %93 = shl nuw nsw i64 %92, 1
-  %94 = add nsw i64 %93, %60
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i32, ptr %95, align 4
-  %97 = lshr i32 %96, 1
-  %98 = zext nneg i32 %97 to i64
-  %99 = sub nsw i64 %87, %98
-  %100 = add nuw nsw i64 %86, 1
-  %101 = shl i64 %100, 2
-  %102 = add i64 %101, %1
-  %103 = inttoptr i64 %102 to ptr
-  %104 = load i32, ptr %103, align 4
-  %105 = zext i32 %104 to i64
-  %106 = shl nuw nsw i64 %105, 1
-  %107 = add nsw i64 %106, %60
+  %60 = load i32, ptr %59, align 4
+  %61 = zext i32 %60 to i64
+  %62 = shl nuw nsw i64 %61, 1
+  %63 = add nsw i64 %62, %52
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i32, ptr %64, align 4
+  %66 = lshr i32 %65, 1
+  %67 = zext nneg i32 %66 to i64
+  %68 = add nuw nsw i64 %54, %67
+  %69 = icmp eq i64 %56, %3
+  br i1 %69, label %101, label %53
+70:
+  %71 = phi i64 [ %82, %70 ], [ 0, %101 ]
+  %72 = shl i64 %71, 2
+  %73 = add i64 %72, %1
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i32, ptr %74, align 4
+  %76 = zext i32 %75 to i64
+  %77 = shl nuw nsw i64 %76, 1
+  %78 = add nsw i64 %77, %52
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i32, ptr %79, align 4
+  %81 = icmp ult i32 %80, 2
+  %82 = add nuw nsw i64 %71, 1
+  br i1 %81, label %70, label %83
+83:
+  %84 = and i64 %76, 7
+  %85 = icmp eq i64 %84, 4
+  br i1 %85, label %86, label %92
+86:
+  %87 = add i64 %78, 4
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i32, ptr %88, align 4
+  %90 = zext i32 %89 to i64
+  %91 = shl nuw nsw i64 %90, 1
+  br label %92
+92:
+  %93 = phi i64 [ %77, %83 ], [ %91, %86 ]
+  %94 = add i64 %52, 8
+  %95 = add i64 %94, %93
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i32, ptr %96, align 4
+  %98 = and i32 %97, 3
+  %99 = icmp eq i32 %98, 0
+  %100 = and i1 %45, %99
+  br i1 %100, label %109, label %167
+101:
+  %102 = icmp eq i64 %68, 0
+  br i1 %102, label %103, label %70
+103:
+  br i1 %45, label %104, label %161
+104:
+  %105 = icmp slt i64 %3, 1
+  br i1 %105, label %189, label %106
+106:
+  %107 = add i64 %0, 32
   %108 = inttoptr i64 %107 to ptr
-  %109 = load i32, ptr %108, align 4
-  %110 = lshr i32 %109, 1
-  %111 = zext nneg i32 %110 to i64
-  %112 = icmp slt i64 %99, %111
-  br i1 %112, label %113, label %85
-113:
-  %114 = shl nsw i64 %99, 2
-  br label %115
-115:
-  %116 = phi i64 [ %101, %113 ], [ 0, %78 ]
-  %117 = phi i64 [ %114, %113 ], [ 0, %78 ]
-  %118 = add i64 %116, %1
-  %119 = inttoptr i64 %118 to ptr
-  %120 = load i32, ptr %119, align 4
-  %121 = zext i32 %120 to i64
-  %122 = and i64 %121, 7
-  %123 = icmp eq i64 %122, 4
-  br i1 %123, label %124, label %131
-124:
-  %125 = shl nuw nsw i64 %121, 1
-  %126 = add i64 %60, 4
-  %127 = add i64 %126, %125
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load i32, ptr %128, align 4
-  %130 = zext i32 %129 to i64
-  br label %131
-131:
-  %132 = phi i64 [ %130, %124 ], [ %121, %115 ]
-  %133 = shl nuw nsw i64 %132, 1
-  %134 = add i64 %60, 8
-  %135 = add i64 %134, %117
-  %136 = add i64 %135, %133
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i32, ptr %137, align 4
-  %139 = and i32 %138, 3
-  %140 = icmp eq i32 %139, 0
-  %141 = and i1 %53, %140
-  br i1 %141, label %150, label %241
+  br label %109
+109:
+  %110 = phi ptr [ %108, %106 ], [ %51, %92 ]
+  %111 = load i64, ptr %110, align 8
+  br label %112
+112:
+  %113 = phi i64 [ 0, %109 ], [ %127, %112 ]
+  %114 = phi i64 [ 0, %109 ], [ %115, %112 ]
+  %115 = add nuw nsw i64 %114, 1
+  %116 = shl i64 %114, 2
+  %117 = add i64 %116, %2
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i32, ptr %118, align 4
+  %120 = zext i32 %119 to i64
+  %121 = shl nuw nsw i64 %120, 1
+  %122 = add nsw i64 %121, %111
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load i32, ptr %123, align 4
+  %125 = lshr i32 %124, 1
+  %126 = zext nneg i32 %125 to i64
+  %127 = add nuw nsw i64 %113, %126
+  %128 = icmp eq i64 %115, %3
+  br i1 %128, label %159, label %112
+129:
+  %130 = phi i64 [ %141, %129 ], [ 0, %159 ]
+  %131 = shl i64 %130, 2
+  %132 = add i64 %131, %2
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i32, ptr %133, align 4
+  %135 = zext i32 %134 to i64
+  %136 = shl nuw nsw i64 %135, 1
+  %137 = add nsw i64 %136, %111
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i32, ptr %138, align 4
+  %140 = icmp ult i32 %139, 2
+  %141 = add nuw nsw i64 %130, 1
+  br i1 %140, label %129, label %142
 142:
-  %143 = icmp eq i64 %76, 0
-  br i1 %143, label %144, label %78
-144:
-  br i1 %53, label %145, label %235
+  %143 = and i64 %135, 7
+  %144 = icmp eq i64 %143, 4
+  br i1 %144, label %145, label %151
 145:
-  %146 = icmp slt i64 %3, 1
-  br i1 %146, label %263, label %147
-147:
-  %148 = add i64 %0, 32
-  %149 = inttoptr i64 %148 to ptr
-  br label %150
-150:
-  %151 = phi ptr [ %149, %147 ], [ %59, %131 ]
-  %152 = load i64, ptr %151, align 8
-  br label %153
-153:
-  %154 = phi i64 [ 0, %150 ], [ %168, %153 ]
-  %155 = phi i64 [ 0, %150 ], [ %156, %153 ]
-  %156 = add nuw nsw i64 %155, 1
-  %157 = shl i64 %155, 2
-  %158 = add i64 %157, %2
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load i32, ptr %159, align 4
-  %161 = zext i32 %160 to i64
-  %162 = shl nuw nsw i64 %161, 1
-  %163 = add nsw i64 %162, %152
-  %164 = inttoptr i64 %163 to ptr
-  %165 = load i32, ptr %164, align 4
-  %166 = lshr i32 %165, 1
-  %167 = zext nneg i32 %166 to i64
-  %168 = add nuw nsw i64 %154, %167
-  %169 = icmp eq i64 %156, %3
-  br i1 %169, label %233, label %153
-170:
-  %171 = zext i32 %51 to i64
-  %172 = shl nuw nsw i64 %171, 1
-  %173 = add nsw i64 %152, %172
-  %174 = inttoptr i64 %173 to ptr
-  %175 = load i32, ptr %174, align 4
-  %176 = icmp ult i32 %175, 2
-  br i1 %176, label %177, label %207
-177:
-  %178 = phi i64 [ %191, %177 ], [ 0, %170 ]
-  %179 = phi i64 [ %192, %177 ], [ 0, %170 ]
-  %180 = shl i64 %179, 2
-  %181 = add i64 %180, %2
-  %182 = inttoptr i64 %181 to ptr
-  %183 = load i32, ptr %182, align 4
-  %184 = zext i32 %183 to i64
-  %185 = shl nuw nsw i64 %184, 1
-  %186 = add nsw i64 %185, %152
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i32, ptr %187, align 4
-  %189 = lshr i32 %188, 1
-  %190 = zext nneg i32 %189 to i64
-  %191 = sub nsw i64 %178, %190
-  %192 = add nuw nsw i64 %179, 1
-  %193 = shl i64 %192, 2
-  %194 = add i64 %193, %2
-  %195 = inttoptr i64 %194 to ptr
-  %196 = load i32, ptr %195, align 4
-  %197 = zext i32 %196 to i64
-  %198 = shl nuw nsw i64 %197, 1
-  %199 = add nsw i64 %198, %152
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load i32, ptr %200, align 4
-  %202 = lshr i32 %201, 1
-  %203 = zext nneg i32 %202 to i64
-  %204 = icmp slt i64 %191, %203
-  br i1 %204, label %205, label %177
+  %146 = add i64 %137, 4
+  %147 = inttoptr i64 %146 to ptr
+  %148 = load i32, ptr %147, align 4
+  %149 = zext i32 %148 to i64
+  %150 = shl nuw nsw i64 %149, 1
+  br label %151
+151:
+  %152 = phi i64 [ %136, %142 ], [ %150, %145 ]
+  %153 = add i64 %111, 8
+  %154 = add i64 %153, %152
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i32, ptr %155, align 4
+  %157 = and i32 %156, 3
+  %158 = icmp eq i32 %157, 0
+  br label %167
+159:
+  %160 = icmp eq i64 %127, 0
+  br i1 %160, label %167, label %129
+161:
+  %162 = tail call i64 @llvm.smax.i64(i64 %3, i64 0)
+  %163 = icmp slt i64 %3, 1
+  br i1 %163, label %189, label %164
+164:
+  %165 = add i64 %0, 32
+  %166 = inttoptr i64 %165 to ptr
+  br label %167
+167:
+  %168 = phi ptr [ %166, %164 ], [ %110, %159 ], [ %110, %151 ], [ %51, %92 ]
+  %169 = phi i64 [ %162, %164 ], [ %3, %159 ], [ %3, %151 ], [ %3, %92 ]
+  %170 = phi i1 [ true, %164 ], [ true, %159 ], [ %158, %151 ], [ %99, %92 ]
+  %171 = load i64, ptr %168, align 8
+  br label %172
+172:
+  %173 = phi i64 [ 0, %167 ], [ %187, %172 ]
+  %174 = phi i64 [ 0, %167 ], [ %175, %172 ]
+  %175 = add nuw nsw i64 %174, 1
+  %176 = shl i64 %174, 2
+  %177 = add i64 %176, %1
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i32, ptr %178, align 4
+  %180 = zext i32 %179 to i64
+  %181 = shl nuw nsw i64 %180, 1
+  %182 = add nsw i64 %181, %171
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i32, ptr %183, align 4
+  %185 = lshr i32 %184, 1
+  %186 = zext nneg i32 %185 to i64
+  %187 = add nuw nsw i64 %173, %186
+  %188 = icmp eq i64 %3, %175
+  br i1 %188, label %423, label %172
+189:
+  %190 = phi i64 [ %162, %161 ], [ %169, %440 ], [ 0, %104 ]
+  %191 = phi i1 [ true, %161 ], [ %170, %440 ], [ true, %104 ]
+  %192 = add i64 %0, 32
+  %193 = inttoptr i64 %192 to ptr
+  br label %194
+194:
+  %195 = phi i64 [ 0, %189 ], [ %285, %309 ]
+  %196 = icmp eq i64 %195, %190
+  br i1 %196, label %407, label %284
+197:
+  %198 = load i64, ptr %193, align 8
+  %199 = shl nuw nsw i64 %290, 1
+  %200 = or disjoint i64 %199, 4
+  %201 = add i64 %200, %198
+  %202 = inttoptr i64 %201 to ptr
+  %203 = load i32, ptr %202, align 4
+  %204 = zext i32 %203 to i64
+  br label %293
 205:
-  %206 = shl nsw i64 %191, 2
-  br label %207
-207:
-  %208 = phi i64 [ %206, %205 ], [ 0, %170 ]
-  %209 = phi i64 [ %193, %205 ], [ 0, %170 ]
-  %210 = add i64 %209, %2
-  %211 = inttoptr i64 %210 to ptr
-  %212 = load i32, ptr %211, align 4
-  %213 = zext i32 %212 to i64
-  %214 = and i64 %213, 7
-  %215 = icmp eq i64 %214, 4
-  br i1 %215, label %216, label %223
-216:
-  %217 = shl nuw nsw i64 %213, 1
-  %218 = add i64 %152, 4
-  %219 = add i64 %218, %217
-  %220 = inttoptr i64 %219 to ptr
-  %221 = load i32, ptr %220, align 4
-  %222 = zext i32 %221 to i64
-  br label %223
-223:
-  %224 = phi i64 [ %222, %216 ], [ %213, %207 ]
-  %225 = shl nuw nsw i64 %224, 1
-  %226 = add i64 %152, 8
-  %227 = add i64 %226, %208
-  %228 = add i64 %227, %225
-  %229 = inttoptr i64 %228 to ptr
-  %230 = load i32, ptr %229, align 4
-  %231 = and i32 %230, 3
-  %232 = icmp eq i32 %231, 0
-  br label %241
-233:
-  %234 = icmp eq i64 %168, 0
-  br i1 %234, label %241, label %170
-235:
-  %236 = tail call i64 @llvm.smax.i64(i64 %3, i64 0)
-  %237 = icmp slt i64 %3, 1
-  br i1 %237, label %263, label %238
-238:
-  %239 = add i64 %0, 32
-  %240 = inttoptr i64 %239 to ptr
-  br label %241
-241:
-  %242 = phi ptr [ %240, %238 ], [ %151, %233 ], [ %151, %223 ], [ %59, %131 ]
-  %243 = phi i64 [ %236, %238 ], [ %3, %233 ], [ %3, %223 ], [ %3, %131 ]
-  %244 = phi i1 [ true, %238 ], [ true, %233 ], [ %232, %223 ], [ %140, %131 ]
-  %245 = load i64, ptr %242, align 8
-  br label %246
+  %206 = phi i64 [ %365, %356 ], [ 0, %312 ]
+  %207 = icmp samesign ult i64 %206, %319
+  br i1 %207, label %226, label %208
+208:
+  %209 = phi i64 [ %224, %208 ], [ %319, %205 ]
+  %210 = phi i64 [ %212, %208 ], [ %206, %205 ]
+  %211 = phi i64 [ %213, %208 ], [ %195, %205 ]
+  %212 = sub nuw nsw i64 %210, %209
+  %213 = add nuw nsw i64 %211, 1
+  %214 = shl i64 %213, 2
+  %215 = add i64 %214, %1
+  %216 = inttoptr i64 %215 to ptr
+  %217 = load i32, ptr %216, align 4
+  %218 = zext i32 %217 to i64
+  %219 = shl nuw nsw i64 %218, 1
+  %220 = add nsw i64 %219, %313
+  %221 = inttoptr i64 %220 to ptr
+  %222 = load i32, ptr %221, align 4
+  %223 = lshr i32 %222, 1
+  %224 = zext nneg i32 %223 to i64
+  %225 = icmp samesign ult i64 %212, %224
+  br i1 %225, label %226, label %208
+226:
+  %227 = phi i64 [ %206, %205 ], [ %212, %208 ]
+  %228 = phi i64 [ %290, %205 ], [ %218, %208 ]
+  %229 = phi i64 [ %315, %205 ], [ %220, %208 ]
+  %230 = and i64 %228, 7
+  %231 = icmp eq i64 %230, 4
+  br i1 %231, label %232, label %237
+232:
+  %233 = add i64 %229, 4
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i32, ptr %234, align 4
+  %236 = zext i32 %235 to i64
+  br label %237
+237:
+  %238 = phi i64 [ %236, %232 ], [ %228, %226 ]
+  %239 = shl nuw nsw i64 %238, 1
+  %240 = shl nuw nsw i64 %227, 2
+  %241 = add i64 %240, %320
+  %242 = add i64 %241, %239
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load i32, ptr %243, align 4
+  %245 = icmp samesign ult i64 %206, %326
+  br i1 %245, label %345, label %327
 246:
-  %247 = phi i64 [ 0, %241 ], [ %261, %246 ]
-  %248 = phi i64 [ 0, %241 ], [ %249, %246 ]
-  %249 = add nuw nsw i64 %248, 1
-  %250 = shl i64 %248, 2
-  %251 = add i64 %250, %1
-  %252 = inttoptr i64 %251 to ptr
-  %253 = load i32, ptr %252, align 4
-  %254 = zext i32 %253 to i64
-  %255 = shl nuw nsw i64 %254, 1
-  %256 = add nsw i64 %255, %245
-  %257 = inttoptr i64 %256 to ptr
-  %258 = load i32, ptr %257, align 4
-  %259 = lshr i32 %258, 1
-  %260 = zext nneg i32 %259 to i64
-  %261 = add nuw nsw i64 %247, %260
-  %262 = icmp eq i64 %3, %249
-  br i1 %262, label %647, label %246
-263:
-  %264 = phi i64 [ %236, %235 ], [ %243, %664 ], [ 0, %145 ]
-  %265 = phi i1 [ true, %235 ], [ %244, %664 ], [ true, %145 ]
-  %266 = add i64 %0, 32
-  %267 = inttoptr i64 %266 to ptr
-  br label %268
-268:
-  %269 = phi i64 [ 0, %263 ], [ %272, %473 ]
-  %270 = icmp eq i64 %269, %264
-  br i1 %270, label %631, label %271
-271:
-  %272 = add nuw i64 %269, 1
-  %273 = shl i64 %269, 2
-  %274 = add i64 %273, %1
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i32, ptr %275, align 4
-  %277 = zext i32 %276 to i64
-  %278 = and i64 %277, 7
-  %279 = icmp eq i64 %278, 4
-  br i1 %279, label %280, label %457
-280:
-  %281 = load i64, ptr %267, align 8
-  %282 = shl nuw nsw i64 %277, 1
-  %283 = or disjoint i64 %282, 4
-  %284 = add i64 %283, %281
-  %285 = inttoptr i64 %284 to ptr
-  %286 = load i32, ptr %285, align 4
-  %287 = zext i32 %286 to i64
-  br label %457
-288:
-  %289 = load i64, ptr %267, align 8
-  %290 = shl nuw nsw i64 %277, 1
-  %291 = add nsw i64 %289, %290
-  %292 = inttoptr i64 %291 to ptr
-  %293 = load i32, ptr %292, align 4
-  %294 = icmp ult i32 %293, 2
-  br i1 %294, label %295, label %325
-295:
-  %296 = phi i64 [ %310, %295 ], [ %269, %288 ]
-  %297 = phi i64 [ %309, %295 ], [ 0, %288 ]
-  %298 = shl i64 %296, 2
-  %299 = add i64 %298, %1
-  %300 = inttoptr i64 %299 to ptr
-  %301 = load i32, ptr %300, align 4
-  %302 = zext i32 %301 to i64
-  %303 = shl nuw nsw i64 %302, 1
-  %304 = add nsw i64 %303, %289
-  %305 = inttoptr i64 %304 to ptr
-  %306 = load i32, ptr %305, align 4
-  %307 = lshr i32 %306, 1
-  %308 = zext nneg i32 %307 to i64
-  %309 = sub nsw i64 %297, %308
-  %310 = add nuw nsw i64 %296, 1
-  %311 = shl i64 %310, 2
-  %312 = add i64 %311, %1
-  %313 = inttoptr i64 %312 to ptr
-  %314 = load i32, ptr %313, align 4
-  %315 = zext i32 %314 to i64
-  %316 = shl nuw nsw i64 %315, 1
-  %317 = add nsw i64 %316, %289
-  %318 = inttoptr i64 %317 to ptr
-  %319 = load i32, ptr %318, align 4
-  %320 = lshr i32 %319, 1
-  %321 = zext nneg i32 %320 to i64
-  %322 = icmp slt i64 %309, %321
-  br i1 %322, label %323, label %295
-323:
-  %324 = shl nsw i64 %309, 2
-  br label %325
-325:
-  %326 = phi i64 [ %315, %323 ], [ %277, %288 ]
-  %327 = phi i64 [ %324, %323 ], [ 0, %288 ]
-  %328 = and i64 %326, 7
-  %329 = icmp eq i64 %328, 4
-  br i1 %329, label %330, label %337
-330:
-  %331 = shl nuw nsw i64 %326, 1
-  %332 = add i64 %289, 4
-  %333 = add i64 %332, %331
-  %334 = inttoptr i64 %333 to ptr
-  %335 = load i32, ptr %334, align 4
-  %336 = zext i32 %335 to i64
-  br label %337
-337:
-  %338 = phi i64 [ %336, %330 ], [ %326, %325 ]
-  %339 = shl nuw nsw i64 %338, 1
-  %340 = add i64 %289, 8
-  %341 = add i64 %327, %340
-  %342 = add i64 %341, %339
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i32, ptr %343, align 4
-  %345 = shl nuw nsw i64 %462, 1
-  %346 = add nsw i64 %289, %345
-  %347 = inttoptr i64 %346 to ptr
-  %348 = load i32, ptr %347, align 4
-  %349 = icmp ult i32 %348, 2
-  br i1 %349, label %476, label %506
-350:
-  %351 = phi i64 [ %352, %571 ], [ 0, %528 ]
-  %352 = add nuw nsw i64 %351, 1
-  %353 = icmp samesign ult i64 %352, %527
-  br i1 %353, label %382, label %354
-354:
-  %355 = phi i64 [ %368, %354 ], [ %352, %350 ]
-  %356 = phi i64 [ %369, %354 ], [ %269, %350 ]
-  %357 = shl i64 %356, 2
-  %358 = add i64 %357, %1
-  %359 = inttoptr i64 %358 to ptr
-  %360 = load i32, ptr %359, align 4
-  %361 = zext i32 %360 to i64
-  %362 = shl nuw nsw i64 %361, 1
-  %363 = add nsw i64 %362, %289
-  %364 = inttoptr i64 %363 to ptr
-  %365 = load i32, ptr %364, align 4
-  %366 = lshr i32 %365, 1
-  %367 = zext nneg i32 %366 to i64
-  %368 = sub nsw i64 %355, %367
-  %369 = add nuw nsw i64 %356, 1
-  %370 = shl i64 %369, 2
-  %371 = add i64 %370, %1
-  %372 = inttoptr i64 %371 to ptr
-  %373 = load i32, ptr %372, align 4
-  %374 = zext i32 %373 to i64
-  %375 = shl nuw nsw i64 %374, 1
-  %376 = add nsw i64 %375, %289
-  %377 = inttoptr i64 %376 to ptr
-  %378 = load i32, ptr %377, align 4
-  %379 = lshr i32 %378, 1
-  %380 = zext nneg i32 %379 to i64
-  %381 = icmp slt i64 %368, %380
-  br i1 %381, label %382, label %354
-382:
-  %383 = phi i64 [ %277, %350 ], [ %374, %354 ]
-  %384 = phi i64 [ %352, %350 ], [ %368, %354 ]
-  %385 = and i64 %383, 7
-  %386 = icmp eq i64 %385, 4
-  br i1 %386, label %387, label %393
-387:
-  %388 = shl nuw nsw i64 %383, 1
-  %389 = add i64 %388, %531
-  %390 = inttoptr i64 %389 to ptr
-  %391 = load i32, ptr %390, align 4
-  %392 = zext i32 %391 to i64
-  br label %393
-393:
-  %394 = phi i64 [ %392, %387 ], [ %383, %382 ]
-  %395 = shl nuw nsw i64 %394, 1
-  %396 = shl i64 %384, 2
-  %397 = add i64 %396, %340
-  %398 = add i64 %397, %395
-  %399 = inttoptr i64 %398 to ptr
-  %400 = load i32, ptr %399, align 4
-  %401 = icmp samesign ult i64 %352, %530
-  br i1 %401, label %560, label %532
-402:
-  %403 = phi i64 [ 0, %518 ], [ %352, %571 ]
-  %404 = icmp slt i64 %403, %527
-  br i1 %404, label %433, label %405
-405:
-  %406 = phi i64 [ %419, %405 ], [ %403, %402 ]
-  %407 = phi i64 [ %420, %405 ], [ %269, %402 ]
-  %408 = shl i64 %407, 2
+  %247 = phi i64 [ %262, %246 ], [ %319, %366 ]
+  %248 = phi i64 [ %251, %246 ], [ %195, %366 ]
+  %249 = phi i64 [ %250, %246 ], [ %206, %366 ]
+  %250 = sub nuw nsw i64 %249, %247
+  %251 = add nuw nsw i64 %248, 1
+  %252 = shl i64 %251, 2
+  %253 = add i64 %252, %1
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load i32, ptr %254, align 4
+  %256 = zext i32 %255 to i64
+  %257 = shl nuw nsw i64 %256, 1
+  %258 = add nsw i64 %257, %313
+  %259 = inttoptr i64 %258 to ptr
+  %260 = load i32, ptr %259, align 4
+  %261 = lshr i32 %260, 1
+  %262 = zext nneg i32 %261 to i64
+  %263 = icmp samesign ult i64 %250, %262
+  br i1 %263, label %264, label %246
+264:
+  %265 = phi i64 [ %206, %366 ], [ %250, %246 ]
+  %266 = phi i64 [ %290, %366 ], [ %256, %246 ]
+  %267 = phi i64 [ %315, %366 ], [ %258, %246 ]
+  %268 = and i64 %266, 7
+  %269 = icmp eq i64 %268, 4
+  br i1 %269, label %270, label %275
+270:
+  %271 = add i64 %267, 4
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load i32, ptr %272, align 4
+  %274 = zext i32 %273 to i64
+  br label %275
+275:
+  %276 = phi i64 [ %274, %270 ], [ %266, %264 ]
+  %277 = shl nuw nsw i64 %276, 1
+  %278 = shl nuw nsw i64 %265, 2
+  %279 = add i64 %278, %320
+  %280 = add i64 %279, %277
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load i32, ptr %281, align 4
+  %283 = zext i32 %282 to i64
+  br i1 %245, label %385, label %367
+284:
+  %285 = add nuw i64 %195, 1
+  %286 = shl i64 %195, 2
+  %287 = add i64 %286, %1
+  %288 = inttoptr i64 %287 to ptr
+  %289 = load i32, ptr %288, align 4
+  %290 = zext i32 %289 to i64
+  %291 = and i64 %290, 7
+  %292 = icmp eq i64 %291, 4
+  br i1 %292, label %197, label %293
+293:
+  %294 = phi i64 [ %204, %197 ], [ %290, %284 ]
+  %295 = add i64 %286, %2
+  %296 = inttoptr i64 %295 to ptr
+  %297 = load i32, ptr %296, align 4
+  %298 = zext i32 %297 to i64
+  %299 = and i64 %298, 7
+  %300 = icmp eq i64 %299, 4
+  br i1 %300, label %301, label %309
+301:
+  %302 = load i64, ptr %193, align 8
+  %303 = shl nuw nsw i64 %298, 1
+  %304 = or disjoint i64 %303, 4
+  %305 = add i64 %304, %302
+  %306 = inttoptr i64 %305 to ptr
+  %307 = load i32, ptr %306, align 4
+  %308 = zext i32 %307 to i64
+  br label %309
+309:
+  %310 = phi i64 [ %308, %301 ], [ %298, %293 ]
+  %311 = icmp eq i64 %294, %310
+  br i1 %311, label %194, label %312
+312:
+  %313 = load i64, ptr %193, align 8
+  %314 = shl nuw nsw i64 %290, 1
+  %315 = add nsw i64 %313, %314
+  %316 = inttoptr i64 %315 to ptr
+  %317 = load i32, ptr %316, align 4
+  %318 = lshr i32 %317, 1
+  %319 = zext nneg i32 %318 to i64
+  %320 = add i64 %313, 8
+  %321 = shl nuw nsw i64 %298, 1
+  %322 = add nsw i64 %313, %321
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i32, ptr %323, align 4
+  %325 = lshr i32 %324, 1
+  %326 = zext nneg i32 %325 to i64
+  br label %205
+327:
+  %328 = phi i64 [ %343, %327 ], [ %326, %237 ]
+  %329 = phi i64 [ %332, %327 ], [ %195, %237 ]
+  %330 = phi i64 [ %331, %327 ], [ %206, %237 ]
+  %331 = sub nuw nsw i64 %330, %328
+  %332 = add nuw nsw i64 %329, 1
+  %333 = shl i64 %332, 2
+  %334 = add i64 %333, %2
+  %335 = inttoptr i64 %334 to ptr
+  %336 = load i32, ptr %335, align 4
+  %337 = zext i32 %336 to i64
+  %338 = shl nuw nsw i64 %337, 1
+  %339 = add nsw i64 %338, %313
+  %340 = inttoptr i64 %339 to ptr
+  %341 = load i32, ptr %340, align 4
+  %342 = lshr i32 %341, 1
+  %343 = zext nneg i32 %342 to i64
+  %344 = icmp samesign ult i64 %331, %343
+  br i1 %344, label %345, label %327
+345:
+  %346 = phi i64 [ %206, %237 ], [ %331, %327 ]
+  %347 = phi i64 [ %298, %237 ], [ %337, %327 ]
+  %348 = phi i64 [ %322, %237 ], [ %339, %327 ]
+  %349 = and i64 %347, 7
+  %350 = icmp eq i64 %349, 4
+  br i1 %350, label %351, label %356
+351:
+  %352 = add i64 %348, 4
+  %353 = inttoptr i64 %352 to ptr
+  %354 = load i32, ptr %353, align 4
+  %355 = zext i32 %354 to i64
+  br label %356
+356:
+  %357 = phi i64 [ %355, %351 ], [ %347, %345 ]
+  %358 = shl nuw nsw i64 %357, 1
+  %359 = shl nuw nsw i64 %346, 2
+  %360 = add i64 %359, %320
+  %361 = add i64 %360, %358
+  %362 = inttoptr i64 %361 to ptr
+  %363 = load i32, ptr %362, align 4
+  %364 = icmp eq i32 %244, %363
+  %365 = add nuw nsw i64 %206, 1
+  br i1 %364, label %205, label %366
+366:
+  br i1 %207, label %264, label %246
+367:
+  %368 = phi i64 [ %383, %367 ], [ %326, %275 ]
+  %369 = phi i64 [ %372, %367 ], [ %195, %275 ]
+  %370 = phi i64 [ %371, %367 ], [ %206, %275 ]
+  %371 = sub nuw nsw i64 %370, %368
+  %372 = add nuw nsw i64 %369, 1
+  %373 = shl i64 %372, 2
+  %374 = add i64 %373, %2
+  %375 = inttoptr i64 %374 to ptr
+  %376 = load i32, ptr %375, align 4
+  %377 = zext i32 %376 to i64
+  %378 = shl nuw nsw i64 %377, 1
+  %379 = add nsw i64 %378, %313
+  %380 = inttoptr i64 %379 to ptr
+  %381 = load i32, ptr %380, align 4
+  %382 = lshr i32 %381, 1
+  %383 = zext nneg i32 %382 to i64
+  %384 = icmp samesign ult i64 %371, %383
+  br i1 %384, label %385, label %367
+385:
+  %386 = phi i64 [ %206, %275 ], [ %371, %367 ]
+  %387 = phi i64 [ %298, %275 ], [ %377, %367 ]
+  %388 = phi i64 [ %322, %275 ], [ %379, %367 ]
+  %389 = and i64 %387, 7
+  %390 = icmp eq i64 %389, 4
+  br i1 %390, label %391, label %396
+391:
+  %392 = add i64 %388, 4
+  %393 = inttoptr i64 %392 to ptr
+  %394 = load i32, ptr %393, align 4
+  %395 = zext i32 %394 to i64
+  br label %396
+396:
+  %397 = phi i64 [ %395, %391 ], [ %387, %385 ]
+  %398 = shl nuw nsw i64 %397, 1
+  %399 = shl nuw nsw i64 %386, 2
+  %400 = add i64 %399, %320
+  %401 = add i64 %400, %398
+  %402 = inttoptr i64 %401 to ptr
+  %403 = load i32, ptr %402, align 4
+  %404 = zext i32 %403 to i64
+  %405 = or i64 %404, %283
+  %406 = icmp eq i64 %405, 0
+  br i1 %406, label %407, label %417
+407:
+  %408 = shl i64 %25, 2
   %409 = add i64 %408, %1
   %410 = inttoptr i64 %409 to ptr
   %411 = load i32, ptr %410, align 4
   %412 = zext i32 %411 to i64
-  %413 = shl nuw nsw i64 %412, 1
-  %414 = add nsw i64 %413, %289
-  %415 = inttoptr i64 %414 to ptr
-  %416 = load i32, ptr %415, align 4
-  %417 = lshr i32 %416, 1
-  %418 = zext nneg i32 %417 to i64
-  %419 = sub nsw i64 %406, %418
-  %420 = add nuw nsw i64 %407, 1
-  %421 = shl i64 %420, 2
-  %422 = add i64 %421, %1
-  %423 = inttoptr i64 %422 to ptr
-  %424 = load i32, ptr %423, align 4
-  %425 = zext i32 %424 to i64
-  %426 = shl nuw nsw i64 %425, 1
-  %427 = add nsw i64 %426, %289
-  %428 = inttoptr i64 %427 to ptr
-  %429 = load i32, ptr %428, align 4
-  %430 = lshr i32 %429, 1
-  %431 = zext nneg i32 %430 to i64
-  %432 = icmp slt i64 %419, %431
-  br i1 %432, label %433, label %405
-433:
-  %434 = phi i64 [ %277, %402 ], [ %425, %405 ]
-  %435 = phi i64 [ %403, %402 ], [ %419, %405 ]
-  %436 = and i64 %434, 7
-  %437 = icmp eq i64 %436, 4
-  br i1 %437, label %438, label %445
-438:
-  %439 = shl nuw nsw i64 %434, 1
-  %440 = add i64 %289, 4
-  %441 = add i64 %440, %439
-  %442 = inttoptr i64 %441 to ptr
-  %443 = load i32, ptr %442, align 4
-  %444 = zext i32 %443 to i64
-  br label %445
-445:
-  %446 = phi i64 [ %444, %438 ], [ %434, %433 ]
-  %447 = shl nuw nsw i64 %446, 1
-  %448 = shl i64 %435, 2
-  %449 = add i64 %448, %340
-  %450 = add i64 %449, %447
-  %451 = inttoptr i64 %450 to ptr
-  %452 = load i32, ptr %451, align 4
-  %453 = zext i32 %452 to i64
-  %454 = lshr i32 %348, 1
-  %455 = zext nneg i32 %454 to i64
-  %456 = icmp slt i64 %403, %455
-  br i1 %456, label %608, label %580
-457:
-  %458 = phi i64 [ %287, %280 ], [ %277, %271 ]
-  %459 = add i64 %273, %2
-  %460 = inttoptr i64 %459 to ptr
-  %461 = load i32, ptr %460, align 4
-  %462 = zext i32 %461 to i64
-  %463 = and i64 %462, 7
-  %464 = icmp eq i64 %463, 4
-  br i1 %464, label %465, label %473
-465:
-  %466 = load i64, ptr %267, align 8
-  %467 = shl nuw nsw i64 %462, 1
-  %468 = or disjoint i64 %467, 4
-  %469 = add i64 %468, %466
-  %470 = inttoptr i64 %469 to ptr
-  %471 = load i32, ptr %470, align 4
-  %472 = zext i32 %471 to i64
-  br label %473
-473:
-  %474 = phi i64 [ %472, %465 ], [ %462, %457 ]
-  %475 = icmp eq i64 %458, %474
-  br i1 %475, label %268, label %288
-476:
-  %477 = phi i64 [ %490, %476 ], [ 0, %337 ]
-  %478 = phi i64 [ %491, %476 ], [ %269, %337 ]
-  %479 = shl i64 %478, 2
-  %480 = add i64 %479, %2
-  %481 = inttoptr i64 %480 to ptr
-  %482 = load i32, ptr %481, align 4
-  %483 = zext i32 %482 to i64
-  %484 = shl nuw nsw i64 %483, 1
-  %485 = add nsw i64 %484, %289
-  %486 = inttoptr i64 %485 to ptr
-  %487 = load i32, ptr %486, align 4
-  %488 = lshr i32 %487, 1
-  %489 = zext nneg i32 %488 to i64
-  %490 = sub nsw i64 %477, %489
-  %491 = add nuw nsw i64 %478, 1
-  %492 = shl i64 %491, 2
-  %493 = add i64 %492, %2
-  %494 = inttoptr i64 %493 to ptr
-  %495 = load i32, ptr %494, align 4
-  %496 = zext i32 %495 to i64
-  %497 = shl nuw nsw i64 %496, 1
-  %498 = add nsw i64 %497, %289
-  %499 = inttoptr i64 %498 to ptr
-  %500 = load i32, ptr %499, align 4
-  %501 = lshr i32 %500, 1
-  %502 = zext nneg i32 %501 to i64
-  %503 = icmp slt i64 %490, %502
-  br i1 %503, label %504, label %476
-504:
-  %505 = shl nsw i64 %490, 2
-  br label %506
-506:
-  %507 = phi i64 [ %496, %504 ], [ %462, %337 ]
-  %508 = phi i64 [ %505, %504 ], [ 0, %337 ]
-  %509 = and i64 %507, 7
-  %510 = icmp eq i64 %509, 4
-  br i1 %510, label %511, label %518
-511:
-  %512 = shl nuw nsw i64 %507, 1
-  %513 = add i64 %289, 4
-  %514 = add i64 %513, %512
-  %515 = inttoptr i64 %514 to ptr
-  %516 = load i32, ptr %515, align 4
-  %517 = zext i32 %516 to i64
-  br label %518
-518:
-  %519 = phi i64 [ %517, %511 ], [ %507, %506 ]
-  %520 = shl nuw nsw i64 %519, 1
-  %521 = add i64 %508, %340
-  %522 = add i64 %521, %520
-  %523 = inttoptr i64 %522 to ptr
-  %524 = load i32, ptr %523, align 4
-  %525 = icmp eq i32 %344, %524
-  %526 = lshr i32 %293, 1
-  %527 = zext nneg i32 %526 to i64
-  br i1 %525, label %528, label %402
-528:
-  %529 = lshr i32 %348, 1
-  %530 = zext nneg i32 %529 to i64
-  %531 = add i64 %289, 4
-  br label %350
-532:
-  %533 = phi i64 [ %546, %532 ], [ %352, %393 ]
-  %534 = phi i64 [ %547, %532 ], [ %269, %393 ]
-  %535 = shl i64 %534, 2
-  %536 = add i64 %535, %2
-  %537 = inttoptr i64 %536 to ptr
-  %538 = load i32, ptr %537, align 4
-  %539 = zext i32 %538 to i64
-  %540 = shl nuw nsw i64 %539, 1
-  %541 = add nsw i64 %540, %289
-  %542 = inttoptr i64 %541 to ptr
-  %543 = load i32, ptr %542, align 4
-  %544 = lshr i32 %543, 1
-  %545 = zext nneg i32 %544 to i64
-  %546 = sub nsw i64 %533, %545
-  %547 = add nuw nsw i64 %534, 1
-  %548 = shl i64 %547, 2
-  %549 = add i64 %548, %2
-  %550 = inttoptr i64 %549 to ptr
-  %551 = load i32, ptr %550, align 4
-  %552 = zext i32 %551 to i64
-  %553 = shl nuw nsw i64 %552, 1
-  %554 = add nsw i64 %553, %289
-  %555 = inttoptr i64 %554 to ptr
-  %556 = load i32, ptr %555, align 4
-  %557 = lshr i32 %556, 1
-  %558 = zext nneg i32 %557 to i64
-  %559 = icmp slt i64 %546, %558
-  br i1 %559, label %560, label %532
-560:
-  %561 = phi i64 [ %462, %393 ], [ %552, %532 ]
-  %562 = phi i64 [ %352, %393 ], [ %546, %532 ]
-  %563 = and i64 %561, 7
-  %564 = icmp eq i64 %563, 4
-  br i1 %564, label %565, label %571
-565:
-  %566 = shl nuw nsw i64 %561, 1
-  %567 = add i64 %566, %531
-  %568 = inttoptr i64 %567 to ptr
-  %569 = load i32, ptr %568, align 4
-  %570 = zext i32 %569 to i64
-  br label %571
-571:
-  %572 = phi i64 [ %570, %565 ], [ %561, %560 ]
-  %573 = shl nuw nsw i64 %572, 1
-  %574 = shl i64 %562, 2
-  %575 = add i64 %574, %340
-  %576 = add i64 %575, %573
-  %577 = inttoptr i64 %576 to ptr
-  %578 = load i32, ptr %577, align 4
-  %579 = icmp eq i32 %400, %578
-  br i1 %579, label %350, label %402
-580:
-  %581 = phi i64 [ %594, %580 ], [ %403, %445 ]
-  %582 = phi i64 [ %595, %580 ], [ %269, %445 ]
-  %583 = shl i64 %582, 2
-  %584 = add i64 %583, %2
-  %585 = inttoptr i64 %584 to ptr
-  %586 = load i32, ptr %585, align 4
-  %587 = zext i32 %586 to i64
-  %588 = shl nuw nsw i64 %587, 1
-  %589 = add nsw i64 %588, %289
-  %590 = inttoptr i64 %589 to ptr
-  %591 = load i32, ptr %590, align 4
-  %592 = lshr i32 %591, 1
-  %593 = zext nneg i32 %592 to i64
-  %594 = sub nsw i64 %581, %593
-  %595 = add nuw nsw i64 %582, 1
-  %596 = shl i64 %595, 2
-  %597 = add i64 %596, %2
-  %598 = inttoptr i64 %597 to ptr
-  %599 = load i32, ptr %598, align 4
-  %600 = zext i32 %599 to i64
-  %601 = shl nuw nsw i64 %600, 1
-  %602 = add nsw i64 %601, %289
-  %603 = inttoptr i64 %602 to ptr
-  %604 = load i32, ptr %603, align 4
-  %605 = lshr i32 %604, 1
-  %606 = zext nneg i32 %605 to i64
-  %607 = icmp slt i64 %594, %606
-  br i1 %607, label %608, label %580
-608:
-  %609 = phi i64 [ %462, %445 ], [ %600, %580 ]
-  %610 = phi i64 [ %403, %445 ], [ %594, %580 ]
-  %611 = and i64 %609, 7
-  %612 = icmp eq i64 %611, 4
-  br i1 %612, label %613, label %620
-613:
-  %614 = shl nuw nsw i64 %609, 1
-  %615 = add i64 %289, 4
-  %616 = add i64 %615, %614
-  %617 = inttoptr i64 %616 to ptr
-  %618 = load i32, ptr %617, align 4
-  %619 = zext i32 %618 to i64
-  br label %620
-620:
-  %621 = phi i64 [ %619, %613 ], [ %609, %608 ]
-  %622 = shl nuw nsw i64 %621, 1
-  %623 = shl i64 %610, 2
-  %624 = add i64 %623, %340
-  %625 = add i64 %624, %622
-  %626 = inttoptr i64 %625 to ptr
-  %627 = load i32, ptr %626, align 4
-  %628 = zext i32 %627 to i64
-  %629 = or i64 %628, %453
-  %630 = icmp eq i64 %629, 0
-  br i1 %630, label %631, label %641
-631:
-  %632 = shl i64 %33, 2
-  %633 = add i64 %632, %1
-  %634 = inttoptr i64 %633 to ptr
-  %635 = load i32, ptr %634, align 4
-  %636 = zext i32 %635 to i64
-  %637 = add i64 %632, %2
-  %638 = inttoptr i64 %637 to ptr
-  %639 = load i32, ptr %638, align 4
-  %640 = zext i32 %639 to i64
-  call fastcc void @3(ptr %5, i64 %0, i64 %636, i64 %640)
-  br label %666
-641:
-  br i1 %265, label %642, label %644
-642:
-  call fastcc void @3(ptr %6, i64 %0, i64 %453, i64 %628)
-  br label %666
-643:
-  br i1 %244, label %666, label %644
-644:
+  %413 = add i64 %408, %2
+  %414 = inttoptr i64 %413 to ptr
+  %415 = load i32, ptr %414, align 4
+  %416 = zext i32 %415 to i64
+  call fastcc void @3(ptr %5, i64 %0, i64 %412, i64 %416)
+  br label %442
+417:
+  br i1 %191, label %418, label %420
+418:
+  call fastcc void @3(ptr %6, i64 %0, i64 %283, i64 %404)
+  br label %442
+419:
+  br i1 %170, label %442, label %420
+420:
   store i64 0, ptr %7, align 8
   call fastcc void @8(ptr %7, i64 %0, i64 %1, i64 %3)
-  %645 = load i64, ptr %7, align 8
+  %421 = load i64, ptr %7, align 8
   store i64 0, ptr %8, align 8
   call fastcc void @8(ptr %8, i64 %0, i64 %2, i64 %3)
-  %646 = load i64, ptr %8, align 8
-  call fastcc void @3(ptr %9, i64 %0, i64 %645, i64 %646)
-  br label %666
-647:
-  %648 = phi i64 [ %662, %647 ], [ 0, %246 ]
-  %649 = phi i64 [ %650, %647 ], [ 0, %246 ]
-  %650 = add nuw nsw i64 %649, 1
-  %651 = shl i64 %649, 2
-  %652 = add i64 %651, %2
-  %653 = inttoptr i64 %652 to ptr
-  %654 = load i32, ptr %653, align 4
-  %655 = zext i32 %654 to i64
-  %656 = shl nuw nsw i64 %655, 1
-  %657 = add nsw i64 %656, %245
-  %658 = inttoptr i64 %657 to ptr
-  %659 = load i32, ptr %658, align 4
-  %660 = lshr i32 %659, 1
-  %661 = zext nneg i32 %660 to i64
-  %662 = add nuw nsw i64 %648, %661
-  %663 = icmp eq i64 %3, %650
-  br i1 %663, label %664, label %647
-664:
-  %665 = icmp eq i64 %261, %662
-  br i1 %665, label %263, label %643
-666:
-  %667 = phi i64 [ 0, %644 ], [ 0, %642 ], [ 0, %631 ], [ 1, %32 ], [ 0, %643 ], [ 1, %19 ]
-  ret i64 %667
+  %422 = load i64, ptr %8, align 8
+  call fastcc void @3(ptr %9, i64 %0, i64 %421, i64 %422)
+  br label %442
+423:
+  %424 = phi i64 [ %438, %423 ], [ 0, %172 ]
+  %425 = phi i64 [ %426, %423 ], [ 0, %172 ]
+  %426 = add nuw nsw i64 %425, 1
+  %427 = shl i64 %425, 2
+  %428 = add i64 %427, %2
+  %429 = inttoptr i64 %428 to ptr
+  %430 = load i32, ptr %429, align 4
+  %431 = zext i32 %430 to i64
+  %432 = shl nuw nsw i64 %431, 1
+  %433 = add nsw i64 %432, %171
+  %434 = inttoptr i64 %433 to ptr
+  %435 = load i32, ptr %434, align 4
+  %436 = lshr i32 %435, 1
+  %437 = zext nneg i32 %436 to i64
+  %438 = add nuw nsw i64 %424, %437
+  %439 = icmp eq i64 %3, %426
+  br i1 %439, label %440, label %423
+440:
+  %441 = icmp eq i64 %187, %438
+  br i1 %441, label %189, label %419
+442:
+  %443 = phi i64 [ 0, %420 ], [ 0, %418 ], [ 0, %407 ], [ 1, %24 ], [ 0, %419 ], [ 1, %21 ]
+  ret i64 %443
 }
 define i64 @list_parts(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %0, 48
@@ -3134,16 +2832,16 @@ define i64 @list_parts(i64 %0, i64 %1, i64 %2) nounwind {
   store i32 0, ptr %15, align 4
   %16 = add i64 %0, 32
   %17 = inttoptr i64 %16 to ptr
-  br label %46
+  br label %36
 18:
   %19 = add i64 %0, 32
   %20 = inttoptr i64 %19 to ptr
   br label %21
 21:
-  %22 = phi i64 [ %34, %32 ], [ %7, %18 ]
-  %23 = phi i64 [ %66, %32 ], [ 0, %18 ]
-  %24 = phi i64 [ %55, %32 ], [ %10, %18 ]
-  %25 = phi i64 [ %56, %32 ], [ %1, %18 ]
+  %22 = phi i64 [ %43, %41 ], [ %7, %18 ]
+  %23 = phi i64 [ %66, %41 ], [ 0, %18 ]
+  %24 = phi i64 [ %55, %41 ], [ %10, %18 ]
+  %25 = phi i64 [ %56, %41 ], [ %1, %18 ]
   %26 = load i64, ptr %20, align 8
   br label %51
 27:
@@ -3151,40 +2849,40 @@ define i64 @list_parts(i64 %0, i64 %1, i64 %2) nounwind {
   %29 = add nuw nsw i64 %65, 7
   %30 = lshr i64 %29, 3
   %31 = icmp eq i64 %30, 0
-  br i1 %31, label %32, label %68
+  br i1 %31, label %41, label %68
 32:
-  %33 = shl nuw nsw i64 %65, 2
-  %34 = add nsw i64 %33, %22
-  store i64 %34, ptr %5, align 8
-  %35 = icmp samesign ugt i64 %53, 1
-  br i1 %35, label %21, label %42
+  store i64 %1, ptr %5, align 8
+  %33 = trunc nuw nsw i64 %66 to i32
+  %34 = shl nuw nsw i32 %33, 1
+  %35 = inttoptr i64 %2 to ptr
+  store i32 %34, ptr %35, align 4
+  br label %36
 36:
-  %37 = icmp samesign ugt i64 %53, 1
-  br i1 %37, label %51, label %38
-38:
-  store i64 %1, ptr %5, align 8
-  %39 = trunc i64 %66 to i32
-  %40 = shl i32 %39, 1
-  %41 = inttoptr i64 %2 to ptr
-  store i32 %40, ptr %41, align 4
+  %37 = phi ptr [ %20, %32 ], [ %17, %14 ]
+  %38 = load i64, ptr %37, align 8
+  %39 = sub nsw i64 %2, %38
+  %40 = ashr i64 %39, 1
   br label %80
-42:
+41:
+  %42 = shl nuw nsw i64 %65, 2
+  %43 = add nsw i64 %42, %22
+  store i64 %43, ptr %5, align 8
+  %44 = icmp samesign ugt i64 %53, 1
+  br i1 %44, label %21, label %32
+45:
+  %46 = icmp samesign ugt i64 %53, 1
+  br i1 %46, label %51, label %47
+47:
   store i64 %1, ptr %5, align 8
-  %43 = trunc nuw nsw i64 %66 to i32
-  %44 = shl nuw nsw i32 %43, 1
-  %45 = inttoptr i64 %2 to ptr
-  store i32 %44, ptr %45, align 4
-  br label %46
-46:
-  %47 = phi ptr [ %20, %42 ], [ %17, %14 ]
-  %48 = load i64, ptr %47, align 8
-  %49 = sub nsw i64 %2, %48
-  %50 = ashr i64 %49, 1
+  %48 = trunc i64 %66 to i32
+  %49 = shl i32 %48, 1
+  %50 = inttoptr i64 %2 to ptr
+  store i32 %49, ptr %50, align 4
   br label %80
 51:
-  %52 = phi i64 [ %66, %36 ], [ %23, %21 ]
-  %53 = phi i64 [ %55, %36 ], [ %24, %21 ]
-  %54 = phi i64 [ %56, %36 ], [ %25, %21 ]
+  %52 = phi i64 [ %66, %45 ], [ %23, %21 ]
+  %53 = phi i64 [ %55, %45 ], [ %24, %21 ]
+  %54 = phi i64 [ %56, %45 ], [ %25, %21 ]
   %55 = add nsw i64 %53, -1
   %56 = add i64 %54, 4
   %57 = inttoptr i64 %54 to ptr
@@ -3198,7 +2896,7 @@ define i64 @list_parts(i64 %0, i64 %1, i64 %2) nounwind {
   %65 = zext nneg i32 %64 to i64
   %66 = add nuw nsw i64 %52, %65
   %67 = icmp samesign ult i64 %66, 501
-  br i1 %67, label %27, label %36
+  br i1 %67, label %27, label %45
 68:
   %69 = phi i64 [ %71, %68 ], [ %30, %27 ]
   %70 = phi i64 [ %72, %68 ], [ 0, %27 ]
@@ -3212,9 +2910,9 @@ define i64 @list_parts(i64 %0, i64 %1, i64 %2) nounwind {
   %78 = inttoptr i64 %75 to ptr
   store <8 x i32> %77, ptr %78, align 4
   %79 = icmp samesign ugt i64 %69, 1
-  br i1 %79, label %68, label %32
+  br i1 %79, label %68, label %41
 80:
-  %81 = phi i64 [ %50, %46 ], [ 0, %38 ]
+  %81 = phi i64 [ %40, %36 ], [ 0, %47 ]
   ret i64 %81
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)

@@ -1,5 +1,5 @@
-; made from 892044a537030d9151126ca3de83992469153f7c2867fbbd67dc5edc96dfe0db
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 3ef7d342fab040cc88e73435da3c8217b6f7f51ee544da22838159f49c37dde5
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1
   %4 = icmp eq i64 %3, 0
@@ -7,42 +7,32 @@ define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %6 = and i64 %5, -2
   %7 = select i1 %4, i64 %6, i64 %1
   %8 = add nsw i64 %7, 8
-  br i1 %4, label %15, label %24
+  br i1 %4, label %9, label %16
 9:
-  %10 = and i64 %1, 2
-  %11 = icmp eq i64 %10, 0
-  %12 = select i1 %11, i64 4, i64 254
-  %13 = and i64 %12, %1
-  %14 = icmp eq i64 %13, 6
-  br label %18
-15:
-  %16 = and i64 %1, 254
-  %17 = icmp eq i64 %16, 10
-  br i1 %17, label %18, label %9
-18:
-  %19 = phi i1 [ false, %15 ], [ %14, %9 ]
-  %20 = icmp slt i64 %6, 2097144
-  %21 = and i1 %20, %19
-  %22 = shl i64 %8, 3
-  %23 = select i1 %21, i64 %22, i64 24
+  %10 = and i64 %1, 254
+  %11 = icmp eq i64 %10, 6
+  %12 = icmp slt i64 %6, 2097144
+  %13 = and i1 %11, %12
+  %14 = shl i64 %8, 3
+  %15 = select i1 %13, i64 %14, i64 24
+  br label %20
+16:
+  %17 = icmp sgt i64 %1, 2097143
+  %18 = icmp eq i64 %8, 3
+  %19 = select i1 %17, i1 true, i1 %18
+  br i1 %19, label %20, label %28
+20:
+  %21 = phi i64 [ %15, %9 ], [ 24, %16 ]
+  %22 = add i64 %0, 512
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = add i64 %24, %21
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i64, ptr %26, align 8
   br label %28
-24:
-  %25 = icmp sgt i64 %1, 2097143
-  %26 = icmp eq i64 %8, 3
-  %27 = select i1 %25, i1 true, i1 %26
-  br i1 %27, label %28, label %36
 28:
-  %29 = phi i64 [ %23, %18 ], [ 24, %24 ]
-  %30 = add i64 %0, 512
-  %31 = inttoptr i64 %30 to ptr
-  %32 = load i64, ptr %31, align 8
-  %33 = add i64 %32, %29
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  br label %36
-36:
-  %37 = phi i64 [ %35, %28 ], [ 1, %24 ]
-  ret i64 %37
+  %29 = phi i64 [ %27, %20 ], [ 1, %16 ]
+  ret i64 %29
 }
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
@@ -159,376 +149,376 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %15 = shl i64 %14, 32
   %16 = or i64 %15, %3
   %17 = xor i64 %16, -7046029254386353131
-  %18 = icmp sgt i64 %14, 3
-  br i1 %18, label %19, label %309
+  %18 = icmp slt i64 %14, 4
+  br i1 %18, label %288, label %19
 19:
   %20 = add i64 %2, 8
-  %21 = add nsw i64 %14, -8
-  br label %289
-22:
+  br label %292
+21:
   store i64 0, ptr %5, align 8
   store i64 0, ptr %6, align 8
-  %23 = add i64 %1, 40
-  %24 = inttoptr i64 %23 to ptr
-  %25 = load i64, ptr %24, align 8
-  %26 = icmp eq i64 %25, 0
-  br i1 %26, label %27, label %285
-27:
-  %28 = load i64, ptr %8, align 8
-  %29 = and i64 %13, -4
-  %30 = add nsw i64 %29, 7
-  %31 = and i64 %30, -8
-  %32 = add nsw i64 %31, 8
-  %33 = add i64 %28, 416
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = icmp eq i64 %35, 0
-  br i1 %36, label %195, label %37
-37:
-  %38 = add i64 %28, 96
-  %39 = inttoptr i64 %38 to ptr
-  %40 = load i64, ptr %39, align 8
-  %41 = shl nuw nsw i64 %340, 7
-  %42 = or disjoint i64 %41, 8
-  %43 = add i64 %42, %40
-  %44 = add i64 %28, 104
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i64, ptr %45, align 8
-  %47 = inttoptr i64 %46 to ptr
-  %48 = tail call i64 %47(i64 %43)
-  %49 = add i64 %28, 120
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load i64, ptr %50, align 8
-  %52 = add i64 %51, %341
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load atomic i64, ptr %53 acquire, align 8
-  %55 = add i64 %28, 80
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = add nsw i64 %54, -8
-  %59 = shl i64 %348, %58
-  %60 = add nsw i64 %59, %57
-  %61 = shl nsw i64 -1, %58
-  %62 = xor i64 %61, -1
-  %63 = and i64 %336, %62
-  %64 = shl nuw nsw i64 %63, 3
-  %65 = add i64 %64, %60
-  %66 = inttoptr i64 %65 to ptr
-  %67 = load atomic i64, ptr %66 acquire, align 8
-  %68 = icmp eq i64 %67, 0
-  br i1 %68, label %69, label %228
-69:
-  %70 = load i64, ptr %8, align 8
-  %71 = icmp slt i64 %14, 1
-  br i1 %71, label %72, label %169
-72:
-  %73 = phi i64 [ %3, %69 ], [ %181, %169 ]
-  %74 = add i64 %1, 360
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load i64, ptr %75, align 8
-  %77 = icmp eq i64 %3, 0
-  %78 = select i1 %77, i64 0, i64 8
-  %79 = and i64 %76, 8
-  %80 = xor i64 %79, %78
-  %81 = add nsw i64 %80, %76
-  %82 = add nsw i64 %81, %32
-  %83 = add i64 %1, 368
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i64, ptr %84, align 8
-  %86 = icmp sgt i64 %82, %85
-  br i1 %86, label %95, label %87
-87:
-  %88 = add i64 %1, 376
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = add i64 %70, 128
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = icmp eq i64 %90, %93
-  br label %95
-95:
-  %96 = phi i1 [ %94, %87 ], [ false, %72 ]
-  %97 = icmp sgt i64 %31, 1023
-  br i1 %97, label %102, label %98
-98:
-  %99 = shl nsw i64 %73, 1
-  %100 = icmp sgt i64 %99, %81
-  %101 = select i1 %96, i1 %100, i1 false
-  br i1 %101, label %102, label %131
-102:
-  %103 = add nsw i64 %31, 16
-  %104 = add i64 %70, 512
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load atomic i64, ptr %105 acquire, align 8
-  %107 = add nsw i64 %106, %103
-  %108 = add i64 %70, 88
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load atomic i64, ptr %109 acquire, align 8
-  %111 = shl i64 8, %110
-  %112 = add nsw i64 %107, %111
-  %113 = add i64 %70, 136
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i64, ptr %114, align 8
-  %116 = icmp sgt i64 %112, %115
-  br i1 %116, label %188, label %117
-117:
-  %118 = atomicrmw add ptr %105, i64 %103 acq_rel, align 8
-  %119 = freeze i64 %118
-  %120 = add nsw i64 %119, %103
-  %121 = load atomic i64, ptr %109 acquire, align 8
-  %122 = shl i64 8, %121
-  %123 = add nsw i64 %120, %122
-  %124 = load i64, ptr %114, align 8
-  %125 = icmp sgt i64 %123, %124
-  br i1 %125, label %188, label %126
+  %22 = add i64 %1, 40
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = icmp eq i64 %24, 0
+  br i1 %25, label %26, label %284
+26:
+  %27 = load i64, ptr %8, align 8
+  %28 = and i64 %13, -4
+  %29 = add nsw i64 %28, 7
+  %30 = and i64 %29, -8
+  %31 = add nsw i64 %30, 8
+  %32 = add i64 %27, 416
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = icmp eq i64 %34, 0
+  br i1 %35, label %194, label %36
+36:
+  %37 = add i64 %27, 96
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = shl nuw nsw i64 %340, 7
+  %41 = or disjoint i64 %40, 8
+  %42 = add i64 %41, %39
+  %43 = add i64 %27, 104
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = inttoptr i64 %45 to ptr
+  %47 = tail call i64 %46(i64 %42)
+  %48 = add i64 %27, 120
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = add i64 %50, %341
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load atomic i64, ptr %52 acquire, align 8
+  %54 = add i64 %27, 80
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = add nsw i64 %53, -8
+  %58 = shl i64 %348, %57
+  %59 = add nsw i64 %58, %56
+  %60 = shl nsw i64 -1, %57
+  %61 = xor i64 %60, -1
+  %62 = and i64 %336, %61
+  %63 = shl nuw nsw i64 %62, 3
+  %64 = add i64 %63, %59
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load atomic i64, ptr %65 acquire, align 8
+  %67 = icmp eq i64 %66, 0
+  br i1 %67, label %68, label %227
+68:
+  %69 = load i64, ptr %8, align 8
+  %70 = icmp slt i64 %14, 1
+  br i1 %70, label %71, label %168
+71:
+  %72 = phi i64 [ %3, %68 ], [ %180, %168 ]
+  %73 = add i64 %1, 360
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i64, ptr %74, align 8
+  %76 = icmp eq i64 %3, 0
+  %77 = select i1 %76, i64 0, i64 8
+  %78 = and i64 %75, 8
+  %79 = xor i64 %78, %77
+  %80 = add nsw i64 %79, %75
+  %81 = add nsw i64 %80, %31
+  %82 = add i64 %1, 368
+  %83 = inttoptr i64 %82 to ptr
+  %84 = load i64, ptr %83, align 8
+  %85 = icmp sgt i64 %81, %84
+  br i1 %85, label %94, label %86
+86:
+  %87 = add i64 %1, 376
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = add i64 %69, 128
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = icmp eq i64 %89, %92
+  br label %94
+94:
+  %95 = phi i1 [ %93, %86 ], [ false, %71 ]
+  %96 = icmp sgt i64 %30, 1023
+  br i1 %96, label %101, label %97
+97:
+  %98 = shl nsw i64 %72, 1
+  %99 = icmp sgt i64 %98, %80
+  %100 = select i1 %95, i1 %99, i1 false
+  br i1 %100, label %101, label %130
+101:
+  %102 = add nsw i64 %30, 16
+  %103 = add i64 %69, 512
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load atomic i64, ptr %104 acquire, align 8
+  %106 = add nsw i64 %105, %102
+  %107 = add i64 %69, 88
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load atomic i64, ptr %108 acquire, align 8
+  %110 = shl i64 8, %109
+  %111 = add nsw i64 %106, %110
+  %112 = add i64 %69, 136
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = icmp sgt i64 %111, %114
+  br i1 %115, label %187, label %116
+116:
+  %117 = atomicrmw add ptr %104, i64 %102 acq_rel, align 8
+  %118 = add nsw i64 %117, %102
+  %119 = load atomic i64, ptr %108 acquire, align 8
+  %120 = shl i64 8, %119
+  %121 = add nsw i64 %118, %120
+  %122 = load i64, ptr %113, align 8
+  %123 = icmp sgt i64 %121, %122
+  %124 = icmp eq i64 %117, 0
+  %125 = or i1 %124, %123
+  br i1 %125, label %187, label %126
 126:
-  %127 = icmp eq i64 %119, 0
-  %128 = and i64 %119, 8
-  %129 = xor i64 %128, %78
-  %130 = add nsw i64 %129, %119
-  br i1 %127, label %188, label %183
+  %127 = and i64 %117, 8
+  %128 = xor i64 %127, %77
+  %129 = add nsw i64 %128, %117
+  br label %182
+130:
+  br i1 %95, label %165, label %131
 131:
-  br i1 %96, label %166, label %132
-132:
-  %133 = add i64 %70, 512
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load atomic i64, ptr %134 acquire, align 8
-  %136 = add nsw i64 %135, 4096
-  %137 = add i64 %70, 88
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load atomic i64, ptr %138 acquire, align 8
-  %140 = shl i64 8, %139
-  %141 = add nsw i64 %136, %140
-  %142 = add i64 %70, 136
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i64, ptr %143, align 8
-  %145 = icmp sgt i64 %141, %144
-  br i1 %145, label %188, label %146
-146:
-  %147 = atomicrmw add ptr %134, i64 4096 acq_rel, align 8
-  %148 = add nsw i64 %147, 4096
-  %149 = load atomic i64, ptr %138 acquire, align 8
-  %150 = shl i64 8, %149
-  %151 = add nsw i64 %150, %148
-  %152 = load i64, ptr %143, align 8
-  %153 = icmp sgt i64 %151, %152
-  %154 = icmp eq i64 %147, 0
-  %155 = or i1 %154, %153
-  br i1 %155, label %188, label %156
-156:
-  %157 = and i64 %147, 8
-  %158 = xor i64 %157, %78
-  %159 = add nsw i64 %158, %147
-  store i64 %148, ptr %84, align 8
-  %160 = add i64 %70, 128
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i64, ptr %161, align 8
-  %163 = add i64 %1, 376
-  %164 = inttoptr i64 %163 to ptr
-  store i64 %162, ptr %164, align 8
-  %165 = add nsw i64 %159, %32
-  br label %166
-166:
-  %167 = phi i64 [ %165, %156 ], [ %82, %131 ]
-  %168 = phi i64 [ %159, %156 ], [ %81, %131 ]
-  store i64 %167, ptr %75, align 8
-  br label %183
-169:
-  %170 = phi i64 [ %181, %169 ], [ %3, %69 ]
-  %171 = phi i64 [ %172, %169 ], [ 0, %69 ]
-  %172 = add nuw nsw i64 %171, 1
-  %173 = shl i64 %171, 2
-  %174 = add i64 %173, %2
-  %175 = inttoptr i64 %174 to ptr
-  %176 = load i32, ptr %175, align 4
-  %177 = zext i32 %176 to i64
-  %178 = and i64 %177, 3
-  %179 = icmp eq i64 %178, 0
-  %180 = select i1 %179, i64 %177, i64 0
-  %181 = tail call i64 @llvm.smax.i64(i64 %180, i64 %170)
-  %182 = icmp eq i64 %14, %172
-  br i1 %182, label %72, label %169
-183:
-  %184 = phi i64 [ %130, %126 ], [ %168, %166 ]
-  %185 = icmp eq i64 %184, 0
-  br i1 %185, label %188, label %186
-186:
+  %132 = add i64 %69, 512
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load atomic i64, ptr %133 acquire, align 8
+  %135 = add nsw i64 %134, 4096
+  %136 = add i64 %69, 88
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load atomic i64, ptr %137 acquire, align 8
+  %139 = shl i64 8, %138
+  %140 = add nsw i64 %135, %139
+  %141 = add i64 %69, 136
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i64, ptr %142, align 8
+  %144 = icmp sgt i64 %140, %143
+  br i1 %144, label %187, label %145
+145:
+  %146 = atomicrmw add ptr %133, i64 4096 acq_rel, align 8
+  %147 = add nsw i64 %146, 4096
+  %148 = load atomic i64, ptr %137 acquire, align 8
+  %149 = shl i64 8, %148
+  %150 = add nsw i64 %149, %147
+  %151 = load i64, ptr %142, align 8
+  %152 = icmp sgt i64 %150, %151
+  %153 = icmp eq i64 %146, 0
+  %154 = or i1 %153, %152
+  br i1 %154, label %187, label %155
+155:
+  %156 = and i64 %146, 8
+  %157 = xor i64 %156, %77
+  %158 = add nsw i64 %157, %146
+  store i64 %147, ptr %83, align 8
+  %159 = add i64 %69, 128
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i64, ptr %160, align 8
+  %162 = add i64 %1, 376
+  %163 = inttoptr i64 %162 to ptr
+  store i64 %161, ptr %163, align 8
+  %164 = add nsw i64 %158, %31
+  br label %165
+165:
+  %166 = phi i64 [ %164, %155 ], [ %81, %130 ]
+  %167 = phi i64 [ %158, %155 ], [ %80, %130 ]
+  store i64 %166, ptr %74, align 8
+  br label %182
+168:
+  %169 = phi i64 [ %180, %168 ], [ %3, %68 ]
+  %170 = phi i64 [ %171, %168 ], [ 0, %68 ]
+  %171 = add nuw nsw i64 %170, 1
+  %172 = shl i64 %170, 2
+  %173 = add i64 %172, %2
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load i32, ptr %174, align 4
+  %176 = zext i32 %175 to i64
+  %177 = and i64 %176, 3
+  %178 = icmp eq i64 %177, 0
+  %179 = select i1 %178, i64 %176, i64 0
+  %180 = tail call i64 @llvm.smax.i64(i64 %179, i64 %169)
+  %181 = icmp eq i64 %14, %171
+  br i1 %181, label %71, label %168
+182:
+  %183 = phi i64 [ %129, %126 ], [ %167, %165 ]
+  %184 = icmp eq i64 %183, 0
+  br i1 %184, label %187, label %185
+185:
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
-  %187 = load i64, ptr %5, align 8
-  br label %188
-188:
-  %189 = phi i64 [ %187, %186 ], [ 0, %183 ], [ 0, %117 ], [ %234, %283 ], [ 0, %146 ], [ 0, %126 ], [ 0, %102 ], [ 0, %132 ]
-  %190 = add i64 %28, 112
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
-  %193 = inttoptr i64 %192 to ptr
-  %194 = tail call i64 %193(i64 %43)
-  br label %216
-195:
-  %196 = add i64 %28, 512
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load i64, ptr %197, align 8
-  %199 = icmp eq i64 %3, 0
-  %200 = select i1 %199, i64 0, i64 8
-  %201 = and i64 %198, 8
-  %202 = xor i64 %201, %200
-  %203 = add nsw i64 %202, %198
-  %204 = add nsw i64 %203, %32
-  %205 = add i64 %28, 88
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load atomic i64, ptr %206 acquire, align 8
-  %208 = shl i64 8, %207
-  %209 = add nsw i64 %204, %208
-  %210 = add i64 %28, 136
-  %211 = inttoptr i64 %210 to ptr
-  %212 = load i64, ptr %211, align 8
-  %213 = icmp sgt i64 %209, %212
-  br i1 %213, label %219, label %214
-214:
+  call fastcc void @2(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
+  %186 = load i64, ptr %5, align 8
+  br label %187
+187:
+  %188 = phi i64 [ %186, %185 ], [ 0, %182 ], [ 0, %116 ], [ %233, %282 ], [ 0, %131 ], [ 0, %145 ], [ 0, %101 ]
+  %189 = add i64 %27, 112
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = inttoptr i64 %191 to ptr
+  %193 = tail call i64 %192(i64 %42)
+  br label %215
+194:
+  %195 = add i64 %27, 512
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
+  %198 = icmp eq i64 %3, 0
+  %199 = select i1 %198, i64 0, i64 8
+  %200 = and i64 %197, 8
+  %201 = xor i64 %200, %199
+  %202 = add nsw i64 %201, %197
+  %203 = add nsw i64 %202, %31
+  %204 = add i64 %27, 88
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = shl i64 8, %206
+  %208 = add nsw i64 %203, %207
+  %209 = add i64 %27, 136
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load i64, ptr %210, align 8
+  %212 = icmp sgt i64 %208, %211
+  br i1 %212, label %218, label %213
+213:
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
-  %215 = load i64, ptr %6, align 8
-  store atomic i64 %204, ptr %197 release, align 8
-  br label %216
-216:
-  %217 = phi i64 [ %189, %188 ], [ %215, %214 ]
-  %218 = icmp eq i64 %217, 0
-  br i1 %218, label %219, label %285
-219:
-  %220 = add i64 %28, 144
-  %221 = inttoptr i64 %220 to ptr
-  store i64 1, ptr %221, align 8
-  %222 = add i64 %28, 64
-  %223 = inttoptr i64 %222 to ptr
-  store i64 1, ptr %223, align 8
-  %224 = add i64 %28, 72
-  %225 = inttoptr i64 %224 to ptr
-  %226 = load i64, ptr %225, align 8
-  %227 = inttoptr i64 %226 to ptr
-  store i64 1, ptr %227, align 8
-  store i64 2, ptr %24, align 8
-  br label %285
-228:
-  %229 = phi i64 [ %248, %242 ], [ %67, %37 ]
-  %230 = phi i64 [ %244, %242 ], [ %63, %37 ]
-  %231 = lshr i64 %229, 32
-  %232 = icmp eq i64 %231, %336
-  br i1 %232, label %233, label %242
-233:
-  %234 = and i64 %229, 4294967295
-  %235 = shl nuw nsw i64 %234, 1
-  %236 = add nsw i64 %235, %28
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i32, ptr %237, align 4
-  %239 = lshr i32 %238, 1
-  %240 = zext nneg i32 %239 to i64
-  %241 = icmp eq i64 %14, %240
-  br i1 %241, label %250, label %242
-242:
-  %243 = add nuw nsw i64 %230, 1
-  %244 = and i64 %243, %62
-  %245 = shl i64 %244, 3
-  %246 = add i64 %245, %60
-  %247 = inttoptr i64 %246 to ptr
-  %248 = load atomic i64, ptr %247 acquire, align 8
-  %249 = icmp eq i64 %248, 0
-  br i1 %249, label %69, label %228
-250:
-  %251 = and i64 %229, 7
-  %252 = icmp eq i64 %251, 4
-  br i1 %252, label %253, label %258
-253:
-  %254 = add i64 %236, 4
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i32, ptr %255, align 4
-  %257 = zext i32 %256 to i64
-  br label %258
-258:
-  %259 = phi i64 [ %257, %253 ], [ 0, %250 ]
-  %260 = icmp eq i64 %259, %3
-  br i1 %260, label %261, label %242
-261:
-  %262 = add nsw i64 %236, 8
-  br label %263
-263:
-  %264 = phi i64 [ 0, %261 ], [ %281, %280 ]
-  %265 = shl nsw i64 %264, 2
-  %266 = add nsw i64 %262, %265
-  %267 = add nsw i64 %265, %2
-  %268 = inttoptr i64 %266 to ptr
-  %269 = load <8 x i32>, ptr %268, align 4
-  %270 = inttoptr i64 %267 to ptr
-  %271 = load <8 x i32>, ptr %270, align 4
-  %272 = icmp ne <8 x i32> %269, %271
-  %273 = bitcast <8 x i1> %272 to i8
-  %274 = icmp eq i8 %273, 0
-  br i1 %274, label %280, label %275
-275:
-  %276 = tail call i8 @llvm.cttz.i8(i8 %273, i1 true)
-  %277 = zext nneg i8 %276 to i64
-  %278 = or disjoint i64 %264, %277
-  %279 = icmp slt i64 %278, %14
-  br i1 %279, label %242, label %283
-280:
-  %281 = add nuw nsw i64 %264, 8
-  %282 = icmp slt i64 %281, %14
-  br i1 %282, label %263, label %283
-283:
-  %284 = icmp eq i64 %234, 0
-  br i1 %284, label %69, label %188
-285:
-  %286 = phi i64 [ 0, %22 ], [ 0, %219 ], [ %217, %216 ]
-  br label %287
-287:
-  %288 = phi i64 [ %366, %415 ], [ %286, %285 ]
-  store i64 %288, ptr %0, align 8
+  call fastcc void @2(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
+  %214 = load i64, ptr %6, align 8
+  store atomic i64 %203, ptr %196 release, align 8
+  br label %215
+215:
+  %216 = phi i64 [ %188, %187 ], [ %214, %213 ]
+  %217 = icmp eq i64 %216, 0
+  br i1 %217, label %218, label %284
+218:
+  %219 = add i64 %27, 144
+  %220 = inttoptr i64 %219 to ptr
+  store i64 1, ptr %220, align 8
+  %221 = add i64 %27, 64
+  %222 = inttoptr i64 %221 to ptr
+  store i64 1, ptr %222, align 8
+  %223 = add i64 %27, 72
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i64, ptr %224, align 8
+  %226 = inttoptr i64 %225 to ptr
+  store i64 1, ptr %226, align 8
+  store i64 2, ptr %23, align 8
+  br label %284
+227:
+  %228 = phi i64 [ %247, %241 ], [ %66, %36 ]
+  %229 = phi i64 [ %243, %241 ], [ %62, %36 ]
+  %230 = lshr i64 %228, 32
+  %231 = icmp eq i64 %230, %336
+  br i1 %231, label %232, label %241
+232:
+  %233 = and i64 %228, 4294967295
+  %234 = shl nuw nsw i64 %233, 1
+  %235 = add nsw i64 %234, %27
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load i32, ptr %236, align 4
+  %238 = lshr i32 %237, 1
+  %239 = zext nneg i32 %238 to i64
+  %240 = icmp eq i64 %14, %239
+  br i1 %240, label %249, label %241
+241:
+  %242 = add nuw nsw i64 %229, 1
+  %243 = and i64 %242, %61
+  %244 = shl i64 %243, 3
+  %245 = add i64 %244, %59
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load atomic i64, ptr %246 acquire, align 8
+  %248 = icmp eq i64 %247, 0
+  br i1 %248, label %68, label %227
+249:
+  %250 = and i64 %228, 7
+  %251 = icmp eq i64 %250, 4
+  br i1 %251, label %252, label %257
+252:
+  %253 = add i64 %235, 4
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load i32, ptr %254, align 4
+  %256 = zext i32 %255 to i64
+  br label %257
+257:
+  %258 = phi i64 [ %256, %252 ], [ 0, %249 ]
+  %259 = icmp eq i64 %258, %3
+  br i1 %259, label %260, label %241
+260:
+  %261 = add nsw i64 %235, 8
+  br label %262
+262:
+  %263 = phi i64 [ 0, %260 ], [ %280, %279 ]
+  %264 = shl nsw i64 %263, 2
+  %265 = add nsw i64 %261, %264
+  %266 = add nsw i64 %264, %2
+  %267 = inttoptr i64 %265 to ptr
+  %268 = load <8 x i32>, ptr %267, align 4
+  %269 = inttoptr i64 %266 to ptr
+  %270 = load <8 x i32>, ptr %269, align 4
+  %271 = icmp ne <8 x i32> %268, %270
+  %272 = bitcast <8 x i1> %271 to i8
+  %273 = icmp eq i8 %272, 0
+  br i1 %273, label %279, label %274
+274:
+  %275 = tail call i8 @llvm.cttz.i8(i8 %272, i1 true)
+  %276 = zext nneg i8 %275 to i64
+  %277 = or disjoint i64 %263, %276
+  %278 = icmp slt i64 %277, %14
+  br i1 %278, label %241, label %282
+279:
+  %280 = add nuw nsw i64 %263, 8
+  %281 = icmp slt i64 %280, %14
+  br i1 %281, label %262, label %282
+282:
+  %283 = icmp eq i64 %233, 0
+  br i1 %283, label %68, label %187
+284:
+  %285 = phi i64 [ 0, %21 ], [ 0, %218 ], [ %216, %215 ]
+  br label %286
+286:
+  %287 = phi i64 [ %366, %415 ], [ %285, %284 ]
+  store i64 %287, ptr %0, align 8
   ret void
-289:
-  %290 = phi i64 [ %306, %289 ], [ %17, %19 ]
-  %291 = phi i64 [ %307, %289 ], [ 0, %19 ]
-  %292 = shl i64 %291, 2
-  %293 = add i64 %292, %2
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load i64, ptr %294, align 4
-  %296 = xor i64 %295, -6884282663029611473
-  %297 = add i64 %20, %292
+288:
+  %289 = phi i64 [ %17, %4 ], [ %310, %292 ]
+  %290 = phi i64 [ 0, %4 ], [ %293, %292 ]
+  %291 = icmp slt i64 %290, %14
+  br i1 %291, label %313, label %329
+292:
+  %293 = phi i64 [ 4, %19 ], [ %311, %292 ]
+  %294 = phi i64 [ 0, %19 ], [ %293, %292 ]
+  %295 = phi i64 [ %17, %19 ], [ %310, %292 ]
+  %296 = shl i64 %294, 2
+  %297 = add i64 %296, %2
   %298 = inttoptr i64 %297 to ptr
   %299 = load i64, ptr %298, align 4
-  %300 = xor i64 %299, %290
-  %301 = zext i64 %296 to i128
-  %302 = zext i64 %300 to i128
-  %303 = mul nuw i128 %302, %301
-  %304 = lshr i128 %303, 64
-  %305 = xor i128 %304, %303
-  %306 = trunc i128 %305 to i64
-  %307 = add nuw nsw i64 %291, 4
-  %308 = icmp sgt i64 %291, %21
-  br i1 %308, label %309, label %289
-309:
-  %310 = phi i64 [ %17, %4 ], [ %306, %289 ]
-  %311 = phi i64 [ 0, %4 ], [ %307, %289 ]
-  %312 = icmp slt i64 %311, %14
-  br i1 %312, label %313, label %329
+  %300 = xor i64 %299, -6884282663029611473
+  %301 = add i64 %20, %296
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 4
+  %304 = xor i64 %303, %295
+  %305 = zext i64 %300 to i128
+  %306 = zext i64 %304 to i128
+  %307 = mul nuw i128 %306, %305
+  %308 = lshr i128 %307, 64
+  %309 = xor i128 %308, %307
+  %310 = trunc i128 %309 to i64
+  %311 = add nuw nsw i64 %293, 4
+  %312 = icmp sgt i64 %311, %14
+  br i1 %312, label %288, label %292
 313:
-  %314 = phi i64 [ %326, %313 ], [ %310, %309 ]
-  %315 = phi i64 [ %327, %313 ], [ %311, %309 ]
-  %316 = shl i64 %315, 2
+  %314 = phi i64 [ %327, %313 ], [ %290, %288 ]
+  %315 = phi i64 [ %326, %313 ], [ %289, %288 ]
+  %316 = shl i64 %314, 2
   %317 = add i64 %316, %2
   %318 = inttoptr i64 %317 to ptr
   %319 = load i32, ptr %318, align 4
   %320 = zext i32 %319 to i64
-  %321 = xor i64 %314, %320
+  %321 = xor i64 %315, %320
   %322 = zext i64 %321 to i128
   %323 = mul nuw i128 %322, 15485907386658061715
   %324 = lshr i128 %323, 64
   %325 = xor i128 %324, %323
   %326 = trunc i128 %325 to i64
-  %327 = add nuw nsw i64 %315, 1
+  %327 = add nuw nsw i64 %314, 1
   %328 = icmp eq i64 %327, %14
   br i1 %328, label %329, label %313
 329:
-  %330 = phi i64 [ %310, %309 ], [ %326, %313 ]
+  %330 = phi i64 [ %289, %288 ], [ %326, %313 ]
   %331 = zext i64 %330 to i128
   %332 = mul nuw i128 %331, 15485907386658061715
   %333 = lshr i128 %332, 64
@@ -540,7 +530,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %339 = load i64, ptr %338, align 8
   %340 = lshr i64 %336, 24
   %341 = shl nuw nsw i64 %340, 3
-  %342 = add i64 %341, %339
+  %342 = add i64 %339, %341
   %343 = inttoptr i64 %342 to ptr
   %344 = load atomic i64, ptr %343 acquire, align 8
   %345 = add i64 %9, 80
@@ -558,7 +548,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %357 = inttoptr i64 %356 to ptr
   %358 = load atomic i64, ptr %357 acquire, align 8
   %359 = icmp eq i64 %358, 0
-  br i1 %359, label %22, label %360
+  br i1 %359, label %21, label %360
 360:
   %361 = phi i64 [ %380, %374 ], [ %358, %329 ]
   %362 = phi i64 [ %376, %374 ], [ %354, %329 ]
@@ -583,7 +573,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %379 = inttoptr i64 %378 to ptr
   %380 = load atomic i64, ptr %379 acquire, align 8
   %381 = icmp eq i64 %380, 0
-  br i1 %381, label %22, label %360
+  br i1 %381, label %21, label %360
 382:
   %383 = and i64 %361, 7
   %384 = icmp eq i64 %383, 4
@@ -626,7 +616,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %414, label %395, label %415
 415:
   %416 = icmp eq i64 %366, 0
-  br i1 %416, label %22, label %287
+  br i1 %416, label %21, label %286
 }
 define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
@@ -685,8 +675,8 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %52 = or i1 %49, %51
   %53 = and i32 %46, 2
   %54 = icmp eq i32 %53, 0
-  %55 = select i1 %54, i64 4, i64 255
-  %56 = and i64 %55, %47
+  %55 = and i64 %47, 4
+  %56 = select i1 %54, i64 %55, i64 %50
   %57 = select i1 %52, i64 1, i64 %56
   %58 = icmp eq i64 %57, %40
   %59 = icmp eq i64 %57, 14
@@ -743,9 +733,9 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %103 = add i64 %1, 80
   %104 = inttoptr i64 %103 to ptr
   %105 = or disjoint i64 %86, 2048
-  br label %221
+  br label %214
 106:
-  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
+  %107 = phi i64 [ %81, %239 ], [ 0, %240 ], [ 0, %244 ]
   store i64 %107, ptr %0, align 8
   ret void
 108:
@@ -774,7 +764,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %128 = inttoptr i64 %127 to ptr
   %129 = load i64, ptr %128, align 8
   %130 = icmp sgt i64 %126, %129
-  br i1 %130, label %254, label %131
+  br i1 %130, label %240, label %131
 131:
   %132 = add i64 %1, 80
   %133 = inttoptr i64 %132 to ptr
@@ -785,155 +775,141 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %138 = icmp eq i64 %99, 63
   %139 = select i1 %138, i64 0, i64 %100
   %140 = icmp sgt i64 %139, 0
-  br i1 %140, label %141, label %162
+  br i1 %140, label %141, label %154
 141:
   %142 = add nsw i64 %89, -7
   %143 = shl i64 %135, %142
   %144 = shl nsw i64 -1, %142
   %145 = xor i64 %144, -1
-  br label %185
+  br label %179
 146:
   %147 = load i64, ptr %133, align 8
   %148 = add nsw i64 %147, %143
-  %149 = lshr i64 %191, 32
-  %150 = and i64 %149, %145
-  %151 = shl nuw nsw i64 %150, 3
-  %152 = add i64 %148, %151
+  %149 = lshr i64 %185, 32
+  br label %187
+150:
+  %151 = load i64, ptr %84, align 8
+  %152 = add i64 %151, %86
   %153 = inttoptr i64 %152 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = icmp eq i64 %154, 0
-  br i1 %155, label %202, label %193
-156:
-  %157 = icmp eq i64 %187, %139
-  br i1 %157, label %158, label %185
+  br label %154
+154:
+  %155 = phi ptr [ %153, %150 ], [ %88, %131 ]
+  %156 = atomicrmw add ptr %155, i64 1 acq_rel, align 8
+  %157 = add nsw i64 %89, 1
+  br label %197
 158:
-  %159 = load i64, ptr %84, align 8
-  %160 = add i64 %159, %86
-  %161 = inttoptr i64 %160 to ptr
-  br label %162
-162:
-  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
-  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
-  %165 = add nsw i64 %89, 1
-  br label %204
-166:
-  %167 = add i64 %1, 88
-  %168 = inttoptr i64 %167 to ptr
-  store atomic i64 %219, ptr %168 release, align 8
-  %169 = icmp sgt i64 %214, %89
-  %170 = icmp sgt i64 %89, 12
-  %171 = and i1 %170, %169
-  br i1 %171, label %172, label %221
-172:
-  %173 = load i64, ptr %133, align 8
-  %174 = shl i64 2048, %99
-  %175 = add nsw i64 %173, %174
-  %176 = add i64 %1, 152
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = shl i64 8, %89
-  %180 = add i64 %1, 160
-  %181 = inttoptr i64 %180 to ptr
-  %182 = load i64, ptr %181, align 8
-  %183 = inttoptr i64 %178 to ptr
-  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
-  br label %221
-185:
-  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
-  %187 = add nuw nsw i64 %186, 1
-  %188 = shl i64 %186, 3
-  %189 = add i64 %137, %188
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = icmp eq i64 %191, 0
-  br i1 %192, label %156, label %146
-193:
-  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
-  %195 = add nuw nsw i64 %194, 1
-  %196 = and i64 %195, %145
-  %197 = shl i64 %196, 3
-  %198 = add i64 %197, %148
-  %199 = inttoptr i64 %198 to ptr
-  %200 = load i64, ptr %199, align 8
-  %201 = icmp eq i64 %200, 0
-  br i1 %201, label %202, label %193
-202:
-  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
-  store atomic i64 %191, ptr %203 release, align 8
-  br label %156
-204:
-  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
-  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
-  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
-  %208 = add nuw nsw i64 %207, 1
-  %209 = shl i64 %207, 3
-  %210 = load i64, ptr %84, align 8
-  %211 = add i64 %210, %209
-  %212 = inttoptr i64 %211 to ptr
-  %213 = load atomic i64, ptr %212 acquire, align 8
-  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
-  %215 = load i64, ptr %84, align 8
-  %216 = add i64 %215, %209
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load atomic i64, ptr %217 acquire, align 8
-  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
-  %220 = icmp eq i64 %208, 256
-  br i1 %220, label %166, label %204
-221:
-  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
-  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
-  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
-  %225 = load i64, ptr %91, align 8
-  %226 = add nsw i64 %225, %93
-  %227 = inttoptr i64 %226 to ptr
-  store i64 %97, ptr %227, align 8
-  %228 = load i64, ptr %223, align 8
-  %229 = add nsw i64 %224, -8
-  %230 = shl i64 %222, %229
-  %231 = add nsw i64 %228, %230
-  %232 = shl nuw i64 %6, 32
-  %233 = or i64 %232, %81
-  %234 = shl nsw i64 -1, %229
-  %235 = xor i64 %234, -1
-  %236 = lshr i64 %233, 32
-  %237 = and i64 %236, %235
-  %238 = shl nuw nsw i64 %237, 3
-  %239 = add i64 %231, %238
-  %240 = inttoptr i64 %239 to ptr
-  %241 = load i64, ptr %240, align 8
-  %242 = icmp eq i64 %241, 0
-  br i1 %242, label %252, label %243
-243:
-  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
-  %245 = add nuw nsw i64 %244, 1
-  %246 = and i64 %245, %235
-  %247 = shl i64 %246, 3
-  %248 = add i64 %247, %231
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load i64, ptr %249, align 8
-  %251 = icmp eq i64 %250, 0
-  br i1 %251, label %252, label %243
-252:
-  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
-  store atomic i64 %233, ptr %253 release, align 8
+  %159 = add i64 %1, 88
+  %160 = inttoptr i64 %159 to ptr
+  store atomic i64 %212, ptr %160 release, align 8
+  %161 = icmp sgt i64 %207, %89
+  %162 = icmp sgt i64 %89, 12
+  %163 = and i1 %162, %161
+  br i1 %163, label %164, label %214
+164:
+  %165 = load i64, ptr %133, align 8
+  %166 = shl i64 2048, %99
+  %167 = add nsw i64 %165, %166
+  %168 = add i64 %1, 152
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = shl i64 8, %89
+  %172 = add i64 %1, 160
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i64, ptr %173, align 8
+  %175 = inttoptr i64 %170 to ptr
+  %176 = tail call i64 %175(i64 %167, i64 %171, i64 %174)
+  br label %214
+177:
+  %178 = icmp eq i64 %181, %139
+  br i1 %178, label %150, label %179
+179:
+  %180 = phi i64 [ 0, %141 ], [ %181, %177 ]
+  %181 = add nuw nsw i64 %180, 1
+  %182 = shl i64 %180, 3
+  %183 = add i64 %137, %182
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = icmp eq i64 %185, 0
+  br i1 %186, label %177, label %146
+187:
+  %188 = phi i64 [ %149, %146 ], [ %195, %187 ]
+  %189 = and i64 %188, %145
+  %190 = shl i64 %189, 3
+  %191 = add i64 %148, %190
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = icmp eq i64 %193, 0
+  %195 = add nuw nsw i64 %189, 1
+  br i1 %194, label %196, label %187
+196:
+  store atomic i64 %185, ptr %192 release, align 8
+  br label %177
+197:
+  %198 = phi i64 [ %157, %154 ], [ %212, %197 ]
+  %199 = phi i64 [ %157, %154 ], [ %207, %197 ]
+  %200 = phi i64 [ 0, %154 ], [ %201, %197 ]
+  %201 = add nuw nsw i64 %200, 1
+  %202 = shl i64 %200, 3
+  %203 = load i64, ptr %84, align 8
+  %204 = add i64 %203, %202
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = tail call i64 @llvm.smin.i64(i64 %206, i64 %199)
+  %208 = load i64, ptr %84, align 8
+  %209 = add i64 %208, %202
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load atomic i64, ptr %210 acquire, align 8
+  %212 = tail call i64 @llvm.smax.i64(i64 %211, i64 %198)
+  %213 = icmp eq i64 %201, 256
+  br i1 %213, label %158, label %197
+214:
+  %215 = phi i64 [ %105, %102 ], [ %135, %158 ], [ %135, %164 ]
+  %216 = phi ptr [ %104, %102 ], [ %133, %158 ], [ %133, %164 ]
+  %217 = phi i64 [ %89, %102 ], [ %157, %158 ], [ %157, %164 ]
+  %218 = load i64, ptr %91, align 8
+  %219 = add nsw i64 %218, %93
+  %220 = inttoptr i64 %219 to ptr
+  store i64 %97, ptr %220, align 8
+  %221 = load i64, ptr %216, align 8
+  %222 = add nsw i64 %217, -8
+  %223 = shl i64 %215, %222
+  %224 = add nsw i64 %221, %223
+  %225 = shl nuw i64 %6, 32
+  %226 = or i64 %225, %81
+  %227 = shl nsw i64 -1, %222
+  %228 = xor i64 %227, -1
+  %229 = lshr i64 %226, 32
+  br label %230
+230:
+  %231 = phi i64 [ %229, %214 ], [ %238, %230 ]
+  %232 = and i64 %231, %228
+  %233 = shl i64 %232, 3
+  %234 = add i64 %224, %233
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i64, ptr %235, align 8
+  %237 = icmp eq i64 %236, 0
+  %238 = add nuw nsw i64 %232, 1
+  br i1 %237, label %239, label %230
+239:
+  store atomic i64 %226, ptr %235 release, align 8
   br label %106
-254:
-  %255 = icmp sgt i64 %4, -2
-  br i1 %255, label %256, label %106
-256:
-  %257 = add nsw i64 %4, 2
-  br label %258
-258:
-  %259 = phi i64 [ %261, %258 ], [ %257, %256 ]
-  %260 = phi i64 [ %262, %258 ], [ 0, %256 ]
-  %261 = add nsw i64 %259, -1
-  %262 = add nuw nsw i64 %260, 1
-  %263 = shl i64 %260, 2
-  %264 = add i64 %263, %8
-  %265 = inttoptr i64 %264 to ptr
-  store i32 0, ptr %265, align 4
-  %266 = icmp samesign ugt i64 %259, 1
-  br i1 %266, label %258, label %106
+240:
+  %241 = icmp sgt i64 %4, -2
+  br i1 %241, label %242, label %106
+242:
+  %243 = add nsw i64 %4, 2
+  br label %244
+244:
+  %245 = phi i64 [ %247, %244 ], [ %243, %242 ]
+  %246 = phi i64 [ %248, %244 ], [ 0, %242 ]
+  %247 = add nsw i64 %245, -1
+  %248 = add nuw nsw i64 %246, 1
+  %249 = shl i64 %246, 2
+  %250 = add i64 %249, %8
+  %251 = inttoptr i64 %250 to ptr
+  store i32 0, ptr %251, align 4
+  %252 = icmp samesign ugt i64 %245, 1
+  br i1 %252, label %244, label %106
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @get_register(i64 %0, i64 %1) nounwind {
@@ -942,213 +918,168 @@ define i64 @get_register(i64 %0, i64 %1) nounwind {
   %5 = inttoptr i64 %4 to ptr
   %6 = load i64, ptr %5, align 8
   %7 = and i64 %1, 1
-  %8 = icmp eq i64 %7, 0
+  %8 = icmp ne i64 %7, 0
   %9 = ashr i64 %1, 7
   %10 = and i64 %9, -2
-  %11 = select i1 %8, i64 %10, i64 %1
-  %12 = freeze i64 %11
-  br i1 %8, label %19, label %22
-13:
-  %14 = and i64 %1, 2
-  %15 = icmp eq i64 %14, 0
-  %16 = select i1 %15, i64 4, i64 254
-  %17 = and i64 %16, %1
-  %18 = icmp eq i64 %17, 6
-  br label %22
-19:
-  %20 = and i64 %1, 254
-  %21 = icmp eq i64 %20, 10
-  br i1 %21, label %22, label %13
-22:
-  %23 = phi i1 [ true, %2 ], [ %18, %13 ], [ false, %19 ]
-  %24 = icmp slt i64 %12, 2097144
-  %25 = and i1 %24, %23
-  %26 = shl i64 %12, 3
-  %27 = add i64 %26, 64
-  %28 = select i1 %25, i64 %27, i64 24
-  %29 = add i64 %28, %6
-  %30 = inttoptr i64 %29 to ptr
-  %31 = load i64, ptr %30, align 8
-  %32 = icmp slt i64 %31, 4294967296
-  br i1 %32, label %127, label %33
-33:
-  %34 = lshr i64 %31, 32
-  %35 = add i64 %0, 32
-  %36 = inttoptr i64 %35 to ptr
-  %37 = load i64, ptr %36, align 8
-  %38 = shl nuw i64 %31, 1
-  %39 = and i64 %38, 8589934590
-  %40 = add nuw nsw i64 %39, 16
-  %41 = add i64 %40, %37
-  %42 = inttoptr i64 %41 to ptr
-  %43 = load i32, ptr %42, align 4
-  %44 = zext i32 %43 to i64
-  %45 = shl nuw nsw i64 %44, 1
-  %46 = add nsw i64 %45, %37
-  %47 = inttoptr i64 %46 to ptr
-  %48 = load i32, ptr %47, align 4
-  %49 = lshr i32 %48, 1
-  %50 = zext nneg i32 %49 to i64
-  %51 = add nuw nsw i64 %34, %50
-  %52 = icmp samesign ugt i64 %51, 16777216
-  br i1 %52, label %53, label %58
-53:
-  %54 = add i64 %0, 40
-  %55 = inttoptr i64 %54 to ptr
-  %56 = load i64, ptr %55, align 8
-  %57 = or i64 %56, 1
-  store i64 %57, ptr %55, align 8
-  br label %127
-58:
-  %59 = add i64 %0, 48
-  %60 = inttoptr i64 %59 to ptr
-  %61 = load i64, ptr %60, align 8
-  %62 = add nsw i64 %46, 8
-  %63 = add nuw nsw i64 %50, 7
-  %64 = lshr i64 %63, 3
-  %65 = icmp eq i64 %64, 0
-  br i1 %65, label %66, label %71
-66:
-  %67 = shl nuw nsw i64 %50, 2
-  %68 = add nsw i64 %61, %67
-  store i64 %68, ptr %60, align 8
-  %69 = and i64 %31, 4294967295
-  %70 = load i64, ptr %36, align 8
-  br label %83
-71:
-  %72 = phi i64 [ %74, %71 ], [ %64, %58 ]
-  %73 = phi i64 [ %75, %71 ], [ 0, %58 ]
-  %74 = add nsw i64 %72, -1
-  %75 = add nuw nsw i64 %73, 8
-  %76 = shl nsw i64 %73, 2
-  %77 = add nsw i64 %62, %76
-  %78 = add nsw i64 %76, %61
-  %79 = inttoptr i64 %77 to ptr
-  %80 = load <8 x i32>, ptr %79, align 4
-  %81 = inttoptr i64 %78 to ptr
-  store <8 x i32> %80, ptr %81, align 4
-  %82 = icmp samesign ugt i64 %72, 1
-  br i1 %82, label %71, label %66
-83:
-  %84 = phi i64 [ %97, %83 ], [ %70, %66 ]
-  %85 = phi i64 [ %102, %83 ], [ %69, %66 ]
-  %86 = phi i64 [ %87, %83 ], [ %34, %66 ]
-  %87 = add nsw i64 %86, -1
-  %88 = shl nuw nsw i64 %85, 1
-  %89 = add i64 %84, 12
+  %11 = select i1 %8, i64 %1, i64 %10
+  %12 = and i64 %1, 254
+  %13 = icmp eq i64 %12, 6
+  %14 = or i1 %8, %13
+  %15 = icmp slt i64 %11, 2097144
+  %16 = and i1 %14, %15
+  %17 = shl i64 %11, 3
+  %18 = add i64 %17, 64
+  %19 = select i1 %16, i64 %18, i64 24
+  %20 = add i64 %6, %19
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = icmp slt i64 %22, 4294967296
+  br i1 %23, label %101, label %24
+24:
+  %25 = lshr i64 %22, 32
+  %26 = add i64 %0, 32
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i64, ptr %27, align 8
+  %29 = shl nuw i64 %22, 1
+  %30 = and i64 %29, 8589934590
+  %31 = add nuw nsw i64 %30, 16
+  %32 = add i64 %31, %28
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i32, ptr %33, align 4
+  %35 = zext i32 %34 to i64
+  %36 = shl nuw nsw i64 %35, 1
+  %37 = add nsw i64 %36, %28
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i32, ptr %38, align 4
+  %40 = lshr i32 %39, 1
+  %41 = zext nneg i32 %40 to i64
+  %42 = add nuw nsw i64 %25, %41
+  %43 = icmp samesign ugt i64 %42, 16777216
+  br i1 %43, label %44, label %49
+44:
+  %45 = add i64 %0, 40
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = or i64 %47, 1
+  store i64 %48, ptr %46, align 8
+  br label %101
+49:
+  %50 = add i64 %0, 48
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = add nsw i64 %37, 8
+  %54 = add nuw nsw i64 %41, 7
+  %55 = lshr i64 %54, 3
+  %56 = icmp eq i64 %55, 0
+  br i1 %56, label %57, label %62
+57:
+  %58 = shl nuw nsw i64 %41, 2
+  %59 = add nsw i64 %52, %58
+  store i64 %59, ptr %51, align 8
+  %60 = and i64 %22, 4294967295
+  %61 = load i64, ptr %27, align 8
+  br label %74
+62:
+  %63 = phi i64 [ %65, %62 ], [ %55, %49 ]
+  %64 = phi i64 [ %66, %62 ], [ 0, %49 ]
+  %65 = add nsw i64 %63, -1
+  %66 = add nuw nsw i64 %64, 8
+  %67 = shl nsw i64 %64, 2
+  %68 = add nsw i64 %53, %67
+  %69 = add nsw i64 %67, %52
+  %70 = inttoptr i64 %68 to ptr
+  %71 = load <8 x i32>, ptr %70, align 4
+  %72 = inttoptr i64 %69 to ptr
+  store <8 x i32> %71, ptr %72, align 4
+  %73 = icmp samesign ugt i64 %63, 1
+  br i1 %73, label %62, label %57
+74:
+  %75 = phi i64 [ %88, %74 ], [ %61, %57 ]
+  %76 = phi i64 [ %93, %74 ], [ %60, %57 ]
+  %77 = phi i64 [ %78, %74 ], [ %25, %57 ]
+  %78 = add nsw i64 %77, -1
+  %79 = shl nuw nsw i64 %76, 1
+  %80 = add i64 %75, 12
+  %81 = add i64 %80, %79
+  %82 = inttoptr i64 %81 to ptr
+  %83 = load i32, ptr %82, align 4
+  %84 = add nuw nsw i64 %78, %41
+  %85 = shl i64 %84, 2
+  %86 = add i64 %85, %52
+  %87 = inttoptr i64 %86 to ptr
+  store i32 %83, ptr %87, align 4
+  %88 = load i64, ptr %27, align 8
+  %89 = add nuw nsw i64 %79, 8
   %90 = add i64 %89, %88
   %91 = inttoptr i64 %90 to ptr
   %92 = load i32, ptr %91, align 4
-  %93 = add nuw nsw i64 %87, %50
-  %94 = shl i64 %93, 2
-  %95 = add i64 %94, %61
-  %96 = inttoptr i64 %95 to ptr
-  store i32 %92, ptr %96, align 4
-  %97 = load i64, ptr %36, align 8
-  %98 = add nuw nsw i64 %88, 8
-  %99 = add i64 %98, %97
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i32, ptr %100, align 4
-  %102 = zext i32 %101 to i64
-  %103 = icmp samesign ugt i64 %86, 1
-  br i1 %103, label %83, label %104
-104:
-  %105 = shl nuw nsw i64 %51, 2
-  %106 = add i64 %61, %105
-  store i64 %106, ptr %60, align 8
+  %93 = zext i32 %92 to i64
+  %94 = icmp samesign ugt i64 %77, 1
+  br i1 %94, label %74, label %95
+95:
+  %96 = shl nuw nsw i64 %42, 2
+  %97 = add i64 %52, %96
+  store i64 %97, ptr %51, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @0(ptr %3, i64 %0, i64 %61)
-  %107 = load i64, ptr %3, align 8
-  %108 = icmp eq i64 %107, 0
-  br i1 %108, label %127, label %126
-109:
-  %110 = and i64 %1, 2
-  %111 = icmp eq i64 %110, 0
-  %112 = select i1 %111, i64 4, i64 254
-  %113 = and i64 %112, %1
-  %114 = freeze i64 %113
-  %115 = icmp eq i64 %114, 6
-  %116 = and i1 %24, %115
-  br i1 %116, label %121, label %122
-117:
-  %118 = and i64 %1, 254
-  %119 = icmp eq i64 %118, 10
-  br i1 %119, label %122, label %109
-120:
-  br i1 %24, label %121, label %122
-121:
-  br label %122
-122:
-  %123 = phi i64 [ %27, %121 ], [ 24, %120 ], [ 24, %109 ], [ 24, %117 ]
-  %124 = add i64 %123, %6
-  %125 = inttoptr i64 %124 to ptr
-  store i64 %107, ptr %125, align 8
-  br label %127
-126:
-  br i1 %8, label %117, label %120
-127:
-  %128 = phi i64 [ %31, %22 ], [ %107, %122 ], [ 0, %104 ], [ 0, %53 ]
-  ret i64 %128
+  call fastcc void @0(ptr %3, i64 %0, i64 %52)
+  %98 = load i64, ptr %3, align 8
+  %99 = icmp eq i64 %98, 0
+  br i1 %99, label %101, label %100
+100:
+  store i64 %98, ptr %21, align 8
+  br label %101
+101:
+  %102 = phi i64 [ %22, %2 ], [ %98, %100 ], [ 0, %95 ], [ 0, %44 ]
+  ret i64 %102
 }
 define i64 @measure_appended(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 512
   %4 = inttoptr i64 %3 to ptr
   %5 = load i64, ptr %4, align 8
   %6 = and i64 %1, 1
-  %7 = icmp eq i64 %6, 0
+  %7 = icmp ne i64 %6, 0
   %8 = ashr i64 %1, 7
   %9 = and i64 %8, -2
-  %10 = select i1 %7, i64 %9, i64 %1
-  br i1 %7, label %17, label %20
-11:
-  %12 = and i64 %1, 2
-  %13 = icmp eq i64 %12, 0
-  %14 = select i1 %13, i64 4, i64 254
-  %15 = and i64 %14, %1
-  %16 = icmp eq i64 %15, 6
-  br label %20
-17:
-  %18 = and i64 %1, 254
-  %19 = icmp eq i64 %18, 10
-  br i1 %19, label %20, label %11
-20:
-  %21 = phi i1 [ true, %2 ], [ %16, %11 ], [ false, %17 ]
-  %22 = icmp slt i64 %10, 2097144
-  %23 = and i1 %22, %21
-  %24 = shl i64 %10, 3
-  %25 = add i64 %24, 64
-  %26 = select i1 %23, i64 %25, i64 24
-  %27 = add i64 %26, %5
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i64, ptr %28, align 8
-  %30 = icmp slt i64 %29, 4294967296
-  br i1 %30, label %53, label %31
-31:
-  %32 = lshr i64 %29, 32
-  %33 = add i64 %0, 32
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = shl nuw i64 %29, 1
-  %37 = and i64 %36, 8589934590
-  %38 = add nuw nsw i64 %37, 16
-  %39 = add i64 %38, %35
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i32, ptr %40, align 4
-  %42 = zext i32 %41 to i64
-  %43 = shl nuw nsw i64 %42, 1
-  %44 = add nsw i64 %43, %35
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i32, ptr %45, align 4
-  %47 = lshr i32 %46, 1
-  %48 = zext nneg i32 %47 to i64
-  %49 = add nuw nsw i64 %32, %48
-  %50 = shl nuw nsw i64 %49, 1
-  %51 = and i64 %50, 4294967294
-  %52 = or disjoint i64 %51, 1
-  br label %53
-53:
-  %54 = phi i64 [ %52, %31 ], [ 0, %20 ]
-  ret i64 %54
+  %10 = select i1 %7, i64 %1, i64 %9
+  %11 = and i64 %1, 254
+  %12 = icmp eq i64 %11, 6
+  %13 = or i1 %7, %12
+  %14 = icmp slt i64 %10, 2097144
+  %15 = and i1 %13, %14
+  %16 = shl i64 %10, 3
+  %17 = add i64 %16, 64
+  %18 = select i1 %15, i64 %17, i64 24
+  %19 = add i64 %5, %18
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = icmp slt i64 %21, 4294967296
+  br i1 %22, label %45, label %23
+23:
+  %24 = lshr i64 %21, 32
+  %25 = add i64 %0, 32
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i64, ptr %26, align 8
+  %28 = shl nuw i64 %21, 1
+  %29 = and i64 %28, 8589934590
+  %30 = add nuw nsw i64 %29, 16
+  %31 = add i64 %30, %27
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i32, ptr %32, align 4
+  %34 = zext i32 %33 to i64
+  %35 = shl nuw nsw i64 %34, 1
+  %36 = add nsw i64 %35, %27
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i32, ptr %37, align 4
+  %39 = lshr i32 %38, 1
+  %40 = zext nneg i32 %39 to i64
+  %41 = add nuw nsw i64 %24, %40
+  %42 = shl nuw nsw i64 %41, 1
+  %43 = and i64 %42, 4294967294
+  %44 = or disjoint i64 %43, 1
+  br label %45
+45:
+  %46 = phi i64 [ %44, %23 ], [ 0, %2 ]
+  ret i64 %46
 }
 define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %0, 512
@@ -1168,170 +1099,118 @@ define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
 16:
   %17 = or i64 %9, 1
   store i64 %17, ptr %8, align 8
-  br label %99
+  br label %69
 18:
   %19 = icmp eq i64 %14, 0
   %20 = and i64 %1, 1
-  br i1 %19, label %21, label %24
+  br i1 %19, label %21, label %25
 21:
   %22 = ashr i64 %1, 7
   %23 = and i64 %22, -2
-  br label %56
-24:
-  %25 = icmp eq i64 %20, 0
-  %26 = ashr i64 %1, 7
-  %27 = and i64 %26, -2
-  %28 = select i1 %25, i64 %27, i64 %1
-  %29 = add nsw i64 %28, 8
-  br i1 %25, label %36, label %39
-30:
-  %31 = and i64 %1, 2
-  %32 = icmp eq i64 %31, 0
-  %33 = select i1 %32, i64 4, i64 254
-  %34 = and i64 %33, %1
-  %35 = icmp eq i64 %34, 6
-  br label %39
-36:
-  %37 = and i64 %1, 254
-  %38 = icmp eq i64 %37, 10
-  br i1 %38, label %39, label %30
-39:
-  %40 = phi i1 [ true, %24 ], [ %35, %30 ], [ false, %36 ]
-  %41 = icmp slt i64 %28, 2097144
-  %42 = select i1 %40, i1 %41, i1 false
-  %43 = select i1 %42, i64 %29, i64 3
-  %44 = shl i64 %14, 3
-  %45 = add i64 %6, 16777216
-  %46 = add i64 %45, %44
+  %24 = and i64 %1, 254
+  br label %49
+25:
+  %26 = icmp ne i64 %20, 0
+  %27 = ashr i64 %1, 7
+  %28 = and i64 %27, -2
+  %29 = select i1 %26, i64 %1, i64 %28
+  %30 = add nsw i64 %29, 8
+  %31 = and i64 %1, 254
+  %32 = icmp eq i64 %31, 6
+  %33 = or i1 %26, %32
+  %34 = icmp slt i64 %29, 2097144
+  %35 = select i1 %33, i1 %34, i1 false
+  %36 = select i1 %35, i64 %30, i64 3
+  %37 = shl i64 %14, 3
+  %38 = add i64 %6, 16777216
+  %39 = add i64 %38, %37
+  %40 = inttoptr i64 %39 to ptr
+  store i64 %36, ptr %40, align 8
+  %41 = shl i64 %36, 3
+  %42 = add i64 %6, %41
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i64, ptr %43, align 8
+  %45 = add i64 %6, 16777224
+  %46 = add i64 %45, %37
   %47 = inttoptr i64 %46 to ptr
-  store i64 %43, ptr %47, align 8
-  %48 = shl i64 %43, 3
-  %49 = add i64 %48, %6
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load i64, ptr %50, align 8
-  %52 = add i64 %6, 16777224
-  %53 = add i64 %52, %44
-  %54 = inttoptr i64 %53 to ptr
-  store i64 %51, ptr %54, align 8
-  %55 = add nsw i64 %14, 2
-  store i64 %55, ptr %13, align 8
-  br label %56
-56:
-  %57 = phi i64 [ %23, %21 ], [ %27, %39 ]
-  %58 = icmp eq i64 %20, 0
-  %59 = select i1 %58, i64 %57, i64 %1
-  %60 = freeze i64 %59
-  br i1 %58, label %67, label %70
-61:
-  %62 = and i64 %1, 2
-  %63 = icmp eq i64 %62, 0
-  %64 = select i1 %63, i64 4, i64 254
-  %65 = and i64 %64, %1
-  %66 = icmp eq i64 %65, 6
-  br label %70
-67:
-  %68 = and i64 %1, 254
-  %69 = icmp eq i64 %68, 10
-  br i1 %69, label %70, label %61
-70:
-  %71 = phi i1 [ true, %56 ], [ %66, %61 ], [ false, %67 ]
-  %72 = icmp slt i64 %60, 2097144
-  %73 = and i1 %72, %71
-  %74 = shl i64 %60, 3
-  %75 = add i64 %74, 64
-  %76 = select i1 %73, i64 %75, i64 24
-  %77 = add i64 %76, %6
-  %78 = inttoptr i64 %77 to ptr
-  store i64 %2, ptr %78, align 8
-  %79 = add nsw i64 %60, 8
-  br i1 %58, label %88, label %91
-80:
-  %81 = and i64 %1, 2
-  %82 = icmp eq i64 %81, 0
-  %83 = select i1 %82, i64 4, i64 254
-  %84 = and i64 %83, %1
-  %85 = freeze i64 %84
-  %86 = icmp eq i64 %85, 6
-  %87 = and i1 %86, %72
-  br i1 %87, label %92, label %93
-88:
-  %89 = and i64 %1, 254
-  %90 = icmp eq i64 %89, 10
-  br i1 %90, label %93, label %80
-91:
-  br i1 %72, label %92, label %93
-92:
-  br label %93
-93:
-  %94 = phi i64 [ %79, %92 ], [ 3, %91 ], [ 3, %80 ], [ 3, %88 ]
-  %95 = add i64 %6, 32
-  %96 = inttoptr i64 %95 to ptr
-  %97 = load i64, ptr %96, align 8
-  %98 = tail call i64 @llvm.smax.i64(i64 %97, i64 %94)
-  store i64 %98, ptr %96, align 8
-  br label %99
-99:
-  %100 = phi i64 [ 0, %16 ], [ 258, %93 ]
-  ret i64 %100
+  store i64 %44, ptr %47, align 8
+  %48 = add nsw i64 %14, 2
+  store i64 %48, ptr %13, align 8
+  br label %49
+49:
+  %50 = phi i64 [ %24, %21 ], [ %31, %25 ]
+  %51 = phi i64 [ %23, %21 ], [ %28, %25 ]
+  %52 = icmp ne i64 %20, 0
+  %53 = select i1 %52, i64 %1, i64 %51
+  %54 = icmp eq i64 %50, 6
+  %55 = or i1 %52, %54
+  %56 = icmp slt i64 %53, 2097144
+  %57 = select i1 %55, i1 %56, i1 false
+  %58 = shl i64 %53, 3
+  %59 = add i64 %58, 64
+  %60 = select i1 %57, i64 %59, i64 24
+  %61 = add i64 %60, %6
+  %62 = inttoptr i64 %61 to ptr
+  store i64 %2, ptr %62, align 8
+  %63 = add nsw i64 %53, 8
+  %64 = select i1 %57, i64 %63, i64 3
+  %65 = add i64 %6, 32
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load i64, ptr %66, align 8
+  %68 = tail call i64 @llvm.smax.i64(i64 %67, i64 %64)
+  store i64 %68, ptr %66, align 8
+  br label %69
+69:
+  %70 = phi i64 [ 0, %16 ], [ 258, %49 ]
+  ret i64 %70
 }
 define i64 @get_appendable(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 512
   %4 = inttoptr i64 %3 to ptr
   %5 = load i64, ptr %4, align 8
   %6 = and i64 %1, 1
-  %7 = icmp eq i64 %6, 0
+  %7 = icmp ne i64 %6, 0
   %8 = ashr i64 %1, 7
   %9 = and i64 %8, -2
-  %10 = select i1 %7, i64 %9, i64 %1
-  br i1 %7, label %17, label %20
-11:
-  %12 = and i64 %1, 2
-  %13 = icmp eq i64 %12, 0
-  %14 = select i1 %13, i64 4, i64 254
-  %15 = and i64 %14, %1
-  %16 = icmp eq i64 %15, 6
-  br label %20
-17:
-  %18 = and i64 %1, 254
-  %19 = icmp eq i64 %18, 10
-  br i1 %19, label %20, label %11
-20:
-  %21 = phi i1 [ true, %2 ], [ %16, %11 ], [ false, %17 ]
-  %22 = icmp slt i64 %10, 2097144
-  %23 = and i1 %22, %21
-  %24 = shl i64 %10, 3
-  %25 = add i64 %24, 64
-  %26 = select i1 %23, i64 %25, i64 24
-  %27 = add i64 %26, %5
+  %10 = select i1 %7, i64 %1, i64 %9
+  %11 = and i64 %1, 254
+  %12 = icmp eq i64 %11, 6
+  %13 = or i1 %7, %12
+  %14 = icmp slt i64 %10, 2097144
+  %15 = and i1 %13, %14
+  %16 = shl i64 %10, 3
+  %17 = add i64 %16, 64
+  %18 = select i1 %15, i64 %17, i64 24
+  %19 = add i64 %5, %18
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = icmp sgt i64 %21, 4294967295
+  br i1 %22, label %41, label %23
+23:
+  %24 = and i64 %21, 7
+  %25 = icmp eq i64 %24, 4
+  br i1 %25, label %26, label %36
+26:
+  %27 = add i64 %0, 32
   %28 = inttoptr i64 %27 to ptr
   %29 = load i64, ptr %28, align 8
-  %30 = icmp sgt i64 %29, 4294967295
-  br i1 %30, label %49, label %31
-31:
-  %32 = and i64 %29, 7
-  %33 = icmp eq i64 %32, 4
-  br i1 %33, label %34, label %44
-34:
-  %35 = add i64 %0, 32
-  %36 = inttoptr i64 %35 to ptr
-  %37 = load i64, ptr %36, align 8
-  %38 = shl nsw i64 %29, 1
-  %39 = add nsw i64 %37, %38
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i32, ptr %40, align 4
-  %42 = and i32 %41, 1
-  %43 = icmp eq i32 %42, 0
-  br i1 %43, label %44, label %49
-44:
-  %45 = add i64 %0, 40
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = or i64 %47, 1
-  store i64 %48, ptr %46, align 8
-  br label %49
-49:
-  %50 = phi i64 [ 0, %44 ], [ %29, %34 ], [ %29, %20 ]
-  ret i64 %50
+  %30 = shl nsw i64 %21, 1
+  %31 = add nsw i64 %29, %30
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i32, ptr %32, align 4
+  %34 = and i32 %33, 1
+  %35 = icmp eq i32 %34, 0
+  br i1 %35, label %36, label %41
+36:
+  %37 = add i64 %0, 40
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = or i64 %39, 1
+  store i64 %40, ptr %38, align 8
+  br label %41
+41:
+  %42 = phi i64 [ 0, %36 ], [ %21, %26 ], [ %21, %2 ]
+  ret i64 %42
 }
 define i64 @append_to_register(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -1389,111 +1268,70 @@ define i64 @append_to_register(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 46:
   %47 = or i64 %39, 1
   store i64 %47, ptr %38, align 8
-  br label %129
+  br label %99
 48:
   %49 = icmp eq i64 %44, 0
   %50 = and i64 %1, 1
-  br i1 %49, label %51, label %54
+  br i1 %49, label %51, label %55
 51:
   %52 = ashr i64 %1, 7
   %53 = and i64 %52, -2
-  br label %86
-54:
-  %55 = icmp eq i64 %50, 0
-  %56 = ashr i64 %1, 7
-  %57 = and i64 %56, -2
-  %58 = select i1 %55, i64 %57, i64 %1
-  %59 = add nsw i64 %58, 8
-  br i1 %55, label %66, label %69
-60:
-  %61 = and i64 %1, 2
-  %62 = icmp eq i64 %61, 0
-  %63 = select i1 %62, i64 4, i64 254
-  %64 = and i64 %63, %1
-  %65 = icmp eq i64 %64, 6
-  br label %69
-66:
-  %67 = and i64 %1, 254
-  %68 = icmp eq i64 %67, 10
-  br i1 %68, label %69, label %60
-69:
-  %70 = phi i1 [ true, %54 ], [ %65, %60 ], [ false, %66 ]
-  %71 = icmp slt i64 %58, 2097144
-  %72 = select i1 %70, i1 %71, i1 false
-  %73 = select i1 %72, i64 %59, i64 3
-  %74 = shl i64 %44, 3
-  %75 = add i64 %36, 16777216
-  %76 = add i64 %75, %74
+  %54 = and i64 %1, 254
+  br label %79
+55:
+  %56 = icmp ne i64 %50, 0
+  %57 = ashr i64 %1, 7
+  %58 = and i64 %57, -2
+  %59 = select i1 %56, i64 %1, i64 %58
+  %60 = add nsw i64 %59, 8
+  %61 = and i64 %1, 254
+  %62 = icmp eq i64 %61, 6
+  %63 = or i1 %56, %62
+  %64 = icmp slt i64 %59, 2097144
+  %65 = select i1 %63, i1 %64, i1 false
+  %66 = select i1 %65, i64 %60, i64 3
+  %67 = shl i64 %44, 3
+  %68 = add i64 %36, 16777216
+  %69 = add i64 %68, %67
+  %70 = inttoptr i64 %69 to ptr
+  store i64 %66, ptr %70, align 8
+  %71 = shl i64 %66, 3
+  %72 = add i64 %36, %71
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i64, ptr %73, align 8
+  %75 = add i64 %36, 16777224
+  %76 = add i64 %75, %67
   %77 = inttoptr i64 %76 to ptr
-  store i64 %73, ptr %77, align 8
-  %78 = shl i64 %73, 3
-  %79 = add i64 %78, %36
-  %80 = inttoptr i64 %79 to ptr
-  %81 = load i64, ptr %80, align 8
-  %82 = add i64 %36, 16777224
-  %83 = add i64 %82, %74
-  %84 = inttoptr i64 %83 to ptr
-  store i64 %81, ptr %84, align 8
-  %85 = add nsw i64 %44, 2
-  store i64 %85, ptr %43, align 8
-  br label %86
-86:
-  %87 = phi i64 [ %53, %51 ], [ %57, %69 ]
-  %88 = icmp eq i64 %50, 0
-  %89 = select i1 %88, i64 %87, i64 %1
-  %90 = freeze i64 %89
-  br i1 %88, label %97, label %100
-91:
-  %92 = and i64 %1, 2
-  %93 = icmp eq i64 %92, 0
-  %94 = select i1 %93, i64 4, i64 254
-  %95 = and i64 %94, %1
-  %96 = icmp eq i64 %95, 6
-  br label %100
-97:
-  %98 = and i64 %1, 254
-  %99 = icmp eq i64 %98, 10
-  br i1 %99, label %100, label %91
-100:
-  %101 = phi i1 [ true, %86 ], [ %96, %91 ], [ false, %97 ]
-  %102 = icmp slt i64 %90, 2097144
-  %103 = and i1 %102, %101
-  %104 = shl i64 %90, 3
-  %105 = add i64 %104, 64
-  %106 = select i1 %103, i64 %105, i64 24
-  %107 = add i64 %106, %36
-  %108 = inttoptr i64 %107 to ptr
-  store i64 %33, ptr %108, align 8
-  %109 = add nsw i64 %90, 8
-  br i1 %88, label %118, label %121
-110:
-  %111 = and i64 %1, 2
-  %112 = icmp eq i64 %111, 0
-  %113 = select i1 %112, i64 4, i64 254
-  %114 = and i64 %113, %1
-  %115 = freeze i64 %114
-  %116 = icmp eq i64 %115, 6
-  %117 = and i1 %116, %102
-  br i1 %117, label %122, label %123
-118:
-  %119 = and i64 %1, 254
-  %120 = icmp eq i64 %119, 10
-  br i1 %120, label %123, label %110
-121:
-  br i1 %102, label %122, label %123
-122:
-  br label %123
-123:
-  %124 = phi i64 [ %109, %122 ], [ 3, %121 ], [ 3, %110 ], [ 3, %118 ]
-  %125 = add i64 %36, 32
-  %126 = inttoptr i64 %125 to ptr
-  %127 = load i64, ptr %126, align 8
-  %128 = tail call i64 @llvm.smax.i64(i64 %127, i64 %124)
-  store i64 %128, ptr %126, align 8
-  br label %129
-129:
-  %130 = phi i64 [ 0, %46 ], [ 258, %123 ]
-  ret i64 %130
+  store i64 %74, ptr %77, align 8
+  %78 = add nsw i64 %44, 2
+  store i64 %78, ptr %43, align 8
+  br label %79
+79:
+  %80 = phi i64 [ %54, %51 ], [ %61, %55 ]
+  %81 = phi i64 [ %53, %51 ], [ %58, %55 ]
+  %82 = icmp ne i64 %50, 0
+  %83 = select i1 %82, i64 %1, i64 %81
+  %84 = icmp eq i64 %80, 6
+  %85 = or i1 %82, %84
+  %86 = icmp slt i64 %83, 2097144
+  %87 = select i1 %85, i1 %86, i1 false
+  %88 = shl i64 %83, 3
+  %89 = add i64 %88, 64
+  %90 = select i1 %87, i64 %89, i64 24
+  %91 = add i64 %90, %36
+  %92 = inttoptr i64 %91 to ptr
+  store i64 %33, ptr %92, align 8
+  %93 = add nsw i64 %83, 8
+  %94 = select i1 %87, i64 %93, i64 3
+  %95 = add i64 %36, 32
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i64, ptr %96, align 8
+  %98 = tail call i64 @llvm.smax.i64(i64 %97, i64 %94)
+  store i64 %98, ptr %96, align 8
+  br label %99
+99:
+  %100 = phi i64 [ 0, %46 ], [ 258, %79 ]
+  ret i64 %100
 }
 define i64 @open_savepoint(i64 %0) nounwind {
   %2 = add i64 %0, 512
@@ -1802,7 +1640,7 @@ define i64 @draw_number(i64 %0, i64 %1, i64 %2) nounwind {
 10:
   %11 = or i64 %7, 1
   store i64 %11, ptr %6, align 8
-  br label %182
+  br label %179
 12:
   %13 = and i64 %1, 1
   %14 = icmp eq i64 %13, 0
@@ -1857,7 +1695,7 @@ define i64 @draw_number(i64 %0, i64 %1, i64 %2) nounwind {
   %58 = fptosi double %57 to i64
   %59 = load i64, ptr %6, align 8
   %60 = icmp eq i64 %59, 0
-  br i1 %60, label %12, label %182
+  br i1 %60, label %12, label %179
 61:
   %62 = phi i64 [ %17, %15 ], [ %37, %21 ], [ %19, %18 ]
   %63 = add nsw i64 %62, %58
@@ -1868,7 +1706,7 @@ define i64 @draw_number(i64 %0, i64 %1, i64 %2) nounwind {
   %67 = shl nsw i64 %63, 1
   %68 = and i64 %67, 4294967294
   %69 = or disjoint i64 %68, 1
-  br label %182
+  br label %179
 70:
   %71 = add i64 %0, 48
   %72 = inttoptr i64 %71 to ptr
@@ -1879,7 +1717,7 @@ define i64 @draw_number(i64 %0, i64 %1, i64 %2) nounwind {
   store i64 %73, ptr %72, align 8
   %76 = load i64, ptr %6, align 8
   %77 = icmp eq i64 %76, 0
-  br i1 %77, label %78, label %182
+  br i1 %77, label %78, label %179
 78:
   %79 = add i64 %0, 32
   %80 = inttoptr i64 %79 to ptr
@@ -1915,102 +1753,98 @@ define i64 @draw_number(i64 %0, i64 %1, i64 %2) nounwind {
   %110 = inttoptr i64 %109 to ptr
   br label %111
 111:
-  %112 = phi i64 [ %97, %78 ], [ %171, %167 ]
-  %113 = phi i64 [ %101, %78 ], [ %170, %167 ]
+  %112 = phi i64 [ %97, %78 ], [ %168, %164 ]
+  %113 = phi i64 [ %101, %78 ], [ %167, %164 ]
   %114 = inttoptr i64 %113 to ptr
   %115 = load atomic i64, ptr %114 acquire, align 8
   %116 = icmp eq i64 %115, 0
-  br i1 %116, label %117, label %150
+  br i1 %116, label %117, label %147
 117:
   %118 = cmpxchg ptr %103, i64 0, i64 1 acq_rel acquire, align 8
   %119 = extractvalue { i64, i1 } %118, 1
-  br i1 %119, label %123, label %120
+  br i1 %119, label %120, label %117
 120:
-  %121 = cmpxchg ptr %103, i64 0, i64 1 acq_rel acquire, align 8
-  %122 = extractvalue { i64, i1 } %121, 1
-  br i1 %122, label %123, label %120
-123:
-  %124 = load i64, ptr %105, align 8
-  %125 = load i64, ptr %106, align 8
-  %126 = add nsw i64 %124, 48
-  %127 = load i64, ptr %108, align 8
-  %128 = icmp sgt i64 %126, %127
-  br i1 %128, label %149, label %129
+  %121 = load i64, ptr %105, align 8
+  %122 = load i64, ptr %106, align 8
+  %123 = add nsw i64 %121, 48
+  %124 = load i64, ptr %108, align 8
+  %125 = icmp sgt i64 %123, %124
+  br i1 %125, label %146, label %126
+126:
+  %127 = load i64, ptr %110, align 8
+  %128 = icmp slt i64 %122, %127
+  br i1 %128, label %129, label %146
 129:
-  %130 = load i64, ptr %110, align 8
-  %131 = icmp slt i64 %125, %130
-  br i1 %131, label %132, label %149
+  %130 = load i64, ptr %114, align 8
+  %131 = icmp eq i64 %130, 0
+  br i1 %131, label %132, label %146
 132:
-  %133 = load i64, ptr %114, align 8
-  %134 = icmp eq i64 %133, 0
-  br i1 %134, label %135, label %149
-135:
-  %136 = trunc i64 %125 to i32
-  %137 = add i64 %124, 32
-  %138 = inttoptr i64 %137 to ptr
-  store i32 %136, ptr %138, align 4
-  %139 = add i64 %124, 36
-  %140 = inttoptr i64 %139 to ptr
-  store i32 1, ptr %140, align 4
-  %141 = add i64 %124, 40
-  %142 = load i32, ptr %75, align 4
-  %143 = inttoptr i64 %141 to ptr
-  store i32 %142, ptr %143, align 4
-  %144 = xor i64 %125, -1
-  %145 = shl i64 %144, 3
-  %146 = add i64 %145, %84
-  %147 = inttoptr i64 %146 to ptr
-  store i64 %124, ptr %147, align 8
-  store i64 %126, ptr %105, align 8
-  %148 = add nsw i64 %125, 1
-  store atomic i64 %148, ptr %106 release, align 8
-  store atomic i64 %124, ptr %114 release, align 8
-  br label %149
-149:
+  %133 = trunc i64 %122 to i32
+  %134 = add i64 %121, 32
+  %135 = inttoptr i64 %134 to ptr
+  store i32 %133, ptr %135, align 4
+  %136 = add i64 %121, 36
+  %137 = inttoptr i64 %136 to ptr
+  store i32 1, ptr %137, align 4
+  %138 = add i64 %121, 40
+  %139 = load i32, ptr %75, align 4
+  %140 = inttoptr i64 %138 to ptr
+  store i32 %139, ptr %140, align 4
+  %141 = xor i64 %122, -1
+  %142 = shl i64 %141, 3
+  %143 = add i64 %142, %84
+  %144 = inttoptr i64 %143 to ptr
+  store i64 %121, ptr %144, align 8
+  store i64 %123, ptr %105, align 8
+  %145 = add nsw i64 %122, 1
+  store atomic i64 %145, ptr %106 release, align 8
+  store atomic i64 %121, ptr %114 release, align 8
+  br label %146
+146:
   store atomic i64 0, ptr %103 release, align 8
-  br label %150
+  br label %147
+147:
+  %148 = load atomic i64, ptr %114 acquire, align 8
+  %149 = icmp eq i64 %148, 0
+  br i1 %149, label %176, label %150
 150:
-  %151 = load atomic i64, ptr %114 acquire, align 8
-  %152 = icmp eq i64 %151, 0
-  br i1 %152, label %179, label %153
-153:
-  %154 = add i64 %151, 36
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i32, ptr %155, align 4
-  %157 = icmp eq i32 %156, 1
-  br i1 %157, label %158, label %167
-158:
-  %159 = add nsw i64 %151, 40
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load <8 x i32>, ptr %160, align 4
-  %162 = load <8 x i32>, ptr %75, align 4
-  %163 = icmp ne <8 x i32> %161, %162
-  %164 = bitcast <8 x i1> %163 to i8
-  %165 = and i8 %164, 1
-  %166 = icmp eq i8 %165, 0
-  br i1 %166, label %172, label %167
-167:
-  %168 = shl nuw nsw i64 %112, 3
-  %169 = and i64 %168, 24
-  %170 = add nsw i64 %151, %169
-  %171 = lshr i64 %112, 2
+  %151 = add i64 %148, 36
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load i32, ptr %152, align 4
+  %154 = icmp eq i32 %153, 1
+  br i1 %154, label %155, label %164
+155:
+  %156 = add nsw i64 %148, 40
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load <8 x i32>, ptr %157, align 4
+  %159 = load <8 x i32>, ptr %75, align 4
+  %160 = icmp ne <8 x i32> %158, %159
+  %161 = bitcast <8 x i1> %160 to i8
+  %162 = and i8 %161, 1
+  %163 = icmp eq i8 %162, 0
+  br i1 %163, label %169, label %164
+164:
+  %165 = shl nuw nsw i64 %112, 3
+  %166 = and i64 %165, 24
+  %167 = add nsw i64 %148, %166
+  %168 = lshr i64 %112, 2
   br label %111
-172:
-  %173 = add i64 %151, 32
-  %174 = inttoptr i64 %173 to ptr
-  %175 = load i32, ptr %174, align 4
-  %176 = zext i32 %175 to i64
-  %177 = shl nuw nsw i64 %176, 8
-  %178 = or disjoint i64 %177, 10
-  br label %182
+169:
+  %170 = add i64 %148, 32
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load i32, ptr %171, align 4
+  %173 = zext i32 %172 to i64
+  %174 = shl nuw nsw i64 %173, 8
+  %175 = or disjoint i64 %174, 10
+  br label %179
+176:
+  %177 = load i64, ptr %6, align 8
+  %178 = or i64 %177, 1
+  store i64 %178, ptr %6, align 8
+  br label %179
 179:
-  %180 = load i64, ptr %6, align 8
-  %181 = or i64 %180, 1
-  store i64 %181, ptr %6, align 8
-  br label %182
-182:
-  %183 = phi i64 [ 0, %38 ], [ %69, %66 ], [ 0, %70 ], [ %178, %172 ], [ 0, %179 ], [ 0, %10 ]
-  ret i64 %183
+  %180 = phi i64 [ 0, %38 ], [ %69, %66 ], [ %175, %169 ], [ 0, %176 ], [ 0, %70 ], [ 0, %10 ]
+  ret i64 %180
 }
 define i64 @scale_size(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = icmp slt i64 %3, 1

@@ -1,5 +1,5 @@
-; made from 709d07ddbccd6d1150c625b21c51b77380bb1821174c029c94fb43e3a41e3f45
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 03876d48bb09158e553cfea0ec35dd2481eca90cd6ee81febf1a2ac2ebfecc33
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %3 = add i64 %1, 64
   %4 = inttoptr i64 %3 to ptr
@@ -139,9 +139,9 @@ define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %114 = icmp samesign ult i64 %110, 13
   br i1 %114, label %157, label %115
 115:
-  %116 = phi i64 [ %155, %115 ], [ 0, %112 ]
-  %117 = phi i64 [ %154, %115 ], [ -7046029254386353131, %112 ]
-  %118 = shl nsw i64 %116, 3
+  %116 = phi i64 [ %154, %115 ], [ -7046029254386353131, %112 ]
+  %117 = phi i64 [ %155, %115 ], [ 0, %112 ]
+  %118 = shl nsw i64 %117, 3
   %119 = add nsw i64 %118, %109
   %120 = inttoptr i64 %119 to ptr
   %121 = load <8 x i32>, ptr %120, align 8
@@ -172,13 +172,13 @@ define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %146 = add <4 x i64> %139, %133
   %147 = add <4 x i64> %146, %145
   %148 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %147)
-  %149 = xor i64 %148, %117
+  %149 = xor i64 %148, %116
   %150 = zext i64 %149 to i128
   %151 = mul nuw i128 %150, 15485907386658061715
   %152 = lshr i128 %151, 64
   %153 = xor i128 %152, %151
   %154 = trunc i128 %153 to i64
-  %155 = add nuw nsw i64 %116, 12
+  %155 = add nuw nsw i64 %117, 12
   %156 = icmp slt i64 %155, %113
   br i1 %156, label %115, label %157
 157:
@@ -651,7 +651,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   store i64 %293, ptr %291, align 8
   br label %294
 294:
-  %295 = phi i1 [ false, %289 ], [ true, %158 ], [ true, %184 ], [ true, %186 ], [ true, %277 ]
+  %295 = phi i1 [ false, %289 ], [ true, %186 ], [ true, %184 ], [ true, %158 ], [ true, %277 ]
   %296 = add i64 %0, 272
   %297 = inttoptr i64 %296 to ptr
   %298 = load i64, ptr %297, align 8
@@ -796,11 +796,11 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   br label %392
 392:
   %393 = icmp eq i64 %7, 0
-  br i1 %393, label %1086, label %394
+  br i1 %393, label %1087, label %394
 394:
   %395 = load i64, ptr %12, align 8
   %396 = icmp eq i64 %395, 0
-  br i1 %396, label %397, label %1086
+  br i1 %396, label %397, label %1087
 397:
   %398 = load i64, ptr %9, align 8
   %399 = add i64 %0, 208
@@ -813,7 +813,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %405 = inttoptr i64 %404 to ptr
   store i64 0, ptr %405, align 8
   store i64 4, ptr %12, align 8
-  br label %1086
+  br label %1087
 406:
   %407 = add i64 %7, 64
   %408 = inttoptr i64 %407 to ptr
@@ -857,9 +857,9 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %444 = icmp samesign ult i64 %440, 13
   br i1 %444, label %487, label %445
 445:
-  %446 = phi i64 [ %484, %445 ], [ -7046029254386353131, %442 ]
-  %447 = phi i64 [ %485, %445 ], [ 0, %442 ]
-  %448 = shl nsw i64 %447, 3
+  %446 = phi i64 [ %485, %445 ], [ 0, %442 ]
+  %447 = phi i64 [ %484, %445 ], [ -7046029254386353131, %442 ]
+  %448 = shl nsw i64 %446, 3
   %449 = add nsw i64 %448, %431
   %450 = inttoptr i64 %449 to ptr
   %451 = load <8 x i32>, ptr %450, align 8
@@ -890,13 +890,13 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %476 = add <4 x i64> %469, %463
   %477 = add <4 x i64> %476, %475
   %478 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %477)
-  %479 = xor i64 %478, %446
+  %479 = xor i64 %478, %447
   %480 = zext i64 %479 to i128
   %481 = mul nuw i128 %480, 15485907386658061715
   %482 = lshr i128 %481, 64
   %483 = xor i128 %482, %481
   %484 = trunc i128 %483 to i64
-  %485 = add nuw nsw i64 %447, 12
+  %485 = add nuw nsw i64 %446, 12
   %486 = icmp slt i64 %485, %443
   br i1 %486, label %445, label %487
 487:
@@ -1055,7 +1055,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %631 = inttoptr i64 %630 to ptr
   %632 = load i64, ptr %631, align 8
   %633 = icmp slt i64 %422, %632
-  br i1 %633, label %634, label %949
+  br i1 %633, label %634, label %950
 634:
   %635 = add nsw i64 %422, 1
   store i64 %635, ptr %421, align 8
@@ -1064,8 +1064,8 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %638 = shl i64 %422, 3
   %639 = mul i64 %638, %637
   %640 = add nsw i64 %639, %636
-  %641 = icmp sgt i64 %429, 3
-  br i1 %641, label %758, label %769
+  %641 = icmp slt i64 %429, 4
+  br i1 %641, label %769, label %758
 642:
   %643 = phi i64 [ %609, %593 ], [ %755, %753 ]
   %644 = add nsw i64 %643, %434
@@ -1081,7 +1081,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   br label %653
 653:
   %654 = phi i64 [ %747, %745 ], [ %652, %651 ]
-  %655 = tail call i64 @llvm.cttz.i64(i64 %654, i1 false)
+  %655 = tail call i64 @llvm.cttz.i64(i64 %654, i1 true)
   %656 = shl nuw nsw i64 %655, 3
   %657 = add i64 %656, %644
   %658 = inttoptr i64 %657 to ptr
@@ -1094,9 +1094,9 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
 664:
   br i1 %620, label %665, label %698
 665:
-  %666 = phi i64 [ %695, %665 ], [ 0, %664 ]
-  %667 = phi i64 [ %696, %665 ], [ 0, %664 ]
-  %668 = shl nsw i64 %667, 3
+  %666 = phi i64 [ %696, %665 ], [ 0, %664 ]
+  %667 = phi i64 [ %695, %665 ], [ 0, %664 ]
+  %668 = shl nsw i64 %666, 3
   %669 = add nsw i64 %668, %663
   %670 = add nsw i64 %668, %431
   %671 = inttoptr i64 %669 to ptr
@@ -1123,8 +1123,8 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %692 = bitcast <4 x i1> %691 to i4
   %693 = icmp ne i4 %692, 0
   %694 = zext i1 %693 to i64
-  %695 = or i64 %666, %694
-  %696 = add nuw nsw i64 %667, 12
+  %695 = or i64 %667, %694
+  %696 = add nuw nsw i64 %666, 12
   %697 = icmp slt i64 %696, %598
   br i1 %697, label %665, label %698
 698:
@@ -1196,22 +1196,22 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   br label %642
 756:
   %757 = icmp eq i64 %660, 0
-  br i1 %757, label %629, label %949
+  br i1 %757, label %629, label %950
 758:
-  %759 = phi i64 [ %766, %758 ], [ 0, %634 ]
-  %760 = shl nsw i64 %759, 3
-  %761 = add nsw i64 %760, %431
-  %762 = add nsw i64 %760, %640
-  %763 = inttoptr i64 %761 to ptr
-  %764 = load <4 x i64>, ptr %763, align 8
-  %765 = inttoptr i64 %762 to ptr
-  store <4 x i64> %764, ptr %765, align 8
-  %766 = add nuw nsw i64 %759, 4
-  %767 = add nuw nsw i64 %759, 8
+  %759 = phi i64 [ %767, %758 ], [ 4, %634 ]
+  %760 = phi i64 [ %759, %758 ], [ 0, %634 ]
+  %761 = shl nsw i64 %760, 3
+  %762 = add nsw i64 %761, %431
+  %763 = add nsw i64 %761, %640
+  %764 = inttoptr i64 %762 to ptr
+  %765 = load <4 x i64>, ptr %764, align 8
+  %766 = inttoptr i64 %763 to ptr
+  store <4 x i64> %765, ptr %766, align 8
+  %767 = add nuw nsw i64 %759, 4
   %768 = icmp sgt i64 %767, %429
   br i1 %768, label %769, label %758
 769:
-  %770 = phi i64 [ 0, %634 ], [ %766, %758 ]
+  %770 = phi i64 [ 0, %634 ], [ %759, %758 ]
   %771 = and i64 %429, 2
   %772 = icmp eq i64 %771, 0
   br i1 %772, label %781, label %773
@@ -1223,7 +1223,7 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %778 = load <2 x i64>, ptr %777, align 8
   %779 = inttoptr i64 %776 to ptr
   store <2 x i64> %778, ptr %779, align 8
-  %780 = add nsw i64 %770, 2
+  %780 = or disjoint i64 %770, 2
   br label %781
 781:
   %782 = phi i64 [ %780, %773 ], [ %770, %769 ]
@@ -1264,23 +1264,23 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %813 = icmp eq i8 %812, 0
   br i1 %813, label %814, label %827
 814:
-  %815 = phi i64 [ %818, %814 ], [ %806, %792 ]
-  %816 = phi i64 [ %825, %814 ], [ 0, %792 ]
-  %817 = add nsw i64 %815, 64
+  %815 = phi i64 [ %823, %814 ], [ 0, %792 ]
+  %816 = phi i64 [ %818, %814 ], [ %806, %792 ]
+  %817 = add nsw i64 %816, 64
   %818 = and i64 %817, %606
   %819 = add nsw i64 %818, %434
   %820 = inttoptr i64 %819 to ptr
   %821 = load <16 x i32>, ptr %820, align 64
   %822 = shufflevector <16 x i32> %821, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %823 = icmp eq <8 x i32> %822, zeroinitializer
-  %824 = bitcast <8 x i1> %823 to i8
-  %825 = add nuw nsw i64 %816, 1
-  %826 = icmp eq i8 %824, 0
+  %823 = add nuw nsw i64 %815, 1
+  %824 = icmp eq <8 x i32> %822, zeroinitializer
+  %825 = bitcast <8 x i1> %824 to i8
+  %826 = icmp eq i8 %825, 0
   br i1 %826, label %814, label %827
 827:
   %828 = phi i64 [ %807, %792 ], [ %819, %814 ]
-  %829 = phi i64 [ 0, %792 ], [ %825, %814 ]
-  %830 = phi i8 [ %812, %792 ], [ %824, %814 ]
+  %829 = phi i64 [ 0, %792 ], [ %823, %814 ]
+  %830 = phi i8 [ %812, %792 ], [ %825, %814 ]
   %831 = tail call i8 @llvm.cttz.i8(i8 %830, i1 true)
   %832 = shl nuw nsw i8 %831, 3
   %833 = zext nneg i8 %832 to i64
@@ -1292,9 +1292,9 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %838 = load i64, ptr %837, align 8
   %839 = tail call i64 @llvm.smax.i64(i64 %838, i64 %829)
   store i64 %839, ptr %837, align 8
-  br label %949
+  br label %950
 840:
-  %841 = phi i64 [ %422, %406 ], [ %950, %949 ], [ %950, %1001 ], [ %950, %997 ]
+  %841 = phi i64 [ %422, %406 ], [ %951, %950 ], [ %951, %1002 ], [ %951, %998 ]
   %842 = icmp slt i64 %841, 0
   br i1 %842, label %843, label %846
 843:
@@ -1302,10 +1302,10 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   %845 = inttoptr i64 %844 to ptr
   store i64 4, ptr %845, align 8
   store i64 4, ptr %12, align 8
-  br label %1086
+  br label %1087
 846:
   %847 = icmp eq i64 %841, %422
-  br i1 %847, label %848, label %931
+  br i1 %847, label %848, label %932
 848:
   %849 = load i64, ptr %408, align 8
   %850 = add i64 %849, 120
@@ -1340,11 +1340,11 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   br label %881
 879:
   %880 = icmp eq i64 %883, 4
-  br i1 %880, label %1009, label %881
+  br i1 %880, label %1010, label %881
 881:
   %882 = phi i64 [ 0, %848 ], [ %883, %879 ]
   %883 = add nuw nsw i64 %882, 1
-  switch i64 %882, label %1008 [
+  switch i64 %882, label %1009 [
     i64 0, label %884
     i64 3, label %895
     i64 1, label %893
@@ -1381,13 +1381,13 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   br label %879
 906:
   %907 = icmp eq i64 %415, 0
-  br i1 %907, label %908, label %938
+  br i1 %907, label %908, label %939
 908:
   %909 = add i64 %412, 280
   %910 = inttoptr i64 %909 to ptr
   %911 = load i64, ptr %910, align 8
   %912 = icmp eq i64 %911, 0
-  br i1 %912, label %1086, label %913
+  br i1 %912, label %1087, label %913
 913:
   %914 = add i64 %0, 88
   %915 = inttoptr i64 %914 to ptr
@@ -1406,210 +1406,215 @@ define noundef i64 @emit_and_store(i64 %0) nounwind {
   br label %925
 925:
   %926 = icmp eq i64 %918, 258
-  br i1 %926, label %1086, label %927
+  br i1 %926, label %1087, label %927
 927:
-  %928 = select i1 %419, i64 5, i64 6
-  %929 = add i64 %7, 144
-  %930 = inttoptr i64 %929 to ptr
-  store i64 %928, ptr %930, align 8
+  %928 = add i64 %7, 144
+  %929 = inttoptr i64 %928 to ptr
+  br i1 %419, label %930, label %931
+930:
+  store i64 5, ptr %929, align 8
   store i64 4, ptr %12, align 8
-  br label %1086
+  br label %1087
 931:
-  %932 = icmp eq i64 %415, 0
-  br i1 %932, label %1086, label %933
-933:
-  %934 = add i64 %0, 56
-  %935 = inttoptr i64 %934 to ptr
-  %936 = add i64 %0, 64
-  %937 = inttoptr i64 %936 to ptr
-  br label %938
-938:
-  %939 = phi ptr [ %937, %933 ], [ %1016, %906 ]
-  %940 = phi ptr [ %935, %933 ], [ %1014, %906 ]
-  store i64 %415, ptr %940, align 8
-  store i64 %418, ptr %939, align 8
-  %941 = load i64, ptr %411, align 8
-  %942 = add i64 %941, 288
-  %943 = inttoptr i64 %942 to ptr
-  %944 = load i64, ptr %943, align 8
-  %945 = icmp eq i64 %944, 0
-  br i1 %945, label %1086, label %1053
-946:
-  %947 = add i64 %7, 144
-  %948 = inttoptr i64 %947 to ptr
-  store i64 6, ptr %948, align 8
+  store i64 6, ptr %929, align 8
   store i64 4, ptr %12, align 8
-  br label %1086
-949:
-  %950 = phi i64 [ %422, %827 ], [ -1, %629 ], [ %661, %756 ]
-  %951 = add i64 %7, 136
-  %952 = inttoptr i64 %951 to ptr
-  %953 = load i64, ptr %952, align 8
-  %954 = icmp eq i64 %953, 0
-  br i1 %954, label %840, label %955
-955:
-  %956 = add i64 %7, 128
-  %957 = inttoptr i64 %956 to ptr
-  %958 = load i64, ptr %957, align 8
-  %959 = add i64 %427, 8
-  %960 = mul i64 %953, %959
-  %961 = add nsw i64 %958, %960
-  %962 = load i64, ptr %408, align 8
-  %963 = add i64 %962, 168
-  %964 = inttoptr i64 %963 to ptr
-  %965 = load i64, ptr %964, align 8
-  %966 = trunc i64 %965 to i32
-  %967 = inttoptr i64 %961 to ptr
-  store i32 %966, ptr %967, align 4
-  %968 = trunc i64 %950 to i32
-  %969 = add i64 %961, 4
-  %970 = inttoptr i64 %969 to ptr
-  store i32 %968, ptr %970, align 4
-  %971 = add nsw i64 %961, 8
-  %972 = add nsw i64 %953, -1
-  %973 = icmp sgt i64 %953, 4
-  br i1 %973, label %974, label %985
-974:
-  %975 = phi i64 [ %982, %974 ], [ 0, %955 ]
-  %976 = shl nsw i64 %975, 3
-  %977 = add nsw i64 %976, %418
-  %978 = add nsw i64 %976, %971
-  %979 = inttoptr i64 %977 to ptr
-  %980 = load <4 x i64>, ptr %979, align 8
-  %981 = inttoptr i64 %978 to ptr
-  store <4 x i64> %980, ptr %981, align 8
-  %982 = add nuw nsw i64 %975, 4
-  %983 = add nuw nsw i64 %975, 8
-  %984 = icmp slt i64 %983, %953
-  br i1 %984, label %974, label %985
-985:
-  %986 = phi i64 [ 0, %955 ], [ %982, %974 ]
-  %987 = and i64 %972, 2
-  %988 = icmp eq i64 %987, 0
-  br i1 %988, label %997, label %989
-989:
-  %990 = shl nsw i64 %986, 3
-  %991 = add nsw i64 %990, %418
-  %992 = add nsw i64 %990, %971
-  %993 = inttoptr i64 %991 to ptr
-  %994 = load <2 x i64>, ptr %993, align 8
-  %995 = inttoptr i64 %992 to ptr
-  store <2 x i64> %994, ptr %995, align 8
-  %996 = add nsw i64 %986, 2
-  br label %997
-997:
-  %998 = phi i64 [ %996, %989 ], [ %986, %985 ]
-  %999 = and i64 %972, 1
-  %1000 = icmp eq i64 %999, 0
-  br i1 %1000, label %840, label %1001
-1001:
-  %1002 = shl i64 %998, 3
-  %1003 = add i64 %1002, %418
-  %1004 = inttoptr i64 %1003 to ptr
-  %1005 = load i64, ptr %1004, align 8
-  %1006 = add i64 %1002, %971
-  %1007 = inttoptr i64 %1006 to ptr
-  store i64 %1005, ptr %1007, align 8
+  br label %1087
+932:
+  %933 = icmp eq i64 %415, 0
+  br i1 %933, label %1087, label %934
+934:
+  %935 = add i64 %0, 56
+  %936 = inttoptr i64 %935 to ptr
+  %937 = add i64 %0, 64
+  %938 = inttoptr i64 %937 to ptr
+  br label %939
+939:
+  %940 = phi ptr [ %938, %934 ], [ %1017, %906 ]
+  %941 = phi ptr [ %936, %934 ], [ %1015, %906 ]
+  store i64 %415, ptr %941, align 8
+  store i64 %418, ptr %940, align 8
+  %942 = load i64, ptr %411, align 8
+  %943 = add i64 %942, 288
+  %944 = inttoptr i64 %943 to ptr
+  %945 = load i64, ptr %944, align 8
+  %946 = icmp eq i64 %945, 0
+  br i1 %946, label %1087, label %1054
+947:
+  %948 = add i64 %7, 144
+  %949 = inttoptr i64 %948 to ptr
+  store i64 6, ptr %949, align 8
+  store i64 4, ptr %12, align 8
+  br label %1087
+950:
+  %951 = phi i64 [ %422, %827 ], [ -1, %629 ], [ %661, %756 ]
+  %952 = add i64 %7, 136
+  %953 = inttoptr i64 %952 to ptr
+  %954 = load i64, ptr %953, align 8
+  %955 = icmp eq i64 %954, 0
+  br i1 %955, label %840, label %956
+956:
+  %957 = add i64 %7, 128
+  %958 = inttoptr i64 %957 to ptr
+  %959 = load i64, ptr %958, align 8
+  %960 = add i64 %427, 8
+  %961 = mul i64 %954, %960
+  %962 = add nsw i64 %959, %961
+  %963 = load i64, ptr %408, align 8
+  %964 = add i64 %963, 168
+  %965 = inttoptr i64 %964 to ptr
+  %966 = load i64, ptr %965, align 8
+  %967 = trunc i64 %966 to i32
+  %968 = inttoptr i64 %962 to ptr
+  store i32 %967, ptr %968, align 4
+  %969 = trunc i64 %951 to i32
+  %970 = add i64 %962, 4
+  %971 = inttoptr i64 %970 to ptr
+  store i32 %969, ptr %971, align 4
+  %972 = add nsw i64 %962, 8
+  %973 = add nsw i64 %954, -1
+  %974 = icmp sgt i64 %954, 4
+  br i1 %974, label %975, label %986
+975:
+  %976 = phi i64 [ %984, %975 ], [ 4, %956 ]
+  %977 = phi i64 [ %976, %975 ], [ 0, %956 ]
+  %978 = shl nsw i64 %977, 3
+  %979 = add nsw i64 %978, %418
+  %980 = add nsw i64 %978, %972
+  %981 = inttoptr i64 %979 to ptr
+  %982 = load <4 x i64>, ptr %981, align 8
+  %983 = inttoptr i64 %980 to ptr
+  store <4 x i64> %982, ptr %983, align 8
+  %984 = add nuw nsw i64 %976, 4
+  %985 = icmp slt i64 %984, %954
+  br i1 %985, label %975, label %986
+986:
+  %987 = phi i64 [ 0, %956 ], [ %976, %975 ]
+  %988 = and i64 %973, 2
+  %989 = icmp eq i64 %988, 0
+  br i1 %989, label %998, label %990
+990:
+  %991 = shl nsw i64 %987, 3
+  %992 = add nsw i64 %991, %418
+  %993 = add nsw i64 %991, %972
+  %994 = inttoptr i64 %992 to ptr
+  %995 = load <2 x i64>, ptr %994, align 8
+  %996 = inttoptr i64 %993 to ptr
+  store <2 x i64> %995, ptr %996, align 8
+  %997 = or disjoint i64 %987, 2
+  br label %998
+998:
+  %999 = phi i64 [ %997, %990 ], [ %987, %986 ]
+  %1000 = and i64 %973, 1
+  %1001 = icmp eq i64 %1000, 0
+  br i1 %1001, label %840, label %1002
+1002:
+  %1003 = shl i64 %999, 3
+  %1004 = add i64 %1003, %418
+  %1005 = inttoptr i64 %1004 to ptr
+  %1006 = load i64, ptr %1005, align 8
+  %1007 = add i64 %1003, %972
+  %1008 = inttoptr i64 %1007 to ptr
+  store i64 %1006, ptr %1008, align 8
   br label %840
-1008:
-  unreachable
 1009:
-  %1010 = add i64 %0, 184
-  %1011 = inttoptr i64 %1010 to ptr
-  %1012 = load i64, ptr %1011, align 8
-  %1013 = add i64 %0, 56
-  %1014 = inttoptr i64 %1013 to ptr
-  store i64 %418, ptr %1014, align 8
-  %1015 = add i64 %0, 64
-  %1016 = inttoptr i64 %1015 to ptr
-  store i64 %1012, ptr %1016, align 8
-  %1017 = load i64, ptr %411, align 8
-  %1018 = add i64 %1017, 272
-  %1019 = inttoptr i64 %1018 to ptr
-  %1020 = load i64, ptr %1019, align 8
-  %1021 = icmp eq i64 %1020, 0
-  br i1 %1021, label %906, label %1022
-1022:
-  %1023 = add i64 %0, 88
-  %1024 = inttoptr i64 %1023 to ptr
-  %1025 = load i64, ptr %1024, align 8
-  %1026 = inttoptr i64 %1025 to ptr
-  %1027 = tail call i64 %1026(i64 %0, i64 %1020)
-  %1028 = and i64 %1027, -257
-  %1029 = icmp eq i64 %1028, 2
-  br i1 %1029, label %1034, label %1030
-1030:
-  %1031 = load i64, ptr %12, align 8
-  %1032 = icmp eq i64 %1031, 8
-  br i1 %1032, label %1034, label %1033
-1033:
-  store i64 2, ptr %12, align 8
-  br label %1034
+  unreachable
+1010:
+  %1011 = add i64 %0, 184
+  %1012 = inttoptr i64 %1011 to ptr
+  %1013 = load i64, ptr %1012, align 8
+  %1014 = add i64 %0, 56
+  %1015 = inttoptr i64 %1014 to ptr
+  store i64 %418, ptr %1015, align 8
+  %1016 = add i64 %0, 64
+  %1017 = inttoptr i64 %1016 to ptr
+  store i64 %1013, ptr %1017, align 8
+  %1018 = load i64, ptr %411, align 8
+  %1019 = add i64 %1018, 272
+  %1020 = inttoptr i64 %1019 to ptr
+  %1021 = load i64, ptr %1020, align 8
+  %1022 = icmp eq i64 %1021, 0
+  br i1 %1022, label %906, label %1023
+1023:
+  %1024 = add i64 %0, 88
+  %1025 = inttoptr i64 %1024 to ptr
+  %1026 = load i64, ptr %1025, align 8
+  %1027 = inttoptr i64 %1026 to ptr
+  %1028 = tail call i64 %1027(i64 %0, i64 %1021)
+  %1029 = and i64 %1028, -257
+  %1030 = icmp eq i64 %1029, 2
+  br i1 %1030, label %1035, label %1031
+1031:
+  %1032 = load i64, ptr %12, align 8
+  %1033 = icmp eq i64 %1032, 8
+  br i1 %1033, label %1035, label %1034
 1034:
-  %1035 = icmp eq i64 %1027, 258
-  br i1 %1035, label %906, label %1036
-1036:
-  %1037 = load i64, ptr %12, align 8
-  %1038 = icmp eq i64 %1037, 0
-  br i1 %1038, label %1039, label %927
-1039:
-  %1040 = add i64 %7, 80
-  %1041 = inttoptr i64 %1040 to ptr
-  %1042 = load i64, ptr %1041, align 8
-  %1043 = icmp eq i64 %1042, 0
-  br i1 %1043, label %927, label %1044
-1044:
-  %1045 = load i64, ptr %408, align 8
-  %1046 = add i64 %1045, 168
-  %1047 = inttoptr i64 %1046 to ptr
-  %1048 = load i64, ptr %1047, align 8
-  %1049 = load i64, ptr %867, align 8
-  %1050 = add nsw i64 %1049, -1
-  %1051 = inttoptr i64 %1042 to ptr
-  %1052 = tail call i64 %1051(i64 %1048, i64 %1050, i64 34)
-  br label %906
-1053:
-  %1054 = add i64 %0, 88
-  %1055 = inttoptr i64 %1054 to ptr
-  %1056 = load i64, ptr %1055, align 8
-  %1057 = inttoptr i64 %1056 to ptr
-  %1058 = tail call i64 %1057(i64 %0, i64 %944)
-  %1059 = and i64 %1058, -257
-  %1060 = icmp eq i64 %1059, 2
-  br i1 %1060, label %1065, label %1061
-1061:
-  %1062 = load i64, ptr %12, align 8
-  %1063 = icmp eq i64 %1062, 8
-  br i1 %1063, label %1065, label %1064
-1064:
   store i64 2, ptr %12, align 8
-  br label %1065
+  br label %1035
+1035:
+  %1036 = icmp eq i64 %1028, 258
+  br i1 %1036, label %906, label %1037
+1037:
+  %1038 = load i64, ptr %12, align 8
+  %1039 = icmp eq i64 %1038, 0
+  br i1 %1039, label %1040, label %927
+1040:
+  %1041 = add i64 %7, 80
+  %1042 = inttoptr i64 %1041 to ptr
+  %1043 = load i64, ptr %1042, align 8
+  %1044 = icmp eq i64 %1043, 0
+  br i1 %1044, label %927, label %1045
+1045:
+  %1046 = load i64, ptr %408, align 8
+  %1047 = add i64 %1046, 168
+  %1048 = inttoptr i64 %1047 to ptr
+  %1049 = load i64, ptr %1048, align 8
+  %1050 = load i64, ptr %867, align 8
+  %1051 = add nsw i64 %1050, -1
+  %1052 = inttoptr i64 %1043 to ptr
+  %1053 = tail call i64 %1052(i64 %1049, i64 %1051, i64 34)
+  br label %906
+1054:
+  %1055 = add i64 %0, 88
+  %1056 = inttoptr i64 %1055 to ptr
+  %1057 = load i64, ptr %1056, align 8
+  %1058 = inttoptr i64 %1057 to ptr
+  %1059 = tail call i64 %1058(i64 %0, i64 %945)
+  %1060 = and i64 %1059, -257
+  %1061 = icmp eq i64 %1060, 2
+  br i1 %1061, label %1066, label %1062
+1062:
+  %1063 = load i64, ptr %12, align 8
+  %1064 = icmp eq i64 %1063, 8
+  br i1 %1064, label %1066, label %1065
 1065:
-  %1066 = icmp eq i64 %1058, 258
-  br i1 %1066, label %1086, label %1067
-1067:
-  %1068 = load i64, ptr %12, align 8
-  %1069 = icmp eq i64 %1068, 0
-  br i1 %1069, label %1070, label %946
-1070:
-  %1071 = add i64 %7, 80
-  %1072 = inttoptr i64 %1071 to ptr
-  %1073 = load i64, ptr %1072, align 8
-  %1074 = icmp eq i64 %1073, 0
-  br i1 %1074, label %946, label %1075
-1075:
-  %1076 = load i64, ptr %408, align 8
-  %1077 = add i64 %1076, 168
-  %1078 = inttoptr i64 %1077 to ptr
-  %1079 = load i64, ptr %1078, align 8
-  %1080 = add i64 %0, 232
-  %1081 = inttoptr i64 %1080 to ptr
-  %1082 = load i64, ptr %1081, align 8
-  %1083 = add nsw i64 %1082, -1
-  %1084 = inttoptr i64 %1073 to ptr
-  %1085 = tail call i64 %1084(i64 %1079, i64 %1083, i64 36)
-  br label %1086
-1086:
+  store i64 2, ptr %12, align 8
+  br label %1066
+1066:
+  %1067 = icmp eq i64 %1059, 258
+  br i1 %1067, label %1087, label %1068
+1068:
+  %1069 = load i64, ptr %12, align 8
+  %1070 = icmp eq i64 %1069, 0
+  br i1 %1070, label %1071, label %947
+1071:
+  %1072 = add i64 %7, 80
+  %1073 = inttoptr i64 %1072 to ptr
+  %1074 = load i64, ptr %1073, align 8
+  %1075 = icmp eq i64 %1074, 0
+  br i1 %1075, label %947, label %1076
+1076:
+  %1077 = load i64, ptr %408, align 8
+  %1078 = add i64 %1077, 168
+  %1079 = inttoptr i64 %1078 to ptr
+  %1080 = load i64, ptr %1079, align 8
+  %1081 = add i64 %0, 232
+  %1082 = inttoptr i64 %1081 to ptr
+  %1083 = load i64, ptr %1082, align 8
+  %1084 = add nsw i64 %1083, -1
+  %1085 = inttoptr i64 %1074 to ptr
+  %1086 = tail call i64 %1085(i64 %1080, i64 %1084, i64 36)
+  br label %1087
+1087:
   ret i64 0
 }
 declare ptr @llvm.frameaddress.p0(i32 immarg)
@@ -1617,1051 +1622,1044 @@ define i64 @explore(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 368
   %6 = load i64, ptr %5, align 8
   %7 = icmp sgt i64 %6, 0
-  br i1 %7, label %8, label %833
+  br i1 %7, label %8, label %829
 8:
   %9 = add i64 %3, 144
   %10 = inttoptr i64 %9 to ptr
-  %11 = load i64, ptr %10, align 8
-  %12 = icmp eq i64 %11, 0
-  br i1 %12, label %13, label %833
-13:
-  %14 = getelementptr i8, ptr %0, i64 120
-  %15 = getelementptr i8, ptr %0, i64 232
-  %16 = getelementptr i8, ptr %0, i64 128
-  %17 = add i64 %3, 112
-  %18 = inttoptr i64 %17 to ptr
-  %19 = add i64 %2, 232
-  %20 = inttoptr i64 %19 to ptr
-  %21 = add i64 %3, 64
-  %22 = inttoptr i64 %21 to ptr
-  %23 = add i64 %3, 104
-  %24 = inttoptr i64 %23 to ptr
-  %25 = add i64 %3, 120
-  %26 = inttoptr i64 %25 to ptr
-  %27 = add i64 %3, 96
+  %11 = getelementptr i8, ptr %0, i64 120
+  %12 = getelementptr i8, ptr %0, i64 232
+  %13 = getelementptr i8, ptr %0, i64 128
+  %14 = add i64 %3, 112
+  %15 = inttoptr i64 %14 to ptr
+  %16 = add i64 %2, 232
+  %17 = inttoptr i64 %16 to ptr
+  %18 = add i64 %3, 64
+  %19 = inttoptr i64 %18 to ptr
+  %20 = add i64 %3, 104
+  %21 = inttoptr i64 %20 to ptr
+  %22 = add i64 %3, 120
+  %23 = inttoptr i64 %22 to ptr
+  %24 = add i64 %3, 96
+  %25 = inttoptr i64 %24 to ptr
+  %26 = add i64 %3, 32
+  %27 = add i64 %2, 512
   %28 = inttoptr i64 %27 to ptr
-  %29 = add i64 %3, 32
-  %30 = add i64 %2, 512
-  %31 = inttoptr i64 %30 to ptr
-  %32 = getelementptr i8, ptr %0, i64 168
-  %33 = getelementptr i8, ptr %0, i64 224
-  %34 = add i64 %2, 32
-  %35 = inttoptr i64 %34 to ptr
-  %36 = add i64 %2, 192
-  %37 = inttoptr i64 %36 to ptr
-  %38 = add i64 %2, 200
-  %39 = inttoptr i64 %38 to ptr
-  %40 = add i64 %2, 208
-  %41 = inttoptr i64 %40 to ptr
-  %42 = add i64 %2, 400
-  %43 = inttoptr i64 %42 to ptr
-  %44 = add i64 %2, 392
-  %45 = inttoptr i64 %44 to ptr
-  %46 = add i64 %2, 280
-  %47 = inttoptr i64 %46 to ptr
-  %48 = add i64 %2, 40
-  %49 = inttoptr i64 %48 to ptr
-  %50 = add i64 %2, 112
-  %51 = inttoptr i64 %50 to ptr
-  %52 = add i64 %2, 48
-  %53 = inttoptr i64 %52 to ptr
-  %54 = add i64 %2, 128
-  %55 = inttoptr i64 %54 to ptr
-  %56 = add i64 %2, 176
-  %57 = inttoptr i64 %56 to ptr
-  %58 = add i64 %2, 56
-  %59 = inttoptr i64 %58 to ptr
-  %60 = add i64 %2, 64
-  %61 = inttoptr i64 %60 to ptr
-  %62 = add i64 %2, 184
-  %63 = inttoptr i64 %62 to ptr
-  %64 = add i64 %2, 72
-  %65 = inttoptr i64 %64 to ptr
-  %66 = add i64 %2, 80
-  %67 = inttoptr i64 %66 to ptr
-  %68 = add i64 %2, 224
-  %69 = inttoptr i64 %68 to ptr
-  %70 = add i64 %2, 240
-  %71 = inttoptr i64 %70 to ptr
-  %72 = add i64 %2, 248
-  %73 = inttoptr i64 %72 to ptr
-  %74 = add i64 %2, 256
-  %75 = inttoptr i64 %74 to ptr
-  %76 = add i64 %2, 264
-  %77 = inttoptr i64 %76 to ptr
-  %78 = add i64 %2, 88
-  %79 = inttoptr i64 %78 to ptr
-  %80 = add i64 %2, 288
-  %81 = inttoptr i64 %80 to ptr
-  %82 = add i64 %2, 384
+  %29 = getelementptr i8, ptr %0, i64 168
+  %30 = getelementptr i8, ptr %0, i64 224
+  %31 = add i64 %2, 32
+  %32 = inttoptr i64 %31 to ptr
+  %33 = add i64 %2, 192
+  %34 = inttoptr i64 %33 to ptr
+  %35 = add i64 %2, 200
+  %36 = inttoptr i64 %35 to ptr
+  %37 = add i64 %2, 208
+  %38 = inttoptr i64 %37 to ptr
+  %39 = add i64 %2, 400
+  %40 = inttoptr i64 %39 to ptr
+  %41 = add i64 %2, 392
+  %42 = inttoptr i64 %41 to ptr
+  %43 = add i64 %2, 280
+  %44 = inttoptr i64 %43 to ptr
+  %45 = add i64 %2, 40
+  %46 = inttoptr i64 %45 to ptr
+  %47 = add i64 %2, 112
+  %48 = inttoptr i64 %47 to ptr
+  %49 = add i64 %2, 48
+  %50 = inttoptr i64 %49 to ptr
+  %51 = add i64 %2, 128
+  %52 = inttoptr i64 %51 to ptr
+  %53 = add i64 %2, 176
+  %54 = inttoptr i64 %53 to ptr
+  %55 = add i64 %2, 56
+  %56 = inttoptr i64 %55 to ptr
+  %57 = add i64 %2, 64
+  %58 = inttoptr i64 %57 to ptr
+  %59 = add i64 %2, 184
+  %60 = inttoptr i64 %59 to ptr
+  %61 = add i64 %2, 72
+  %62 = inttoptr i64 %61 to ptr
+  %63 = add i64 %2, 80
+  %64 = inttoptr i64 %63 to ptr
+  %65 = add i64 %2, 224
+  %66 = inttoptr i64 %65 to ptr
+  %67 = add i64 %2, 240
+  %68 = inttoptr i64 %67 to ptr
+  %69 = add i64 %2, 248
+  %70 = inttoptr i64 %69 to ptr
+  %71 = add i64 %2, 256
+  %72 = inttoptr i64 %71 to ptr
+  %73 = add i64 %2, 264
+  %74 = inttoptr i64 %73 to ptr
+  %75 = add i64 %2, 88
+  %76 = inttoptr i64 %75 to ptr
+  %77 = add i64 %2, 288
+  %78 = inttoptr i64 %77 to ptr
+  %79 = add i64 %2, 384
+  %80 = inttoptr i64 %79 to ptr
+  %81 = getelementptr i8, ptr %0, i64 392
+  %82 = add i64 %3, 24
   %83 = inttoptr i64 %82 to ptr
-  %84 = getelementptr i8, ptr %0, i64 392
-  %85 = add i64 %3, 24
-  %86 = inttoptr i64 %85 to ptr
-  %87 = getelementptr i8, ptr %0, i64 360
-  %88 = getelementptr i8, ptr %0, i64 336
-  %89 = getelementptr i8, ptr %0, i64 384
-  %90 = getelementptr i8, ptr %0, i64 328
-  %91 = add i64 %3, 136
-  %92 = inttoptr i64 %91 to ptr
-  %93 = add i64 %3, 128
+  %84 = getelementptr i8, ptr %0, i64 360
+  %85 = getelementptr i8, ptr %0, i64 336
+  %86 = getelementptr i8, ptr %0, i64 384
+  %87 = getelementptr i8, ptr %0, i64 328
+  %88 = add i64 %3, 136
+  %89 = inttoptr i64 %88 to ptr
+  %90 = add i64 %3, 128
+  %91 = inttoptr i64 %90 to ptr
+  %92 = getelementptr i8, ptr %0, i64 48
+  %93 = add i64 %3, 88
   %94 = inttoptr i64 %93 to ptr
-  %95 = getelementptr i8, ptr %0, i64 48
-  %96 = add i64 %3, 88
+  %95 = getelementptr i8, ptr %0, i64 88
+  %96 = add i64 %3, 72
   %97 = inttoptr i64 %96 to ptr
-  %98 = getelementptr i8, ptr %0, i64 88
-  %99 = add i64 %3, 72
-  %100 = inttoptr i64 %99 to ptr
-  %101 = getelementptr i8, ptr %0, i64 184
-  %102 = getelementptr i8, ptr %0, i64 176
-  %103 = getelementptr i8, ptr %0, i64 192
-  br label %104
-104:
-  %105 = load i64, ptr %14, align 8
-  %106 = load i64, ptr %15, align 8
-  %107 = add nsw i64 %106, %105
-  %108 = load i64, ptr %16, align 8
-  %109 = icmp sgt i64 %107, %108
-  br i1 %109, label %833, label %110
-110:
-  store i64 %105, ptr %18, align 8
-  store i64 0, ptr %20, align 8
-  %111 = load i64, ptr %22, align 8
-  %112 = add i64 %111, 120
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = add i64 %111, 184
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = add nsw i64 %117, 1
-  %119 = load i64, ptr %18, align 8
-  %120 = icmp sgt i64 %114, %119
-  %121 = zext i1 %120 to i64
-  %122 = add nsw i64 %118, %121
-  %123 = load i64, ptr %24, align 8
-  %124 = load i64, ptr %26, align 8
-  %125 = tail call i64 @llvm.smax.i64(i64 %124, i64 %122)
-  %126 = load i64, ptr %28, align 8
-  %127 = sub nsw i64 %114, %126
-  br label %130
-128:
-  %129 = icmp eq i64 %132, 4
-  br i1 %129, label %395, label %130
-130:
-  %131 = phi i64 [ 0, %110 ], [ %132, %128 ]
-  %132 = add nuw nsw i64 %131, 1
-  switch i64 %131, label %394 [
-    i64 0, label %133
-    i64 3, label %144
-    i64 1, label %142
-    i64 2, label %143
+  %98 = getelementptr i8, ptr %0, i64 184
+  %99 = getelementptr i8, ptr %0, i64 176
+  %100 = getelementptr i8, ptr %0, i64 192
+  %101 = load i64, ptr %10, align 8
+  br label %102
+102:
+  %103 = phi i64 [ %101, %8 ], [ %387, %386 ]
+  %104 = icmp eq i64 %103, 0
+  br i1 %104, label %105, label %829
+105:
+  %106 = load i64, ptr %11, align 8
+  %107 = load i64, ptr %12, align 8
+  %108 = add nsw i64 %107, %106
+  %109 = load i64, ptr %13, align 8
+  %110 = icmp sgt i64 %108, %109
+  br i1 %110, label %829, label %111
+111:
+  store i64 %106, ptr %15, align 8
+  store i64 0, ptr %17, align 8
+  %112 = load i64, ptr %19, align 8
+  %113 = add i64 %112, 120
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = add i64 %112, 184
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i64, ptr %117, align 8
+  %119 = add nsw i64 %118, 1
+  %120 = load i64, ptr %15, align 8
+  %121 = icmp sgt i64 %115, %120
+  %122 = zext i1 %121 to i64
+  %123 = add nsw i64 %119, %122
+  %124 = load i64, ptr %21, align 8
+  %125 = load i64, ptr %23, align 8
+  %126 = tail call i64 @llvm.smax.i64(i64 %125, i64 %123)
+  %127 = load i64, ptr %25, align 8
+  %128 = sub nsw i64 %115, %127
+  br label %131
+129:
+  %130 = icmp eq i64 %133, 4
+  br i1 %130, label %391, label %131
+131:
+  %132 = phi i64 [ 0, %111 ], [ %133, %129 ]
+  %133 = add nuw nsw i64 %132, 1
+  switch i64 %132, label %390 [
+    i64 0, label %134
+    i64 3, label %145
+    i64 1, label %143
+    i64 2, label %144
   ]
-133:
-  %134 = phi i64 [ %125, %144 ], [ %114, %142 ], [ %127, %143 ], [ %123, %130 ]
-  %135 = shl nuw nsw i64 %131, 3
-  %136 = add i64 %135, %3
-  %137 = inttoptr i64 %136 to ptr
-  store i64 %134, ptr %137, align 8
-  %138 = add i64 %135, %29
-  %139 = inttoptr i64 %138 to ptr
-  %140 = load i64, ptr %139, align 8
-  %141 = icmp eq i64 %140, 0
-  br i1 %141, label %128, label %145
-142:
-  br label %133
+134:
+  %135 = phi i64 [ %126, %145 ], [ %115, %143 ], [ %128, %144 ], [ %124, %131 ]
+  %136 = shl nuw nsw i64 %132, 3
+  %137 = add i64 %136, %3
+  %138 = inttoptr i64 %137 to ptr
+  store i64 %135, ptr %138, align 8
+  %139 = add i64 %136, %26
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = icmp eq i64 %141, 0
+  br i1 %142, label %129, label %146
 143:
-  br label %133
+  br label %134
 144:
-  br label %133
+  br label %134
 145:
-  %146 = shl i64 %134, 1
-  %147 = and i64 %146, 4294967294
-  %148 = or disjoint i64 %147, 1
-  %149 = load i64, ptr %31, align 8
-  %150 = icmp slt i64 %134, 1073741824
-  %151 = select i1 %150, i64 %148, i64 0
-  %152 = shl i64 %140, 3
-  %153 = add i64 %149, %152
-  %154 = inttoptr i64 %153 to ptr
-  store i64 %151, ptr %154, align 8
-  br label %128
-155:
-  store i64 7, ptr %10, align 8
-  br label %156
+  br label %134
+146:
+  %147 = shl i64 %135, 1
+  %148 = and i64 %147, 4294967294
+  %149 = or disjoint i64 %148, 1
+  %150 = load i64, ptr %28, align 8
+  %151 = icmp slt i64 %135, 1073741824
+  %152 = select i1 %151, i64 %149, i64 0
+  %153 = shl i64 %141, 3
+  %154 = add i64 %150, %153
+  %155 = inttoptr i64 %154 to ptr
+  store i64 %152, ptr %155, align 8
+  br label %129
 156:
-  %157 = load i64, ptr %84, align 8
-  %158 = inttoptr i64 %157 to ptr
-  %159 = load i64, ptr %158, align 8
-  %160 = icmp eq i64 %159, 0
-  br i1 %160, label %161, label %833
-161:
-  %162 = load i64, ptr %69, align 8
-  %163 = load i64, ptr %15, align 8
-  %164 = icmp sgt i64 %162, %163
-  br i1 %164, label %833, label %165
-165:
-  %166 = load i64, ptr %20, align 8
-  %167 = load i64, ptr %77, align 8
-  %168 = load i64, ptr %22, align 8
-  %169 = add i64 %168, 120
-  %170 = inttoptr i64 %169 to ptr
-  %171 = load i64, ptr %170, align 8
-  %172 = add i64 %168, 184
-  %173 = inttoptr i64 %172 to ptr
-  %174 = load i64, ptr %173, align 8
-  %175 = add nsw i64 %174, 1
-  %176 = load i64, ptr %18, align 8
-  %177 = icmp sgt i64 %171, %176
-  %178 = zext i1 %177 to i64
-  %179 = add nsw i64 %175, %178
-  %180 = load i64, ptr %24, align 8
-  %181 = add nsw i64 %180, %166
-  %182 = load i64, ptr %26, align 8
-  %183 = tail call i64 @llvm.smax.i64(i64 %182, i64 %179)
-  %184 = load i64, ptr %28, align 8
-  %185 = sub nsw i64 %171, %184
-  br label %188
-186:
-  %187 = icmp eq i64 %190, 4
-  br i1 %187, label %300, label %188
-188:
-  %189 = phi i64 [ 0, %165 ], [ %190, %186 ]
-  %190 = add nuw nsw i64 %189, 1
-  switch i64 %189, label %828 [
-    i64 0, label %191
-    i64 3, label %202
-    i64 1, label %200
-    i64 2, label %201
+  store i64 7, ptr %10, align 8
+  br label %157
+157:
+  %158 = load i64, ptr %81, align 8
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load i64, ptr %159, align 8
+  %161 = icmp eq i64 %160, 0
+  br i1 %161, label %162, label %829
+162:
+  %163 = load i64, ptr %66, align 8
+  %164 = load i64, ptr %12, align 8
+  %165 = icmp sgt i64 %163, %164
+  br i1 %165, label %829, label %166
+166:
+  %167 = load i64, ptr %17, align 8
+  %168 = load i64, ptr %74, align 8
+  %169 = load i64, ptr %19, align 8
+  %170 = add i64 %169, 120
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load i64, ptr %171, align 8
+  %173 = add i64 %169, 184
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load i64, ptr %174, align 8
+  %176 = add nsw i64 %175, 1
+  %177 = load i64, ptr %15, align 8
+  %178 = icmp sgt i64 %172, %177
+  %179 = zext i1 %178 to i64
+  %180 = add nsw i64 %176, %179
+  %181 = load i64, ptr %21, align 8
+  %182 = add nsw i64 %181, %167
+  %183 = load i64, ptr %23, align 8
+  %184 = tail call i64 @llvm.smax.i64(i64 %183, i64 %180)
+  %185 = load i64, ptr %25, align 8
+  %186 = sub nsw i64 %172, %185
+  br label %189
+187:
+  %188 = icmp eq i64 %191, 4
+  br i1 %188, label %301, label %189
+189:
+  %190 = phi i64 [ 0, %166 ], [ %191, %187 ]
+  %191 = add nuw nsw i64 %190, 1
+  switch i64 %190, label %824 [
+    i64 0, label %192
+    i64 3, label %203
+    i64 1, label %201
+    i64 2, label %202
   ]
-191:
-  %192 = phi i64 [ %183, %202 ], [ %171, %200 ], [ %185, %201 ], [ %181, %188 ]
-  %193 = shl nuw nsw i64 %189, 3
-  %194 = add i64 %193, %3
-  %195 = inttoptr i64 %194 to ptr
-  store i64 %192, ptr %195, align 8
-  %196 = add i64 %193, %29
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load i64, ptr %197, align 8
-  %199 = icmp eq i64 %198, 0
-  br i1 %199, label %186, label %203
-200:
-  br label %191
+192:
+  %193 = phi i64 [ %184, %203 ], [ %172, %201 ], [ %186, %202 ], [ %182, %189 ]
+  %194 = shl nuw nsw i64 %190, 3
+  %195 = add i64 %194, %3
+  %196 = inttoptr i64 %195 to ptr
+  store i64 %193, ptr %196, align 8
+  %197 = add i64 %194, %26
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  %200 = icmp eq i64 %199, 0
+  br i1 %200, label %187, label %204
 201:
-  br label %191
+  br label %192
 202:
-  br label %191
+  br label %192
 203:
-  %204 = shl i64 %192, 1
-  %205 = and i64 %204, 4294967294
-  %206 = or disjoint i64 %205, 1
-  %207 = load i64, ptr %31, align 8
-  %208 = icmp slt i64 %192, 1073741824
-  %209 = select i1 %208, i64 %206, i64 0
-  %210 = shl i64 %198, 3
-  %211 = add i64 %207, %210
-  %212 = inttoptr i64 %211 to ptr
-  store i64 %209, ptr %212, align 8
-  br label %186
-213:
-  %214 = load i64, ptr %87, align 8
-  %215 = add nsw i64 %214, %166
-  store i64 %215, ptr %87, align 8
-  %216 = load i64, ptr %88, align 8
-  %217 = load i64, ptr %71, align 8
-  %218 = inttoptr i64 %216 to ptr
-  %219 = load i64, ptr %218, align 8
-  %220 = add nsw i64 %219, %217
-  store i64 %220, ptr %218, align 8
-  %221 = load i64, ptr %89, align 8
-  %222 = icmp slt i64 %221, 1
-  br i1 %222, label %223, label %316
-223:
-  %224 = load i64, ptr %37, align 8
-  %225 = load i64, ptr %92, align 8
-  %226 = icmp eq i64 %225, 0
-  br i1 %226, label %276, label %227
-227:
-  %228 = load i64, ptr %32, align 8
-  %229 = load i64, ptr %94, align 8
-  %230 = load i64, ptr %22, align 8
-  %231 = add i64 %230, 168
-  %232 = inttoptr i64 %231 to ptr
-  %233 = load i64, ptr %232, align 8
-  %234 = trunc i64 %233 to i32
-  %235 = inttoptr i64 %229 to ptr
-  store i32 %234, ptr %235, align 4
-  %236 = trunc i64 %228 to i32
-  %237 = add i64 %229, 4
-  %238 = inttoptr i64 %237 to ptr
-  store i32 %236, ptr %238, align 4
-  %239 = add nsw i64 %229, 8
-  %240 = add nsw i64 %225, -1
-  %241 = icmp sgt i64 %225, 4
-  br i1 %241, label %242, label %253
-242:
-  %243 = phi i64 [ %250, %242 ], [ 0, %227 ]
-  %244 = shl nsw i64 %243, 3
-  %245 = add nsw i64 %244, %224
-  %246 = add nsw i64 %244, %239
-  %247 = inttoptr i64 %245 to ptr
-  %248 = load <4 x i64>, ptr %247, align 8
-  %249 = inttoptr i64 %246 to ptr
-  store <4 x i64> %248, ptr %249, align 8
-  %250 = add nuw nsw i64 %243, 4
-  %251 = add nuw nsw i64 %243, 8
-  %252 = icmp slt i64 %251, %225
-  br i1 %252, label %242, label %253
-253:
-  %254 = phi i64 [ 0, %227 ], [ %250, %242 ]
-  %255 = and i64 %240, 2
-  %256 = icmp eq i64 %255, 0
-  br i1 %256, label %265, label %257
-257:
-  %258 = shl nsw i64 %254, 3
-  %259 = add nsw i64 %258, %224
-  %260 = add nsw i64 %258, %239
-  %261 = inttoptr i64 %259 to ptr
-  %262 = load <2 x i64>, ptr %261, align 8
-  %263 = inttoptr i64 %260 to ptr
-  store <2 x i64> %262, ptr %263, align 8
-  %264 = add nsw i64 %254, 2
-  br label %265
-265:
-  %266 = phi i64 [ %264, %257 ], [ %254, %253 ]
-  %267 = and i64 %240, 1
-  %268 = icmp eq i64 %267, 0
-  br i1 %268, label %276, label %269
-269:
-  %270 = shl i64 %266, 3
-  %271 = add i64 %270, %224
-  %272 = inttoptr i64 %271 to ptr
-  %273 = load i64, ptr %272, align 8
-  %274 = add i64 %270, %239
-  %275 = inttoptr i64 %274 to ptr
-  store i64 %273, ptr %275, align 8
-  br label %276
-276:
-  %277 = load i64, ptr %92, align 8
-  %278 = shl nsw i64 %277, 3
-  %279 = load i64, ptr %69, align 8
-  %280 = add nsw i64 %279, 1
-  %281 = mul nsw i64 %278, %280
-  %282 = load i64, ptr %94, align 8
-  %283 = add nsw i64 %281, %282
-  store i64 %283, ptr %94, align 8
-  %284 = icmp eq i64 %166, 0
-  br i1 %284, label %285, label %289
-285:
-  %286 = load i64, ptr %95, align 8
-  %287 = icmp eq i64 %286, 0
-  %288 = select i1 %287, i64 0, i64 8
-  br label %289
-289:
-  %290 = phi i64 [ %288, %285 ], [ 0, %276 ]
-  %291 = icmp eq i64 %313, 0
-  br i1 %291, label %292, label %387
-292:
-  %293 = load i64, ptr %97, align 8
-  %294 = shl nsw i64 %293, 1
-  %295 = icmp eq i64 %293, 0
-  %296 = select i1 %295, i64 %290, i64 %294
-  br label %297
-297:
-  %298 = phi i64 [ %313, %300 ], [ %296, %292 ]
-  %299 = icmp eq i64 %298, 0
-  br i1 %299, label %829, label %387
-300:
-  %301 = load i64, ptr %86, align 8
-  store i64 %301, ptr %26, align 8
-  %302 = inttoptr i64 %167 to ptr
-  %303 = load i64, ptr %302, align 8
-  %304 = load i64, ptr %32, align 8
-  %305 = icmp slt i64 %304, 0
-  %306 = select i1 %305, i64 0, i64 %303
-  %307 = load i64, ptr %24, align 8
-  %308 = add i64 %307, %166
-  %309 = add i64 %308, %306
-  store i64 %309, ptr %24, align 8
-  %310 = load i64, ptr %5, align 8
-  %311 = xor i64 %166, -1
-  %312 = add i64 %310, %311
-  store i64 %312, ptr %5, align 8
-  %313 = load i64, ptr %10, align 8
-  %314 = load i64, ptr %32, align 8
-  %315 = icmp sgt i64 %314, -1
-  br i1 %315, label %213, label %297
-316:
-  %317 = phi i64 [ %318, %316 ], [ 0, %213 ]
-  %318 = add nuw nsw i64 %317, 1
-  %319 = shl i64 %317, 3
-  %320 = load i64, ptr %90, align 8
-  %321 = add i64 %319, %167
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i64, ptr %322, align 8
-  %324 = add i64 %320, %319
-  %325 = inttoptr i64 %324 to ptr
-  %326 = load i64, ptr %325, align 8
-  %327 = add nsw i64 %326, %323
-  store i64 %327, ptr %325, align 8
-  %328 = icmp eq i64 %221, %318
-  br i1 %328, label %223, label %316
-329:
-  %330 = load i64, ptr %32, align 8
-  %331 = load i64, ptr %98, align 8
-  %332 = load i64, ptr %100, align 8
-  %333 = icmp eq i64 %332, 0
-  br i1 %333, label %334, label %341
-334:
-  %335 = add nsw i64 %330, 1
-  %336 = load i64, ptr %102, align 8
-  %337 = icmp eq i64 %335, %336
-  %338 = load i64, ptr %101, align 8
-  br i1 %337, label %339, label %382
-339:
-  store i64 %830, ptr %102, align 8
-  %340 = add nsw i64 %338, 1
-  store i64 %340, ptr %101, align 8
-  br label %382
+  br label %192
+204:
+  %205 = shl i64 %193, 1
+  %206 = and i64 %205, 4294967294
+  %207 = or disjoint i64 %206, 1
+  %208 = load i64, ptr %28, align 8
+  %209 = icmp slt i64 %193, 1073741824
+  %210 = select i1 %209, i64 %207, i64 0
+  %211 = shl i64 %199, 3
+  %212 = add i64 %208, %211
+  %213 = inttoptr i64 %212 to ptr
+  store i64 %210, ptr %213, align 8
+  br label %187
+214:
+  %215 = load i64, ptr %84, align 8
+  %216 = add nsw i64 %215, %167
+  store i64 %216, ptr %84, align 8
+  %217 = load i64, ptr %85, align 8
+  %218 = load i64, ptr %68, align 8
+  %219 = inttoptr i64 %217 to ptr
+  %220 = load i64, ptr %219, align 8
+  %221 = add nsw i64 %220, %218
+  store i64 %221, ptr %219, align 8
+  %222 = load i64, ptr %86, align 8
+  %223 = icmp slt i64 %222, 1
+  br i1 %223, label %224, label %317
+224:
+  %225 = load i64, ptr %34, align 8
+  %226 = load i64, ptr %89, align 8
+  %227 = icmp eq i64 %226, 0
+  br i1 %227, label %277, label %228
+228:
+  %229 = load i64, ptr %29, align 8
+  %230 = load i64, ptr %91, align 8
+  %231 = load i64, ptr %19, align 8
+  %232 = add i64 %231, 168
+  %233 = inttoptr i64 %232 to ptr
+  %234 = load i64, ptr %233, align 8
+  %235 = trunc i64 %234 to i32
+  %236 = inttoptr i64 %230 to ptr
+  store i32 %235, ptr %236, align 4
+  %237 = trunc i64 %229 to i32
+  %238 = add i64 %230, 4
+  %239 = inttoptr i64 %238 to ptr
+  store i32 %237, ptr %239, align 4
+  %240 = add nsw i64 %230, 8
+  %241 = add nsw i64 %226, -1
+  %242 = icmp sgt i64 %226, 4
+  br i1 %242, label %243, label %254
+243:
+  %244 = phi i64 [ %252, %243 ], [ 4, %228 ]
+  %245 = phi i64 [ %244, %243 ], [ 0, %228 ]
+  %246 = shl nsw i64 %245, 3
+  %247 = add nsw i64 %246, %225
+  %248 = add nsw i64 %246, %240
+  %249 = inttoptr i64 %247 to ptr
+  %250 = load <4 x i64>, ptr %249, align 8
+  %251 = inttoptr i64 %248 to ptr
+  store <4 x i64> %250, ptr %251, align 8
+  %252 = add nuw nsw i64 %244, 4
+  %253 = icmp slt i64 %252, %226
+  br i1 %253, label %243, label %254
+254:
+  %255 = phi i64 [ 0, %228 ], [ %244, %243 ]
+  %256 = and i64 %241, 2
+  %257 = icmp eq i64 %256, 0
+  br i1 %257, label %266, label %258
+258:
+  %259 = shl nsw i64 %255, 3
+  %260 = add nsw i64 %259, %225
+  %261 = add nsw i64 %259, %240
+  %262 = inttoptr i64 %260 to ptr
+  %263 = load <2 x i64>, ptr %262, align 8
+  %264 = inttoptr i64 %261 to ptr
+  store <2 x i64> %263, ptr %264, align 8
+  %265 = or disjoint i64 %255, 2
+  br label %266
+266:
+  %267 = phi i64 [ %265, %258 ], [ %255, %254 ]
+  %268 = and i64 %241, 1
+  %269 = icmp eq i64 %268, 0
+  br i1 %269, label %277, label %270
+270:
+  %271 = shl i64 %267, 3
+  %272 = add i64 %271, %225
+  %273 = inttoptr i64 %272 to ptr
+  %274 = load i64, ptr %273, align 8
+  %275 = add i64 %271, %240
+  %276 = inttoptr i64 %275 to ptr
+  store i64 %274, ptr %276, align 8
+  br label %277
+277:
+  %278 = load i64, ptr %89, align 8
+  %279 = shl nsw i64 %278, 3
+  %280 = load i64, ptr %66, align 8
+  %281 = add nsw i64 %280, 1
+  %282 = mul nsw i64 %279, %281
+  %283 = load i64, ptr %91, align 8
+  %284 = add nsw i64 %282, %283
+  store i64 %284, ptr %91, align 8
+  %285 = icmp eq i64 %167, 0
+  br i1 %285, label %286, label %290
+286:
+  %287 = load i64, ptr %92, align 8
+  %288 = icmp eq i64 %287, 0
+  %289 = select i1 %288, i64 0, i64 8
+  br label %290
+290:
+  %291 = phi i64 [ %289, %286 ], [ 0, %277 ]
+  %292 = icmp eq i64 %314, 0
+  br i1 %292, label %293, label %386
+293:
+  %294 = load i64, ptr %94, align 8
+  %295 = shl nsw i64 %294, 1
+  %296 = icmp eq i64 %294, 0
+  %297 = select i1 %296, i64 %291, i64 %295
+  br label %298
+298:
+  %299 = phi i64 [ %314, %301 ], [ %297, %293 ]
+  %300 = icmp eq i64 %299, 0
+  br i1 %300, label %825, label %386
+301:
+  %302 = load i64, ptr %83, align 8
+  store i64 %302, ptr %23, align 8
+  %303 = inttoptr i64 %168 to ptr
+  %304 = load i64, ptr %303, align 8
+  %305 = load i64, ptr %29, align 8
+  %306 = icmp slt i64 %305, 0
+  %307 = select i1 %306, i64 0, i64 %304
+  %308 = load i64, ptr %21, align 8
+  %309 = add i64 %308, %167
+  %310 = add i64 %309, %307
+  store i64 %310, ptr %21, align 8
+  %311 = load i64, ptr %5, align 8
+  %312 = xor i64 %167, -1
+  %313 = add i64 %311, %312
+  store i64 %313, ptr %5, align 8
+  %314 = load i64, ptr %10, align 8
+  %315 = load i64, ptr %29, align 8
+  %316 = icmp sgt i64 %315, -1
+  br i1 %316, label %214, label %298
+317:
+  %318 = phi i64 [ %319, %317 ], [ 0, %214 ]
+  %319 = add nuw nsw i64 %318, 1
+  %320 = shl i64 %318, 3
+  %321 = load i64, ptr %87, align 8
+  %322 = add i64 %320, %168
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i64, ptr %323, align 8
+  %325 = add i64 %321, %320
+  %326 = inttoptr i64 %325 to ptr
+  %327 = load i64, ptr %326, align 8
+  %328 = add nsw i64 %327, %324
+  store i64 %328, ptr %326, align 8
+  %329 = icmp eq i64 %222, %319
+  br i1 %329, label %224, label %317
+330:
+  %331 = load i64, ptr %29, align 8
+  %332 = load i64, ptr %95, align 8
+  %333 = load i64, ptr %97, align 8
+  %334 = icmp eq i64 %333, 0
+  br i1 %334, label %335, label %341
+335:
+  %336 = add nsw i64 %331, 1
+  %337 = load i64, ptr %99, align 8
+  %338 = icmp eq i64 %336, %337
+  %339 = load i64, ptr %98, align 8
+  br i1 %338, label %340, label %378
+340:
+  store i64 %826, ptr %99, align 8
+  br label %374
 341:
-  %342 = load i64, ptr %18, align 8
-  %343 = icmp sgt i64 %830, %342
-  br i1 %343, label %344, label %348
+  %342 = load i64, ptr %15, align 8
+  %343 = icmp sgt i64 %826, %342
+  br i1 %343, label %356, label %344
 344:
-  %345 = add nsw i64 %830, -1
-  %346 = load i64, ptr %101, align 8
-  %347 = add nsw i64 %346, 1
-  store i64 %347, ptr %101, align 8
-  br label %382
-348:
-  %349 = shl i64 %330, 2
-  %350 = add i64 %349, -4
-  %351 = add i64 %350, %331
+  %345 = add nsw i64 %331, -1
+  %346 = shl i64 %345, 2
+  %347 = add i64 %346, %332
+  %348 = inttoptr i64 %347 to ptr
+  %349 = load i32, ptr %348, align 4
+  %350 = shl i64 %331, 2
+  %351 = add i64 %350, %332
   %352 = inttoptr i64 %351 to ptr
   %353 = load i32, ptr %352, align 4
-  %354 = add i64 %331, %349
-  %355 = inttoptr i64 %354 to ptr
-  %356 = load i32, ptr %355, align 4
-  %357 = icmp eq i32 %353, %356
-  %358 = load i64, ptr %101, align 8
-  br i1 %357, label %378, label %359
+  %354 = icmp eq i32 %349, %353
+  %355 = load i64, ptr %98, align 8
+  br i1 %354, label %378, label %359
+356:
+  %357 = add nsw i64 %826, -1
+  %358 = load i64, ptr %98, align 8
+  br label %374
 359:
-  %360 = add i64 %331, -4
-  br label %361
-361:
-  %362 = phi i64 [ %369, %361 ], [ %358, %359 ]
-  %363 = phi i64 [ %368, %361 ], [ %330, %359 ]
-  %364 = shl i64 %363, 2
-  %365 = add i64 %364, %331
-  %366 = inttoptr i64 %365 to ptr
-  %367 = load i32, ptr %366, align 4
-  %368 = zext i32 %367 to i64
-  %369 = add nsw i64 %362, -1
-  store i64 %369, ptr %101, align 8
-  %370 = shl nuw nsw i64 %368, 2
-  %371 = add i64 %360, %370
-  %372 = inttoptr i64 %371 to ptr
-  %373 = load i32, ptr %372, align 4
-  %374 = add i64 %370, %331
-  %375 = inttoptr i64 %374 to ptr
-  %376 = load i32, ptr %375, align 4
-  %377 = icmp eq i32 %373, %376
-  br i1 %377, label %378, label %361
+  %360 = phi i64 [ %363, %359 ], [ %355, %344 ]
+  %361 = phi i32 [ %372, %359 ], [ %353, %344 ]
+  %362 = zext i32 %361 to i64
+  %363 = add nsw i64 %360, -1
+  store i64 %363, ptr %98, align 8
+  %364 = add nsw i64 %362, -1
+  %365 = shl nsw i64 %364, 2
+  %366 = add i64 %365, %332
+  %367 = inttoptr i64 %366 to ptr
+  %368 = load i32, ptr %367, align 4
+  %369 = shl nuw nsw i64 %362, 2
+  %370 = add i64 %369, %332
+  %371 = inttoptr i64 %370 to ptr
+  %372 = load i32, ptr %371, align 4
+  %373 = icmp eq i32 %368, %372
+  br i1 %373, label %378, label %359
+374:
+  %375 = phi i64 [ %339, %340 ], [ %358, %356 ]
+  %376 = phi i64 [ %336, %340 ], [ %357, %356 ]
+  %377 = add nsw i64 %375, 1
+  store i64 %377, ptr %98, align 8
+  br label %378
 378:
-  %379 = phi i64 [ %358, %348 ], [ %369, %361 ]
-  %380 = phi i64 [ %330, %348 ], [ %368, %361 ]
-  %381 = add nsw i64 %380, -1
-  br label %382
-382:
-  %383 = phi i64 [ %347, %344 ], [ %379, %378 ], [ %340, %339 ], [ %338, %334 ]
-  %384 = phi i64 [ %345, %344 ], [ %381, %378 ], [ %335, %339 ], [ %335, %334 ]
-  store i64 %384, ptr %32, align 8
-  %385 = load i64, ptr %103, align 8
-  %386 = icmp sgt i64 %383, %385
-  br i1 %386, label %387, label %389
-387:
-  %388 = phi i64 [ 3, %382 ], [ 1, %829 ], [ %298, %297 ], [ %313, %289 ]
-  store i64 %388, ptr %10, align 8
-  br label %833
-389:
-  %390 = load i64, ptr %28, align 8
-  %391 = add nsw i64 %390, 1
-  store i64 %391, ptr %28, align 8
-  store i64 0, ptr %10, align 8
-  %392 = load i64, ptr %5, align 8
-  %393 = icmp sgt i64 %392, 0
-  br i1 %393, label %104, label %833
-394:
+  %379 = phi i64 [ %355, %344 ], [ %339, %335 ], [ %377, %374 ], [ %363, %359 ]
+  %380 = phi i64 [ %345, %344 ], [ %336, %335 ], [ %376, %374 ], [ %364, %359 ]
+  store i64 %380, ptr %29, align 8
+  %381 = load i64, ptr %100, align 8
+  %382 = icmp sgt i64 %379, %381
+  br i1 %382, label %386, label %383
+383:
+  %384 = load i64, ptr %25, align 8
+  %385 = add nsw i64 %384, 1
+  store i64 %385, ptr %25, align 8
+  br label %386
+386:
+  %387 = phi i64 [ 1, %825 ], [ 0, %383 ], [ 3, %378 ], [ %299, %298 ], [ %314, %290 ]
+  store i64 %387, ptr %10, align 8
+  %388 = load i64, ptr %5, align 8
+  %389 = icmp sgt i64 %388, 0
+  br i1 %389, label %102, label %829
+390:
   unreachable
-395:
-  %396 = load i64, ptr %22, align 8
-  %397 = add i64 %396, 64
-  %398 = inttoptr i64 %397 to ptr
-  %399 = load i64, ptr %398, align 8
-  %400 = inttoptr i64 %396 to ptr
-  %401 = load i64, ptr %400, align 8
-  %402 = shl nsw i64 %401, 3
-  %403 = load i64, ptr %32, align 8
-  %404 = mul nsw i64 %402, %403
-  %405 = add nsw i64 %404, %399
-  %406 = icmp slt i64 %403, 0
-  %407 = load i64, ptr %33, align 8
-  %408 = load i64, ptr %15, align 8
-  %409 = load i64, ptr %35, align 8
-  %410 = icmp eq i64 %405, 0
-  %411 = select i1 %406, i1 true, i1 %410
-  br i1 %411, label %412, label %413
-412:
-  store i64 0, ptr %37, align 8
-  store i64 %407, ptr %39, align 8
-  br label %471
-413:
-  %414 = add i64 %409, 336
-  %415 = inttoptr i64 %414 to ptr
-  %416 = load i64, ptr %415, align 8
-  %417 = shl nsw i64 %416, 3
-  %418 = add nsw i64 %417, %405
-  store i64 %418, ptr %37, align 8
-  store i64 %407, ptr %39, align 8
-  store i64 %408, ptr %41, align 8
-  %419 = load i64, ptr %37, align 8
-  %420 = load i64, ptr %43, align 8
-  %421 = add nsw i64 %420, 1
-  store i64 %421, ptr %43, align 8
-  %422 = icmp slt i64 %420, 256
-  %423 = urem i64 %420, 61
-  %424 = icmp eq i64 %423, 0
-  %425 = or i1 %422, %424
-  br i1 %425, label %426, label %789
-426:
-  %427 = load i64, ptr %35, align 8
-  %428 = add i64 %427, 328
-  %429 = inttoptr i64 %428 to ptr
-  %430 = load i64, ptr %429, align 8
-  %431 = load i64, ptr %45, align 8
-  %432 = shl i64 %420, 3
-  %433 = and i64 %432, 2040
-  %434 = mul i64 %430, %433
-  %435 = add nsw i64 %434, %431
-  %436 = icmp sgt i64 %430, 3
-  br i1 %436, label %437, label %448
-437:
-  %438 = phi i64 [ %445, %437 ], [ 0, %426 ]
-  %439 = shl nsw i64 %438, 3
-  %440 = add nsw i64 %439, %419
-  %441 = add nsw i64 %439, %435
-  %442 = inttoptr i64 %440 to ptr
-  %443 = load <4 x i64>, ptr %442, align 8
-  %444 = inttoptr i64 %441 to ptr
-  store <4 x i64> %443, ptr %444, align 8
-  %445 = add nuw nsw i64 %438, 4
-  %446 = add nuw nsw i64 %438, 8
-  %447 = icmp sgt i64 %446, %430
-  br i1 %447, label %448, label %437
+391:
+  %392 = load i64, ptr %19, align 8
+  %393 = add i64 %392, 64
+  %394 = inttoptr i64 %393 to ptr
+  %395 = load i64, ptr %394, align 8
+  %396 = inttoptr i64 %392 to ptr
+  %397 = load i64, ptr %396, align 8
+  %398 = shl nsw i64 %397, 3
+  %399 = load i64, ptr %29, align 8
+  %400 = mul nsw i64 %398, %399
+  %401 = add nsw i64 %400, %395
+  %402 = icmp slt i64 %399, 0
+  %403 = load i64, ptr %30, align 8
+  %404 = load i64, ptr %12, align 8
+  %405 = load i64, ptr %32, align 8
+  %406 = icmp eq i64 %401, 0
+  %407 = select i1 %402, i1 true, i1 %406
+  br i1 %407, label %408, label %409
+408:
+  store i64 0, ptr %34, align 8
+  store i64 %403, ptr %36, align 8
+  br label %467
+409:
+  %410 = add i64 %405, 336
+  %411 = inttoptr i64 %410 to ptr
+  %412 = load i64, ptr %411, align 8
+  %413 = shl nsw i64 %412, 3
+  %414 = add nsw i64 %413, %401
+  store i64 %414, ptr %34, align 8
+  store i64 %403, ptr %36, align 8
+  store i64 %404, ptr %38, align 8
+  %415 = load i64, ptr %34, align 8
+  %416 = load i64, ptr %40, align 8
+  %417 = add nsw i64 %416, 1
+  store i64 %417, ptr %40, align 8
+  %418 = icmp slt i64 %416, 256
+  %419 = urem i64 %416, 61
+  %420 = icmp eq i64 %419, 0
+  %421 = or i1 %418, %420
+  br i1 %421, label %422, label %785
+422:
+  %423 = load i64, ptr %32, align 8
+  %424 = add i64 %423, 328
+  %425 = inttoptr i64 %424 to ptr
+  %426 = load i64, ptr %425, align 8
+  %427 = load i64, ptr %42, align 8
+  %428 = shl i64 %416, 3
+  %429 = and i64 %428, 2040
+  %430 = mul i64 %426, %429
+  %431 = add nsw i64 %430, %427
+  %432 = icmp slt i64 %426, 4
+  br i1 %432, label %444, label %433
+433:
+  %434 = phi i64 [ %442, %433 ], [ 4, %422 ]
+  %435 = phi i64 [ %434, %433 ], [ 0, %422 ]
+  %436 = shl nsw i64 %435, 3
+  %437 = add nsw i64 %436, %415
+  %438 = add nsw i64 %436, %431
+  %439 = inttoptr i64 %437 to ptr
+  %440 = load <4 x i64>, ptr %439, align 8
+  %441 = inttoptr i64 %438 to ptr
+  store <4 x i64> %440, ptr %441, align 8
+  %442 = add nuw nsw i64 %434, 4
+  %443 = icmp sgt i64 %442, %426
+  br i1 %443, label %444, label %433
+444:
+  %445 = phi i64 [ 0, %422 ], [ %434, %433 ]
+  %446 = and i64 %426, 2
+  %447 = icmp eq i64 %446, 0
+  br i1 %447, label %456, label %448
 448:
-  %449 = phi i64 [ 0, %426 ], [ %445, %437 ]
-  %450 = and i64 %430, 2
-  %451 = icmp eq i64 %450, 0
-  br i1 %451, label %460, label %452
-452:
-  %453 = shl nsw i64 %449, 3
-  %454 = add nsw i64 %453, %419
-  %455 = add nsw i64 %453, %435
-  %456 = inttoptr i64 %454 to ptr
-  %457 = load <2 x i64>, ptr %456, align 8
-  %458 = inttoptr i64 %455 to ptr
-  store <2 x i64> %457, ptr %458, align 8
-  %459 = add nsw i64 %449, 2
-  br label %460
+  %449 = shl nsw i64 %445, 3
+  %450 = add nsw i64 %449, %415
+  %451 = add nsw i64 %449, %431
+  %452 = inttoptr i64 %450 to ptr
+  %453 = load <2 x i64>, ptr %452, align 8
+  %454 = inttoptr i64 %451 to ptr
+  store <2 x i64> %453, ptr %454, align 8
+  %455 = or disjoint i64 %445, 2
+  br label %456
+456:
+  %457 = phi i64 [ %455, %448 ], [ %445, %444 ]
+  %458 = and i64 %426, 1
+  %459 = icmp eq i64 %458, 0
+  br i1 %459, label %785, label %460
 460:
-  %461 = phi i64 [ %459, %452 ], [ %449, %448 ]
-  %462 = and i64 %430, 1
-  %463 = icmp eq i64 %462, 0
-  br i1 %463, label %789, label %464
-464:
-  %465 = shl i64 %461, 3
-  %466 = add i64 %465, %419
-  %467 = inttoptr i64 %466 to ptr
-  %468 = load i64, ptr %467, align 8
-  %469 = add i64 %465, %435
-  %470 = inttoptr i64 %469 to ptr
-  store i64 %468, ptr %470, align 8
-  br label %789
-471:
-  %472 = phi ptr [ %81, %789 ], [ %41, %412 ]
-  %473 = phi i64 [ %795, %789 ], [ %408, %412 ]
-  store i64 %473, ptr %472, align 8
-  store i64 0, ptr %49, align 8
-  %474 = load i64, ptr %51, align 8
-  store i64 %474, ptr %53, align 8
-  %475 = tail call ptr @llvm.frameaddress.p0(i32 0)
-  %476 = ptrtoint ptr %475 to i64
-  %477 = load i64, ptr %35, align 8
-  %478 = add i64 %477, 168
-  %479 = inttoptr i64 %478 to ptr
-  %480 = load i64, ptr %479, align 8
-  %481 = sub nsw i64 %476, %480
-  store i64 %481, ptr %55, align 8
-  %482 = load i64, ptr %35, align 8
-  %483 = load i64, ptr %37, align 8
-  %484 = load i64, ptr %57, align 8
-  %485 = icmp eq i64 %483, 0
-  br i1 %485, label %486, label %492
-486:
-  %487 = load i64, ptr %63, align 8
-  store i64 %484, ptr %59, align 8
-  store i64 %487, ptr %61, align 8
-  %488 = add i64 %482, 344
-  %489 = inttoptr i64 %488 to ptr
-  %490 = load i64, ptr %489, align 8
-  %491 = icmp eq i64 %490, 0
-  br i1 %491, label %516, label %497
-492:
-  store i64 %483, ptr %59, align 8
-  store i64 %484, ptr %61, align 8
-  %493 = add i64 %482, 344
-  %494 = inttoptr i64 %493 to ptr
-  %495 = load i64, ptr %494, align 8
-  %496 = icmp eq i64 %495, 0
-  br i1 %496, label %516, label %502
-497:
-  %498 = add i64 %482, 320
-  %499 = inttoptr i64 %498 to ptr
-  %500 = load i64, ptr %499, align 8
-  %501 = shl i64 %500, 2
-  br label %511
-502:
-  %503 = add i64 %482, 320
+  %461 = shl i64 %457, 3
+  %462 = add i64 %461, %415
+  %463 = inttoptr i64 %462 to ptr
+  %464 = load i64, ptr %463, align 8
+  %465 = add i64 %461, %431
+  %466 = inttoptr i64 %465 to ptr
+  store i64 %464, ptr %466, align 8
+  br label %785
+467:
+  %468 = phi ptr [ %78, %785 ], [ %38, %408 ]
+  %469 = phi i64 [ %791, %785 ], [ %404, %408 ]
+  store i64 %469, ptr %468, align 8
+  store i64 0, ptr %46, align 8
+  %470 = load i64, ptr %48, align 8
+  store i64 %470, ptr %50, align 8
+  %471 = tail call ptr @llvm.frameaddress.p0(i32 0)
+  %472 = ptrtoint ptr %471 to i64
+  %473 = load i64, ptr %32, align 8
+  %474 = add i64 %473, 168
+  %475 = inttoptr i64 %474 to ptr
+  %476 = load i64, ptr %475, align 8
+  %477 = sub nsw i64 %472, %476
+  store i64 %477, ptr %52, align 8
+  %478 = load i64, ptr %32, align 8
+  %479 = load i64, ptr %34, align 8
+  %480 = load i64, ptr %54, align 8
+  %481 = icmp eq i64 %479, 0
+  br i1 %481, label %482, label %488
+482:
+  %483 = load i64, ptr %60, align 8
+  store i64 %480, ptr %56, align 8
+  store i64 %483, ptr %58, align 8
+  %484 = add i64 %478, 344
+  %485 = inttoptr i64 %484 to ptr
+  %486 = load i64, ptr %485, align 8
+  %487 = icmp eq i64 %486, 0
+  br i1 %487, label %512, label %493
+488:
+  store i64 %479, ptr %56, align 8
+  store i64 %480, ptr %58, align 8
+  %489 = add i64 %478, 344
+  %490 = inttoptr i64 %489 to ptr
+  %491 = load i64, ptr %490, align 8
+  %492 = icmp eq i64 %491, 0
+  br i1 %492, label %512, label %498
+493:
+  %494 = add i64 %478, 320
+  %495 = inttoptr i64 %494 to ptr
+  %496 = load i64, ptr %495, align 8
+  %497 = shl i64 %496, 2
+  br label %507
+498:
+  %499 = add i64 %478, 320
+  %500 = inttoptr i64 %499 to ptr
+  %501 = load i64, ptr %500, align 8
+  %502 = shl i64 %501, 2
+  %503 = add i64 %502, %479
   %504 = inttoptr i64 %503 to ptr
-  %505 = load i64, ptr %504, align 8
-  %506 = shl i64 %505, 2
-  %507 = add i64 %506, %483
-  %508 = inttoptr i64 %507 to ptr
-  %509 = load i32, ptr %508, align 4
-  %510 = add i32 %509, 2
-  br label %511
-511:
-  %512 = phi i64 [ %501, %497 ], [ %506, %502 ]
-  %513 = phi i32 [ 3, %497 ], [ %510, %502 ]
-  %514 = add i64 %512, %484
-  %515 = inttoptr i64 %514 to ptr
-  store i32 %513, ptr %515, align 4
-  br label %516
-516:
-  store i64 1, ptr %65, align 8
-  store i64 0, ptr %67, align 8
-  store i64 0, ptr %69, align 8
-  store i64 0, ptr %20, align 8
-  store i64 0, ptr %71, align 8
-  store i64 0, ptr %73, align 8
-  store i64 0, ptr %75, align 8
-  %517 = add i64 %482, 400
-  %518 = inttoptr i64 %517 to ptr
-  %519 = load i64, ptr %518, align 8
-  %520 = icmp slt i64 %519, 1
-  br i1 %520, label %796, label %521
-521:
-  %522 = phi i64 [ %523, %521 ], [ 0, %516 ]
-  %523 = add nuw nsw i64 %522, 1
-  %524 = shl i64 %522, 3
-  %525 = load i64, ptr %77, align 8
-  %526 = add i64 %525, %524
-  %527 = inttoptr i64 %526 to ptr
-  store i64 0, ptr %527, align 8
-  %528 = icmp eq i64 %523, %519
-  br i1 %528, label %796, label %521
-529:
-  store i64 0, ptr %49, align 8
-  %530 = load i64, ptr %51, align 8
-  store i64 %530, ptr %53, align 8
-  %531 = load i64, ptr %35, align 8
-  %532 = add i64 %531, 168
-  %533 = inttoptr i64 %532 to ptr
-  %534 = load i64, ptr %533, align 8
-  %535 = sub nsw i64 %476, %534
-  store i64 %535, ptr %55, align 8
-  %536 = load i64, ptr %35, align 8
-  %537 = load i64, ptr %37, align 8
-  %538 = load i64, ptr %57, align 8
-  %539 = icmp eq i64 %537, 0
-  br i1 %539, label %540, label %546
-540:
-  %541 = load i64, ptr %63, align 8
-  store i64 %538, ptr %59, align 8
-  store i64 %541, ptr %61, align 8
-  %542 = add i64 %536, 344
-  %543 = inttoptr i64 %542 to ptr
-  %544 = load i64, ptr %543, align 8
-  %545 = icmp eq i64 %544, 0
-  br i1 %545, label %570, label %551
-546:
-  store i64 %537, ptr %59, align 8
-  store i64 %538, ptr %61, align 8
-  %547 = add i64 %536, 344
-  %548 = inttoptr i64 %547 to ptr
-  %549 = load i64, ptr %548, align 8
-  %550 = icmp eq i64 %549, 0
-  br i1 %550, label %570, label %556
-551:
-  %552 = add i64 %536, 320
-  %553 = inttoptr i64 %552 to ptr
-  %554 = load i64, ptr %553, align 8
-  %555 = shl i64 %554, 2
-  br label %565
-556:
-  %557 = add i64 %536, 320
+  %505 = load i32, ptr %504, align 4
+  %506 = add i32 %505, 2
+  br label %507
+507:
+  %508 = phi i64 [ %497, %493 ], [ %502, %498 ]
+  %509 = phi i32 [ 3, %493 ], [ %506, %498 ]
+  %510 = add i64 %508, %480
+  %511 = inttoptr i64 %510 to ptr
+  store i32 %509, ptr %511, align 4
+  br label %512
+512:
+  store i64 1, ptr %62, align 8
+  store i64 0, ptr %64, align 8
+  store i64 0, ptr %66, align 8
+  store i64 0, ptr %17, align 8
+  store i64 0, ptr %68, align 8
+  store i64 0, ptr %70, align 8
+  store i64 0, ptr %72, align 8
+  %513 = add i64 %478, 400
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load i64, ptr %514, align 8
+  %516 = icmp slt i64 %515, 1
+  br i1 %516, label %792, label %517
+517:
+  %518 = phi i64 [ %519, %517 ], [ 0, %512 ]
+  %519 = add nuw nsw i64 %518, 1
+  %520 = shl i64 %518, 3
+  %521 = load i64, ptr %74, align 8
+  %522 = add i64 %521, %520
+  %523 = inttoptr i64 %522 to ptr
+  store i64 0, ptr %523, align 8
+  %524 = icmp eq i64 %519, %515
+  br i1 %524, label %792, label %517
+525:
+  store i64 0, ptr %46, align 8
+  %526 = load i64, ptr %48, align 8
+  store i64 %526, ptr %50, align 8
+  %527 = load i64, ptr %32, align 8
+  %528 = add i64 %527, 168
+  %529 = inttoptr i64 %528 to ptr
+  %530 = load i64, ptr %529, align 8
+  %531 = sub nsw i64 %472, %530
+  store i64 %531, ptr %52, align 8
+  %532 = load i64, ptr %32, align 8
+  %533 = load i64, ptr %34, align 8
+  %534 = load i64, ptr %54, align 8
+  %535 = icmp eq i64 %533, 0
+  br i1 %535, label %536, label %542
+536:
+  %537 = load i64, ptr %60, align 8
+  store i64 %534, ptr %56, align 8
+  store i64 %537, ptr %58, align 8
+  %538 = add i64 %532, 344
+  %539 = inttoptr i64 %538 to ptr
+  %540 = load i64, ptr %539, align 8
+  %541 = icmp eq i64 %540, 0
+  br i1 %541, label %566, label %547
+542:
+  store i64 %533, ptr %56, align 8
+  store i64 %534, ptr %58, align 8
+  %543 = add i64 %532, 344
+  %544 = inttoptr i64 %543 to ptr
+  %545 = load i64, ptr %544, align 8
+  %546 = icmp eq i64 %545, 0
+  br i1 %546, label %566, label %552
+547:
+  %548 = add i64 %532, 320
+  %549 = inttoptr i64 %548 to ptr
+  %550 = load i64, ptr %549, align 8
+  %551 = shl i64 %550, 2
+  br label %561
+552:
+  %553 = add i64 %532, 320
+  %554 = inttoptr i64 %553 to ptr
+  %555 = load i64, ptr %554, align 8
+  %556 = shl i64 %555, 2
+  %557 = add i64 %556, %533
   %558 = inttoptr i64 %557 to ptr
-  %559 = load i64, ptr %558, align 8
-  %560 = shl i64 %559, 2
-  %561 = add i64 %560, %537
-  %562 = inttoptr i64 %561 to ptr
-  %563 = load i32, ptr %562, align 4
-  %564 = add i32 %563, 2
-  br label %565
-565:
-  %566 = phi i64 [ %555, %551 ], [ %560, %556 ]
-  %567 = phi i32 [ 3, %551 ], [ %564, %556 ]
-  %568 = add i64 %566, %538
-  %569 = inttoptr i64 %568 to ptr
-  store i32 %567, ptr %569, align 4
-  br label %570
-570:
-  store i64 1, ptr %65, align 8
-  store i64 0, ptr %67, align 8
-  store i64 0, ptr %69, align 8
-  store i64 0, ptr %20, align 8
-  store i64 0, ptr %71, align 8
-  store i64 0, ptr %73, align 8
-  store i64 0, ptr %75, align 8
-  %571 = add i64 %536, 400
-  %572 = inttoptr i64 %571 to ptr
-  %573 = load i64, ptr %572, align 8
-  %574 = icmp slt i64 %573, 1
-  br i1 %574, label %807, label %575
-575:
-  %576 = phi i64 [ %577, %575 ], [ 0, %570 ]
-  %577 = add nuw nsw i64 %576, 1
-  %578 = shl i64 %576, 3
-  %579 = load i64, ptr %77, align 8
-  %580 = add i64 %579, %578
-  %581 = inttoptr i64 %580 to ptr
-  store i64 0, ptr %581, align 8
-  %582 = icmp eq i64 %577, %573
-  br i1 %582, label %807, label %575
-583:
-  %584 = load i64, ptr %47, align 8
-  %585 = icmp eq i64 %584, 0
-  br i1 %585, label %724, label %586
-586:
-  store i64 0, ptr %47, align 8
-  %587 = add i64 %409, 336
-  %588 = inttoptr i64 %587 to ptr
-  %589 = load i64, ptr %588, align 8
-  %590 = icmp eq i64 %589, 0
-  br i1 %590, label %724, label %591
-591:
-  %592 = load i64, ptr %49, align 8
-  %593 = icmp eq i64 %592, 0
-  br i1 %593, label %594, label %724
-594:
-  %595 = load i64, ptr %69, align 8
-  %596 = tail call i64 @llvm.smin.i64(i64 %408, i64 %595)
-  %597 = load i64, ptr %35, align 8
-  %598 = add i64 %597, 336
-  %599 = inttoptr i64 %598 to ptr
-  %600 = load i64, ptr %599, align 8
-  %601 = add i64 %597, 328
-  %602 = inttoptr i64 %601 to ptr
-  %603 = load i64, ptr %602, align 8
-  %604 = add i64 %603, %600
-  %605 = shl i64 %604, 3
-  %606 = load i64, ptr %53, align 8
-  %607 = add nuw i64 %596, 31
-  %608 = lshr i64 %607, 5
-  %609 = icmp slt i64 %596, 1
-  %610 = icmp eq i64 %608, 0
-  %611 = select i1 %609, i1 true, i1 %610
-  br i1 %611, label %724, label %612
-612:
-  %613 = shl nsw i64 %600, 3
-  %614 = add i64 %613, %407
-  %615 = add i64 %597, 368
+  %559 = load i32, ptr %558, align 4
+  %560 = add i32 %559, 2
+  br label %561
+561:
+  %562 = phi i64 [ %551, %547 ], [ %556, %552 ]
+  %563 = phi i32 [ 3, %547 ], [ %560, %552 ]
+  %564 = add i64 %562, %534
+  %565 = inttoptr i64 %564 to ptr
+  store i32 %563, ptr %565, align 4
+  br label %566
+566:
+  store i64 1, ptr %62, align 8
+  store i64 0, ptr %64, align 8
+  store i64 0, ptr %66, align 8
+  store i64 0, ptr %17, align 8
+  store i64 0, ptr %68, align 8
+  store i64 0, ptr %70, align 8
+  store i64 0, ptr %72, align 8
+  %567 = add i64 %532, 400
+  %568 = inttoptr i64 %567 to ptr
+  %569 = load i64, ptr %568, align 8
+  %570 = icmp slt i64 %569, 1
+  br i1 %570, label %803, label %571
+571:
+  %572 = phi i64 [ %573, %571 ], [ 0, %566 ]
+  %573 = add nuw nsw i64 %572, 1
+  %574 = shl i64 %572, 3
+  %575 = load i64, ptr %74, align 8
+  %576 = add i64 %575, %574
+  %577 = inttoptr i64 %576 to ptr
+  store i64 0, ptr %577, align 8
+  %578 = icmp eq i64 %573, %569
+  br i1 %578, label %803, label %571
+579:
+  %580 = load i64, ptr %44, align 8
+  %581 = icmp eq i64 %580, 0
+  br i1 %581, label %720, label %582
+582:
+  store i64 0, ptr %44, align 8
+  %583 = add i64 %405, 336
+  %584 = inttoptr i64 %583 to ptr
+  %585 = load i64, ptr %584, align 8
+  %586 = icmp eq i64 %585, 0
+  br i1 %586, label %720, label %587
+587:
+  %588 = load i64, ptr %46, align 8
+  %589 = icmp eq i64 %588, 0
+  br i1 %589, label %590, label %720
+590:
+  %591 = load i64, ptr %66, align 8
+  %592 = tail call i64 @llvm.smin.i64(i64 %404, i64 %591)
+  %593 = load i64, ptr %32, align 8
+  %594 = add i64 %593, 336
+  %595 = inttoptr i64 %594 to ptr
+  %596 = load i64, ptr %595, align 8
+  %597 = add i64 %593, 328
+  %598 = inttoptr i64 %597 to ptr
+  %599 = load i64, ptr %598, align 8
+  %600 = add i64 %599, %596
+  %601 = shl i64 %600, 3
+  %602 = load i64, ptr %50, align 8
+  %603 = add nuw i64 %592, 31
+  %604 = lshr i64 %603, 5
+  %605 = icmp slt i64 %592, 1
+  %606 = icmp eq i64 %604, 0
+  %607 = select i1 %605, i1 true, i1 %606
+  br i1 %607, label %720, label %608
+608:
+  %609 = shl nsw i64 %596, 3
+  %610 = add i64 %609, %403
+  %611 = add i64 %593, 368
+  %612 = inttoptr i64 %611 to ptr
+  %613 = add i64 %593, 312
+  %614 = inttoptr i64 %613 to ptr
+  %615 = add i64 %593, 360
   %616 = inttoptr i64 %615 to ptr
-  %617 = add i64 %597, 312
+  %617 = add i64 %593, 352
   %618 = inttoptr i64 %617 to ptr
-  %619 = add i64 %597, 360
+  %619 = add i64 %593, 320
   %620 = inttoptr i64 %619 to ptr
-  %621 = add i64 %597, 352
-  %622 = inttoptr i64 %621 to ptr
-  %623 = add i64 %597, 320
-  %624 = inttoptr i64 %623 to ptr
-  br label %689
-625:
-  %626 = load i64, ptr %618, align 8
-  %627 = load i64, ptr %620, align 8
-  %628 = or i64 %627, %626
-  %629 = load i64, ptr %622, align 8
-  %630 = inttoptr i64 %629 to ptr
-  %631 = tail call i64 %630(i64 %2, i64 %697, i64 %605, i64 %695, i64 %628)
-  %632 = load i64, ptr %624, align 8
-  %633 = shl i64 %632, 2
-  %634 = add i64 %633, 8
-  br label %635
+  br label %685
+621:
+  %622 = load i64, ptr %614, align 8
+  %623 = load i64, ptr %616, align 8
+  %624 = or i64 %623, %622
+  %625 = load i64, ptr %618, align 8
+  %626 = inttoptr i64 %625 to ptr
+  %627 = tail call i64 %626(i64 %2, i64 %693, i64 %601, i64 %691, i64 %624)
+  %628 = load i64, ptr %620, align 8
+  %629 = shl i64 %628, 2
+  %630 = add i64 %629, 8
+  br label %631
+631:
+  %632 = phi i64 [ %630, %621 ], [ %601, %685 ]
+  %633 = phi i64 [ %627, %621 ], [ %693, %685 ]
+  %634 = icmp slt i64 %690, 1
+  br i1 %634, label %683, label %696
 635:
-  %636 = phi i64 [ %634, %625 ], [ %605, %689 ]
-  %637 = phi i64 [ %631, %625 ], [ %697, %689 ]
-  %638 = icmp slt i64 %694, 1
-  br i1 %638, label %687, label %700
-639:
-  %640 = add i64 %710, 432
-  %641 = inttoptr i64 %640 to ptr
-  %642 = load i64, ptr %641, align 8
-  %643 = icmp slt i64 %642, 1
-  br i1 %643, label %722, label %662
-644:
-  %645 = load i64, ptr %63, align 8
-  store i64 %706, ptr %59, align 8
-  store i64 %645, ptr %61, align 8
-  %646 = load i64, ptr %53, align 8
-  %647 = add i64 %710, 312
-  %648 = inttoptr i64 %647 to ptr
-  %649 = load i64, ptr %648, align 8
-  %650 = load i64, ptr %79, align 8
-  %651 = inttoptr i64 %650 to ptr
-  %652 = tail call i64 %651(i64 %2, i64 %649)
-  %653 = load i64, ptr %49, align 8
-  %654 = icmp eq i64 %653, 0
-  br i1 %654, label %655, label %661
-655:
-  %656 = load i64, ptr %53, align 8
-  %657 = sub nsw i64 %656, %646
-  %658 = freeze i64 %657
-  %659 = ashr i64 %658, 2
-  %660 = icmp slt i64 %659, 1
-  br i1 %660, label %661, label %677
-661:
-  store i64 %646, ptr %53, align 8
-  br label %722
-662:
-  %663 = phi i64 [ %664, %662 ], [ 0, %639 ]
-  %664 = add nuw nsw i64 %663, 1
-  %665 = shl i64 %663, 3
-  %666 = add i64 %665, %720
+  %636 = add i64 %706, 432
+  %637 = inttoptr i64 %636 to ptr
+  %638 = load i64, ptr %637, align 8
+  %639 = icmp slt i64 %638, 1
+  br i1 %639, label %718, label %658
+640:
+  %641 = load i64, ptr %60, align 8
+  store i64 %702, ptr %56, align 8
+  store i64 %641, ptr %58, align 8
+  %642 = load i64, ptr %50, align 8
+  %643 = add i64 %706, 312
+  %644 = inttoptr i64 %643 to ptr
+  %645 = load i64, ptr %644, align 8
+  %646 = load i64, ptr %76, align 8
+  %647 = inttoptr i64 %646 to ptr
+  %648 = tail call i64 %647(i64 %2, i64 %645)
+  %649 = load i64, ptr %46, align 8
+  %650 = icmp eq i64 %649, 0
+  br i1 %650, label %651, label %657
+651:
+  %652 = load i64, ptr %50, align 8
+  %653 = sub nsw i64 %652, %642
+  %654 = freeze i64 %653
+  %655 = ashr i64 %654, 2
+  %656 = icmp slt i64 %655, 1
+  br i1 %656, label %657, label %673
+657:
+  store i64 %642, ptr %50, align 8
+  br label %718
+658:
+  %659 = phi i64 [ %660, %658 ], [ 0, %635 ]
+  %660 = add nuw nsw i64 %659, 1
+  %661 = shl i64 %659, 3
+  %662 = add i64 %661, %716
+  %663 = inttoptr i64 %662 to ptr
+  %664 = load i64, ptr %663, align 8
+  %665 = shl i64 %664, 2
+  %666 = add i64 %665, %702
   %667 = inttoptr i64 %666 to ptr
-  %668 = load i64, ptr %667, align 8
-  %669 = shl i64 %668, 2
-  %670 = add i64 %669, %706
+  %668 = load i32, ptr %667, align 4
+  %669 = shl i64 %659, 2
+  %670 = add i64 %669, %705
   %671 = inttoptr i64 %670 to ptr
-  %672 = load i32, ptr %671, align 4
-  %673 = shl i64 %663, 2
-  %674 = add i64 %673, %709
-  %675 = inttoptr i64 %674 to ptr
-  store i32 %672, ptr %675, align 4
-  %676 = icmp eq i64 %642, %664
-  br i1 %676, label %722, label %662
-677:
-  %678 = phi i64 [ %679, %677 ], [ 0, %655 ]
-  %679 = add nuw nsw i64 %678, 1
-  %680 = shl i64 %678, 2
-  %681 = add i64 %680, %646
-  %682 = inttoptr i64 %681 to ptr
-  %683 = load i32, ptr %682, align 4
-  %684 = add i64 %680, %709
-  %685 = inttoptr i64 %684 to ptr
-  store i32 %683, ptr %685, align 4
-  %686 = icmp eq i64 %679, %659
-  br i1 %686, label %661, label %677
-687:
-  store i64 %606, ptr %53, align 8
-  %688 = icmp sgt i64 %690, 1
-  br i1 %688, label %689, label %724
-689:
-  %690 = phi i64 [ %608, %612 ], [ %692, %687 ]
-  %691 = phi i64 [ 0, %612 ], [ %693, %687 ]
-  %692 = add nsw i64 %690, -1
-  %693 = add nuw i64 %691, 32
-  %694 = sub nsw i64 %596, %691
-  %695 = tail call i64 @llvm.smin.i64(i64 %694, i64 32)
-  %696 = mul nsw i64 %691, %605
-  %697 = add i64 %614, %696
-  %698 = load i64, ptr %616, align 8
-  %699 = icmp eq i64 %698, 0
-  br i1 %699, label %635, label %625
-700:
-  %701 = phi i64 [ %703, %722 ], [ %695, %635 ]
-  %702 = phi i64 [ %704, %722 ], [ 0, %635 ]
-  %703 = add nsw i64 %701, -1
-  %704 = add nuw nsw i64 %702, 1
-  %705 = mul nsw i64 %702, %636
-  %706 = add nsw i64 %705, %637
-  %707 = add nuw nsw i64 %702, %691
-  %708 = mul nsw i64 %707, %605
-  %709 = add nsw i64 %708, %407
-  %710 = load i64, ptr %35, align 8
-  %711 = add i64 %710, 336
-  %712 = inttoptr i64 %711 to ptr
-  %713 = load i64, ptr %712, align 8
-  %714 = shl i64 %713, 3
-  %715 = add i64 %709, -8
-  %716 = add i64 %715, %714
-  %717 = inttoptr i64 %716 to ptr
-  store i64 0, ptr %717, align 8
-  %718 = add i64 %710, 424
-  %719 = inttoptr i64 %718 to ptr
-  %720 = load i64, ptr %719, align 8
-  %721 = icmp eq i64 %720, 0
-  br i1 %721, label %644, label %639
-722:
-  %723 = icmp samesign ugt i64 %701, 1
-  br i1 %723, label %700, label %687
-724:
-  %725 = load i64, ptr %49, align 8
-  %726 = icmp ne i64 %725, 0
-  %727 = and i64 %725, 4
-  %728 = icmp eq i64 %727, 0
-  %729 = and i1 %726, %728
-  br i1 %729, label %730, label %156
-730:
-  %731 = add i64 %409, 64
-  %732 = inttoptr i64 %731 to ptr
-  %733 = load i64, ptr %732, align 8
-  %734 = icmp eq i64 %733, 0
-  br i1 %734, label %735, label %155
-735:
-  store i64 0, ptr %49, align 8
-  %736 = load i64, ptr %51, align 8
-  store i64 %736, ptr %53, align 8
-  %737 = load i64, ptr %35, align 8
-  %738 = add i64 %737, 168
-  %739 = inttoptr i64 %738 to ptr
-  %740 = load i64, ptr %739, align 8
-  %741 = sub nsw i64 %476, %740
-  store i64 %741, ptr %55, align 8
-  %742 = load i64, ptr %35, align 8
-  %743 = load i64, ptr %37, align 8
-  %744 = load i64, ptr %57, align 8
-  %745 = icmp eq i64 %743, 0
-  br i1 %745, label %746, label %752
-746:
-  %747 = load i64, ptr %63, align 8
-  store i64 %744, ptr %59, align 8
-  store i64 %747, ptr %61, align 8
-  %748 = add i64 %742, 344
-  %749 = inttoptr i64 %748 to ptr
-  %750 = load i64, ptr %749, align 8
-  %751 = icmp eq i64 %750, 0
-  br i1 %751, label %776, label %757
-752:
-  store i64 %743, ptr %59, align 8
-  store i64 %744, ptr %61, align 8
-  %753 = add i64 %742, 344
-  %754 = inttoptr i64 %753 to ptr
-  %755 = load i64, ptr %754, align 8
-  %756 = icmp eq i64 %755, 0
-  br i1 %756, label %776, label %762
-757:
-  %758 = add i64 %742, 320
-  %759 = inttoptr i64 %758 to ptr
-  %760 = load i64, ptr %759, align 8
-  %761 = shl i64 %760, 2
-  br label %771
-762:
-  %763 = add i64 %742, 320
+  store i32 %668, ptr %671, align 4
+  %672 = icmp eq i64 %638, %660
+  br i1 %672, label %718, label %658
+673:
+  %674 = phi i64 [ %675, %673 ], [ 0, %651 ]
+  %675 = add nuw nsw i64 %674, 1
+  %676 = shl i64 %674, 2
+  %677 = add i64 %676, %642
+  %678 = inttoptr i64 %677 to ptr
+  %679 = load i32, ptr %678, align 4
+  %680 = add i64 %676, %705
+  %681 = inttoptr i64 %680 to ptr
+  store i32 %679, ptr %681, align 4
+  %682 = icmp eq i64 %675, %655
+  br i1 %682, label %657, label %673
+683:
+  store i64 %602, ptr %50, align 8
+  %684 = icmp sgt i64 %686, 1
+  br i1 %684, label %685, label %720
+685:
+  %686 = phi i64 [ %604, %608 ], [ %688, %683 ]
+  %687 = phi i64 [ 0, %608 ], [ %689, %683 ]
+  %688 = add nsw i64 %686, -1
+  %689 = add nuw i64 %687, 32
+  %690 = sub nsw i64 %592, %687
+  %691 = tail call i64 @llvm.smin.i64(i64 %690, i64 32)
+  %692 = mul nsw i64 %687, %601
+  %693 = add i64 %610, %692
+  %694 = load i64, ptr %612, align 8
+  %695 = icmp eq i64 %694, 0
+  br i1 %695, label %631, label %621
+696:
+  %697 = phi i64 [ %699, %718 ], [ %691, %631 ]
+  %698 = phi i64 [ %700, %718 ], [ 0, %631 ]
+  %699 = add nsw i64 %697, -1
+  %700 = add nuw nsw i64 %698, 1
+  %701 = mul nsw i64 %698, %632
+  %702 = add nsw i64 %701, %633
+  %703 = add nuw nsw i64 %698, %687
+  %704 = mul nsw i64 %703, %601
+  %705 = add nsw i64 %704, %403
+  %706 = load i64, ptr %32, align 8
+  %707 = add i64 %706, 336
+  %708 = inttoptr i64 %707 to ptr
+  %709 = load i64, ptr %708, align 8
+  %710 = shl i64 %709, 3
+  %711 = add i64 %705, -8
+  %712 = add i64 %711, %710
+  %713 = inttoptr i64 %712 to ptr
+  store i64 0, ptr %713, align 8
+  %714 = add i64 %706, 424
+  %715 = inttoptr i64 %714 to ptr
+  %716 = load i64, ptr %715, align 8
+  %717 = icmp eq i64 %716, 0
+  br i1 %717, label %640, label %635
+718:
+  %719 = icmp samesign ugt i64 %697, 1
+  br i1 %719, label %696, label %683
+720:
+  %721 = load i64, ptr %46, align 8
+  %722 = icmp ne i64 %721, 0
+  %723 = and i64 %721, 4
+  %724 = icmp eq i64 %723, 0
+  %725 = and i1 %722, %724
+  br i1 %725, label %726, label %157
+726:
+  %727 = add i64 %405, 64
+  %728 = inttoptr i64 %727 to ptr
+  %729 = load i64, ptr %728, align 8
+  %730 = icmp eq i64 %729, 0
+  br i1 %730, label %731, label %156
+731:
+  store i64 0, ptr %46, align 8
+  %732 = load i64, ptr %48, align 8
+  store i64 %732, ptr %50, align 8
+  %733 = load i64, ptr %32, align 8
+  %734 = add i64 %733, 168
+  %735 = inttoptr i64 %734 to ptr
+  %736 = load i64, ptr %735, align 8
+  %737 = sub nsw i64 %472, %736
+  store i64 %737, ptr %52, align 8
+  %738 = load i64, ptr %32, align 8
+  %739 = load i64, ptr %34, align 8
+  %740 = load i64, ptr %54, align 8
+  %741 = icmp eq i64 %739, 0
+  br i1 %741, label %742, label %748
+742:
+  %743 = load i64, ptr %60, align 8
+  store i64 %740, ptr %56, align 8
+  store i64 %743, ptr %58, align 8
+  %744 = add i64 %738, 344
+  %745 = inttoptr i64 %744 to ptr
+  %746 = load i64, ptr %745, align 8
+  %747 = icmp eq i64 %746, 0
+  br i1 %747, label %772, label %753
+748:
+  store i64 %739, ptr %56, align 8
+  store i64 %740, ptr %58, align 8
+  %749 = add i64 %738, 344
+  %750 = inttoptr i64 %749 to ptr
+  %751 = load i64, ptr %750, align 8
+  %752 = icmp eq i64 %751, 0
+  br i1 %752, label %772, label %758
+753:
+  %754 = add i64 %738, 320
+  %755 = inttoptr i64 %754 to ptr
+  %756 = load i64, ptr %755, align 8
+  %757 = shl i64 %756, 2
+  br label %767
+758:
+  %759 = add i64 %738, 320
+  %760 = inttoptr i64 %759 to ptr
+  %761 = load i64, ptr %760, align 8
+  %762 = shl i64 %761, 2
+  %763 = add i64 %762, %739
   %764 = inttoptr i64 %763 to ptr
-  %765 = load i64, ptr %764, align 8
-  %766 = shl i64 %765, 2
-  %767 = add i64 %766, %743
-  %768 = inttoptr i64 %767 to ptr
-  %769 = load i32, ptr %768, align 4
-  %770 = add i32 %769, 2
-  br label %771
-771:
-  %772 = phi i64 [ %761, %757 ], [ %766, %762 ]
-  %773 = phi i32 [ 3, %757 ], [ %770, %762 ]
-  %774 = add i64 %772, %744
-  %775 = inttoptr i64 %774 to ptr
-  store i32 %773, ptr %775, align 4
-  br label %776
-776:
-  store i64 1, ptr %65, align 8
-  store i64 0, ptr %67, align 8
-  store i64 0, ptr %69, align 8
-  store i64 0, ptr %20, align 8
-  store i64 0, ptr %71, align 8
-  store i64 0, ptr %73, align 8
-  store i64 0, ptr %75, align 8
-  %777 = add i64 %742, 400
-  %778 = inttoptr i64 %777 to ptr
-  %779 = load i64, ptr %778, align 8
-  %780 = icmp slt i64 %779, 1
-  br i1 %780, label %819, label %781
-781:
-  %782 = phi i64 [ %783, %781 ], [ 0, %776 ]
-  %783 = add nuw nsw i64 %782, 1
-  %784 = shl i64 %782, 3
-  %785 = load i64, ptr %77, align 8
-  %786 = add i64 %785, %784
+  %765 = load i32, ptr %764, align 4
+  %766 = add i32 %765, 2
+  br label %767
+767:
+  %768 = phi i64 [ %757, %753 ], [ %762, %758 ]
+  %769 = phi i32 [ 3, %753 ], [ %766, %758 ]
+  %770 = add i64 %768, %740
+  %771 = inttoptr i64 %770 to ptr
+  store i32 %769, ptr %771, align 4
+  br label %772
+772:
+  store i64 1, ptr %62, align 8
+  store i64 0, ptr %64, align 8
+  store i64 0, ptr %66, align 8
+  store i64 0, ptr %17, align 8
+  store i64 0, ptr %68, align 8
+  store i64 0, ptr %70, align 8
+  store i64 0, ptr %72, align 8
+  %773 = add i64 %738, 400
+  %774 = inttoptr i64 %773 to ptr
+  %775 = load i64, ptr %774, align 8
+  %776 = icmp slt i64 %775, 1
+  br i1 %776, label %815, label %777
+777:
+  %778 = phi i64 [ %779, %777 ], [ 0, %772 ]
+  %779 = add nuw nsw i64 %778, 1
+  %780 = shl i64 %778, 3
+  %781 = load i64, ptr %74, align 8
+  %782 = add i64 %781, %780
+  %783 = inttoptr i64 %782 to ptr
+  store i64 0, ptr %783, align 8
+  %784 = icmp eq i64 %779, %775
+  br i1 %784, label %815, label %777
+785:
+  %786 = add i64 %405, 448
   %787 = inttoptr i64 %786 to ptr
-  store i64 0, ptr %787, align 8
-  %788 = icmp eq i64 %783, %779
-  br i1 %788, label %819, label %781
-789:
-  %790 = add i64 %409, 448
-  %791 = inttoptr i64 %790 to ptr
-  %792 = load i64, ptr %791, align 8
-  store i64 %792, ptr %47, align 8
-  %793 = add i64 %409, 440
-  %794 = inttoptr i64 %793 to ptr
-  %795 = load i64, ptr %794, align 8
-  br label %471
-796:
-  %797 = select i1 %411, i64 256, i64 264
-  %798 = add i64 %797, %409
-  %799 = inttoptr i64 %798 to ptr
-  %800 = load i64, ptr %799, align 8
-  %801 = load i64, ptr %79, align 8
-  %802 = inttoptr i64 %801 to ptr
-  %803 = tail call i64 %802(i64 %2, i64 %800)
-  store i64 0, ptr %81, align 8
-  %804 = load i64, ptr %49, align 8
-  %805 = and i64 %804, 8
-  %806 = icmp eq i64 %805, 0
-  br i1 %806, label %583, label %529
-807:
-  %808 = load i64, ptr %83, align 8
-  %809 = load i64, ptr %35, align 8
-  %810 = add i64 %809, 224
-  %811 = inttoptr i64 %810 to ptr
-  %812 = load i64, ptr %811, align 8
-  store i64 %812, ptr %83, align 8
-  %813 = add i64 %409, 264
-  %814 = inttoptr i64 %813 to ptr
-  %815 = load i64, ptr %814, align 8
-  %816 = load i64, ptr %79, align 8
+  %788 = load i64, ptr %787, align 8
+  store i64 %788, ptr %44, align 8
+  %789 = add i64 %405, 440
+  %790 = inttoptr i64 %789 to ptr
+  %791 = load i64, ptr %790, align 8
+  br label %467
+792:
+  %793 = select i1 %407, i64 256, i64 264
+  %794 = add i64 %793, %405
+  %795 = inttoptr i64 %794 to ptr
+  %796 = load i64, ptr %795, align 8
+  %797 = load i64, ptr %76, align 8
+  %798 = inttoptr i64 %797 to ptr
+  %799 = tail call i64 %798(i64 %2, i64 %796)
+  store i64 0, ptr %78, align 8
+  %800 = load i64, ptr %46, align 8
+  %801 = and i64 %800, 8
+  %802 = icmp eq i64 %801, 0
+  br i1 %802, label %579, label %525
+803:
+  %804 = load i64, ptr %80, align 8
+  %805 = load i64, ptr %32, align 8
+  %806 = add i64 %805, 224
+  %807 = inttoptr i64 %806 to ptr
+  %808 = load i64, ptr %807, align 8
+  store i64 %808, ptr %80, align 8
+  %809 = add i64 %405, 264
+  %810 = inttoptr i64 %809 to ptr
+  %811 = load i64, ptr %810, align 8
+  %812 = load i64, ptr %76, align 8
+  %813 = inttoptr i64 %812 to ptr
+  %814 = tail call i64 %813(i64 %2, i64 %811)
+  store i64 %804, ptr %80, align 8
+  br label %579
+815:
+  store i64 2, ptr %46, align 8
+  %816 = add i64 %405, 248
   %817 = inttoptr i64 %816 to ptr
-  %818 = tail call i64 %817(i64 %2, i64 %815)
-  store i64 %808, ptr %83, align 8
-  br label %583
-819:
-  store i64 2, ptr %49, align 8
-  %820 = add i64 %409, 248
-  %821 = inttoptr i64 %820 to ptr
-  %822 = load i64, ptr %821, align 8
-  %823 = inttoptr i64 %822 to ptr
-  %824 = tail call i64 %823(i64 %2)
-  %825 = load i64, ptr %49, align 8
-  %826 = and i64 %825, 3
-  %827 = icmp eq i64 %826, 0
-  br i1 %827, label %156, label %155
-828:
+  %818 = load i64, ptr %817, align 8
+  %819 = inttoptr i64 %818 to ptr
+  %820 = tail call i64 %819(i64 %2)
+  %821 = load i64, ptr %46, align 8
+  %822 = and i64 %821, 3
+  %823 = icmp eq i64 %822, 0
+  br i1 %823, label %157, label %156
+824:
   unreachable
+825:
+  %826 = load i64, ptr %11, align 8
+  %827 = load i64, ptr %25, align 8
+  %828 = icmp eq i64 %826, %827
+  br i1 %828, label %386, label %330
 829:
-  %830 = load i64, ptr %14, align 8
-  %831 = load i64, ptr %28, align 8
-  %832 = icmp eq i64 %830, %831
-  br i1 %832, label %387, label %329
-833:
-  %834 = phi i64 [ 1, %4 ], [ 1, %387 ], [ 1, %8 ], [ 1, %389 ], [ 1, %156 ], [ 3, %104 ], [ 4, %161 ]
-  ret i64 %834
+  %830 = phi i64 [ 1, %4 ], [ 1, %102 ], [ 1, %386 ], [ 3, %105 ], [ 1, %157 ], [ 4, %162 ]
+  ret i64 %830
 }
 define noundef i64 @measure_depths(ptr readonly %0, i64 %1, ptr %2, i64 %3) nounwind {
   %5 = icmp slt i64 %1, 1

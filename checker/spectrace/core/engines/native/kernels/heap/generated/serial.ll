@@ -1,32 +1,32 @@
-; made from f133da6562b1832a6765264179873de422fe42a8d96f4bd8a1585e247507f6ef
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 0df50022f9cbc63dd3049c541c03ff7a3267ec470af78ab38c5ff30253e5e8c5
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
-  %3 = add i64 %0, 64
+  %3 = add i64 %0, 56
   %4 = inttoptr i64 %3 to ptr
-  %5 = load i64, ptr %4, align 8
-  %6 = icmp slt i64 %5, %1
-  br i1 %6, label %7, label %167
-7:
-  %8 = add i64 %0, 56
-  %9 = inttoptr i64 %8 to ptr
-  %10 = load i64, ptr %9, align 8
-  %11 = add i64 %0, 48
-  %12 = inttoptr i64 %11 to ptr
-  %13 = load i64, ptr %12, align 8
-  %14 = icmp slt i64 %10, %13
-  br i1 %14, label %15, label %167
-15:
-  %16 = inttoptr i64 %0 to ptr
-  %17 = add i64 %0, 16
-  %18 = inttoptr i64 %17 to ptr
-  %19 = add i64 %0, 8
-  %20 = inttoptr i64 %19 to ptr
-  br label %21
-21:
-  %22 = phi i64 [ %13, %15 ], [ %148, %147 ]
-  %23 = phi i64 [ %5, %15 ], [ %165, %147 ]
-  %24 = load i64, ptr %16, align 8
-  %25 = add nsw i64 %24, %23
+  %5 = add i64 %0, 64
+  %6 = inttoptr i64 %5 to ptr
+  %7 = load i64, ptr %6, align 8
+  %8 = icmp slt i64 %7, %1
+  br i1 %8, label %9, label %164
+9:
+  %10 = add i64 %0, 48
+  %11 = inttoptr i64 %10 to ptr
+  %12 = inttoptr i64 %0 to ptr
+  %13 = add i64 %0, 16
+  %14 = inttoptr i64 %13 to ptr
+  %15 = add i64 %0, 8
+  %16 = inttoptr i64 %15 to ptr
+  %17 = load i64, ptr %4, align 8
+  br label %18
+18:
+  %19 = phi i64 [ %17, %9 ], [ %161, %147 ]
+  %20 = phi i64 [ %7, %9 ], [ %162, %147 ]
+  %21 = load i64, ptr %11, align 8
+  %22 = icmp slt i64 %19, %21
+  br i1 %22, label %23, label %164
+23:
+  %24 = load i64, ptr %12, align 8
+  %25 = add nsw i64 %24, %20
   %26 = add nsw i64 %25, 1
   %27 = inttoptr i64 %25 to ptr
   %28 = load i8, ptr %27, align 1
@@ -45,7 +45,7 @@ define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %41 = icmp eq i64 %40, 0
   br i1 %41, label %42, label %80
 42:
-  %43 = phi i64 [ %35, %21 ], [ %93, %80 ]
+  %43 = phi i64 [ %35, %23 ], [ %93, %80 ]
   %44 = inttoptr i64 %37 to ptr
   %45 = load i64, ptr %44, align 1
   %46 = shl nuw nsw i64 %29, 3
@@ -64,19 +64,19 @@ define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %59 = xor i128 %58, %57
   %60 = trunc i128 %59 to i64
   %61 = lshr i64 %60, 2
-  %62 = load i64, ptr %18, align 8
-  %63 = shl nsw i64 %22, 1
+  %62 = load i64, ptr %14, align 8
+  %63 = shl nsw i64 %21, 1
   %64 = add i64 %63, 4611686018427387903
   %65 = and i64 %61, %64
   %66 = shl nsw i64 %65, 3
   %67 = add nsw i64 %66, %62
   %68 = inttoptr i64 %67 to ptr
   %69 = load atomic i64, ptr %68 acquire, align 8
-  %70 = load i64, ptr %20, align 8
+  %70 = load i64, ptr %16, align 8
   %71 = icmp eq i64 %69, 0
-  br i1 %71, label %150, label %72
+  br i1 %71, label %147, label %72
 72:
-  %73 = load i64, ptr %16, align 8
+  %73 = load i64, ptr %12, align 8
   %74 = shl i64 %69, 2
   %75 = add i64 %70, %74
   %76 = inttoptr i64 %75 to ptr
@@ -85,9 +85,9 @@ define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %79 = add nsw i64 %73, %78
   br label %95
 80:
-  %81 = phi i64 [ %93, %80 ], [ %35, %21 ]
-  %82 = phi i64 [ %84, %80 ], [ %39, %21 ]
-  %83 = phi i64 [ %85, %80 ], [ %26, %21 ]
+  %81 = phi i64 [ %93, %80 ], [ %35, %23 ]
+  %82 = phi i64 [ %84, %80 ], [ %39, %23 ]
+  %83 = phi i64 [ %85, %80 ], [ %26, %23 ]
   %84 = add nsw i64 %82, -1
   %85 = add i64 %83, 8
   %86 = inttoptr i64 %83 to ptr
@@ -125,7 +125,7 @@ define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %114 = xor i64 %113, %112
   %115 = and i64 %114, %49
   %116 = icmp eq i64 %115, 0
-  br i1 %116, label %150, label %127
+  br i1 %116, label %147, label %127
 117:
   %118 = add nsw i64 %107, -1
   %119 = add nuw nsw i64 %106, 8
@@ -139,8 +139,8 @@ define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   br i1 %126, label %105, label %127
 127:
   %128 = add nuw nsw i64 %99, 1
-  %129 = load i64, ptr %18, align 8
-  %130 = load i64, ptr %12, align 8
+  %129 = load i64, ptr %14, align 8
+  %130 = load i64, ptr %11, align 8
   %131 = shl nsw i64 %130, 1
   %132 = add i64 %131, 9223372036854775807
   %133 = and i64 %132, %128
@@ -148,8 +148,8 @@ define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %135 = add nsw i64 %134, %129
   %136 = inttoptr i64 %135 to ptr
   %137 = load atomic i64, ptr %136 acquire, align 8
-  %138 = load i64, ptr %16, align 8
-  %139 = load i64, ptr %20, align 8
+  %138 = load i64, ptr %12, align 8
+  %139 = load i64, ptr %16, align 8
   %140 = shl i64 %137, 2
   %141 = add i64 %139, %140
   %142 = inttoptr i64 %141 to ptr
@@ -157,34 +157,30 @@ define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %144 = zext i32 %143 to i64
   %145 = add nsw i64 %138, %144
   %146 = icmp eq i64 %137, 0
-  br i1 %146, label %150, label %95
+  br i1 %146, label %147, label %95
 147:
-  %148 = load i64, ptr %12, align 8
-  %149 = icmp slt i64 %164, %148
-  br i1 %149, label %21, label %167
-150:
-  %151 = phi ptr [ %68, %42 ], [ %136, %127 ], [ %98, %109 ]
-  %152 = phi i64 [ %70, %42 ], [ %139, %127 ], [ %97, %109 ]
-  %153 = load i8, ptr %27, align 1
-  %154 = zext i8 %153 to i64
-  %155 = load i64, ptr %9, align 8
-  %156 = load i64, ptr %4, align 8
-  %157 = trunc i64 %156 to i32
-  %158 = shl i64 %155, 2
-  %159 = add i64 %158, %152
-  %160 = inttoptr i64 %159 to ptr
-  store i32 %157, ptr %160, align 4
-  store atomic i64 %155, ptr %151 release, align 8
-  %161 = load i64, ptr %4, align 8
-  %162 = add nuw nsw i64 %154, 1
-  %163 = add i64 %162, %161
-  store atomic i64 %163, ptr %4 release, align 8
-  %164 = add nsw i64 %155, 1
-  store atomic i64 %164, ptr %9 release, align 8
-  %165 = load i64, ptr %4, align 8
-  %166 = icmp slt i64 %165, %1
-  br i1 %166, label %147, label %167
-167:
+  %148 = phi ptr [ %68, %42 ], [ %136, %127 ], [ %98, %109 ]
+  %149 = phi i64 [ %70, %42 ], [ %139, %127 ], [ %97, %109 ]
+  %150 = load i8, ptr %27, align 1
+  %151 = zext i8 %150 to i64
+  %152 = load i64, ptr %4, align 8
+  %153 = load i64, ptr %6, align 8
+  %154 = trunc i64 %153 to i32
+  %155 = shl i64 %152, 2
+  %156 = add i64 %155, %149
+  %157 = inttoptr i64 %156 to ptr
+  store i32 %154, ptr %157, align 4
+  store atomic i64 %152, ptr %148 release, align 8
+  %158 = load i64, ptr %6, align 8
+  %159 = add nuw nsw i64 %151, 1
+  %160 = add i64 %159, %158
+  store atomic i64 %160, ptr %6 release, align 8
+  %161 = add nsw i64 %152, 1
+  store atomic i64 %161, ptr %4 release, align 8
+  %162 = load i64, ptr %6, align 8
+  %163 = icmp slt i64 %162, %1
+  br i1 %163, label %18, label %164
+164:
   ret i64 0
 }
 declare ptr @llvm.frameaddress.p0(i32 immarg)
@@ -199,7 +195,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %14 = icmp sgt i64 %13, %10
   br i1 %14, label %15, label %17
 15:
-  %16 = phi i64 [ %6, %7 ], [ %5, %17 ], [ %475, %474 ], [ %472, %471 ]
+  %16 = phi i64 [ %5, %17 ], [ %6, %7 ], [ %475, %474 ], [ %472, %471 ]
   store i64 %16, ptr %0, align 8
   ret void
 17:
@@ -239,15 +235,15 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %48 = icmp ugt i32 %41, 127
   br i1 %48, label %49, label %465
 49:
-  %50 = phi i64 [ %56, %49 ], [ %42, %47 ]
-  %51 = phi i64 [ %55, %49 ], [ %475, %47 ]
-  %52 = trunc i64 %50 to i8
+  %50 = phi i64 [ %55, %49 ], [ %475, %47 ]
+  %51 = phi i64 [ %56, %49 ], [ %42, %47 ]
+  %52 = trunc i64 %51 to i8
   %53 = or i8 %52, -128
-  %54 = inttoptr i64 %51 to ptr
+  %54 = inttoptr i64 %50 to ptr
   store i8 %53, ptr %54, align 1
-  %55 = add nsw i64 %51, 1
-  %56 = lshr i64 %50, 7
-  %57 = icmp samesign ugt i64 %50, 16383
+  %55 = add nsw i64 %50, 1
+  %56 = lshr i64 %51, 7
+  %57 = icmp samesign ugt i64 %51, 16383
   br i1 %57, label %49, label %465
 58:
   %59 = lshr i64 %42, 3
@@ -364,300 +360,300 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %160 = tail call i64 @llvm.smax.i64(i64 %88, i64 7)
   %161 = lshr i64 %160, 3
   %162 = icmp eq i64 %161, 0
-  br i1 %162, label %321, label %360
+  br i1 %162, label %322, label %361
 163:
-  %164 = load i64, ptr %25, align 8
-  %165 = add i64 %164, 96
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i64, ptr %166, align 8
-  %168 = add nsw i64 %167, 8
-  %169 = add i64 %164, 104
-  %170 = inttoptr i64 %169 to ptr
-  %171 = load i64, ptr %170, align 8
-  %172 = inttoptr i64 %171 to ptr
-  %173 = tail call i64 %172(i64 %168)
-  br i1 %162, label %174, label %208
-174:
-  %175 = phi i64 [ %157, %163 ], [ %221, %208 ]
-  %176 = load i64, ptr %323, align 1
-  %177 = and i64 %176, %328
-  %178 = xor i64 %177, %175
-  %179 = zext i64 %178 to i128
-  %180 = mul nuw i128 %179, 15485907386658061715
-  %181 = lshr i128 %180, 64
-  %182 = and i128 %180, 18446744073709551615
-  %183 = xor i128 %181, %182
-  %184 = mul nuw i128 %183, 15485907386658061715
-  %185 = lshr i128 %184, 64
-  %186 = xor i128 %185, %184
-  %187 = trunc i128 %186 to i64
-  %188 = lshr i64 %187, 2
-  %189 = load i64, ptr %33, align 8
-  %190 = load i64, ptr %23, align 8
-  %191 = shl nsw i64 %190, 1
-  %192 = add i64 %191, 4611686018427387903
-  %193 = and i64 %188, %192
-  %194 = shl nsw i64 %193, 3
-  %195 = add nsw i64 %194, %189
-  %196 = inttoptr i64 %195 to ptr
-  %197 = load atomic i64, ptr %196 acquire, align 8
-  %198 = icmp eq i64 %197, 0
-  br i1 %198, label %275, label %199
-199:
-  %200 = load i64, ptr %34, align 8
-  %201 = load i64, ptr %36, align 8
-  %202 = shl i64 %197, 2
-  %203 = add i64 %201, %202
-  %204 = inttoptr i64 %203 to ptr
-  %205 = load i32, ptr %204, align 4
-  %206 = zext i32 %205 to i64
-  %207 = add nsw i64 %200, %206
-  br label %223
-208:
-  %209 = phi i64 [ %221, %208 ], [ %157, %163 ]
-  %210 = phi i64 [ %212, %208 ], [ %161, %163 ]
-  %211 = phi i64 [ %213, %208 ], [ %475, %163 ]
-  %212 = add nsw i64 %210, -1
-  %213 = add i64 %211, 8
-  %214 = inttoptr i64 %211 to ptr
-  %215 = load i64, ptr %214, align 1
-  %216 = xor i64 %215, %209
-  %217 = zext i64 %216 to i128
-  %218 = mul nuw i128 %217, 15485907386658061715
-  %219 = lshr i128 %218, 64
-  %220 = xor i128 %219, %218
-  %221 = trunc i128 %220 to i64
-  %222 = icmp sgt i64 %210, 1
-  br i1 %222, label %208, label %174
-223:
-  %224 = phi i64 [ %273, %255 ], [ %207, %199 ]
-  %225 = phi i64 [ %265, %255 ], [ %197, %199 ]
-  %226 = phi i64 [ %256, %255 ], [ %188, %199 ]
-  %227 = inttoptr i64 %224 to ptr
-  %228 = load i8, ptr %227, align 1
-  %229 = zext i8 %228 to i64
-  %230 = icmp eq i64 %88, %229
-  br i1 %230, label %231, label %255
-231:
-  %232 = add nsw i64 %224, 1
-  br label %233
-233:
-  %234 = phi i64 [ 0, %231 ], [ %247, %245 ]
-  %235 = phi i64 [ %161, %231 ], [ %246, %245 ]
-  %236 = icmp sgt i64 %235, 0
-  br i1 %236, label %245, label %237
-237:
-  %238 = add nsw i64 %232, %158
-  %239 = inttoptr i64 %238 to ptr
-  %240 = load i64, ptr %239, align 1
-  %241 = load i64, ptr %323, align 1
-  %242 = xor i64 %241, %240
-  %243 = and i64 %242, %328
-  %244 = icmp eq i64 %243, 0
-  br i1 %244, label %314, label %255
-245:
-  %246 = add nsw i64 %235, -1
-  %247 = add nuw nsw i64 %234, 8
-  %248 = add nsw i64 %234, %232
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load i64, ptr %249, align 1
-  %251 = add nsw i64 %234, %475
-  %252 = inttoptr i64 %251 to ptr
-  %253 = load i64, ptr %252, align 1
-  %254 = icmp eq i64 %250, %253
-  br i1 %254, label %233, label %255
-255:
-  %256 = add nuw nsw i64 %226, 1
-  %257 = load i64, ptr %33, align 8
-  %258 = load i64, ptr %23, align 8
-  %259 = shl nsw i64 %258, 1
-  %260 = add i64 %259, 9223372036854775807
-  %261 = and i64 %260, %256
-  %262 = shl nsw i64 %261, 3
-  %263 = add nsw i64 %262, %257
-  %264 = inttoptr i64 %263 to ptr
-  %265 = load atomic i64, ptr %264 acquire, align 8
-  %266 = load i64, ptr %34, align 8
-  %267 = load i64, ptr %36, align 8
-  %268 = shl i64 %265, 2
-  %269 = add i64 %267, %268
-  %270 = inttoptr i64 %269 to ptr
-  %271 = load i32, ptr %270, align 4
-  %272 = zext i32 %271 to i64
-  %273 = add nsw i64 %266, %272
-  %274 = icmp eq i64 %265, 0
-  br i1 %274, label %275, label %223
-275:
-  %276 = phi ptr [ %196, %174 ], [ %264, %255 ]
-  %277 = load i64, ptr %23, align 8
-  %278 = load i64, ptr %27, align 8
-  %279 = add i64 %278, %136
-  %280 = inttoptr i64 %279 to ptr
-  %281 = load atomic i64, ptr %280 acquire, align 8
-  %282 = shl nsw i64 %281, 4
-  %283 = icmp slt i64 %282, %277
-  br i1 %283, label %284, label %314
-284:
-  %285 = load atomic i64, ptr %29 acquire, align 8
-  %286 = icmp slt i64 %285, %277
-  br i1 %286, label %287, label %314
-287:
-  %288 = load atomic i64, ptr %31 acquire, align 8
-  %289 = add nsw i64 %288, %88
-  %290 = mul nsw i64 %277, 24
-  %291 = icmp slt i64 %289, %290
-  br i1 %291, label %292, label %314
-292:
-  %293 = load i64, ptr %34, align 8
-  %294 = add nsw i64 %293, %288
-  %295 = trunc i64 %88 to i8
-  %296 = inttoptr i64 %294 to ptr
-  store i8 %295, ptr %296, align 1
-  %297 = add nsw i64 %294, 1
-  %298 = add nuw nsw i64 %88, 7
-  %299 = lshr i64 %298, 3
-  %300 = icmp slt i64 %88, 1
-  %301 = icmp eq i64 %299, 0
-  %302 = select i1 %300, i1 true, i1 %301
-  br i1 %302, label %428, label %303
-303:
-  %304 = phi i64 [ %306, %303 ], [ %299, %292 ]
-  %305 = phi i64 [ %307, %303 ], [ 0, %292 ]
-  %306 = add nsw i64 %304, -1
-  %307 = add nuw i64 %305, 8
-  %308 = add nsw i64 %297, %305
-  %309 = add nsw i64 %305, %475
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load i64, ptr %310, align 1
-  %312 = inttoptr i64 %308 to ptr
-  store i64 %311, ptr %312, align 1
-  %313 = icmp samesign ugt i64 %304, 1
-  br i1 %313, label %303, label %428
-314:
-  %315 = phi i64 [ %429, %428 ], [ 0, %287 ], [ 0, %284 ], [ 0, %275 ], [ %225, %237 ]
-  %316 = add i64 %164, 112
-  %317 = inttoptr i64 %316 to ptr
-  %318 = load i64, ptr %317, align 8
-  %319 = inttoptr i64 %318 to ptr
-  %320 = tail call i64 %319(i64 %168)
+  br i1 %151, label %471, label %164
+164:
+  %165 = load i64, ptr %25, align 8
+  %166 = add i64 %165, 96
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = add nsw i64 %168, 8
+  %170 = add i64 %165, 104
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load i64, ptr %171, align 8
+  %173 = inttoptr i64 %172 to ptr
+  %174 = tail call i64 %173(i64 %169)
+  br i1 %162, label %175, label %209
+175:
+  %176 = phi i64 [ %157, %164 ], [ %222, %209 ]
+  %177 = load i64, ptr %324, align 1
+  %178 = and i64 %177, %329
+  %179 = xor i64 %178, %176
+  %180 = zext i64 %179 to i128
+  %181 = mul nuw i128 %180, 15485907386658061715
+  %182 = lshr i128 %181, 64
+  %183 = and i128 %181, 18446744073709551615
+  %184 = xor i128 %182, %183
+  %185 = mul nuw i128 %184, 15485907386658061715
+  %186 = lshr i128 %185, 64
+  %187 = xor i128 %186, %185
+  %188 = trunc i128 %187 to i64
+  %189 = lshr i64 %188, 2
+  %190 = load i64, ptr %33, align 8
+  %191 = load i64, ptr %23, align 8
+  %192 = shl nsw i64 %191, 1
+  %193 = add i64 %192, 4611686018427387903
+  %194 = and i64 %189, %193
+  %195 = shl nsw i64 %194, 3
+  %196 = add nsw i64 %195, %190
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load atomic i64, ptr %197 acquire, align 8
+  %199 = icmp eq i64 %198, 0
+  br i1 %199, label %276, label %200
+200:
+  %201 = load i64, ptr %34, align 8
+  %202 = load i64, ptr %36, align 8
+  %203 = shl i64 %198, 2
+  %204 = add i64 %202, %203
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load i32, ptr %205, align 4
+  %207 = zext i32 %206 to i64
+  %208 = add nsw i64 %201, %207
+  br label %224
+209:
+  %210 = phi i64 [ %222, %209 ], [ %157, %164 ]
+  %211 = phi i64 [ %213, %209 ], [ %161, %164 ]
+  %212 = phi i64 [ %214, %209 ], [ %475, %164 ]
+  %213 = add nsw i64 %211, -1
+  %214 = add i64 %212, 8
+  %215 = inttoptr i64 %212 to ptr
+  %216 = load i64, ptr %215, align 1
+  %217 = xor i64 %216, %210
+  %218 = zext i64 %217 to i128
+  %219 = mul nuw i128 %218, 15485907386658061715
+  %220 = lshr i128 %219, 64
+  %221 = xor i128 %220, %219
+  %222 = trunc i128 %221 to i64
+  %223 = icmp sgt i64 %211, 1
+  br i1 %223, label %209, label %175
+224:
+  %225 = phi i64 [ %274, %256 ], [ %208, %200 ]
+  %226 = phi i64 [ %266, %256 ], [ %198, %200 ]
+  %227 = phi i64 [ %257, %256 ], [ %189, %200 ]
+  %228 = inttoptr i64 %225 to ptr
+  %229 = load i8, ptr %228, align 1
+  %230 = zext i8 %229 to i64
+  %231 = icmp eq i64 %88, %230
+  br i1 %231, label %232, label %256
+232:
+  %233 = add nsw i64 %225, 1
+  br label %234
+234:
+  %235 = phi i64 [ 0, %232 ], [ %248, %246 ]
+  %236 = phi i64 [ %161, %232 ], [ %247, %246 ]
+  %237 = icmp sgt i64 %236, 0
+  br i1 %237, label %246, label %238
+238:
+  %239 = add nsw i64 %233, %158
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 1
+  %242 = load i64, ptr %324, align 1
+  %243 = xor i64 %242, %241
+  %244 = and i64 %243, %329
+  %245 = icmp eq i64 %244, 0
+  br i1 %245, label %315, label %256
+246:
+  %247 = add nsw i64 %236, -1
+  %248 = add nuw nsw i64 %235, 8
+  %249 = add nsw i64 %235, %233
+  %250 = inttoptr i64 %249 to ptr
+  %251 = load i64, ptr %250, align 1
+  %252 = add nsw i64 %235, %475
+  %253 = inttoptr i64 %252 to ptr
+  %254 = load i64, ptr %253, align 1
+  %255 = icmp eq i64 %251, %254
+  br i1 %255, label %234, label %256
+256:
+  %257 = add nuw nsw i64 %227, 1
+  %258 = load i64, ptr %33, align 8
+  %259 = load i64, ptr %23, align 8
+  %260 = shl nsw i64 %259, 1
+  %261 = add i64 %260, 9223372036854775807
+  %262 = and i64 %261, %257
+  %263 = shl nsw i64 %262, 3
+  %264 = add nsw i64 %263, %258
+  %265 = inttoptr i64 %264 to ptr
+  %266 = load atomic i64, ptr %265 acquire, align 8
+  %267 = load i64, ptr %34, align 8
+  %268 = load i64, ptr %36, align 8
+  %269 = shl i64 %266, 2
+  %270 = add i64 %268, %269
+  %271 = inttoptr i64 %270 to ptr
+  %272 = load i32, ptr %271, align 4
+  %273 = zext i32 %272 to i64
+  %274 = add nsw i64 %267, %273
+  %275 = icmp eq i64 %266, 0
+  br i1 %275, label %276, label %224
+276:
+  %277 = phi ptr [ %197, %175 ], [ %265, %256 ]
+  %278 = load i64, ptr %23, align 8
+  %279 = load i64, ptr %27, align 8
+  %280 = add i64 %279, %136
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load atomic i64, ptr %281 acquire, align 8
+  %283 = shl nsw i64 %282, 4
+  %284 = icmp slt i64 %283, %278
+  br i1 %284, label %285, label %315
+285:
+  %286 = load atomic i64, ptr %29 acquire, align 8
+  %287 = icmp slt i64 %286, %278
+  br i1 %287, label %288, label %315
+288:
+  %289 = load atomic i64, ptr %31 acquire, align 8
+  %290 = add nsw i64 %289, %88
+  %291 = mul nsw i64 %278, 24
+  %292 = icmp slt i64 %290, %291
+  br i1 %292, label %293, label %315
+293:
+  %294 = load i64, ptr %34, align 8
+  %295 = add nsw i64 %294, %289
+  %296 = trunc i64 %88 to i8
+  %297 = inttoptr i64 %295 to ptr
+  store i8 %296, ptr %297, align 1
+  %298 = add nsw i64 %295, 1
+  %299 = add nuw nsw i64 %88, 7
+  %300 = lshr i64 %299, 3
+  %301 = icmp slt i64 %88, 1
+  %302 = icmp eq i64 %300, 0
+  %303 = select i1 %301, i1 true, i1 %302
+  br i1 %303, label %428, label %304
+304:
+  %305 = phi i64 [ %307, %304 ], [ %300, %293 ]
+  %306 = phi i64 [ %308, %304 ], [ 0, %293 ]
+  %307 = add nsw i64 %305, -1
+  %308 = add nuw i64 %306, 8
+  %309 = add nsw i64 %298, %306
+  %310 = add nsw i64 %306, %475
+  %311 = inttoptr i64 %310 to ptr
+  %312 = load i64, ptr %311, align 1
+  %313 = inttoptr i64 %309 to ptr
+  store i64 %312, ptr %313, align 1
+  %314 = icmp samesign ugt i64 %305, 1
+  br i1 %314, label %304, label %428
+315:
+  %316 = phi i64 [ %429, %428 ], [ 0, %288 ], [ 0, %285 ], [ 0, %276 ], [ %226, %238 ]
+  %317 = add i64 %165, 112
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i64, ptr %318, align 8
+  %320 = inttoptr i64 %319 to ptr
+  %321 = tail call i64 %320(i64 %169)
   br label %445
-321:
-  %322 = phi i64 [ %157, %150 ], [ %373, %360 ]
-  %323 = inttoptr i64 %159 to ptr
-  %324 = load i64, ptr %323, align 1
-  %325 = shl i64 %88, 3
-  %326 = and i64 %325, 56
-  %327 = shl nsw i64 -1, %326
-  %328 = xor i64 %327, -1
-  %329 = and i64 %324, %328
-  %330 = xor i64 %329, %322
-  %331 = zext i64 %330 to i128
-  %332 = mul nuw i128 %331, 15485907386658061715
-  %333 = lshr i128 %332, 64
-  %334 = and i128 %332, 18446744073709551615
-  %335 = xor i128 %333, %334
-  %336 = mul nuw i128 %335, 15485907386658061715
-  %337 = lshr i128 %336, 64
-  %338 = xor i128 %337, %336
-  %339 = trunc i128 %338 to i64
-  %340 = lshr i64 %339, 2
-  %341 = load i64, ptr %33, align 8
-  %342 = load i64, ptr %23, align 8
-  %343 = shl nsw i64 %342, 1
-  %344 = add i64 %343, 4611686018427387903
-  %345 = and i64 %340, %344
-  %346 = shl nsw i64 %345, 3
-  %347 = add nsw i64 %346, %341
-  %348 = inttoptr i64 %347 to ptr
-  %349 = load atomic i64, ptr %348 acquire, align 8
-  %350 = icmp eq i64 %349, 0
-  br i1 %350, label %427, label %351
-351:
-  %352 = load i64, ptr %34, align 8
-  %353 = load i64, ptr %36, align 8
-  %354 = shl i64 %349, 2
-  %355 = add i64 %353, %354
-  %356 = inttoptr i64 %355 to ptr
-  %357 = load i32, ptr %356, align 4
-  %358 = zext i32 %357 to i64
-  %359 = add nsw i64 %352, %358
-  br label %375
-360:
-  %361 = phi i64 [ %373, %360 ], [ %157, %150 ]
-  %362 = phi i64 [ %364, %360 ], [ %161, %150 ]
-  %363 = phi i64 [ %365, %360 ], [ %475, %150 ]
-  %364 = add nsw i64 %362, -1
-  %365 = add i64 %363, 8
-  %366 = inttoptr i64 %363 to ptr
-  %367 = load i64, ptr %366, align 1
-  %368 = xor i64 %367, %361
-  %369 = zext i64 %368 to i128
-  %370 = mul nuw i128 %369, 15485907386658061715
-  %371 = lshr i128 %370, 64
-  %372 = xor i128 %371, %370
-  %373 = trunc i128 %372 to i64
-  %374 = icmp samesign ugt i64 %362, 1
-  br i1 %374, label %360, label %321
-375:
-  %376 = phi i64 [ %425, %407 ], [ %359, %351 ]
-  %377 = phi i64 [ %417, %407 ], [ %349, %351 ]
-  %378 = phi i64 [ %408, %407 ], [ %340, %351 ]
-  %379 = inttoptr i64 %376 to ptr
-  %380 = load i8, ptr %379, align 1
-  %381 = zext i8 %380 to i64
-  %382 = icmp eq i64 %88, %381
-  br i1 %382, label %383, label %407
-383:
-  %384 = add nsw i64 %376, 1
-  br label %385
-385:
-  %386 = phi i64 [ 0, %383 ], [ %399, %397 ]
-  %387 = phi i64 [ %161, %383 ], [ %398, %397 ]
-  %388 = icmp sgt i64 %387, 0
-  br i1 %388, label %397, label %389
-389:
-  %390 = add nsw i64 %384, %158
-  %391 = inttoptr i64 %390 to ptr
-  %392 = load i64, ptr %391, align 1
-  %393 = load i64, ptr %323, align 1
-  %394 = xor i64 %393, %392
-  %395 = and i64 %394, %328
-  %396 = icmp eq i64 %395, 0
-  br i1 %396, label %445, label %407
-397:
-  %398 = add nsw i64 %387, -1
-  %399 = add nuw nsw i64 %386, 8
-  %400 = add nsw i64 %386, %384
-  %401 = inttoptr i64 %400 to ptr
-  %402 = load i64, ptr %401, align 1
-  %403 = add nsw i64 %386, %475
-  %404 = inttoptr i64 %403 to ptr
-  %405 = load i64, ptr %404, align 1
-  %406 = icmp eq i64 %402, %405
-  br i1 %406, label %385, label %407
-407:
-  %408 = add nuw nsw i64 %378, 1
-  %409 = load i64, ptr %33, align 8
-  %410 = load i64, ptr %23, align 8
-  %411 = shl nsw i64 %410, 1
-  %412 = add i64 %411, 9223372036854775807
-  %413 = and i64 %412, %408
-  %414 = shl nsw i64 %413, 3
-  %415 = add nsw i64 %414, %409
-  %416 = inttoptr i64 %415 to ptr
-  %417 = load atomic i64, ptr %416 acquire, align 8
-  %418 = load i64, ptr %34, align 8
-  %419 = load i64, ptr %36, align 8
-  %420 = shl i64 %417, 2
-  %421 = add i64 %419, %420
-  %422 = inttoptr i64 %421 to ptr
-  %423 = load i32, ptr %422, align 4
-  %424 = zext i32 %423 to i64
-  %425 = add nsw i64 %418, %424
-  %426 = icmp eq i64 %417, 0
-  br i1 %426, label %427, label %375
-427:
-  br i1 %151, label %471, label %163
+322:
+  %323 = phi i64 [ %157, %150 ], [ %374, %361 ]
+  %324 = inttoptr i64 %159 to ptr
+  %325 = load i64, ptr %324, align 1
+  %326 = shl i64 %88, 3
+  %327 = and i64 %326, 56
+  %328 = shl nsw i64 -1, %327
+  %329 = xor i64 %328, -1
+  %330 = and i64 %325, %329
+  %331 = xor i64 %330, %323
+  %332 = zext i64 %331 to i128
+  %333 = mul nuw i128 %332, 15485907386658061715
+  %334 = lshr i128 %333, 64
+  %335 = and i128 %333, 18446744073709551615
+  %336 = xor i128 %334, %335
+  %337 = mul nuw i128 %336, 15485907386658061715
+  %338 = lshr i128 %337, 64
+  %339 = xor i128 %338, %337
+  %340 = trunc i128 %339 to i64
+  %341 = lshr i64 %340, 2
+  %342 = load i64, ptr %33, align 8
+  %343 = load i64, ptr %23, align 8
+  %344 = shl nsw i64 %343, 1
+  %345 = add i64 %344, 4611686018427387903
+  %346 = and i64 %341, %345
+  %347 = shl nsw i64 %346, 3
+  %348 = add nsw i64 %347, %342
+  %349 = inttoptr i64 %348 to ptr
+  %350 = load atomic i64, ptr %349 acquire, align 8
+  %351 = icmp eq i64 %350, 0
+  br i1 %351, label %163, label %352
+352:
+  %353 = load i64, ptr %34, align 8
+  %354 = load i64, ptr %36, align 8
+  %355 = shl i64 %350, 2
+  %356 = add i64 %354, %355
+  %357 = inttoptr i64 %356 to ptr
+  %358 = load i32, ptr %357, align 4
+  %359 = zext i32 %358 to i64
+  %360 = add nsw i64 %353, %359
+  br label %376
+361:
+  %362 = phi i64 [ %374, %361 ], [ %157, %150 ]
+  %363 = phi i64 [ %365, %361 ], [ %161, %150 ]
+  %364 = phi i64 [ %366, %361 ], [ %475, %150 ]
+  %365 = add nsw i64 %363, -1
+  %366 = add i64 %364, 8
+  %367 = inttoptr i64 %364 to ptr
+  %368 = load i64, ptr %367, align 1
+  %369 = xor i64 %368, %362
+  %370 = zext i64 %369 to i128
+  %371 = mul nuw i128 %370, 15485907386658061715
+  %372 = lshr i128 %371, 64
+  %373 = xor i128 %372, %371
+  %374 = trunc i128 %373 to i64
+  %375 = icmp samesign ugt i64 %363, 1
+  br i1 %375, label %361, label %322
+376:
+  %377 = phi i64 [ %426, %408 ], [ %360, %352 ]
+  %378 = phi i64 [ %418, %408 ], [ %350, %352 ]
+  %379 = phi i64 [ %409, %408 ], [ %341, %352 ]
+  %380 = inttoptr i64 %377 to ptr
+  %381 = load i8, ptr %380, align 1
+  %382 = zext i8 %381 to i64
+  %383 = icmp eq i64 %88, %382
+  br i1 %383, label %384, label %408
+384:
+  %385 = add nsw i64 %377, 1
+  br label %386
+386:
+  %387 = phi i64 [ 0, %384 ], [ %400, %398 ]
+  %388 = phi i64 [ %161, %384 ], [ %399, %398 ]
+  %389 = icmp sgt i64 %388, 0
+  br i1 %389, label %398, label %390
+390:
+  %391 = add nsw i64 %385, %158
+  %392 = inttoptr i64 %391 to ptr
+  %393 = load i64, ptr %392, align 1
+  %394 = load i64, ptr %324, align 1
+  %395 = xor i64 %394, %393
+  %396 = and i64 %395, %329
+  %397 = icmp eq i64 %396, 0
+  br i1 %397, label %445, label %408
+398:
+  %399 = add nsw i64 %388, -1
+  %400 = add nuw nsw i64 %387, 8
+  %401 = add nsw i64 %387, %385
+  %402 = inttoptr i64 %401 to ptr
+  %403 = load i64, ptr %402, align 1
+  %404 = add nsw i64 %387, %475
+  %405 = inttoptr i64 %404 to ptr
+  %406 = load i64, ptr %405, align 1
+  %407 = icmp eq i64 %403, %406
+  br i1 %407, label %386, label %408
+408:
+  %409 = add nuw nsw i64 %379, 1
+  %410 = load i64, ptr %33, align 8
+  %411 = load i64, ptr %23, align 8
+  %412 = shl nsw i64 %411, 1
+  %413 = add i64 %412, 9223372036854775807
+  %414 = and i64 %413, %409
+  %415 = shl nsw i64 %414, 3
+  %416 = add nsw i64 %415, %410
+  %417 = inttoptr i64 %416 to ptr
+  %418 = load atomic i64, ptr %417 acquire, align 8
+  %419 = load i64, ptr %34, align 8
+  %420 = load i64, ptr %36, align 8
+  %421 = shl i64 %418, 2
+  %422 = add i64 %420, %421
+  %423 = inttoptr i64 %422 to ptr
+  %424 = load i32, ptr %423, align 4
+  %425 = zext i32 %424 to i64
+  %426 = add nsw i64 %419, %425
+  %427 = icmp eq i64 %418, 0
+  br i1 %427, label %163, label %376
 428:
   %429 = load i64, ptr %29, align 8
   %430 = load i64, ptr %36, align 8
@@ -667,7 +663,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %434 = add i64 %430, %433
   %435 = inttoptr i64 %434 to ptr
   store i32 %432, ptr %435, align 4
-  store atomic i64 %429, ptr %276 release, align 8
+  store atomic i64 %429, ptr %277 release, align 8
   %436 = load i64, ptr %31, align 8
   %437 = add nsw i64 %88, 1
   %438 = add i64 %437, %436
@@ -680,17 +676,17 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %443 = load i64, ptr %442, align 8
   %444 = add nsw i64 %443, 1
   store atomic i64 %444, ptr %442 release, align 8
-  br label %314
+  br label %315
 445:
-  %446 = phi i64 [ %315, %314 ], [ %377, %389 ]
+  %446 = phi i64 [ %316, %315 ], [ %378, %390 ]
   %447 = shl i64 %446, 3
   %448 = icmp eq i64 %447, 0
   br i1 %448, label %471, label %454
 449:
   %450 = and i32 %114, 2
   %451 = icmp eq i32 %450, 0
-  %452 = select i1 %451, i64 4, i64 254
-  %453 = and i64 %452, %115
+  %452 = and i64 %115, 4
+  %453 = select i1 %451, i64 %452, i64 %118
   br label %121
 454:
   %455 = load i64, ptr %21, align 8
@@ -714,7 +710,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %470 = add nsw i64 %467, 1
   br label %471
 471:
-  %472 = phi i64 [ %512, %87 ], [ %512, %500 ], [ %512, %427 ], [ %512, %445 ], [ %470, %465 ]
+  %472 = phi i64 [ %512, %500 ], [ %512, %445 ], [ %512, %163 ], [ %512, %87 ], [ %470, %465 ]
   %473 = icmp eq i64 %477, %4
   br i1 %473, label %15, label %474
 474:
@@ -728,26 +724,26 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %481 = icmp ugt i64 %67, 549755813887
   br i1 %481, label %482, label %465
 482:
-  %483 = phi i64 [ %489, %482 ], [ %480, %479 ]
-  %484 = phi i64 [ %488, %482 ], [ %475, %479 ]
-  %485 = trunc i64 %483 to i8
+  %483 = phi i64 [ %488, %482 ], [ %475, %479 ]
+  %484 = phi i64 [ %489, %482 ], [ %480, %479 ]
+  %485 = trunc i64 %484 to i8
   %486 = or i8 %485, -128
-  %487 = inttoptr i64 %484 to ptr
+  %487 = inttoptr i64 %483 to ptr
   store i8 %486, ptr %487, align 1
-  %488 = add nsw i64 %484, 1
-  %489 = lshr i64 %483, 7
-  %490 = icmp samesign ugt i64 %483, 16383
+  %488 = add nsw i64 %483, 1
+  %489 = lshr i64 %484, 7
+  %490 = icmp samesign ugt i64 %484, 16383
   br i1 %490, label %482, label %465
 491:
-  %492 = phi i64 [ %498, %491 ], [ %85, %70 ]
-  %493 = phi i64 [ %497, %491 ], [ %475, %70 ]
-  %494 = trunc i64 %492 to i8
+  %492 = phi i64 [ %497, %491 ], [ %475, %70 ]
+  %493 = phi i64 [ %498, %491 ], [ %85, %70 ]
+  %494 = trunc i64 %493 to i8
   %495 = or i8 %494, -128
-  %496 = inttoptr i64 %493 to ptr
+  %496 = inttoptr i64 %492 to ptr
   store i8 %495, ptr %496, align 1
-  %497 = add nsw i64 %493, 1
-  %498 = lshr i64 %492, 7
-  %499 = icmp samesign ugt i64 %492, 16383
+  %497 = add nsw i64 %492, 1
+  %498 = lshr i64 %493, 7
+  %499 = icmp samesign ugt i64 %493, 16383
   br i1 %499, label %491, label %500
 500:
   %501 = phi i64 [ %85, %70 ], [ %498, %491 ]
@@ -768,15 +764,15 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %513 = icmp slt i64 %512, %6
   br i1 %513, label %87, label %471
 514:
-  %515 = phi i64 [ %521, %514 ], [ %447, %454 ]
-  %516 = phi i64 [ %520, %514 ], [ %475, %454 ]
-  %517 = trunc i64 %515 to i8
+  %515 = phi i64 [ %520, %514 ], [ %475, %454 ]
+  %516 = phi i64 [ %521, %514 ], [ %447, %454 ]
+  %517 = trunc i64 %516 to i8
   %518 = or i8 %517, -128
-  %519 = inttoptr i64 %516 to ptr
+  %519 = inttoptr i64 %515 to ptr
   store i8 %518, ptr %519, align 1
-  %520 = add nsw i64 %516, 1
-  %521 = lshr i64 %515, 7
-  %522 = icmp samesign ugt i64 %515, 16383
+  %520 = add nsw i64 %515, 1
+  %521 = lshr i64 %516, 7
+  %522 = icmp samesign ugt i64 %516, 16383
   br i1 %522, label %514, label %465
 }
 define i64 @write_rows(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr %7, i64 %8) nounwind {
@@ -843,7 +839,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %9 = alloca i64, align 8
   store i64 0, ptr %9, align 8
   %10 = icmp slt i64 %4, 1
-  br i1 %10, label %105, label %11
+  br i1 %10, label %104, label %11
 11:
   %12 = add i64 %1, 48
   %13 = inttoptr i64 %12 to ptr
@@ -862,127 +858,127 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %26 = inttoptr i64 %2 to ptr
   %27 = add i64 %2, 8
   %28 = inttoptr i64 %27 to ptr
-  br label %110
+  br label %109
 29:
-  %30 = phi i8 [ %41, %29 ], [ %115, %110 ]
-  %31 = phi i64 [ %39, %29 ], [ %111, %110 ]
-  %32 = phi i64 [ %37, %29 ], [ 0, %110 ]
-  %33 = phi i64 [ %38, %29 ], [ 0, %110 ]
-  %34 = and i8 %30, 127
-  %35 = zext nneg i8 %34 to i64
-  %36 = shl i64 %35, %33
-  %37 = or i64 %36, %32
-  %38 = add nuw nsw i64 %33, 7
-  %39 = add nsw i64 %31, 1
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i8, ptr %40, align 1
-  %42 = icmp slt i8 %41, 0
+  %30 = phi i64 [ %41, %29 ], [ %115, %109 ]
+  %31 = phi i64 [ %37, %29 ], [ 0, %109 ]
+  %32 = phi i64 [ %36, %29 ], [ 0, %109 ]
+  %33 = phi i64 [ %38, %29 ], [ %110, %109 ]
+  %34 = and i64 %30, 127
+  %35 = shl i64 %34, %31
+  %36 = or i64 %35, %32
+  %37 = add nuw nsw i64 %31, 7
+  %38 = add nsw i64 %33, 1
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i8, ptr %39, align 1
+  %41 = zext i8 %40 to i64
+  %42 = icmp slt i8 %40, 0
   br i1 %42, label %29, label %43
 43:
-  %44 = phi i8 [ %115, %110 ], [ %41, %29 ]
-  %45 = phi i64 [ %111, %110 ], [ %39, %29 ]
-  %46 = phi i64 [ 0, %110 ], [ %37, %29 ]
-  %47 = phi i64 [ 0, %110 ], [ %38, %29 ]
-  %48 = zext nneg i8 %44 to i64
-  %49 = shl i64 %48, %47
-  %50 = or i64 %49, %46
-  %51 = add nsw i64 %45, 1
-  %52 = load i64, ptr %13, align 8
-  %53 = and i64 %50, 3
-  %54 = icmp eq i64 %53, 0
-  %55 = icmp ne i64 %50, 0
-  %56 = and i1 %55, %54
-  br i1 %56, label %61, label %57
-57:
-  %58 = trunc i64 %50 to i32
-  %59 = inttoptr i64 %52 to ptr
-  store i32 %58, ptr %59, align 4
-  %60 = add nsw i64 %52, 4
-  store i64 %60, ptr %13, align 8
-  br label %107
-61:
-  %62 = and i64 %50, 4
-  %63 = icmp eq i64 %62, 0
-  br i1 %63, label %78, label %64
-64:
-  %65 = lshr i64 %50, 3
-  %66 = and i64 %65, 1
-  %67 = ashr i64 %50, 4
-  %68 = add nsw i64 %66, %67
+  %44 = phi i64 [ %110, %109 ], [ %38, %29 ]
+  %45 = phi i64 [ 0, %109 ], [ %36, %29 ]
+  %46 = phi i64 [ 0, %109 ], [ %37, %29 ]
+  %47 = phi i64 [ %115, %109 ], [ %41, %29 ]
+  %48 = shl i64 %47, %46
+  %49 = or i64 %48, %45
+  %50 = add nsw i64 %44, 1
+  %51 = load i64, ptr %13, align 8
+  %52 = and i64 %49, 3
+  %53 = icmp eq i64 %52, 0
+  %54 = icmp ne i64 %49, 0
+  %55 = and i1 %54, %53
+  br i1 %55, label %60, label %56
+56:
+  %57 = trunc i64 %49 to i32
+  %58 = inttoptr i64 %51 to ptr
+  store i32 %57, ptr %58, align 4
+  %59 = add nsw i64 %51, 4
+  store i64 %59, ptr %13, align 8
+  br label %106
+60:
+  %61 = and i64 %49, 4
+  %62 = icmp eq i64 %61, 0
+  br i1 %62, label %77, label %63
+63:
+  %64 = lshr i64 %49, 3
+  %65 = and i64 %64, 1
+  %66 = ashr i64 %49, 4
+  %67 = add nsw i64 %65, %66
   store i64 0, ptr %8, align 8
-  call fastcc void @1(ptr %8, i64 %1, i64 %2, i64 %51, i64 %68)
-  %69 = load i64, ptr %8, align 8
-  %70 = load i64, ptr %15, align 8
-  %71 = icmp eq i64 %70, 0
-  br i1 %71, label %117, label %72
-72:
-  %73 = inttoptr i64 %52 to ptr
-  br label %74
-74:
-  %75 = phi ptr [ %73, %72 ], [ %120, %520 ]
-  %76 = phi i32 [ 0, %72 ], [ %522, %520 ]
-  store i32 %76, ptr %75, align 4
-  %77 = add nsw i64 %52, 4
-  store i64 %77, ptr %13, align 8
-  br label %107
-78:
-  %79 = load i64, ptr %25, align 8
-  %80 = add i64 %79, %50
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load atomic i64, ptr %81 acquire, align 8
-  %83 = icmp eq i64 %82, 0
-  br i1 %83, label %89, label %84
-84:
-  %85 = load i64, ptr %13, align 8
-  %86 = trunc i64 %82 to i32
-  %87 = inttoptr i64 %85 to ptr
-  store i32 %86, ptr %87, align 4
-  %88 = add nsw i64 %85, 4
-  store i64 %88, ptr %13, align 8
-  br label %107
-89:
-  %90 = load i64, ptr %26, align 8
-  %91 = load i64, ptr %28, align 8
-  %92 = ashr exact i64 %50, 1
-  %93 = add i64 %91, %92
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i32, ptr %94, align 4
-  %96 = zext i32 %95 to i64
-  %97 = add i64 %90, 1
-  %98 = add i64 %97, %96
+  call fastcc void @1(ptr %8, i64 %1, i64 %2, i64 %50, i64 %67)
+  %68 = load i64, ptr %8, align 8
+  %69 = load i64, ptr %15, align 8
+  %70 = icmp eq i64 %69, 0
+  br i1 %70, label %117, label %71
+71:
+  %72 = inttoptr i64 %51 to ptr
+  br label %73
+73:
+  %74 = phi ptr [ %72, %71 ], [ %120, %520 ]
+  %75 = phi i32 [ 0, %71 ], [ %522, %520 ]
+  store i32 %75, ptr %74, align 4
+  %76 = add nsw i64 %51, 4
+  store i64 %76, ptr %13, align 8
+  br label %106
+77:
+  %78 = load i64, ptr %25, align 8
+  %79 = add i64 %78, %49
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load atomic i64, ptr %80 acquire, align 8
+  %82 = icmp eq i64 %81, 0
+  br i1 %82, label %88, label %83
+83:
+  %84 = load i64, ptr %13, align 8
+  %85 = trunc i64 %81 to i32
+  %86 = inttoptr i64 %84 to ptr
+  store i32 %85, ptr %86, align 4
+  %87 = add nsw i64 %84, 4
+  store i64 %87, ptr %13, align 8
+  br label %106
+88:
+  %89 = load i64, ptr %26, align 8
+  %90 = load i64, ptr %28, align 8
+  %91 = ashr exact i64 %49, 1
+  %92 = add i64 %90, %91
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i32, ptr %93, align 4
+  %95 = zext i32 %94 to i64
+  %96 = add i64 %89, 1
+  %97 = add i64 %96, %95
   store i64 0, ptr %9, align 8
-  call fastcc void @1(ptr %9, i64 %1, i64 %2, i64 %98, i64 1)
-  %99 = load i64, ptr %25, align 8
-  %100 = inttoptr i64 %52 to ptr
-  %101 = load i32, ptr %100, align 4
-  %102 = zext i32 %101 to i64
-  %103 = add i64 %99, %50
-  %104 = inttoptr i64 %103 to ptr
-  store atomic i64 %102, ptr %104 release, align 8
-  br label %107
-105:
-  %106 = phi i64 [ %3, %5 ], [ %108, %107 ]
-  store i64 %106, ptr %0, align 8
+  call fastcc void @1(ptr %9, i64 %1, i64 %2, i64 %97, i64 1)
+  %98 = load i64, ptr %25, align 8
+  %99 = inttoptr i64 %51 to ptr
+  %100 = load i32, ptr %99, align 4
+  %101 = zext i32 %100 to i64
+  %102 = add i64 %98, %49
+  %103 = inttoptr i64 %102 to ptr
+  store atomic i64 %101, ptr %103 release, align 8
+  br label %106
+104:
+  %105 = phi i64 [ %3, %5 ], [ %107, %106 ]
+  store i64 %105, ptr %0, align 8
   ret void
-107:
-  %108 = phi i64 [ %51, %57 ], [ %69, %74 ], [ %51, %84 ], [ %51, %89 ]
-  %109 = icmp sgt i64 %112, 1
-  br i1 %109, label %110, label %105
-110:
-  %111 = phi i64 [ %3, %11 ], [ %108, %107 ]
-  %112 = phi i64 [ %4, %11 ], [ %113, %107 ]
-  %113 = add nsw i64 %112, -1
-  %114 = inttoptr i64 %111 to ptr
-  %115 = load i8, ptr %114, align 1
-  %116 = icmp slt i8 %115, 0
+106:
+  %107 = phi i64 [ %50, %56 ], [ %68, %73 ], [ %50, %83 ], [ %50, %88 ]
+  %108 = icmp sgt i64 %111, 1
+  br i1 %108, label %109, label %104
+109:
+  %110 = phi i64 [ %3, %11 ], [ %107, %106 ]
+  %111 = phi i64 [ %4, %11 ], [ %112, %106 ]
+  %112 = add nsw i64 %111, -1
+  %113 = inttoptr i64 %110 to ptr
+  %114 = load i8, ptr %113, align 1
+  %115 = zext i8 %114 to i64
+  %116 = icmp slt i8 %114, 0
   br i1 %116, label %29, label %43
 117:
-  %118 = shl nuw nsw i64 %66, 2
-  %119 = add nsw i64 %118, %52
-  %120 = inttoptr i64 %52 to ptr
+  %118 = shl nuw nsw i64 %65, 2
+  %119 = add nsw i64 %51, %118
+  %120 = inttoptr i64 %51 to ptr
   %121 = load i32, ptr %120, align 4
   %122 = zext i32 %121 to i64
-  %123 = mul nuw nsw i64 %66, %122
+  %123 = mul nuw nsw i64 %65, %122
   %124 = load i64, ptr %17, align 8
   %125 = load i64, ptr %13, align 8
   %126 = sub nsw i64 %125, %119
@@ -991,364 +987,364 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %128 = shl i64 %127, 32
   %129 = or disjoint i64 %128, %123
   %130 = xor i64 %129, -7046029254386353131
-  %131 = icmp sgt i64 %127, 3
-  br i1 %131, label %132, label %411
+  %131 = icmp slt i64 %127, 4
+  br i1 %131, label %390, label %132
 132:
   %133 = add i64 %119, 8
-  %134 = add nsw i64 %127, -8
-  br label %391
-135:
+  br label %394
+134:
   store i64 0, ptr %6, align 8
   store i64 0, ptr %7, align 8
-  %136 = load i64, ptr %15, align 8
-  %137 = icmp eq i64 %136, 0
-  br i1 %137, label %138, label %389
-138:
-  %139 = load i64, ptr %17, align 8
-  %140 = and i64 %126, -4
-  %141 = add nsw i64 %140, 7
-  %142 = and i64 %141, -8
-  %143 = add nsw i64 %142, 8
-  %144 = add i64 %139, 416
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i64, ptr %145, align 8
-  %147 = icmp eq i64 %146, 0
-  br i1 %147, label %299, label %148
-148:
-  %149 = add i64 %139, 96
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load i64, ptr %150, align 8
-  %152 = shl nuw nsw i64 %443, 7
-  %153 = or disjoint i64 %152, 8
-  %154 = add i64 %153, %151
-  %155 = add i64 %139, 104
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load i64, ptr %156, align 8
-  %158 = inttoptr i64 %157 to ptr
-  %159 = tail call i64 %158(i64 %154)
-  %160 = add i64 %139, 120
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i64, ptr %161, align 8
-  %163 = add i64 %162, %444
-  %164 = inttoptr i64 %163 to ptr
-  %165 = load atomic i64, ptr %164 acquire, align 8
-  %166 = add i64 %139, 80
-  %167 = inttoptr i64 %166 to ptr
-  %168 = load i64, ptr %167, align 8
-  %169 = add nsw i64 %165, -8
-  %170 = shl i64 %451, %169
-  %171 = add nsw i64 %170, %168
-  %172 = shl nsw i64 -1, %169
-  %173 = xor i64 %172, -1
-  %174 = and i64 %439, %173
-  %175 = shl nuw nsw i64 %174, 3
-  %176 = add i64 %175, %171
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load atomic i64, ptr %177 acquire, align 8
-  %179 = icmp eq i64 %178, 0
-  br i1 %179, label %180, label %332
-180:
-  %181 = load i64, ptr %17, align 8
-  %182 = icmp slt i64 %127, 1
-  br i1 %182, label %183, label %272
-183:
-  %184 = phi i64 [ %123, %180 ], [ %285, %272 ]
-  %185 = load i64, ptr %19, align 8
-  %186 = icmp eq i64 %123, 0
-  %187 = select i1 %186, i64 0, i64 8
-  %188 = and i64 %185, 8
-  %189 = xor i64 %188, %187
-  %190 = add nsw i64 %189, %185
-  %191 = add nsw i64 %190, %143
-  %192 = load i64, ptr %21, align 8
-  %193 = icmp sgt i64 %191, %192
-  br i1 %193, label %200, label %194
-194:
-  %195 = load i64, ptr %23, align 8
-  %196 = add i64 %181, 128
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load i64, ptr %197, align 8
-  %199 = icmp eq i64 %195, %198
-  br label %200
-200:
-  %201 = phi i1 [ %199, %194 ], [ false, %183 ]
-  %202 = icmp sgt i64 %142, 1023
-  br i1 %202, label %207, label %203
-203:
-  %204 = shl nuw nsw i64 %184, 1
-  %205 = icmp sgt i64 %204, %190
-  %206 = select i1 %201, i1 %205, i1 false
-  br i1 %206, label %207, label %236
-207:
-  %208 = add nsw i64 %142, 16
-  %209 = add i64 %181, 512
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load atomic i64, ptr %210 acquire, align 8
-  %212 = add nsw i64 %211, %208
-  %213 = add i64 %181, 88
-  %214 = inttoptr i64 %213 to ptr
-  %215 = load atomic i64, ptr %214 acquire, align 8
-  %216 = shl i64 8, %215
-  %217 = add nsw i64 %212, %216
-  %218 = add i64 %181, 136
-  %219 = inttoptr i64 %218 to ptr
-  %220 = load i64, ptr %219, align 8
-  %221 = icmp sgt i64 %217, %220
-  br i1 %221, label %292, label %222
-222:
-  %223 = atomicrmw add ptr %210, i64 %208 acq_rel, align 8
-  %224 = freeze i64 %223
-  %225 = add nsw i64 %224, %208
-  %226 = load atomic i64, ptr %214 acquire, align 8
-  %227 = shl i64 8, %226
-  %228 = add nsw i64 %225, %227
-  %229 = load i64, ptr %219, align 8
-  %230 = icmp sgt i64 %228, %229
-  br i1 %230, label %292, label %231
+  %135 = load i64, ptr %15, align 8
+  %136 = icmp eq i64 %135, 0
+  br i1 %136, label %137, label %388
+137:
+  %138 = load i64, ptr %17, align 8
+  %139 = and i64 %126, -4
+  %140 = add nsw i64 %139, 7
+  %141 = and i64 %140, -8
+  %142 = add nsw i64 %141, 8
+  %143 = add i64 %138, 416
+  %144 = inttoptr i64 %143 to ptr
+  %145 = load i64, ptr %144, align 8
+  %146 = icmp eq i64 %145, 0
+  br i1 %146, label %298, label %147
+147:
+  %148 = add i64 %138, 96
+  %149 = inttoptr i64 %148 to ptr
+  %150 = load i64, ptr %149, align 8
+  %151 = shl nuw nsw i64 %443, 7
+  %152 = or disjoint i64 %151, 8
+  %153 = add i64 %152, %150
+  %154 = add i64 %138, 104
+  %155 = inttoptr i64 %154 to ptr
+  %156 = load i64, ptr %155, align 8
+  %157 = inttoptr i64 %156 to ptr
+  %158 = tail call i64 %157(i64 %153)
+  %159 = add i64 %138, 120
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i64, ptr %160, align 8
+  %162 = add i64 %161, %444
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load atomic i64, ptr %163 acquire, align 8
+  %165 = add i64 %138, 80
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i64, ptr %166, align 8
+  %168 = add nsw i64 %164, -8
+  %169 = shl i64 %451, %168
+  %170 = add nsw i64 %169, %167
+  %171 = shl nsw i64 -1, %168
+  %172 = xor i64 %171, -1
+  %173 = and i64 %439, %172
+  %174 = shl nuw nsw i64 %173, 3
+  %175 = add i64 %174, %170
+  %176 = inttoptr i64 %175 to ptr
+  %177 = load atomic i64, ptr %176 acquire, align 8
+  %178 = icmp eq i64 %177, 0
+  br i1 %178, label %179, label %331
+179:
+  %180 = load i64, ptr %17, align 8
+  %181 = icmp slt i64 %127, 1
+  br i1 %181, label %182, label %271
+182:
+  %183 = phi i64 [ %123, %179 ], [ %284, %271 ]
+  %184 = load i64, ptr %19, align 8
+  %185 = icmp eq i64 %123, 0
+  %186 = select i1 %185, i64 0, i64 8
+  %187 = and i64 %184, 8
+  %188 = xor i64 %187, %186
+  %189 = add nsw i64 %188, %184
+  %190 = add nsw i64 %189, %142
+  %191 = load i64, ptr %21, align 8
+  %192 = icmp sgt i64 %190, %191
+  br i1 %192, label %199, label %193
+193:
+  %194 = load i64, ptr %23, align 8
+  %195 = add i64 %180, 128
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
+  %198 = icmp eq i64 %194, %197
+  br label %199
+199:
+  %200 = phi i1 [ %198, %193 ], [ false, %182 ]
+  %201 = icmp sgt i64 %141, 1023
+  br i1 %201, label %206, label %202
+202:
+  %203 = shl nuw nsw i64 %183, 1
+  %204 = icmp sgt i64 %203, %189
+  %205 = select i1 %200, i1 %204, i1 false
+  br i1 %205, label %206, label %235
+206:
+  %207 = add nsw i64 %141, 16
+  %208 = add i64 %180, 512
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load atomic i64, ptr %209 acquire, align 8
+  %211 = add nsw i64 %210, %207
+  %212 = add i64 %180, 88
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load atomic i64, ptr %213 acquire, align 8
+  %215 = shl i64 8, %214
+  %216 = add nsw i64 %211, %215
+  %217 = add i64 %180, 136
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i64, ptr %218, align 8
+  %220 = icmp sgt i64 %216, %219
+  br i1 %220, label %291, label %221
+221:
+  %222 = atomicrmw add ptr %209, i64 %207 acq_rel, align 8
+  %223 = add nsw i64 %222, %207
+  %224 = load atomic i64, ptr %213 acquire, align 8
+  %225 = shl i64 8, %224
+  %226 = add nsw i64 %223, %225
+  %227 = load i64, ptr %218, align 8
+  %228 = icmp sgt i64 %226, %227
+  %229 = icmp eq i64 %222, 0
+  %230 = or i1 %229, %228
+  br i1 %230, label %291, label %231
 231:
-  %232 = icmp eq i64 %224, 0
-  %233 = and i64 %224, 8
-  %234 = xor i64 %233, %187
-  %235 = add nsw i64 %234, %224
-  br i1 %232, label %292, label %287
+  %232 = and i64 %222, 8
+  %233 = xor i64 %232, %186
+  %234 = add nsw i64 %233, %222
+  br label %286
+235:
+  br i1 %200, label %268, label %236
 236:
-  br i1 %201, label %269, label %237
-237:
-  %238 = add i64 %181, 512
-  %239 = inttoptr i64 %238 to ptr
-  %240 = load atomic i64, ptr %239 acquire, align 8
-  %241 = add nsw i64 %240, 4096
-  %242 = add i64 %181, 88
-  %243 = inttoptr i64 %242 to ptr
-  %244 = load atomic i64, ptr %243 acquire, align 8
-  %245 = shl i64 8, %244
-  %246 = add nsw i64 %241, %245
-  %247 = add i64 %181, 136
-  %248 = inttoptr i64 %247 to ptr
-  %249 = load i64, ptr %248, align 8
-  %250 = icmp sgt i64 %246, %249
-  br i1 %250, label %292, label %251
-251:
-  %252 = atomicrmw add ptr %239, i64 4096 acq_rel, align 8
-  %253 = add nsw i64 %252, 4096
-  %254 = load atomic i64, ptr %243 acquire, align 8
-  %255 = shl i64 8, %254
-  %256 = add nsw i64 %255, %253
-  %257 = load i64, ptr %248, align 8
-  %258 = icmp sgt i64 %256, %257
-  %259 = icmp eq i64 %252, 0
-  %260 = or i1 %259, %258
-  br i1 %260, label %292, label %261
-261:
-  %262 = and i64 %252, 8
-  %263 = xor i64 %262, %187
-  %264 = add nsw i64 %263, %252
-  store i64 %253, ptr %21, align 8
-  %265 = add i64 %181, 128
-  %266 = inttoptr i64 %265 to ptr
-  %267 = load i64, ptr %266, align 8
-  store i64 %267, ptr %23, align 8
-  %268 = add nsw i64 %264, %143
-  br label %269
-269:
-  %270 = phi i64 [ %268, %261 ], [ %191, %236 ]
-  %271 = phi i64 [ %264, %261 ], [ %190, %236 ]
-  store i64 %270, ptr %19, align 8
-  br label %287
-272:
-  %273 = phi i64 [ %285, %272 ], [ %123, %180 ]
-  %274 = phi i64 [ %275, %272 ], [ 0, %180 ]
-  %275 = add nuw nsw i64 %274, 1
-  %276 = add nuw nsw i64 %274, %66
-  %277 = shl i64 %276, 2
-  %278 = add i64 %277, %52
-  %279 = inttoptr i64 %278 to ptr
-  %280 = load i32, ptr %279, align 4
-  %281 = zext i32 %280 to i64
-  %282 = and i64 %281, 3
-  %283 = icmp eq i64 %282, 0
-  %284 = tail call i64 @llvm.smax.i64(i64 %281, i64 %273)
-  %285 = select i1 %283, i64 %284, i64 %273
-  %286 = icmp eq i64 %127, %275
-  br i1 %286, label %183, label %272
-287:
-  %288 = phi i64 [ %235, %231 ], [ %271, %269 ]
-  %289 = icmp eq i64 %288, 0
-  br i1 %289, label %292, label %290
-290:
+  %237 = add i64 %180, 512
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load atomic i64, ptr %238 acquire, align 8
+  %240 = add nsw i64 %239, 4096
+  %241 = add i64 %180, 88
+  %242 = inttoptr i64 %241 to ptr
+  %243 = load atomic i64, ptr %242 acquire, align 8
+  %244 = shl i64 8, %243
+  %245 = add nsw i64 %240, %244
+  %246 = add i64 %180, 136
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load i64, ptr %247, align 8
+  %249 = icmp sgt i64 %245, %248
+  br i1 %249, label %291, label %250
+250:
+  %251 = atomicrmw add ptr %238, i64 4096 acq_rel, align 8
+  %252 = add nsw i64 %251, 4096
+  %253 = load atomic i64, ptr %242 acquire, align 8
+  %254 = shl i64 8, %253
+  %255 = add nsw i64 %254, %252
+  %256 = load i64, ptr %247, align 8
+  %257 = icmp sgt i64 %255, %256
+  %258 = icmp eq i64 %251, 0
+  %259 = or i1 %258, %257
+  br i1 %259, label %291, label %260
+260:
+  %261 = and i64 %251, 8
+  %262 = xor i64 %261, %186
+  %263 = add nsw i64 %262, %251
+  store i64 %252, ptr %21, align 8
+  %264 = add i64 %180, 128
+  %265 = inttoptr i64 %264 to ptr
+  %266 = load i64, ptr %265, align 8
+  store i64 %266, ptr %23, align 8
+  %267 = add nsw i64 %263, %142
+  br label %268
+268:
+  %269 = phi i64 [ %267, %260 ], [ %190, %235 ]
+  %270 = phi i64 [ %263, %260 ], [ %189, %235 ]
+  store i64 %269, ptr %19, align 8
+  br label %286
+271:
+  %272 = phi i64 [ %284, %271 ], [ %123, %179 ]
+  %273 = phi i64 [ %274, %271 ], [ 0, %179 ]
+  %274 = add nuw nsw i64 %273, 1
+  %275 = add nuw nsw i64 %273, %65
+  %276 = shl i64 %275, 2
+  %277 = add i64 %276, %51
+  %278 = inttoptr i64 %277 to ptr
+  %279 = load i32, ptr %278, align 4
+  %280 = zext i32 %279 to i64
+  %281 = and i64 %280, 3
+  %282 = icmp eq i64 %281, 0
+  %283 = tail call i64 @llvm.smax.i64(i64 %280, i64 %272)
+  %284 = select i1 %282, i64 %283, i64 %272
+  %285 = icmp eq i64 %127, %274
+  br i1 %285, label %182, label %271
+286:
+  %287 = phi i64 [ %234, %231 ], [ %270, %268 ]
+  %288 = icmp eq i64 %287, 0
+  br i1 %288, label %291, label %289
+289:
   store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %139, i64 %288, i64 %119, i64 %127, i64 %123, i64 %439)
-  %291 = load i64, ptr %6, align 8
-  br label %292
-292:
-  %293 = phi i64 [ %291, %290 ], [ 0, %287 ], [ 0, %222 ], [ %338, %387 ], [ 0, %251 ], [ 0, %231 ], [ 0, %207 ], [ 0, %237 ]
-  %294 = add i64 %139, 112
-  %295 = inttoptr i64 %294 to ptr
-  %296 = load i64, ptr %295, align 8
-  %297 = inttoptr i64 %296 to ptr
-  %298 = tail call i64 %297(i64 %154)
-  br label %320
-299:
-  %300 = add i64 %139, 512
-  %301 = inttoptr i64 %300 to ptr
-  %302 = load i64, ptr %301, align 8
-  %303 = icmp eq i64 %123, 0
-  %304 = select i1 %303, i64 0, i64 8
-  %305 = and i64 %302, 8
-  %306 = xor i64 %305, %304
-  %307 = add nsw i64 %306, %302
-  %308 = add nsw i64 %307, %143
-  %309 = add i64 %139, 88
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load atomic i64, ptr %310 acquire, align 8
-  %312 = shl i64 8, %311
-  %313 = add nsw i64 %308, %312
-  %314 = add i64 %139, 136
-  %315 = inttoptr i64 %314 to ptr
-  %316 = load i64, ptr %315, align 8
-  %317 = icmp sgt i64 %313, %316
-  br i1 %317, label %323, label %318
-318:
+  call fastcc void @2(ptr %6, i64 %138, i64 %287, i64 %119, i64 %127, i64 %123, i64 %439)
+  %290 = load i64, ptr %6, align 8
+  br label %291
+291:
+  %292 = phi i64 [ %290, %289 ], [ 0, %286 ], [ 0, %221 ], [ %337, %386 ], [ 0, %236 ], [ 0, %250 ], [ 0, %206 ]
+  %293 = add i64 %138, 112
+  %294 = inttoptr i64 %293 to ptr
+  %295 = load i64, ptr %294, align 8
+  %296 = inttoptr i64 %295 to ptr
+  %297 = tail call i64 %296(i64 %153)
+  br label %319
+298:
+  %299 = add i64 %138, 512
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i64, ptr %300, align 8
+  %302 = icmp eq i64 %123, 0
+  %303 = select i1 %302, i64 0, i64 8
+  %304 = and i64 %301, 8
+  %305 = xor i64 %304, %303
+  %306 = add nsw i64 %305, %301
+  %307 = add nsw i64 %306, %142
+  %308 = add i64 %138, 88
+  %309 = inttoptr i64 %308 to ptr
+  %310 = load atomic i64, ptr %309 acquire, align 8
+  %311 = shl i64 8, %310
+  %312 = add nsw i64 %307, %311
+  %313 = add i64 %138, 136
+  %314 = inttoptr i64 %313 to ptr
+  %315 = load i64, ptr %314, align 8
+  %316 = icmp sgt i64 %312, %315
+  br i1 %316, label %322, label %317
+317:
   store i64 0, ptr %7, align 8
-  call fastcc void @2(ptr %7, i64 %139, i64 %307, i64 %119, i64 %127, i64 %123, i64 %439)
-  %319 = load i64, ptr %7, align 8
-  store atomic i64 %308, ptr %301 release, align 8
-  br label %320
-320:
-  %321 = phi i64 [ %293, %292 ], [ %319, %318 ]
-  %322 = icmp eq i64 %321, 0
-  br i1 %322, label %323, label %389
-323:
-  %324 = add i64 %139, 144
-  %325 = inttoptr i64 %324 to ptr
-  store i64 1, ptr %325, align 8
-  %326 = add i64 %139, 64
-  %327 = inttoptr i64 %326 to ptr
-  store i64 1, ptr %327, align 8
-  %328 = add i64 %139, 72
-  %329 = inttoptr i64 %328 to ptr
-  %330 = load i64, ptr %329, align 8
-  %331 = inttoptr i64 %330 to ptr
-  store i64 1, ptr %331, align 8
+  call fastcc void @2(ptr %7, i64 %138, i64 %306, i64 %119, i64 %127, i64 %123, i64 %439)
+  %318 = load i64, ptr %7, align 8
+  store atomic i64 %307, ptr %300 release, align 8
+  br label %319
+319:
+  %320 = phi i64 [ %292, %291 ], [ %318, %317 ]
+  %321 = icmp eq i64 %320, 0
+  br i1 %321, label %322, label %388
+322:
+  %323 = add i64 %138, 144
+  %324 = inttoptr i64 %323 to ptr
+  store i64 1, ptr %324, align 8
+  %325 = add i64 %138, 64
+  %326 = inttoptr i64 %325 to ptr
+  store i64 1, ptr %326, align 8
+  %327 = add i64 %138, 72
+  %328 = inttoptr i64 %327 to ptr
+  %329 = load i64, ptr %328, align 8
+  %330 = inttoptr i64 %329 to ptr
+  store i64 1, ptr %330, align 8
   store i64 2, ptr %15, align 8
-  br label %389
-332:
-  %333 = phi i64 [ %352, %346 ], [ %178, %148 ]
-  %334 = phi i64 [ %348, %346 ], [ %174, %148 ]
-  %335 = lshr i64 %333, 32
-  %336 = icmp eq i64 %335, %439
-  br i1 %336, label %337, label %346
-337:
-  %338 = and i64 %333, 4294967295
-  %339 = shl nuw nsw i64 %338, 1
-  %340 = add nsw i64 %339, %139
-  %341 = inttoptr i64 %340 to ptr
-  %342 = load i32, ptr %341, align 4
-  %343 = lshr i32 %342, 1
-  %344 = zext nneg i32 %343 to i64
-  %345 = icmp eq i64 %127, %344
-  br i1 %345, label %354, label %346
-346:
-  %347 = add nuw nsw i64 %334, 1
-  %348 = and i64 %347, %173
-  %349 = shl i64 %348, 3
-  %350 = add i64 %349, %171
-  %351 = inttoptr i64 %350 to ptr
-  %352 = load atomic i64, ptr %351 acquire, align 8
-  %353 = icmp eq i64 %352, 0
-  br i1 %353, label %180, label %332
-354:
-  %355 = and i64 %333, 7
-  %356 = icmp eq i64 %355, 4
-  br i1 %356, label %357, label %362
-357:
-  %358 = add i64 %340, 4
-  %359 = inttoptr i64 %358 to ptr
-  %360 = load i32, ptr %359, align 4
-  %361 = zext i32 %360 to i64
-  br label %362
-362:
-  %363 = phi i64 [ %361, %357 ], [ 0, %354 ]
-  %364 = icmp eq i64 %363, %123
-  br i1 %364, label %365, label %346
-365:
-  %366 = add nsw i64 %340, 8
-  br label %367
-367:
-  %368 = phi i64 [ 0, %365 ], [ %385, %384 ]
-  %369 = shl nsw i64 %368, 2
-  %370 = add nsw i64 %366, %369
-  %371 = add nsw i64 %369, %119
-  %372 = inttoptr i64 %370 to ptr
-  %373 = load <8 x i32>, ptr %372, align 4
-  %374 = inttoptr i64 %371 to ptr
-  %375 = load <8 x i32>, ptr %374, align 4
-  %376 = icmp ne <8 x i32> %373, %375
-  %377 = bitcast <8 x i1> %376 to i8
-  %378 = icmp eq i8 %377, 0
-  br i1 %378, label %384, label %379
-379:
-  %380 = tail call i8 @llvm.cttz.i8(i8 %377, i1 true)
-  %381 = zext nneg i8 %380 to i64
-  %382 = or disjoint i64 %368, %381
-  %383 = icmp slt i64 %382, %127
-  br i1 %383, label %346, label %387
-384:
-  %385 = add nuw nsw i64 %368, 8
-  %386 = icmp slt i64 %385, %127
-  br i1 %386, label %367, label %387
-387:
-  %388 = icmp eq i64 %338, 0
-  br i1 %388, label %180, label %292
-389:
-  %390 = phi i64 [ 0, %135 ], [ 0, %323 ], [ %321, %320 ]
+  br label %388
+331:
+  %332 = phi i64 [ %351, %345 ], [ %177, %147 ]
+  %333 = phi i64 [ %347, %345 ], [ %173, %147 ]
+  %334 = lshr i64 %332, 32
+  %335 = icmp eq i64 %334, %439
+  br i1 %335, label %336, label %345
+336:
+  %337 = and i64 %332, 4294967295
+  %338 = shl nuw nsw i64 %337, 1
+  %339 = add nsw i64 %338, %138
+  %340 = inttoptr i64 %339 to ptr
+  %341 = load i32, ptr %340, align 4
+  %342 = lshr i32 %341, 1
+  %343 = zext nneg i32 %342 to i64
+  %344 = icmp eq i64 %127, %343
+  br i1 %344, label %353, label %345
+345:
+  %346 = add nuw nsw i64 %333, 1
+  %347 = and i64 %346, %172
+  %348 = shl i64 %347, 3
+  %349 = add i64 %348, %170
+  %350 = inttoptr i64 %349 to ptr
+  %351 = load atomic i64, ptr %350 acquire, align 8
+  %352 = icmp eq i64 %351, 0
+  br i1 %352, label %179, label %331
+353:
+  %354 = and i64 %332, 7
+  %355 = icmp eq i64 %354, 4
+  br i1 %355, label %356, label %361
+356:
+  %357 = add i64 %339, 4
+  %358 = inttoptr i64 %357 to ptr
+  %359 = load i32, ptr %358, align 4
+  %360 = zext i32 %359 to i64
+  br label %361
+361:
+  %362 = phi i64 [ %360, %356 ], [ 0, %353 ]
+  %363 = icmp eq i64 %362, %123
+  br i1 %363, label %364, label %345
+364:
+  %365 = add nsw i64 %339, 8
+  br label %366
+366:
+  %367 = phi i64 [ 0, %364 ], [ %384, %383 ]
+  %368 = shl nsw i64 %367, 2
+  %369 = add nsw i64 %365, %368
+  %370 = add nsw i64 %368, %119
+  %371 = inttoptr i64 %369 to ptr
+  %372 = load <8 x i32>, ptr %371, align 4
+  %373 = inttoptr i64 %370 to ptr
+  %374 = load <8 x i32>, ptr %373, align 4
+  %375 = icmp ne <8 x i32> %372, %374
+  %376 = bitcast <8 x i1> %375 to i8
+  %377 = icmp eq i8 %376, 0
+  br i1 %377, label %383, label %378
+378:
+  %379 = tail call i8 @llvm.cttz.i8(i8 %376, i1 true)
+  %380 = zext nneg i8 %379 to i64
+  %381 = or disjoint i64 %367, %380
+  %382 = icmp slt i64 %381, %127
+  br i1 %382, label %345, label %386
+383:
+  %384 = add nuw nsw i64 %367, 8
+  %385 = icmp slt i64 %384, %127
+  br i1 %385, label %366, label %386
+386:
+  %387 = icmp eq i64 %337, 0
+  br i1 %387, label %179, label %291
+388:
+  %389 = phi i64 [ 0, %134 ], [ 0, %322 ], [ %320, %319 ]
   br label %520
-391:
-  %392 = phi i64 [ %408, %391 ], [ %130, %132 ]
-  %393 = phi i64 [ %409, %391 ], [ 0, %132 ]
-  %394 = shl i64 %393, 2
-  %395 = add i64 %394, %119
-  %396 = inttoptr i64 %395 to ptr
-  %397 = load i64, ptr %396, align 4
-  %398 = xor i64 %397, -6884282663029611473
-  %399 = add i64 %133, %394
+390:
+  %391 = phi i64 [ %130, %117 ], [ %412, %394 ]
+  %392 = phi i64 [ 0, %117 ], [ %395, %394 ]
+  %393 = icmp slt i64 %392, %127
+  br i1 %393, label %415, label %432
+394:
+  %395 = phi i64 [ 4, %132 ], [ %413, %394 ]
+  %396 = phi i64 [ 0, %132 ], [ %395, %394 ]
+  %397 = phi i64 [ %130, %132 ], [ %412, %394 ]
+  %398 = shl i64 %396, 2
+  %399 = add i64 %398, %119
   %400 = inttoptr i64 %399 to ptr
   %401 = load i64, ptr %400, align 4
-  %402 = xor i64 %401, %392
-  %403 = zext i64 %398 to i128
-  %404 = zext i64 %402 to i128
-  %405 = mul nuw i128 %404, %403
-  %406 = lshr i128 %405, 64
-  %407 = xor i128 %406, %405
-  %408 = trunc i128 %407 to i64
-  %409 = add nuw nsw i64 %393, 4
-  %410 = icmp sgt i64 %393, %134
-  br i1 %410, label %411, label %391
-411:
-  %412 = phi i64 [ %130, %117 ], [ %408, %391 ]
-  %413 = phi i64 [ 0, %117 ], [ %409, %391 ]
-  %414 = icmp slt i64 %413, %127
-  br i1 %414, label %415, label %432
+  %402 = xor i64 %401, -6884282663029611473
+  %403 = add i64 %133, %398
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load i64, ptr %404, align 4
+  %406 = xor i64 %405, %397
+  %407 = zext i64 %402 to i128
+  %408 = zext i64 %406 to i128
+  %409 = mul nuw i128 %408, %407
+  %410 = lshr i128 %409, 64
+  %411 = xor i128 %410, %409
+  %412 = trunc i128 %411 to i64
+  %413 = add nuw nsw i64 %395, 4
+  %414 = icmp sgt i64 %413, %127
+  br i1 %414, label %390, label %394
 415:
-  %416 = phi i64 [ %429, %415 ], [ %412, %411 ]
-  %417 = phi i64 [ %430, %415 ], [ %413, %411 ]
-  %418 = add i64 %417, %66
+  %416 = phi i64 [ %430, %415 ], [ %392, %390 ]
+  %417 = phi i64 [ %429, %415 ], [ %391, %390 ]
+  %418 = add nuw i64 %416, %65
   %419 = shl i64 %418, 2
-  %420 = add i64 %419, %52
+  %420 = add i64 %419, %51
   %421 = inttoptr i64 %420 to ptr
   %422 = load i32, ptr %421, align 4
   %423 = zext i32 %422 to i64
-  %424 = xor i64 %416, %423
+  %424 = xor i64 %417, %423
   %425 = zext i64 %424 to i128
   %426 = mul nuw i128 %425, 15485907386658061715
   %427 = lshr i128 %426, 64
   %428 = xor i128 %427, %426
   %429 = trunc i128 %428 to i64
-  %430 = add nuw nsw i64 %417, 1
+  %430 = add nuw nsw i64 %416, 1
   %431 = icmp eq i64 %430, %127
   br i1 %431, label %432, label %415
 432:
-  %433 = phi i64 [ %412, %411 ], [ %429, %415 ]
+  %433 = phi i64 [ %391, %390 ], [ %429, %415 ]
   %434 = zext i64 %433 to i128
   %435 = mul nuw i128 %434, 15485907386658061715
   %436 = lshr i128 %435, 64
@@ -1378,7 +1374,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %460 = inttoptr i64 %459 to ptr
   %461 = load atomic i64, ptr %460 acquire, align 8
   %462 = icmp eq i64 %461, 0
-  br i1 %462, label %135, label %463
+  br i1 %462, label %134, label %463
 463:
   %464 = phi i64 [ %483, %477 ], [ %461, %432 ]
   %465 = phi i64 [ %479, %477 ], [ %457, %432 ]
@@ -1403,7 +1399,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %482 = inttoptr i64 %481 to ptr
   %483 = load atomic i64, ptr %482 acquire, align 8
   %484 = icmp eq i64 %483, 0
-  br i1 %484, label %135, label %463
+  br i1 %484, label %134, label %463
 485:
   %486 = and i64 %464, 7
   %487 = icmp eq i64 %486, 4
@@ -1446,11 +1442,11 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %517, label %498, label %518
 518:
   %519 = icmp eq i64 %469, 0
-  br i1 %519, label %135, label %520
+  br i1 %519, label %134, label %520
 520:
-  %521 = phi i64 [ %469, %518 ], [ %390, %389 ]
+  %521 = phi i64 [ %469, %518 ], [ %389, %388 ]
   %522 = trunc i64 %521 to i32
-  br label %74
+  br label %73
 }
 define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
@@ -1509,8 +1505,8 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %52 = or i1 %49, %51
   %53 = and i32 %46, 2
   %54 = icmp eq i32 %53, 0
-  %55 = select i1 %54, i64 4, i64 255
-  %56 = and i64 %55, %47
+  %55 = and i64 %47, 4
+  %56 = select i1 %54, i64 %55, i64 %50
   %57 = select i1 %52, i64 1, i64 %56
   %58 = icmp eq i64 %57, %40
   %59 = icmp eq i64 %57, 14
@@ -1567,9 +1563,9 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %103 = add i64 %1, 80
   %104 = inttoptr i64 %103 to ptr
   %105 = or disjoint i64 %86, 2048
-  br label %221
+  br label %214
 106:
-  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
+  %107 = phi i64 [ %81, %239 ], [ 0, %240 ], [ 0, %244 ]
   store i64 %107, ptr %0, align 8
   ret void
 108:
@@ -1598,7 +1594,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %128 = inttoptr i64 %127 to ptr
   %129 = load i64, ptr %128, align 8
   %130 = icmp sgt i64 %126, %129
-  br i1 %130, label %254, label %131
+  br i1 %130, label %240, label %131
 131:
   %132 = add i64 %1, 80
   %133 = inttoptr i64 %132 to ptr
@@ -1609,155 +1605,141 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %138 = icmp eq i64 %99, 63
   %139 = select i1 %138, i64 0, i64 %100
   %140 = icmp sgt i64 %139, 0
-  br i1 %140, label %141, label %162
+  br i1 %140, label %141, label %154
 141:
   %142 = add nsw i64 %89, -7
   %143 = shl i64 %135, %142
   %144 = shl nsw i64 -1, %142
   %145 = xor i64 %144, -1
-  br label %185
+  br label %179
 146:
   %147 = load i64, ptr %133, align 8
   %148 = add nsw i64 %147, %143
-  %149 = lshr i64 %191, 32
-  %150 = and i64 %149, %145
-  %151 = shl nuw nsw i64 %150, 3
-  %152 = add i64 %148, %151
+  %149 = lshr i64 %185, 32
+  br label %187
+150:
+  %151 = load i64, ptr %84, align 8
+  %152 = add i64 %151, %86
   %153 = inttoptr i64 %152 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = icmp eq i64 %154, 0
-  br i1 %155, label %202, label %193
-156:
-  %157 = icmp eq i64 %187, %139
-  br i1 %157, label %158, label %185
+  br label %154
+154:
+  %155 = phi ptr [ %153, %150 ], [ %88, %131 ]
+  %156 = atomicrmw add ptr %155, i64 1 acq_rel, align 8
+  %157 = add nsw i64 %89, 1
+  br label %197
 158:
-  %159 = load i64, ptr %84, align 8
-  %160 = add i64 %159, %86
-  %161 = inttoptr i64 %160 to ptr
-  br label %162
-162:
-  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
-  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
-  %165 = add nsw i64 %89, 1
-  br label %204
-166:
-  %167 = add i64 %1, 88
-  %168 = inttoptr i64 %167 to ptr
-  store atomic i64 %219, ptr %168 release, align 8
-  %169 = icmp sgt i64 %214, %89
-  %170 = icmp sgt i64 %89, 12
-  %171 = and i1 %170, %169
-  br i1 %171, label %172, label %221
-172:
-  %173 = load i64, ptr %133, align 8
-  %174 = shl i64 2048, %99
-  %175 = add nsw i64 %173, %174
-  %176 = add i64 %1, 152
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = shl i64 8, %89
-  %180 = add i64 %1, 160
-  %181 = inttoptr i64 %180 to ptr
-  %182 = load i64, ptr %181, align 8
-  %183 = inttoptr i64 %178 to ptr
-  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
-  br label %221
-185:
-  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
-  %187 = add nuw nsw i64 %186, 1
-  %188 = shl i64 %186, 3
-  %189 = add i64 %137, %188
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = icmp eq i64 %191, 0
-  br i1 %192, label %156, label %146
-193:
-  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
-  %195 = add nuw nsw i64 %194, 1
-  %196 = and i64 %195, %145
-  %197 = shl i64 %196, 3
-  %198 = add i64 %197, %148
-  %199 = inttoptr i64 %198 to ptr
-  %200 = load i64, ptr %199, align 8
-  %201 = icmp eq i64 %200, 0
-  br i1 %201, label %202, label %193
-202:
-  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
-  store atomic i64 %191, ptr %203 release, align 8
-  br label %156
-204:
-  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
-  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
-  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
-  %208 = add nuw nsw i64 %207, 1
-  %209 = shl i64 %207, 3
-  %210 = load i64, ptr %84, align 8
-  %211 = add i64 %210, %209
-  %212 = inttoptr i64 %211 to ptr
-  %213 = load atomic i64, ptr %212 acquire, align 8
-  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
-  %215 = load i64, ptr %84, align 8
-  %216 = add i64 %215, %209
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load atomic i64, ptr %217 acquire, align 8
-  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
-  %220 = icmp eq i64 %208, 256
-  br i1 %220, label %166, label %204
-221:
-  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
-  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
-  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
-  %225 = load i64, ptr %91, align 8
-  %226 = add nsw i64 %225, %93
-  %227 = inttoptr i64 %226 to ptr
-  store i64 %97, ptr %227, align 8
-  %228 = load i64, ptr %223, align 8
-  %229 = add nsw i64 %224, -8
-  %230 = shl i64 %222, %229
-  %231 = add nsw i64 %228, %230
-  %232 = shl nuw i64 %6, 32
-  %233 = or i64 %232, %81
-  %234 = shl nsw i64 -1, %229
-  %235 = xor i64 %234, -1
-  %236 = lshr i64 %233, 32
-  %237 = and i64 %236, %235
-  %238 = shl nuw nsw i64 %237, 3
-  %239 = add i64 %231, %238
-  %240 = inttoptr i64 %239 to ptr
-  %241 = load i64, ptr %240, align 8
-  %242 = icmp eq i64 %241, 0
-  br i1 %242, label %252, label %243
-243:
-  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
-  %245 = add nuw nsw i64 %244, 1
-  %246 = and i64 %245, %235
-  %247 = shl i64 %246, 3
-  %248 = add i64 %247, %231
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load i64, ptr %249, align 8
-  %251 = icmp eq i64 %250, 0
-  br i1 %251, label %252, label %243
-252:
-  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
-  store atomic i64 %233, ptr %253 release, align 8
+  %159 = add i64 %1, 88
+  %160 = inttoptr i64 %159 to ptr
+  store atomic i64 %212, ptr %160 release, align 8
+  %161 = icmp sgt i64 %207, %89
+  %162 = icmp sgt i64 %89, 12
+  %163 = and i1 %162, %161
+  br i1 %163, label %164, label %214
+164:
+  %165 = load i64, ptr %133, align 8
+  %166 = shl i64 2048, %99
+  %167 = add nsw i64 %165, %166
+  %168 = add i64 %1, 152
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = shl i64 8, %89
+  %172 = add i64 %1, 160
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i64, ptr %173, align 8
+  %175 = inttoptr i64 %170 to ptr
+  %176 = tail call i64 %175(i64 %167, i64 %171, i64 %174)
+  br label %214
+177:
+  %178 = icmp eq i64 %181, %139
+  br i1 %178, label %150, label %179
+179:
+  %180 = phi i64 [ 0, %141 ], [ %181, %177 ]
+  %181 = add nuw nsw i64 %180, 1
+  %182 = shl i64 %180, 3
+  %183 = add i64 %137, %182
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = icmp eq i64 %185, 0
+  br i1 %186, label %177, label %146
+187:
+  %188 = phi i64 [ %149, %146 ], [ %195, %187 ]
+  %189 = and i64 %188, %145
+  %190 = shl i64 %189, 3
+  %191 = add i64 %148, %190
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = icmp eq i64 %193, 0
+  %195 = add nuw nsw i64 %189, 1
+  br i1 %194, label %196, label %187
+196:
+  store atomic i64 %185, ptr %192 release, align 8
+  br label %177
+197:
+  %198 = phi i64 [ %157, %154 ], [ %212, %197 ]
+  %199 = phi i64 [ %157, %154 ], [ %207, %197 ]
+  %200 = phi i64 [ 0, %154 ], [ %201, %197 ]
+  %201 = add nuw nsw i64 %200, 1
+  %202 = shl i64 %200, 3
+  %203 = load i64, ptr %84, align 8
+  %204 = add i64 %203, %202
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = tail call i64 @llvm.smin.i64(i64 %206, i64 %199)
+  %208 = load i64, ptr %84, align 8
+  %209 = add i64 %208, %202
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load atomic i64, ptr %210 acquire, align 8
+  %212 = tail call i64 @llvm.smax.i64(i64 %211, i64 %198)
+  %213 = icmp eq i64 %201, 256
+  br i1 %213, label %158, label %197
+214:
+  %215 = phi i64 [ %105, %102 ], [ %135, %158 ], [ %135, %164 ]
+  %216 = phi ptr [ %104, %102 ], [ %133, %158 ], [ %133, %164 ]
+  %217 = phi i64 [ %89, %102 ], [ %157, %158 ], [ %157, %164 ]
+  %218 = load i64, ptr %91, align 8
+  %219 = add nsw i64 %218, %93
+  %220 = inttoptr i64 %219 to ptr
+  store i64 %97, ptr %220, align 8
+  %221 = load i64, ptr %216, align 8
+  %222 = add nsw i64 %217, -8
+  %223 = shl i64 %215, %222
+  %224 = add nsw i64 %221, %223
+  %225 = shl nuw i64 %6, 32
+  %226 = or i64 %225, %81
+  %227 = shl nsw i64 -1, %222
+  %228 = xor i64 %227, -1
+  %229 = lshr i64 %226, 32
+  br label %230
+230:
+  %231 = phi i64 [ %229, %214 ], [ %238, %230 ]
+  %232 = and i64 %231, %228
+  %233 = shl i64 %232, 3
+  %234 = add i64 %224, %233
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i64, ptr %235, align 8
+  %237 = icmp eq i64 %236, 0
+  %238 = add nuw nsw i64 %232, 1
+  br i1 %237, label %239, label %230
+239:
+  store atomic i64 %226, ptr %235 release, align 8
   br label %106
-254:
-  %255 = icmp sgt i64 %4, -2
-  br i1 %255, label %256, label %106
-256:
-  %257 = add nsw i64 %4, 2
-  br label %258
-258:
-  %259 = phi i64 [ %261, %258 ], [ %257, %256 ]
-  %260 = phi i64 [ %262, %258 ], [ 0, %256 ]
-  %261 = add nsw i64 %259, -1
-  %262 = add nuw nsw i64 %260, 1
-  %263 = shl i64 %260, 2
-  %264 = add i64 %263, %8
-  %265 = inttoptr i64 %264 to ptr
-  store i32 0, ptr %265, align 4
-  %266 = icmp samesign ugt i64 %259, 1
-  br i1 %266, label %258, label %106
+240:
+  %241 = icmp sgt i64 %4, -2
+  br i1 %241, label %242, label %106
+242:
+  %243 = add nsw i64 %4, 2
+  br label %244
+244:
+  %245 = phi i64 [ %247, %244 ], [ %243, %242 ]
+  %246 = phi i64 [ %248, %244 ], [ 0, %242 ]
+  %247 = add nsw i64 %245, -1
+  %248 = add nuw nsw i64 %246, 1
+  %249 = shl i64 %246, 2
+  %250 = add i64 %249, %8
+  %251 = inttoptr i64 %250 to ptr
+  store i32 0, ptr %251, align 4
+  %252 = icmp samesign ugt i64 %245, 1
+  br i1 %252, label %244, label %106
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) nounwind {
@@ -1797,9 +1779,9 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %37 = shl nsw i64 %5, 3
   %38 = shl nsw i64 %30, 3
   %39 = icmp slt i64 %31, 1
-  %40 = icmp ne i64 %6, 0
-  %41 = icmp ne i64 %30, 0
-  %42 = select i1 %40, i1 %41, i1 false
+  %40 = icmp eq i64 %6, 0
+  %41 = icmp eq i64 %30, 0
+  %42 = select i1 %40, i1 true, i1 %41
   %43 = add i64 %0, 184
   %44 = inttoptr i64 %43 to ptr
   %45 = add i64 %0, 56
@@ -1951,7 +1933,7 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %168 = icmp eq i64 %167, 0
   br i1 %168, label %51, label %170
 169:
-  br i1 %42, label %64, label %158
+  br i1 %42, label %158, label %64
 170:
   %171 = load i64, ptr %10, align 8
   ret i64 %171

@@ -1,5 +1,5 @@
-; made from a3706de90399c14f1a34b89ae85db7a43b287e2b312960738023e227385e7cfa
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 7998539f49800d79f77049f5e39d1dff439b1869225d6bb7b1fab106dfd5c225
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 40
@@ -669,7 +669,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %449 = select i1 %448, i64 90, i64 180
   br label %450
 450:
-  %451 = phi i64 [ %449, %447 ], [ 12, %410 ], [ 30, %445 ]
+  %451 = phi i64 [ 30, %445 ], [ 12, %410 ], [ %449, %447 ]
   %452 = mul nsw i64 %451, %442
   %453 = add i64 %0, 152
   %454 = inttoptr i64 %453 to ptr
@@ -680,7 +680,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %459 = icmp slt i64 %455, %458
   br i1 %459, label %303, label %300
 460:
-  %461 = phi i64 [ %406, %404 ], [ 12, %398 ], [ 30, %402 ]
+  %461 = phi i64 [ 30, %402 ], [ 12, %398 ], [ %406, %404 ]
   %462 = mul nsw i64 %461, %400
   %463 = icmp slt i64 %399, %462
   br i1 %463, label %407, label %464
@@ -1160,7 +1160,7 @@ define noundef i64 @emit(i64 %0) nounwind {
   store i64 %286, ptr %284, align 8
   br label %287
 287:
-  %288 = phi i1 [ false, %282 ], [ true, %151 ], [ true, %177 ], [ true, %179 ], [ true, %268 ]
+  %288 = phi i1 [ false, %282 ], [ true, %179 ], [ true, %177 ], [ true, %151 ], [ true, %268 ]
   %289 = add i64 %0, 272
   %290 = inttoptr i64 %289 to ptr
   %291 = load i64, ptr %290, align 8
@@ -1608,23 +1608,23 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %45 = and i64 %44, 2040
   %46 = mul i64 %45, %40
   %47 = add nsw i64 %46, %43
-  %48 = icmp sgt i64 %40, 3
-  br i1 %48, label %49, label %60
+  %48 = icmp slt i64 %40, 4
+  br i1 %48, label %60, label %49
 49:
-  %50 = phi i64 [ %57, %49 ], [ 0, %36 ]
-  %51 = shl nsw i64 %50, 3
-  %52 = add nsw i64 %51, %27
-  %53 = add nsw i64 %51, %47
-  %54 = inttoptr i64 %52 to ptr
-  %55 = load <4 x i64>, ptr %54, align 8
-  %56 = inttoptr i64 %53 to ptr
-  store <4 x i64> %55, ptr %56, align 8
-  %57 = add nuw nsw i64 %50, 4
-  %58 = add nuw nsw i64 %50, 8
+  %50 = phi i64 [ %58, %49 ], [ 4, %36 ]
+  %51 = phi i64 [ %50, %49 ], [ 0, %36 ]
+  %52 = shl nsw i64 %51, 3
+  %53 = add nsw i64 %52, %27
+  %54 = add nsw i64 %52, %47
+  %55 = inttoptr i64 %53 to ptr
+  %56 = load <4 x i64>, ptr %55, align 8
+  %57 = inttoptr i64 %54 to ptr
+  store <4 x i64> %56, ptr %57, align 8
+  %58 = add nuw nsw i64 %50, 4
   %59 = icmp sgt i64 %58, %40
   br i1 %59, label %60, label %49
 60:
-  %61 = phi i64 [ 0, %36 ], [ %57, %49 ]
+  %61 = phi i64 [ 0, %36 ], [ %50, %49 ]
   %62 = and i64 %40, 2
   %63 = icmp eq i64 %62, 0
   br i1 %63, label %72, label %64
@@ -1636,7 +1636,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %69 = load <2 x i64>, ptr %68, align 8
   %70 = inttoptr i64 %67 to ptr
   store <2 x i64> %69, ptr %70, align 8
-  %71 = add nsw i64 %61, 2
+  %71 = or disjoint i64 %61, 2
   br label %72
 72:
   %73 = phi i64 [ %71, %64 ], [ %61, %60 ]
@@ -2642,7 +2642,7 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %26 = icmp slt i64 %8, 2
   %27 = select i1 %26, i64 0, i64 %25
   %28 = icmp sgt i64 %27, 0
-  br i1 %28, label %29, label %584
+  br i1 %28, label %29, label %585
 29:
   %30 = load i64, ptr %7, align 8
   %31 = getelementptr i8, ptr %1, i64 432
@@ -2685,588 +2685,589 @@ define i64 @collect_edges(i64 %0, ptr readonly %1, i64 %2, ptr %3, i64 %4, i64 %
   %68 = shl i64 %65, 3
   %69 = icmp eq i64 %11, 0
   %70 = shl nsw i64 %23, 3
-  %71 = icmp sgt i64 %23, 3
+  %71 = icmp slt i64 %23, 4
   %72 = and i64 %23, 2
   %73 = icmp eq i64 %72, 0
   %74 = and i64 %23, 1
   %75 = icmp eq i64 %74, 0
   %76 = add i64 %0, 192
   %77 = inttoptr i64 %76 to ptr
-  %78 = tail call i64 @llvm.usub.sat.i64(i64 %23, i64 12)
-  %79 = icmp sgt i64 %78, 0
-  %80 = shl nsw i64 %78, 3
-  %81 = sub nsw i64 %23, %78
-  %82 = add nsw i64 %81, -4
-  %83 = shl i64 %82, 2
-  %84 = and i64 %83, -8
-  %85 = shl i64 %82, 3
-  %86 = icmp eq i64 %47, 0
-  %87 = select i1 %41, i1 true, i1 %86
-  br label %88
-88:
-  %89 = phi i64 [ %30, %29 ], [ %311, %310 ]
-  %90 = phi i64 [ 0, %29 ], [ %91, %310 ]
-  %91 = add nuw nsw i64 %90, 1
-  %92 = add nsw i64 %90, %6
-  %93 = load i64, ptr %33, align 8
-  %94 = mul nsw i64 %92, %34
-  %95 = add nsw i64 %94, %93
-  %96 = load i64, ptr %15, align 8
-  %97 = add i64 %96, 328
-  %98 = inttoptr i64 %97 to ptr
-  %99 = load i64, ptr %98, align 8
-  %100 = shl nsw i64 %99, 3
-  %101 = add i64 %96, 336
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
-  %104 = shl nsw i64 %103, 4
-  %105 = add i64 %100, %95
-  %106 = add i64 %105, %104
-  %107 = add nsw i64 %106, %100
-  %108 = xor i64 %107, %95
-  %109 = icmp slt i64 %108, 4096
-  br i1 %109, label %110, label %315
-110:
-  %111 = add i64 %96, 88
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = icmp sgt i64 %113, 15
-  br i1 %114, label %115, label %315
-115:
-  %116 = add i64 %96, 320
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load i64, ptr %117, align 8
-  %119 = icmp slt i64 %118, 1
-  br i1 %119, label %315, label %120
-120:
-  %121 = phi i64 [ %122, %120 ], [ 0, %115 ]
-  %122 = add nuw nsw i64 %121, 1
-  %123 = shl i64 %121, 2
-  %124 = add i64 %123, %106
-  %125 = inttoptr i64 %124 to ptr
-  %126 = load i32, ptr %125, align 4
-  %127 = zext i32 %126 to i64
-  %128 = and i64 %127, 3
-  %129 = icmp eq i64 %128, 0
-  %130 = shl nuw nsw i64 %127, 1
-  %131 = select i1 %129, i64 %130, i64 0
-  %132 = add nsw i64 %131, %96
-  %133 = inttoptr i64 %132 to ptr
-  tail call void @llvm.prefetch.p0(ptr %133, i32 0, i32 3, i32 1)
-  %134 = add nsw i64 %132, 56
-  %135 = inttoptr i64 %134 to ptr
-  tail call void @llvm.prefetch.p0(ptr %135, i32 0, i32 3, i32 1)
-  %136 = icmp eq i64 %118, %122
-  br i1 %136, label %315, label %120
-137:
-  %138 = load i64, ptr %36, align 8
-  %139 = icmp sgt i64 %138, %4
-  %140 = add nsw i64 %138, %89
-  %141 = icmp sgt i64 %140, %10
-  %142 = select i1 %139, i1 true, i1 %141
-  br i1 %142, label %584, label %143
-143:
-  %144 = load i64, ptr %38, align 8
-  %145 = icmp slt i64 %138, 1
-  br i1 %145, label %310, label %318
-146:
-  br i1 %52, label %147, label %189
+  %78 = icmp sgt i64 %23, 3
+  %79 = tail call i64 @llvm.usub.sat.i64(i64 %23, i64 12)
+  %80 = icmp sgt i64 %79, 0
+  %81 = shl nsw i64 %79, 3
+  %82 = sub nsw i64 %23, %79
+  %83 = add nsw i64 %82, -4
+  %84 = shl i64 %83, 2
+  %85 = and i64 %84, -8
+  %86 = shl i64 %83, 3
+  %87 = icmp eq i64 %47, 0
+  %88 = select i1 %41, i1 true, i1 %87
+  br label %89
+89:
+  %90 = phi i64 [ %30, %29 ], [ %312, %311 ]
+  %91 = phi i64 [ 0, %29 ], [ %92, %311 ]
+  %92 = add nuw nsw i64 %91, 1
+  %93 = add nsw i64 %91, %6
+  %94 = load i64, ptr %33, align 8
+  %95 = mul nsw i64 %93, %34
+  %96 = add nsw i64 %95, %94
+  %97 = load i64, ptr %15, align 8
+  %98 = add i64 %97, 328
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i64, ptr %99, align 8
+  %101 = shl nsw i64 %100, 3
+  %102 = add i64 %97, 336
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i64, ptr %103, align 8
+  %105 = shl nsw i64 %104, 4
+  %106 = add i64 %101, %96
+  %107 = add i64 %106, %105
+  %108 = add nsw i64 %107, %101
+  %109 = xor i64 %108, %96
+  %110 = icmp slt i64 %109, 4096
+  br i1 %110, label %111, label %316
+111:
+  %112 = add i64 %97, 88
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = icmp sgt i64 %114, 15
+  br i1 %115, label %116, label %316
+116:
+  %117 = add i64 %97, 320
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i64, ptr %118, align 8
+  %120 = icmp slt i64 %119, 1
+  br i1 %120, label %316, label %121
+121:
+  %122 = phi i64 [ %123, %121 ], [ 0, %116 ]
+  %123 = add nuw nsw i64 %122, 1
+  %124 = shl i64 %122, 2
+  %125 = add i64 %124, %107
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i32, ptr %126, align 4
+  %128 = zext i32 %127 to i64
+  %129 = and i64 %128, 3
+  %130 = icmp eq i64 %129, 0
+  %131 = shl nuw nsw i64 %128, 1
+  %132 = select i1 %130, i64 %131, i64 0
+  %133 = add nsw i64 %132, %97
+  %134 = inttoptr i64 %133 to ptr
+  tail call void @llvm.prefetch.p0(ptr %134, i32 0, i32 3, i32 1)
+  %135 = add nsw i64 %133, 56
+  %136 = inttoptr i64 %135 to ptr
+  tail call void @llvm.prefetch.p0(ptr %136, i32 0, i32 3, i32 1)
+  %137 = icmp eq i64 %119, %123
+  br i1 %137, label %316, label %121
+138:
+  %139 = load i64, ptr %36, align 8
+  %140 = icmp sgt i64 %139, %4
+  %141 = add nsw i64 %139, %90
+  %142 = icmp sgt i64 %141, %10
+  %143 = select i1 %140, i1 true, i1 %142
+  br i1 %143, label %585, label %144
+144:
+  %145 = load i64, ptr %38, align 8
+  %146 = icmp slt i64 %139, 1
+  br i1 %146, label %311, label %319
 147:
-  %148 = phi i64 [ %187, %147 ], [ 0, %146 ]
-  %149 = phi i64 [ %186, %147 ], [ -7046029254386353131, %146 ]
-  %150 = shl nsw i64 %148, 3
-  %151 = add nsw i64 %150, %322
-  %152 = inttoptr i64 %151 to ptr
-  %153 = load <8 x i32>, ptr %152, align 8
-  %154 = add i64 %151, 32
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load <8 x i32>, ptr %155, align 8
-  %157 = add i64 %151, 64
-  %158 = inttoptr i64 %157 to ptr
-  %159 = load <8 x i32>, ptr %158, align 8
-  %160 = add <8 x i32> %153, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %161 = bitcast <8 x i32> %160 to <4 x i64>
-  %162 = bitcast <8 x i32> %160 to <4 x i64>
-  %163 = and <4 x i64> %162, splat (i64 4294967295)
-  %164 = lshr <4 x i64> %161, splat (i64 32)
-  %165 = mul nuw <4 x i64> %163, %164
-  %166 = add <8 x i32> %156, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %167 = bitcast <8 x i32> %166 to <4 x i64>
-  %168 = bitcast <8 x i32> %166 to <4 x i64>
-  %169 = and <4 x i64> %168, splat (i64 4294967295)
-  %170 = lshr <4 x i64> %167, splat (i64 32)
-  %171 = mul nuw <4 x i64> %169, %170
-  %172 = add <8 x i32> %159, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %173 = bitcast <8 x i32> %172 to <4 x i64>
-  %174 = bitcast <8 x i32> %172 to <4 x i64>
-  %175 = and <4 x i64> %174, splat (i64 4294967295)
-  %176 = lshr <4 x i64> %173, splat (i64 32)
-  %177 = mul nuw <4 x i64> %175, %176
-  %178 = add <4 x i64> %171, %165
-  %179 = add <4 x i64> %178, %177
-  %180 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %179)
-  %181 = xor i64 %180, %149
-  %182 = zext i64 %181 to i128
-  %183 = mul nuw i128 %182, 15485907386658061715
-  %184 = lshr i128 %183, 64
-  %185 = xor i128 %184, %183
-  %186 = trunc i128 %185 to i64
-  %187 = add nuw nsw i64 %148, 12
-  %188 = icmp slt i64 %187, %51
-  br i1 %188, label %147, label %189
-189:
-  %190 = phi i64 [ -7046029254386353131, %146 ], [ %186, %147 ]
-  %191 = add nsw i64 %322, %53
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load <8 x i32>, ptr %192, align 8
-  %194 = add i64 %57, %191
-  %195 = inttoptr i64 %194 to ptr
-  %196 = load <8 x i32>, ptr %195, align 8
-  %197 = add i64 %59, %322
-  %198 = inttoptr i64 %197 to ptr
-  %199 = load <8 x i32>, ptr %198, align 8
-  %200 = add <8 x i32> %193, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %201 = bitcast <8 x i32> %200 to <4 x i64>
-  %202 = bitcast <8 x i32> %200 to <4 x i64>
-  %203 = and <4 x i64> %202, splat (i64 4294967295)
-  %204 = lshr <4 x i64> %201, splat (i64 32)
-  %205 = mul nuw <4 x i64> %203, %204
-  %206 = add <8 x i32> %196, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %207 = bitcast <8 x i32> %206 to <4 x i64>
-  %208 = bitcast <8 x i32> %206 to <4 x i64>
-  %209 = and <4 x i64> %208, splat (i64 4294967295)
-  %210 = lshr <4 x i64> %207, splat (i64 32)
-  %211 = mul nuw <4 x i64> %209, %210
-  %212 = add <8 x i32> %199, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %213 = bitcast <8 x i32> %212 to <4 x i64>
-  %214 = bitcast <8 x i32> %212 to <4 x i64>
-  %215 = and <4 x i64> %214, splat (i64 4294967295)
-  %216 = lshr <4 x i64> %213, splat (i64 32)
-  %217 = mul nuw <4 x i64> %215, %216
-  %218 = add <4 x i64> %211, %205
-  %219 = add <4 x i64> %218, %217
-  %220 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %219)
-  %221 = xor i64 %220, %190
-  %222 = zext i64 %221 to i128
-  %223 = mul nuw i128 %222, 15485907386658061715
-  %224 = lshr i128 %223, 64
-  %225 = xor i128 %224, %223
-  %226 = trunc i128 %225 to i64
-  br label %323
-227:
-  br i1 %87, label %228, label %245
+  br i1 %52, label %148, label %190
+148:
+  %149 = phi i64 [ %187, %148 ], [ -7046029254386353131, %147 ]
+  %150 = phi i64 [ %188, %148 ], [ 0, %147 ]
+  %151 = shl nsw i64 %150, 3
+  %152 = add nsw i64 %151, %323
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load <8 x i32>, ptr %153, align 8
+  %155 = add i64 %152, 32
+  %156 = inttoptr i64 %155 to ptr
+  %157 = load <8 x i32>, ptr %156, align 8
+  %158 = add i64 %152, 64
+  %159 = inttoptr i64 %158 to ptr
+  %160 = load <8 x i32>, ptr %159, align 8
+  %161 = add <8 x i32> %154, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %162 = bitcast <8 x i32> %161 to <4 x i64>
+  %163 = bitcast <8 x i32> %161 to <4 x i64>
+  %164 = and <4 x i64> %163, splat (i64 4294967295)
+  %165 = lshr <4 x i64> %162, splat (i64 32)
+  %166 = mul nuw <4 x i64> %164, %165
+  %167 = add <8 x i32> %157, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %168 = bitcast <8 x i32> %167 to <4 x i64>
+  %169 = bitcast <8 x i32> %167 to <4 x i64>
+  %170 = and <4 x i64> %169, splat (i64 4294967295)
+  %171 = lshr <4 x i64> %168, splat (i64 32)
+  %172 = mul nuw <4 x i64> %170, %171
+  %173 = add <8 x i32> %160, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %174 = bitcast <8 x i32> %173 to <4 x i64>
+  %175 = bitcast <8 x i32> %173 to <4 x i64>
+  %176 = and <4 x i64> %175, splat (i64 4294967295)
+  %177 = lshr <4 x i64> %174, splat (i64 32)
+  %178 = mul nuw <4 x i64> %176, %177
+  %179 = add <4 x i64> %172, %166
+  %180 = add <4 x i64> %179, %178
+  %181 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %180)
+  %182 = xor i64 %181, %149
+  %183 = zext i64 %182 to i128
+  %184 = mul nuw i128 %183, 15485907386658061715
+  %185 = lshr i128 %184, 64
+  %186 = xor i128 %185, %184
+  %187 = trunc i128 %186 to i64
+  %188 = add nuw nsw i64 %150, 12
+  %189 = icmp slt i64 %188, %51
+  br i1 %189, label %148, label %190
+190:
+  %191 = phi i64 [ -7046029254386353131, %147 ], [ %187, %148 ]
+  %192 = add nsw i64 %323, %53
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load <8 x i32>, ptr %193, align 8
+  %195 = add i64 %57, %192
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load <8 x i32>, ptr %196, align 8
+  %198 = add i64 %59, %323
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load <8 x i32>, ptr %199, align 8
+  %201 = add <8 x i32> %194, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %202 = bitcast <8 x i32> %201 to <4 x i64>
+  %203 = bitcast <8 x i32> %201 to <4 x i64>
+  %204 = and <4 x i64> %203, splat (i64 4294967295)
+  %205 = lshr <4 x i64> %202, splat (i64 32)
+  %206 = mul nuw <4 x i64> %204, %205
+  %207 = add <8 x i32> %197, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %208 = bitcast <8 x i32> %207 to <4 x i64>
+  %209 = bitcast <8 x i32> %207 to <4 x i64>
+  %210 = and <4 x i64> %209, splat (i64 4294967295)
+  %211 = lshr <4 x i64> %208, splat (i64 32)
+  %212 = mul nuw <4 x i64> %210, %211
+  %213 = add <8 x i32> %200, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %214 = bitcast <8 x i32> %213 to <4 x i64>
+  %215 = bitcast <8 x i32> %213 to <4 x i64>
+  %216 = and <4 x i64> %215, splat (i64 4294967295)
+  %217 = lshr <4 x i64> %214, splat (i64 32)
+  %218 = mul nuw <4 x i64> %216, %217
+  %219 = add <4 x i64> %212, %206
+  %220 = add <4 x i64> %219, %218
+  %221 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %220)
+  %222 = xor i64 %221, %191
+  %223 = zext i64 %222 to i128
+  %224 = mul nuw i128 %223, 15485907386658061715
+  %225 = lshr i128 %224, 64
+  %226 = xor i128 %225, %224
+  %227 = trunc i128 %226 to i64
+  br label %324
 228:
-  %229 = phi i64 [ -7046029254386353131, %227 ], [ %267, %247 ]
-  br i1 %49, label %235, label %230
-230:
-  %231 = add i64 %322, %50
-  %232 = inttoptr i64 %231 to ptr
-  %233 = load i64, ptr %232, align 8
-  %234 = xor i64 %233, %229
-  br label %235
-235:
-  %236 = phi i64 [ %234, %230 ], [ %229, %228 ]
-  %237 = lshr i64 %236, 32
-  %238 = xor i64 %237, %236
-  %239 = mul i64 %238, -2960836687051489901
-  %240 = lshr i64 %239, 32
-  %241 = xor i64 %240, %239
-  %242 = mul i64 %241, -2960836687051489901
-  %243 = lshr i64 %242, 32
-  %244 = xor i64 %243, %242
-  br label %323
-245:
-  %246 = add i64 %322, 8
-  br label %247
-247:
-  %248 = phi i64 [ -7046029254386353131, %245 ], [ %267, %247 ]
-  %249 = phi i64 [ 0, %245 ], [ %252, %247 ]
-  %250 = phi i64 [ %47, %245 ], [ %251, %247 ]
-  %251 = add nsw i64 %250, -1
-  %252 = add nuw nsw i64 %249, 2
-  %253 = shl i64 %249, 3
-  %254 = add i64 %253, %322
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i64, ptr %255, align 8
-  %257 = xor i64 %256, -2960836687051489901
-  %258 = add i64 %246, %253
-  %259 = inttoptr i64 %258 to ptr
-  %260 = load i64, ptr %259, align 8
-  %261 = xor i64 %260, %248
-  %262 = zext i64 %257 to i128
-  %263 = zext i64 %261 to i128
-  %264 = mul nuw i128 %263, %262
-  %265 = lshr i128 %264, 64
-  %266 = xor i128 %265, %264
-  %267 = trunc i128 %266 to i64
-  %268 = icmp sgt i64 %250, 1
-  br i1 %268, label %247, label %228
-269:
-  %270 = icmp ne i64 %492, %92
-  br i1 %69, label %305, label %271
-271:
-  %272 = add nsw i64 %346, %20
-  %273 = mul nsw i64 %70, %338
-  %274 = add nsw i64 %273, %11
-  br i1 %71, label %275, label %286
-275:
-  %276 = phi i64 [ %283, %275 ], [ 0, %271 ]
-  %277 = shl nsw i64 %276, 3
-  %278 = add nsw i64 %277, %272
-  %279 = add nsw i64 %277, %274
-  %280 = inttoptr i64 %278 to ptr
-  %281 = load <4 x i64>, ptr %280, align 8
-  %282 = inttoptr i64 %279 to ptr
-  store <4 x i64> %281, ptr %282, align 8
-  %283 = add nuw nsw i64 %276, 4
-  %284 = add nuw nsw i64 %276, 8
-  %285 = icmp sgt i64 %284, %23
-  br i1 %285, label %286, label %275
-286:
-  %287 = phi i64 [ 0, %271 ], [ %283, %275 ]
-  br i1 %73, label %296, label %288
-288:
-  %289 = shl nsw i64 %287, 3
-  %290 = add nsw i64 %289, %272
-  %291 = add nsw i64 %289, %274
-  %292 = inttoptr i64 %290 to ptr
-  %293 = load <2 x i64>, ptr %292, align 8
-  %294 = inttoptr i64 %291 to ptr
-  store <2 x i64> %293, ptr %294, align 8
-  %295 = add nsw i64 %287, 2
-  br label %296
-296:
-  %297 = phi i64 [ %295, %288 ], [ %287, %286 ]
-  br i1 %75, label %494, label %298
-298:
-  %299 = shl i64 %297, 3
-  %300 = add i64 %299, %272
-  %301 = inttoptr i64 %300 to ptr
-  %302 = load i64, ptr %301, align 8
-  %303 = add i64 %299, %274
-  %304 = inttoptr i64 %303 to ptr
-  store i64 %302, ptr %304, align 8
-  br label %494
-305:
-  %306 = phi i1 [ %583, %581 ], [ %270, %269 ]
-  %307 = zext i1 %306 to i64
-  %308 = add nsw i64 %338, %307
-  %309 = icmp eq i64 %138, %340
-  br i1 %309, label %310, label %337
-310:
-  %311 = phi i64 [ %89, %143 ], [ %308, %305 ]
-  %312 = getelementptr i64, ptr %7, i64 %90
-  %313 = getelementptr i8, ptr %312, i64 8
-  store i64 %311, ptr %313, align 8
-  %314 = icmp eq i64 %91, %27
-  br i1 %314, label %584, label %88
-315:
+  br i1 %88, label %229, label %246
+229:
+  %230 = phi i64 [ -7046029254386353131, %228 ], [ %268, %248 ]
+  br i1 %49, label %236, label %231
+231:
+  %232 = add i64 %323, %50
+  %233 = inttoptr i64 %232 to ptr
+  %234 = load i64, ptr %233, align 8
+  %235 = xor i64 %234, %230
+  br label %236
+236:
+  %237 = phi i64 [ %235, %231 ], [ %230, %229 ]
+  %238 = lshr i64 %237, 32
+  %239 = xor i64 %238, %237
+  %240 = mul i64 %239, -2960836687051489901
+  %241 = lshr i64 %240, 32
+  %242 = xor i64 %241, %240
+  %243 = mul i64 %242, -2960836687051489901
+  %244 = lshr i64 %243, 32
+  %245 = xor i64 %244, %243
+  br label %324
+246:
+  %247 = add i64 %323, 8
+  br label %248
+248:
+  %249 = phi i64 [ -7046029254386353131, %246 ], [ %268, %248 ]
+  %250 = phi i64 [ 0, %246 ], [ %253, %248 ]
+  %251 = phi i64 [ %47, %246 ], [ %252, %248 ]
+  %252 = add nsw i64 %251, -1
+  %253 = add nuw nsw i64 %250, 2
+  %254 = shl i64 %250, 3
+  %255 = add i64 %254, %323
+  %256 = inttoptr i64 %255 to ptr
+  %257 = load i64, ptr %256, align 8
+  %258 = xor i64 %257, -2960836687051489901
+  %259 = add i64 %247, %254
+  %260 = inttoptr i64 %259 to ptr
+  %261 = load i64, ptr %260, align 8
+  %262 = xor i64 %261, %249
+  %263 = zext i64 %258 to i128
+  %264 = zext i64 %262 to i128
+  %265 = mul nuw i128 %264, %263
+  %266 = lshr i128 %265, 64
+  %267 = xor i128 %266, %265
+  %268 = trunc i128 %267 to i64
+  %269 = icmp sgt i64 %251, 1
+  br i1 %269, label %248, label %229
+270:
+  %271 = icmp ne i64 %493, %93
+  br i1 %69, label %306, label %272
+272:
+  %273 = add nsw i64 %347, %20
+  %274 = mul nsw i64 %70, %339
+  %275 = add nsw i64 %274, %11
+  br i1 %71, label %287, label %276
+276:
+  %277 = phi i64 [ %285, %276 ], [ 4, %272 ]
+  %278 = phi i64 [ %277, %276 ], [ 0, %272 ]
+  %279 = shl nsw i64 %278, 3
+  %280 = add nsw i64 %279, %273
+  %281 = add nsw i64 %279, %275
+  %282 = inttoptr i64 %280 to ptr
+  %283 = load <4 x i64>, ptr %282, align 8
+  %284 = inttoptr i64 %281 to ptr
+  store <4 x i64> %283, ptr %284, align 8
+  %285 = add nuw nsw i64 %277, 4
+  %286 = icmp sgt i64 %285, %23
+  br i1 %286, label %287, label %276
+287:
+  %288 = phi i64 [ 0, %272 ], [ %277, %276 ]
+  br i1 %73, label %297, label %289
+289:
+  %290 = shl nsw i64 %288, 3
+  %291 = add nsw i64 %290, %273
+  %292 = add nsw i64 %290, %275
+  %293 = inttoptr i64 %291 to ptr
+  %294 = load <2 x i64>, ptr %293, align 8
+  %295 = inttoptr i64 %292 to ptr
+  store <2 x i64> %294, ptr %295, align 8
+  %296 = or disjoint i64 %288, 2
+  br label %297
+297:
+  %298 = phi i64 [ %296, %289 ], [ %288, %287 ]
+  br i1 %75, label %495, label %299
+299:
+  %300 = shl i64 %298, 3
+  %301 = add i64 %300, %273
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 8
+  %304 = add i64 %300, %275
+  %305 = inttoptr i64 %304 to ptr
+  store i64 %303, ptr %305, align 8
+  br label %495
+306:
+  %307 = phi i1 [ %584, %582 ], [ %271, %270 ]
+  %308 = zext i1 %307 to i64
+  %309 = add nsw i64 %339, %308
+  %310 = icmp eq i64 %139, %341
+  br i1 %310, label %311, label %338
+311:
+  %312 = phi i64 [ %90, %144 ], [ %309, %306 ]
+  %313 = getelementptr i64, ptr %7, i64 %91
+  %314 = getelementptr i8, ptr %313, i64 8
+  store i64 %312, ptr %314, align 8
+  %315 = icmp eq i64 %92, %27
+  br i1 %315, label %585, label %89
+316:
   store i8 0, ptr %13, align 1
-  call fastcc void @0(ptr %13, i64 %0, i64 %95, i64 %24, i64 %4)
-  %316 = load i8, ptr %13, align 1
-  %317 = icmp eq i8 %316, 0
-  br i1 %317, label %584, label %137
-318:
-  %319 = phi i64 [ %320, %323 ], [ 0, %143 ]
-  %320 = add nuw nsw i64 %319, 1
-  %321 = mul nsw i64 %319, %34
-  %322 = add nsw i64 %321, %24
-  br i1 %39, label %146, label %227
-323:
-  %324 = phi i64 [ %226, %189 ], [ %244, %235 ]
-  %325 = or i64 %324, 4294967296
-  %326 = shl i64 %319, 3
-  %327 = add i64 %326, %144
-  %328 = inttoptr i64 %327 to ptr
-  store i64 %325, ptr %328, align 8
-  %329 = load i64, ptr %60, align 8
-  %330 = sub nsw i64 64, %329
-  %331 = lshr i64 %325, %330
-  %332 = shl nsw i64 %331, 6
-  %333 = load i64, ptr %61, align 8
-  %334 = add nsw i64 %332, %333
-  %335 = inttoptr i64 %334 to ptr
-  tail call void @llvm.prefetch.p0(ptr %335, i32 0, i32 3, i32 1)
-  %336 = icmp eq i64 %138, %320
-  br i1 %336, label %337, label %318
-337:
-  %338 = phi i64 [ %308, %305 ], [ %89, %323 ]
-  %339 = phi i64 [ %340, %305 ], [ 0, %323 ]
-  %340 = add nuw nsw i64 %339, 1
-  %341 = shl i64 %339, 3
-  %342 = add i64 %341, %144
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i64, ptr %343, align 8
-  %345 = mul nsw i64 %339, %34
-  %346 = add nsw i64 %345, %24
-  %347 = load i64, ptr %61, align 8
-  %348 = load i64, ptr %60, align 8
-  %349 = load i64, ptr %33, align 8
-  %350 = shl i64 64, %348
-  %351 = add nsw i64 %350, -1
-  %352 = sub nsw i64 64, %348
-  %353 = lshr i64 %344, %352
-  %354 = shl nsw i64 %353, 6
-  %355 = lshr i64 %344, 32
-  %356 = trunc nuw i64 %355 to i32
-  %357 = insertelement <8 x i32> poison, i32 %356, i64 0
-  %358 = shufflevector <8 x i32> %357, <8 x i32> poison, <8 x i32> zeroinitializer
-  %359 = inttoptr i64 %346 to ptr
-  %360 = add nsw i64 %346, %53
-  %361 = inttoptr i64 %360 to ptr
-  %362 = add i64 %360, %67
-  %363 = inttoptr i64 %362 to ptr
-  %364 = add i64 %360, %68
-  %365 = inttoptr i64 %364 to ptr
-  br label %366
-366:
-  %367 = phi i64 [ %354, %337 ], [ %481, %479 ]
-  %368 = add nsw i64 %367, %347
-  %369 = inttoptr i64 %368 to ptr
-  %370 = load <16 x i32>, ptr %369, align 64
-  %371 = shufflevector <16 x i32> %370, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %372 = icmp eq <8 x i32> %371, %358
-  %373 = bitcast <8 x i1> %372 to i8
-  %374 = icmp eq i8 %373, 0
-  br i1 %374, label %470, label %375
-375:
-  %376 = zext i8 %373 to i64
-  br label %377
-377:
-  %378 = phi i64 [ %468, %466 ], [ %376, %375 ]
-  %379 = tail call i64 @llvm.cttz.i64(i64 %378, i1 false)
-  %380 = shl nuw nsw i64 %379, 3
-  %381 = add i64 %380, %368
-  %382 = inttoptr i64 %381 to ptr
-  %383 = load i64, ptr %382, align 8
-  %384 = and i64 %383, 4294967295
-  %385 = add nsw i64 %384, -1
-  %386 = mul nsw i64 %385, %34
-  %387 = add nsw i64 %386, %349
-  br i1 %62, label %388, label %445
-388:
-  br i1 %52, label %389, label %422
+  call fastcc void @0(ptr %13, i64 %0, i64 %96, i64 %24, i64 %4)
+  %317 = load i8, ptr %13, align 1
+  %318 = icmp eq i8 %317, 0
+  br i1 %318, label %585, label %138
+319:
+  %320 = phi i64 [ %321, %324 ], [ 0, %144 ]
+  %321 = add nuw nsw i64 %320, 1
+  %322 = mul nsw i64 %320, %34
+  %323 = add nsw i64 %322, %24
+  br i1 %39, label %147, label %228
+324:
+  %325 = phi i64 [ %227, %190 ], [ %245, %236 ]
+  %326 = or i64 %325, 4294967296
+  %327 = shl i64 %320, 3
+  %328 = add i64 %327, %145
+  %329 = inttoptr i64 %328 to ptr
+  store i64 %326, ptr %329, align 8
+  %330 = load i64, ptr %60, align 8
+  %331 = sub nsw i64 64, %330
+  %332 = lshr i64 %326, %331
+  %333 = shl nsw i64 %332, 6
+  %334 = load i64, ptr %61, align 8
+  %335 = add nsw i64 %333, %334
+  %336 = inttoptr i64 %335 to ptr
+  tail call void @llvm.prefetch.p0(ptr %336, i32 0, i32 3, i32 1)
+  %337 = icmp eq i64 %139, %321
+  br i1 %337, label %338, label %319
+338:
+  %339 = phi i64 [ %309, %306 ], [ %90, %324 ]
+  %340 = phi i64 [ %341, %306 ], [ 0, %324 ]
+  %341 = add nuw nsw i64 %340, 1
+  %342 = shl i64 %340, 3
+  %343 = add i64 %342, %145
+  %344 = inttoptr i64 %343 to ptr
+  %345 = load i64, ptr %344, align 8
+  %346 = mul nsw i64 %340, %34
+  %347 = add nsw i64 %346, %24
+  %348 = load i64, ptr %61, align 8
+  %349 = load i64, ptr %60, align 8
+  %350 = load i64, ptr %33, align 8
+  %351 = shl i64 64, %349
+  %352 = add nsw i64 %351, -1
+  %353 = sub nsw i64 64, %349
+  %354 = lshr i64 %345, %353
+  %355 = shl nsw i64 %354, 6
+  %356 = lshr i64 %345, 32
+  %357 = trunc nuw i64 %356 to i32
+  %358 = insertelement <8 x i32> poison, i32 %357, i64 0
+  %359 = shufflevector <8 x i32> %358, <8 x i32> poison, <8 x i32> zeroinitializer
+  %360 = inttoptr i64 %347 to ptr
+  %361 = add nsw i64 %347, %53
+  %362 = inttoptr i64 %361 to ptr
+  %363 = add i64 %361, %67
+  %364 = inttoptr i64 %363 to ptr
+  %365 = add i64 %361, %68
+  %366 = inttoptr i64 %365 to ptr
+  br label %367
+367:
+  %368 = phi i64 [ %355, %338 ], [ %482, %480 ]
+  %369 = add nsw i64 %368, %348
+  %370 = inttoptr i64 %369 to ptr
+  %371 = load <16 x i32>, ptr %370, align 64
+  %372 = shufflevector <16 x i32> %371, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %373 = icmp eq <8 x i32> %372, %359
+  %374 = bitcast <8 x i1> %373 to i8
+  %375 = icmp eq i8 %374, 0
+  br i1 %375, label %471, label %376
+376:
+  %377 = zext i8 %374 to i64
+  br label %378
+378:
+  %379 = phi i64 [ %469, %467 ], [ %377, %376 ]
+  %380 = tail call i64 @llvm.cttz.i64(i64 %379, i1 true)
+  %381 = shl nuw nsw i64 %380, 3
+  %382 = add i64 %381, %369
+  %383 = inttoptr i64 %382 to ptr
+  %384 = load i64, ptr %383, align 8
+  %385 = and i64 %384, 4294967295
+  %386 = add nsw i64 %385, -1
+  %387 = mul nsw i64 %386, %34
+  %388 = add nsw i64 %387, %350
+  br i1 %62, label %389, label %446
 389:
-  %390 = phi i64 [ %419, %389 ], [ 0, %388 ]
-  %391 = phi i64 [ %420, %389 ], [ 0, %388 ]
-  %392 = shl nsw i64 %391, 3
-  %393 = add nsw i64 %392, %387
-  %394 = add nsw i64 %392, %346
-  %395 = inttoptr i64 %393 to ptr
-  %396 = load <4 x i64>, ptr %395, align 8
-  %397 = add i64 %393, 32
-  %398 = inttoptr i64 %397 to ptr
-  %399 = load <4 x i64>, ptr %398, align 8
-  %400 = add i64 %393, 64
-  %401 = inttoptr i64 %400 to ptr
-  %402 = load <4 x i64>, ptr %401, align 8
-  %403 = inttoptr i64 %394 to ptr
-  %404 = load <4 x i64>, ptr %403, align 8
-  %405 = add i64 %394, 32
-  %406 = inttoptr i64 %405 to ptr
-  %407 = load <4 x i64>, ptr %406, align 8
-  %408 = add i64 %394, 64
-  %409 = inttoptr i64 %408 to ptr
-  %410 = load <4 x i64>, ptr %409, align 8
-  %411 = icmp ne <4 x i64> %396, %404
-  %412 = icmp ne <4 x i64> %399, %407
-  %413 = or <4 x i1> %411, %412
-  %414 = icmp ne <4 x i64> %402, %410
-  %415 = or <4 x i1> %413, %414
-  %416 = bitcast <4 x i1> %415 to i4
-  %417 = icmp ne i4 %416, 0
-  %418 = zext i1 %417 to i64
-  %419 = or i64 %390, %418
-  %420 = add nuw nsw i64 %391, 12
-  %421 = icmp slt i64 %420, %51
-  br i1 %421, label %389, label %422
-422:
-  %423 = phi i64 [ 0, %388 ], [ %419, %389 ]
-  %424 = add nsw i64 %387, %53
-  %425 = inttoptr i64 %424 to ptr
-  %426 = load <4 x i64>, ptr %425, align 8
-  %427 = add i64 %424, %67
-  %428 = inttoptr i64 %427 to ptr
-  %429 = load <4 x i64>, ptr %428, align 8
-  %430 = add i64 %424, %68
-  %431 = inttoptr i64 %430 to ptr
-  %432 = load <4 x i64>, ptr %431, align 8
-  %433 = load <4 x i64>, ptr %361, align 8
-  %434 = load <4 x i64>, ptr %363, align 8
-  %435 = load <4 x i64>, ptr %365, align 8
-  %436 = icmp ne <4 x i64> %426, %433
-  %437 = icmp ne <4 x i64> %429, %434
-  %438 = or <4 x i1> %436, %437
-  %439 = icmp ne <4 x i64> %432, %435
-  %440 = or <4 x i1> %438, %439
-  %441 = bitcast <4 x i1> %440 to i4
-  %442 = icmp ne i4 %441, 0
-  %443 = zext i1 %442 to i64
-  %444 = or i64 %423, %443
-  br label %482
-445:
-  br i1 %64, label %453, label %446
+  br i1 %52, label %390, label %423
+390:
+  %391 = phi i64 [ %421, %390 ], [ 0, %389 ]
+  %392 = phi i64 [ %420, %390 ], [ 0, %389 ]
+  %393 = shl nsw i64 %391, 3
+  %394 = add nsw i64 %393, %388
+  %395 = add nsw i64 %393, %347
+  %396 = inttoptr i64 %394 to ptr
+  %397 = load <4 x i64>, ptr %396, align 8
+  %398 = add i64 %394, 32
+  %399 = inttoptr i64 %398 to ptr
+  %400 = load <4 x i64>, ptr %399, align 8
+  %401 = add i64 %394, 64
+  %402 = inttoptr i64 %401 to ptr
+  %403 = load <4 x i64>, ptr %402, align 8
+  %404 = inttoptr i64 %395 to ptr
+  %405 = load <4 x i64>, ptr %404, align 8
+  %406 = add i64 %395, 32
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load <4 x i64>, ptr %407, align 8
+  %409 = add i64 %395, 64
+  %410 = inttoptr i64 %409 to ptr
+  %411 = load <4 x i64>, ptr %410, align 8
+  %412 = icmp ne <4 x i64> %397, %405
+  %413 = icmp ne <4 x i64> %400, %408
+  %414 = or <4 x i1> %412, %413
+  %415 = icmp ne <4 x i64> %403, %411
+  %416 = or <4 x i1> %414, %415
+  %417 = bitcast <4 x i1> %416 to i4
+  %418 = icmp ne i4 %417, 0
+  %419 = zext i1 %418 to i64
+  %420 = or i64 %392, %419
+  %421 = add nuw nsw i64 %391, 12
+  %422 = icmp slt i64 %421, %51
+  br i1 %422, label %390, label %423
+423:
+  %424 = phi i64 [ 0, %389 ], [ %420, %390 ]
+  %425 = add nsw i64 %388, %53
+  %426 = inttoptr i64 %425 to ptr
+  %427 = load <4 x i64>, ptr %426, align 8
+  %428 = add i64 %425, %67
+  %429 = inttoptr i64 %428 to ptr
+  %430 = load <4 x i64>, ptr %429, align 8
+  %431 = add i64 %425, %68
+  %432 = inttoptr i64 %431 to ptr
+  %433 = load <4 x i64>, ptr %432, align 8
+  %434 = load <4 x i64>, ptr %362, align 8
+  %435 = load <4 x i64>, ptr %364, align 8
+  %436 = load <4 x i64>, ptr %366, align 8
+  %437 = icmp ne <4 x i64> %427, %434
+  %438 = icmp ne <4 x i64> %430, %435
+  %439 = or <4 x i1> %437, %438
+  %440 = icmp ne <4 x i64> %433, %436
+  %441 = or <4 x i1> %439, %440
+  %442 = bitcast <4 x i1> %441 to i4
+  %443 = icmp ne i4 %442, 0
+  %444 = zext i1 %443 to i64
+  %445 = or i64 %424, %444
+  br label %483
 446:
-  %447 = inttoptr i64 %387 to ptr
-  %448 = load <2 x i64>, ptr %447, align 8
-  %449 = load <2 x i64>, ptr %359, align 8
-  %450 = icmp ne <2 x i64> %448, %449
-  %451 = bitcast <2 x i1> %450 to i2
-  %452 = zext i2 %451 to i64
-  br label %453
-453:
-  %454 = phi i64 [ %452, %446 ], [ 0, %445 ]
-  %455 = phi i64 [ 16, %446 ], [ 0, %445 ]
-  br i1 %49, label %482, label %456
-456:
-  %457 = add i64 %455, %387
-  %458 = inttoptr i64 %457 to ptr
-  %459 = load i64, ptr %458, align 8
-  %460 = add i64 %455, %346
-  %461 = inttoptr i64 %460 to ptr
-  %462 = load i64, ptr %461, align 8
-  %463 = icmp ne i64 %459, %462
-  %464 = zext i1 %463 to i64
-  %465 = or i64 %454, %464
-  br label %482
-466:
-  %467 = add nsw i64 %378, -1
-  %468 = and i64 %467, %378
-  %469 = icmp eq i64 %468, 0
-  br i1 %469, label %470, label %377
-470:
-  %471 = icmp eq <8 x i32> %371, zeroinitializer
-  %472 = bitcast <8 x i1> %471 to i8
-  %473 = icmp eq i8 %472, 0
-  br i1 %473, label %479, label %474
-474:
-  %475 = icmp slt i64 %338, 0
-  %476 = select i1 %475, i64 %10, i64 0
-  %477 = getelementptr i32, ptr %9, i64 %338
-  %478 = getelementptr i32, ptr %477, i64 %476
-  store i32 -1, ptr %478, align 4
-  br label %584
-479:
-  %480 = add nsw i64 %367, 64
-  %481 = and i64 %480, %351
-  br label %366
-482:
-  %483 = phi i64 [ %444, %422 ], [ %465, %456 ], [ %454, %453 ]
-  %484 = icmp eq i64 %483, 0
-  br i1 %484, label %485, label %466
-485:
-  %486 = icmp slt i64 %338, 0
-  %487 = select i1 %486, i64 %10, i64 0
-  %488 = getelementptr i32, ptr %9, i64 %338
-  %489 = getelementptr i32, ptr %488, i64 %487
-  %490 = trunc i64 %385 to i32
-  store i32 %490, ptr %489, align 4
-  %491 = shl i64 %385, 32
-  %492 = ashr exact i64 %491, 32
-  %493 = icmp slt i64 %492, 0
-  br i1 %493, label %584, label %269
-494:
-  %495 = load i64, ptr %77, align 8
-  br i1 %71, label %496, label %559
-496:
-  br i1 %79, label %497, label %530
+  br i1 %64, label %454, label %447
+447:
+  %448 = inttoptr i64 %388 to ptr
+  %449 = load <2 x i64>, ptr %448, align 8
+  %450 = load <2 x i64>, ptr %360, align 8
+  %451 = icmp ne <2 x i64> %449, %450
+  %452 = bitcast <2 x i1> %451 to i2
+  %453 = zext i2 %452 to i64
+  br label %454
+454:
+  %455 = phi i64 [ %453, %447 ], [ 0, %446 ]
+  %456 = phi i64 [ 16, %447 ], [ 0, %446 ]
+  br i1 %49, label %483, label %457
+457:
+  %458 = add i64 %456, %388
+  %459 = inttoptr i64 %458 to ptr
+  %460 = load i64, ptr %459, align 8
+  %461 = add i64 %456, %347
+  %462 = inttoptr i64 %461 to ptr
+  %463 = load i64, ptr %462, align 8
+  %464 = icmp ne i64 %460, %463
+  %465 = zext i1 %464 to i64
+  %466 = or i64 %455, %465
+  br label %483
+467:
+  %468 = add nsw i64 %379, -1
+  %469 = and i64 %468, %379
+  %470 = icmp eq i64 %469, 0
+  br i1 %470, label %471, label %378
+471:
+  %472 = icmp eq <8 x i32> %372, zeroinitializer
+  %473 = bitcast <8 x i1> %472 to i8
+  %474 = icmp eq i8 %473, 0
+  br i1 %474, label %480, label %475
+475:
+  %476 = icmp slt i64 %339, 0
+  %477 = select i1 %476, i64 %10, i64 0
+  %478 = getelementptr i32, ptr %9, i64 %339
+  %479 = getelementptr i32, ptr %478, i64 %477
+  store i32 -1, ptr %479, align 4
+  br label %585
+480:
+  %481 = add nsw i64 %368, 64
+  %482 = and i64 %481, %352
+  br label %367
+483:
+  %484 = phi i64 [ %445, %423 ], [ %466, %457 ], [ %455, %454 ]
+  %485 = icmp eq i64 %484, 0
+  br i1 %485, label %486, label %467
+486:
+  %487 = icmp slt i64 %339, 0
+  %488 = select i1 %487, i64 %10, i64 0
+  %489 = getelementptr i32, ptr %9, i64 %339
+  %490 = getelementptr i32, ptr %489, i64 %488
+  %491 = trunc i64 %386 to i32
+  store i32 %491, ptr %490, align 4
+  %492 = shl i64 %386, 32
+  %493 = ashr exact i64 %492, 32
+  %494 = icmp slt i64 %493, 0
+  br i1 %494, label %585, label %270
+495:
+  %496 = load i64, ptr %77, align 8
+  br i1 %78, label %497, label %560
 497:
-  %498 = phi i64 [ %528, %497 ], [ 0, %496 ]
-  %499 = phi i64 [ %527, %497 ], [ 0, %496 ]
-  %500 = shl nsw i64 %498, 3
-  %501 = add nsw i64 %500, %272
-  %502 = add nsw i64 %500, %495
-  %503 = inttoptr i64 %501 to ptr
-  %504 = load <4 x i64>, ptr %503, align 8
-  %505 = add i64 %501, 32
-  %506 = inttoptr i64 %505 to ptr
-  %507 = load <4 x i64>, ptr %506, align 8
-  %508 = add i64 %501, 64
-  %509 = inttoptr i64 %508 to ptr
-  %510 = load <4 x i64>, ptr %509, align 8
-  %511 = inttoptr i64 %502 to ptr
-  %512 = load <4 x i64>, ptr %511, align 8
-  %513 = add i64 %502, 32
-  %514 = inttoptr i64 %513 to ptr
-  %515 = load <4 x i64>, ptr %514, align 8
-  %516 = add i64 %502, 64
-  %517 = inttoptr i64 %516 to ptr
-  %518 = load <4 x i64>, ptr %517, align 8
-  %519 = icmp ne <4 x i64> %504, %512
-  %520 = icmp ne <4 x i64> %507, %515
-  %521 = or <4 x i1> %519, %520
-  %522 = icmp ne <4 x i64> %510, %518
-  %523 = or <4 x i1> %521, %522
-  %524 = bitcast <4 x i1> %523 to i4
-  %525 = icmp ne i4 %524, 0
-  %526 = zext i1 %525 to i64
-  %527 = or i64 %499, %526
-  %528 = add nuw nsw i64 %498, 12
-  %529 = icmp slt i64 %528, %78
-  br i1 %529, label %497, label %530
-530:
-  %531 = phi i64 [ 0, %496 ], [ %527, %497 ]
-  %532 = add nsw i64 %272, %80
-  %533 = add nsw i64 %495, %80
-  %534 = inttoptr i64 %532 to ptr
-  %535 = load <4 x i64>, ptr %534, align 8
-  %536 = add i64 %532, %84
-  %537 = inttoptr i64 %536 to ptr
-  %538 = load <4 x i64>, ptr %537, align 8
-  %539 = add i64 %532, %85
-  %540 = inttoptr i64 %539 to ptr
-  %541 = load <4 x i64>, ptr %540, align 8
-  %542 = inttoptr i64 %533 to ptr
-  %543 = load <4 x i64>, ptr %542, align 8
-  %544 = add i64 %533, %84
-  %545 = inttoptr i64 %544 to ptr
-  %546 = load <4 x i64>, ptr %545, align 8
-  %547 = add i64 %533, %85
-  %548 = inttoptr i64 %547 to ptr
-  %549 = load <4 x i64>, ptr %548, align 8
-  %550 = icmp ne <4 x i64> %535, %543
-  %551 = icmp ne <4 x i64> %538, %546
-  %552 = or <4 x i1> %550, %551
-  %553 = icmp ne <4 x i64> %541, %549
-  %554 = or <4 x i1> %552, %553
-  %555 = bitcast <4 x i1> %554 to i4
-  %556 = icmp ne i4 %555, 0
-  %557 = zext i1 %556 to i64
-  %558 = or i64 %531, %557
-  br label %581
-559:
-  br i1 %73, label %568, label %560
+  br i1 %80, label %498, label %531
+498:
+  %499 = phi i64 [ %528, %498 ], [ 0, %497 ]
+  %500 = phi i64 [ %529, %498 ], [ 0, %497 ]
+  %501 = shl nsw i64 %500, 3
+  %502 = add nsw i64 %501, %273
+  %503 = add nsw i64 %501, %496
+  %504 = inttoptr i64 %502 to ptr
+  %505 = load <4 x i64>, ptr %504, align 8
+  %506 = add i64 %502, 32
+  %507 = inttoptr i64 %506 to ptr
+  %508 = load <4 x i64>, ptr %507, align 8
+  %509 = add i64 %502, 64
+  %510 = inttoptr i64 %509 to ptr
+  %511 = load <4 x i64>, ptr %510, align 8
+  %512 = inttoptr i64 %503 to ptr
+  %513 = load <4 x i64>, ptr %512, align 8
+  %514 = add i64 %503, 32
+  %515 = inttoptr i64 %514 to ptr
+  %516 = load <4 x i64>, ptr %515, align 8
+  %517 = add i64 %503, 64
+  %518 = inttoptr i64 %517 to ptr
+  %519 = load <4 x i64>, ptr %518, align 8
+  %520 = icmp ne <4 x i64> %505, %513
+  %521 = icmp ne <4 x i64> %508, %516
+  %522 = or <4 x i1> %520, %521
+  %523 = icmp ne <4 x i64> %511, %519
+  %524 = or <4 x i1> %522, %523
+  %525 = bitcast <4 x i1> %524 to i4
+  %526 = icmp ne i4 %525, 0
+  %527 = zext i1 %526 to i64
+  %528 = or i64 %499, %527
+  %529 = add nuw nsw i64 %500, 12
+  %530 = icmp slt i64 %529, %79
+  br i1 %530, label %498, label %531
+531:
+  %532 = phi i64 [ 0, %497 ], [ %528, %498 ]
+  %533 = add nsw i64 %273, %81
+  %534 = add nsw i64 %496, %81
+  %535 = inttoptr i64 %533 to ptr
+  %536 = load <4 x i64>, ptr %535, align 8
+  %537 = add i64 %533, %85
+  %538 = inttoptr i64 %537 to ptr
+  %539 = load <4 x i64>, ptr %538, align 8
+  %540 = add i64 %533, %86
+  %541 = inttoptr i64 %540 to ptr
+  %542 = load <4 x i64>, ptr %541, align 8
+  %543 = inttoptr i64 %534 to ptr
+  %544 = load <4 x i64>, ptr %543, align 8
+  %545 = add i64 %534, %85
+  %546 = inttoptr i64 %545 to ptr
+  %547 = load <4 x i64>, ptr %546, align 8
+  %548 = add i64 %534, %86
+  %549 = inttoptr i64 %548 to ptr
+  %550 = load <4 x i64>, ptr %549, align 8
+  %551 = icmp ne <4 x i64> %536, %544
+  %552 = icmp ne <4 x i64> %539, %547
+  %553 = or <4 x i1> %551, %552
+  %554 = icmp ne <4 x i64> %542, %550
+  %555 = or <4 x i1> %553, %554
+  %556 = bitcast <4 x i1> %555 to i4
+  %557 = icmp ne i4 %556, 0
+  %558 = zext i1 %557 to i64
+  %559 = or i64 %532, %558
+  br label %582
 560:
-  %561 = inttoptr i64 %272 to ptr
-  %562 = load <2 x i64>, ptr %561, align 8
-  %563 = inttoptr i64 %495 to ptr
-  %564 = load <2 x i64>, ptr %563, align 8
-  %565 = icmp ne <2 x i64> %562, %564
-  %566 = bitcast <2 x i1> %565 to i2
-  %567 = zext i2 %566 to i64
-  br label %568
-568:
-  %569 = phi i64 [ 16, %560 ], [ 0, %559 ]
-  %570 = phi i64 [ %567, %560 ], [ 0, %559 ]
-  br i1 %75, label %581, label %571
-571:
-  %572 = add i64 %569, %272
-  %573 = inttoptr i64 %572 to ptr
-  %574 = load i64, ptr %573, align 8
-  %575 = add i64 %569, %495
-  %576 = inttoptr i64 %575 to ptr
-  %577 = load i64, ptr %576, align 8
-  %578 = icmp ne i64 %574, %577
-  %579 = zext i1 %578 to i64
-  %580 = or i64 %570, %579
-  br label %581
-581:
-  %582 = phi i64 [ %558, %530 ], [ %580, %571 ], [ %570, %568 ]
-  %583 = icmp ne i64 %582, 0
-  br label %305
-584:
-  %585 = phi i64 [ %25, %12 ], [ %90, %474 ], [ %90, %485 ], [ %25, %310 ], [ %90, %315 ], [ %90, %137 ]
-  ret i64 %585
+  br i1 %73, label %569, label %561
+561:
+  %562 = inttoptr i64 %273 to ptr
+  %563 = load <2 x i64>, ptr %562, align 8
+  %564 = inttoptr i64 %496 to ptr
+  %565 = load <2 x i64>, ptr %564, align 8
+  %566 = icmp ne <2 x i64> %563, %565
+  %567 = bitcast <2 x i1> %566 to i2
+  %568 = zext i2 %567 to i64
+  br label %569
+569:
+  %570 = phi i64 [ 16, %561 ], [ 0, %560 ]
+  %571 = phi i64 [ %568, %561 ], [ 0, %560 ]
+  br i1 %75, label %582, label %572
+572:
+  %573 = add i64 %570, %273
+  %574 = inttoptr i64 %573 to ptr
+  %575 = load i64, ptr %574, align 8
+  %576 = add i64 %570, %496
+  %577 = inttoptr i64 %576 to ptr
+  %578 = load i64, ptr %577, align 8
+  %579 = icmp ne i64 %575, %578
+  %580 = zext i1 %579 to i64
+  %581 = or i64 %571, %580
+  br label %582
+582:
+  %583 = phi i64 [ %559, %531 ], [ %581, %572 ], [ %571, %569 ]
+  %584 = icmp ne i64 %583, 0
+  br label %306
+585:
+  %586 = phi i64 [ %25, %12 ], [ %91, %475 ], [ %91, %486 ], [ %25, %311 ], [ %91, %316 ], [ %91, %138 ]
+  ret i64 %586
 }
 define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonly %5, i64 %6, ptr readonly %7, i64 %8, ptr writeonly %9, i64 %10) nounwind {
   %12 = add i64 %0, 32
@@ -3330,23 +3331,23 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonl
   %62 = getelementptr i64, ptr %7, i64 %50
   %63 = load i64, ptr %62, align 8
   %64 = load i64, ptr %45, align 8
-  %65 = icmp sgt i64 %64, 3
-  br i1 %65, label %66, label %77
+  %65 = icmp slt i64 %64, 4
+  br i1 %65, label %77, label %66
 66:
-  %67 = phi i64 [ %74, %66 ], [ 0, %61 ]
-  %68 = shl nsw i64 %67, 3
-  %69 = add nsw i64 %68, %63
-  %70 = add nsw i64 %68, %21
-  %71 = inttoptr i64 %69 to ptr
-  %72 = load <4 x i64>, ptr %71, align 8
-  %73 = inttoptr i64 %70 to ptr
-  store <4 x i64> %72, ptr %73, align 8
-  %74 = add nuw nsw i64 %67, 4
-  %75 = add nuw nsw i64 %67, 8
+  %67 = phi i64 [ %75, %66 ], [ 4, %61 ]
+  %68 = phi i64 [ %67, %66 ], [ 0, %61 ]
+  %69 = shl nsw i64 %68, 3
+  %70 = add nsw i64 %69, %63
+  %71 = add nsw i64 %69, %21
+  %72 = inttoptr i64 %70 to ptr
+  %73 = load <4 x i64>, ptr %72, align 8
+  %74 = inttoptr i64 %71 to ptr
+  store <4 x i64> %73, ptr %74, align 8
+  %75 = add nuw nsw i64 %67, 4
   %76 = icmp sgt i64 %75, %64
   br i1 %76, label %77, label %66
 77:
-  %78 = phi i64 [ 0, %61 ], [ %74, %66 ]
+  %78 = phi i64 [ 0, %61 ], [ %67, %66 ]
   %79 = and i64 %64, 2
   %80 = icmp eq i64 %79, 0
   br i1 %80, label %89, label %81
@@ -3358,7 +3359,7 @@ define i64 @evaluate_formula(i64 %0, i64 %1, ptr %2, i64 %3, i64 %4, ptr readonl
   %86 = load <2 x i64>, ptr %85, align 8
   %87 = inttoptr i64 %84 to ptr
   store <2 x i64> %86, ptr %87, align 8
-  %88 = add nsw i64 %78, 2
+  %88 = or disjoint i64 %78, 2
   br label %89
 89:
   %90 = phi i64 [ %88, %81 ], [ %78, %77 ]

@@ -1,5 +1,5 @@
-; made from d8594203f65e78654294d2b72e47ec2b96bb7a6eaec1f8ec6ee62dd137ceefbd
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 4f696ba29371c0fc9edc9672f48b66190ebc5195f5ebdfc19a94f21a2cc3f2bd
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
 define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
@@ -19,7 +19,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %20 = add nsw i64 %19, 4
   %21 = icmp slt i64 %4, 1
   %22 = add nsw i64 %16, 2
-  br i1 %21, label %41, label %23
+  br i1 %21, label %39, label %23
 23:
   %24 = add i64 %13, 368
   %25 = inttoptr i64 %24 to ptr
@@ -38,503 +38,503 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %37 = add i64 %36, %20
   %38 = inttoptr i64 %37 to ptr
   store i32 %35, ptr %38, align 4
-  br label %39
+  br label %449
 39:
-  %40 = icmp eq i64 %4, %453
-  br i1 %40, label %41, label %451
-41:
-  %42 = shl i64 %4, 2
-  %43 = mul i64 %42, %22
-  %44 = add nsw i64 %20, %43
-  store i64 %44, ptr %18, align 8
-  %45 = add i64 %13, 384
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = add i64 %13, 392
-  %49 = inttoptr i64 %48 to ptr
-  %50 = load i64, ptr %49, align 8
-  %51 = icmp slt i64 %50, 1
-  br i1 %51, label %262, label %52
-52:
-  %53 = icmp ne i64 %5, 0
-  %54 = add nsw i64 %1, 44802560
-  %55 = add i64 %1, 40
-  %56 = inttoptr i64 %55 to ptr
-  %57 = icmp eq i64 %5, 0
-  br label %58
-58:
-  %59 = phi i64 [ 0, %52 ], [ %60, %258 ]
-  %60 = add nuw nsw i64 %59, 1
-  %61 = load i64, ptr %12, align 8
-  %62 = add i64 %61, 320
-  %63 = inttoptr i64 %62 to ptr
-  %64 = load i64, ptr %63, align 8
-  %65 = shl i64 %64, 2
-  %66 = add i64 %65, 8
-  br i1 %21, label %258, label %67
-67:
-  %68 = shl i64 %59, 3
-  %69 = add i64 %68, %47
-  %70 = inttoptr i64 %69 to ptr
-  %71 = load i64, ptr %70, align 8
-  %72 = shl i64 %71, 2
-  %73 = and i64 %72, 17179869180
-  %74 = add i64 %73, %2
-  %75 = icmp ult i64 %71, 4294967296
-  %76 = and i64 %71, 8589934592
-  %77 = icmp eq i64 %76, 0
-  %78 = add i64 %73, %20
-  br label %215
-79:
-  %80 = load i64, ptr %12, align 8
-  %81 = shl nuw nsw i64 %228, 1
-  %82 = add nsw i64 %80, %81
-  %83 = inttoptr i64 %82 to ptr
-  %84 = load i32, ptr %83, align 4
-  %85 = and i32 %84, -2
-  %86 = icmp eq i32 %85, 2
-  br i1 %86, label %212, label %87
-87:
-  br i1 %77, label %120, label %88
-88:
-  %89 = and i64 %223, 7
-  %90 = icmp eq i64 %89, 4
-  %91 = select i1 %53, i1 %90, i1 false
-  br i1 %91, label %92, label %212
-92:
-  %93 = load i64, ptr %12, align 8
-  %94 = shl nuw nsw i64 %223, 1
-  %95 = or disjoint i64 %94, 4
-  %96 = add i64 %95, %93
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i32, ptr %97, align 4
-  %99 = zext i32 %98 to i64
-  %100 = or i64 %228, 1
-  %101 = xor i64 %99, -7046029254386353131
-  %102 = xor i64 %100, -2960836687051489901
-  %103 = zext i64 %101 to i128
-  %104 = zext i64 %102 to i128
-  %105 = mul nuw i128 %103, %104
-  %106 = lshr i128 %105, 64
-  %107 = xor i128 %106, %105
-  %108 = trunc i128 %107 to i64
-  %109 = add i64 %93, 472
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = add nsw i64 %111, -16
-  %113 = and i64 %112, %108
-  %114 = add nsw i64 %113, %54
-  %115 = inttoptr i64 %114 to ptr
-  %116 = load i64, ptr %115, align 8
-  %117 = shl nuw i64 %100, 32
-  %118 = or disjoint i64 %117, %99
-  %119 = icmp eq i64 %116, %118
-  br i1 %119, label %229, label %233
-120:
-  %121 = load i64, ptr %12, align 8
-  %122 = add i64 %121, 312
-  %123 = inttoptr i64 %122 to ptr
-  %124 = load i64, ptr %123, align 8
+  %40 = shl i64 %4, 2
+  %41 = mul i64 %40, %22
+  %42 = add nsw i64 %20, %41
+  store i64 %42, ptr %18, align 8
+  %43 = add i64 %13, 384
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = add i64 %13, 392
+  %47 = inttoptr i64 %46 to ptr
+  %48 = load i64, ptr %47, align 8
+  %49 = icmp slt i64 %48, 1
+  br i1 %49, label %258, label %50
+50:
+  %51 = icmp ne i64 %5, 0
+  %52 = add nsw i64 %1, 44802560
+  %53 = add i64 %1, 40
+  %54 = inttoptr i64 %53 to ptr
+  %55 = icmp eq i64 %5, 0
+  br label %56
+56:
+  %57 = phi i64 [ 0, %50 ], [ %58, %447 ]
+  %58 = add nuw nsw i64 %57, 1
+  %59 = load i64, ptr %12, align 8
+  %60 = add i64 %59, 320
+  %61 = inttoptr i64 %60 to ptr
+  %62 = load i64, ptr %61, align 8
+  %63 = shl i64 %62, 2
+  %64 = add i64 %63, 8
+  br i1 %21, label %447, label %65
+65:
+  %66 = shl i64 %57, 3
+  %67 = add i64 %66, %45
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i64, ptr %68, align 8
+  %70 = shl i64 %69, 2
+  %71 = and i64 %70, 17179869180
+  %72 = add i64 %71, %2
+  %73 = icmp ult i64 %69, 4294967296
+  %74 = and i64 %69, 8589934592
+  %75 = icmp eq i64 %74, 0
+  %76 = add i64 %71, %20
+  br label %213
+77:
+  %78 = load i64, ptr %12, align 8
+  %79 = shl nuw nsw i64 %226, 1
+  %80 = add nsw i64 %78, %79
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i32, ptr %81, align 4
+  %83 = and i32 %82, -2
+  %84 = icmp eq i32 %83, 2
+  br i1 %84, label %210, label %85
+85:
+  br i1 %75, label %118, label %86
+86:
+  %87 = and i64 %221, 7
+  %88 = icmp eq i64 %87, 4
+  %89 = select i1 %51, i1 %88, i1 false
+  br i1 %89, label %90, label %210
+90:
+  %91 = load i64, ptr %12, align 8
+  %92 = shl nuw nsw i64 %221, 1
+  %93 = or disjoint i64 %92, 4
+  %94 = add i64 %93, %91
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i32, ptr %95, align 4
+  %97 = zext i32 %96 to i64
+  %98 = or i64 %226, 1
+  %99 = xor i64 %97, -7046029254386353131
+  %100 = xor i64 %98, -2960836687051489901
+  %101 = zext i64 %99 to i128
+  %102 = zext i64 %100 to i128
+  %103 = mul nuw i128 %101, %102
+  %104 = lshr i128 %103, 64
+  %105 = xor i128 %104, %103
+  %106 = trunc i128 %105 to i64
+  %107 = add i64 %91, 472
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = add nsw i64 %109, -16
+  %111 = and i64 %110, %106
+  %112 = add nsw i64 %111, %52
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = shl nuw i64 %98, 32
+  %116 = or disjoint i64 %115, %97
+  %117 = icmp eq i64 %114, %116
+  br i1 %117, label %227, label %231
+118:
+  %119 = load i64, ptr %12, align 8
+  %120 = add i64 %119, 312
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = icmp eq i64 %122, 0
+  %124 = and i64 %221, 3
   %125 = icmp eq i64 %124, 0
-  %126 = and i64 %223, 3
-  %127 = icmp eq i64 %126, 0
-  %128 = select i1 %125, i1 %127, i1 false
-  br i1 %128, label %129, label %168
-129:
-  br i1 %57, label %130, label %141
-130:
-  %131 = add i64 %121, 456
-  %132 = inttoptr i64 %131 to ptr
-  %133 = load i64, ptr %132, align 8
-  %134 = icmp eq i64 %133, 0
-  br i1 %134, label %141, label %135
-135:
-  %136 = shl nuw nsw i64 %223, 1
-  %137 = add nsw i64 %121, %136
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load i32, ptr %138, align 4
-  %140 = icmp ult i32 %139, 10
-  br i1 %140, label %168, label %212
-141:
-  %142 = and i64 %223, 4
-  %143 = icmp eq i64 %142, 0
-  br i1 %143, label %151, label %144
-144:
-  %145 = shl nuw nsw i64 %223, 1
-  %146 = or disjoint i64 %145, 4
-  %147 = add i64 %146, %121
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load i32, ptr %148, align 4
-  %150 = zext i32 %149 to i64
-  br label %151
-151:
-  %152 = phi i64 [ %150, %144 ], [ %223, %141 ]
-  %153 = shl nuw nsw i64 %152, 1
-  %154 = add nsw i64 %153, %121
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i32, ptr %155, align 4
-  %157 = lshr i32 %156, 1
-  %158 = icmp eq i32 %157, 0
-  br i1 %158, label %168, label %159
-159:
-  %160 = zext nneg i32 %157 to i64
-  %161 = shl nuw nsw i64 %160, 2
-  %162 = add i64 %154, 4
-  %163 = add i64 %162, %161
-  %164 = inttoptr i64 %163 to ptr
-  %165 = load i32, ptr %164, align 4
-  %166 = and i32 %165, 3
-  %167 = icmp eq i32 %166, 0
-  br i1 %167, label %212, label %168
-168:
-  %169 = or i64 %228, 1
-  %170 = xor i64 %223, -7046029254386353131
-  %171 = xor i64 %169, -2960836687051489901
-  %172 = zext i64 %170 to i128
-  %173 = zext i64 %171 to i128
-  %174 = mul nuw i128 %173, %172
-  %175 = lshr i128 %174, 64
-  %176 = xor i128 %175, %174
-  %177 = trunc i128 %176 to i64
-  %178 = add i64 %121, 472
-  %179 = inttoptr i64 %178 to ptr
-  %180 = load i64, ptr %179, align 8
-  %181 = add nsw i64 %180, -16
-  %182 = and i64 %181, %177
-  %183 = add nsw i64 %182, %54
-  %184 = inttoptr i64 %183 to ptr
-  %185 = load i64, ptr %184, align 8
-  %186 = shl nuw i64 %169, 32
-  %187 = or disjoint i64 %186, %223
-  %188 = icmp eq i64 %185, %187
-  br i1 %188, label %189, label %193
-189:
-  %190 = add i64 %183, 8
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
-  br label %248
-193:
+  %126 = select i1 %123, i1 %125, i1 false
+  br i1 %126, label %127, label %166
+127:
+  br i1 %55, label %128, label %139
+128:
+  %129 = add i64 %119, 456
+  %130 = inttoptr i64 %129 to ptr
+  %131 = load i64, ptr %130, align 8
+  %132 = icmp eq i64 %131, 0
+  br i1 %132, label %139, label %133
+133:
+  %134 = shl nuw nsw i64 %221, 1
+  %135 = add nsw i64 %119, %134
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i32, ptr %136, align 4
+  %138 = icmp ult i32 %137, 10
+  br i1 %138, label %166, label %210
+139:
+  %140 = and i64 %221, 4
+  %141 = icmp eq i64 %140, 0
+  br i1 %141, label %149, label %142
+142:
+  %143 = shl nuw nsw i64 %221, 1
+  %144 = or disjoint i64 %143, 4
+  %145 = add i64 %144, %119
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i32, ptr %146, align 4
+  %148 = zext i32 %147 to i64
+  br label %149
+149:
+  %150 = phi i64 [ %148, %142 ], [ %221, %139 ]
+  %151 = shl nuw nsw i64 %150, 1
+  %152 = add nsw i64 %151, %119
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i32, ptr %153, align 4
+  %155 = lshr i32 %154, 1
+  %156 = icmp eq i32 %155, 0
+  br i1 %156, label %166, label %157
+157:
+  %158 = zext nneg i32 %155 to i64
+  %159 = shl nuw nsw i64 %158, 2
+  %160 = add i64 %152, 4
+  %161 = add i64 %160, %159
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i32, ptr %162, align 4
+  %164 = and i32 %163, 3
+  %165 = icmp eq i32 %164, 0
+  br i1 %165, label %210, label %166
+166:
+  %167 = or i64 %226, 1
+  %168 = xor i64 %221, -7046029254386353131
+  %169 = xor i64 %167, -2960836687051489901
+  %170 = zext i64 %168 to i128
+  %171 = zext i64 %169 to i128
+  %172 = mul nuw i128 %171, %170
+  %173 = lshr i128 %172, 64
+  %174 = xor i128 %173, %172
+  %175 = trunc i128 %174 to i64
+  %176 = add i64 %119, 472
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i64, ptr %177, align 8
+  %179 = add nsw i64 %178, -16
+  %180 = and i64 %179, %175
+  %181 = add nsw i64 %180, %52
+  %182 = inttoptr i64 %181 to ptr
+  %183 = load i64, ptr %182, align 8
+  %184 = shl nuw i64 %167, 32
+  %185 = or disjoint i64 %184, %221
+  %186 = icmp eq i64 %183, %185
+  br i1 %186, label %187, label %191
+187:
+  %188 = add i64 %181, 8
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  br label %246
+191:
   store i64 0, ptr %10, align 8
-  call fastcc void @3(ptr %10, i64 %1, i64 %223, i64 %228, i64 %5)
-  %194 = load i64, ptr %10, align 8
-  %195 = load i64, ptr %56, align 8
-  %196 = icmp eq i64 %195, 0
-  br i1 %196, label %197, label %248
-197:
-  %198 = load i64, ptr %12, align 8
-  %199 = add i64 %198, 472
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load i64, ptr %200, align 8
-  %202 = add nsw i64 %201, -16
-  %203 = and i64 %202, %177
-  %204 = add nsw i64 %203, %54
+  call fastcc void @3(ptr %10, i64 %1, i64 %221, i64 %226, i64 %5)
+  %192 = load i64, ptr %10, align 8
+  %193 = load i64, ptr %54, align 8
+  %194 = icmp eq i64 %193, 0
+  br i1 %194, label %195, label %246
+195:
+  %196 = load i64, ptr %12, align 8
+  %197 = add i64 %196, 472
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i64, ptr %198, align 8
+  %200 = add nsw i64 %199, -16
+  %201 = and i64 %200, %175
+  %202 = add nsw i64 %201, %52
+  %203 = inttoptr i64 %202 to ptr
+  store i64 %185, ptr %203, align 8
+  %204 = add i64 %202, 8
   %205 = inttoptr i64 %204 to ptr
-  store i64 %187, ptr %205, align 8
-  %206 = add i64 %204, 8
-  %207 = inttoptr i64 %206 to ptr
-  store i64 %194, ptr %207, align 8
-  br label %248
-208:
-  %209 = phi i64 [ %249, %248 ], [ %232, %229 ], [ %234, %237 ], [ %234, %233 ]
-  %210 = lshr i64 %209, 32
-  %211 = trunc nuw i64 %210 to i32
-  store i32 %211, ptr %226, align 4
-  br label %212
-212:
-  %213 = phi i1 [ true, %159 ], [ %216, %79 ], [ %216, %88 ], [ true, %135 ], [ %216, %208 ]
-  %214 = icmp eq i64 %4, %218
-  br i1 %214, label %462, label %215
-215:
-  %216 = phi i1 [ false, %67 ], [ %213, %212 ]
-  %217 = phi i64 [ 0, %67 ], [ %218, %212 ]
-  %218 = add nuw nsw i64 %217, 1
-  %219 = mul nsw i64 %217, %3
-  %220 = add i64 %74, %219
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load i32, ptr %221, align 4
-  %223 = zext i32 %222 to i64
-  %224 = mul nsw i64 %217, %66
-  %225 = add i64 %224, %19
-  %226 = inttoptr i64 %225 to ptr
-  %227 = load i32, ptr %226, align 4
-  %228 = zext i32 %227 to i64
-  br i1 %75, label %87, label %79
-229:
-  %230 = add i64 %114, 8
-  %231 = inttoptr i64 %230 to ptr
-  %232 = load i64, ptr %231, align 8
-  br label %208
-233:
+  store i64 %192, ptr %205, align 8
+  br label %246
+206:
+  %207 = phi i64 [ %247, %246 ], [ %230, %227 ], [ %232, %235 ], [ %232, %231 ]
+  %208 = lshr i64 %207, 32
+  %209 = trunc nuw i64 %208 to i32
+  store i32 %209, ptr %224, align 4
+  br label %210
+210:
+  %211 = phi i1 [ %214, %86 ], [ true, %133 ], [ %214, %77 ], [ true, %157 ], [ %214, %206 ]
+  %212 = icmp eq i64 %4, %216
+  br i1 %212, label %462, label %213
+213:
+  %214 = phi i1 [ false, %65 ], [ %211, %210 ]
+  %215 = phi i64 [ 0, %65 ], [ %216, %210 ]
+  %216 = add nuw nsw i64 %215, 1
+  %217 = mul nsw i64 %215, %3
+  %218 = add i64 %72, %217
+  %219 = inttoptr i64 %218 to ptr
+  %220 = load i32, ptr %219, align 4
+  %221 = zext i32 %220 to i64
+  %222 = mul nsw i64 %215, %64
+  %223 = add i64 %222, %19
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i32, ptr %224, align 4
+  %226 = zext i32 %225 to i64
+  br i1 %73, label %85, label %77
+227:
+  %228 = add i64 %112, 8
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i64, ptr %229, align 8
+  br label %206
+231:
   store i64 0, ptr %9, align 8
-  call fastcc void @3(ptr %9, i64 %1, i64 %99, i64 %228, i64 %5)
-  %234 = load i64, ptr %9, align 8
-  %235 = load i64, ptr %56, align 8
-  %236 = icmp eq i64 %235, 0
-  br i1 %236, label %237, label %208
-237:
-  %238 = load i64, ptr %12, align 8
-  %239 = add i64 %238, 472
-  %240 = inttoptr i64 %239 to ptr
-  %241 = load i64, ptr %240, align 8
-  %242 = add nsw i64 %241, -16
-  %243 = and i64 %242, %108
-  %244 = add nsw i64 %243, %54
+  call fastcc void @3(ptr %9, i64 %1, i64 %97, i64 %226, i64 %5)
+  %232 = load i64, ptr %9, align 8
+  %233 = load i64, ptr %54, align 8
+  %234 = icmp eq i64 %233, 0
+  br i1 %234, label %235, label %206
+235:
+  %236 = load i64, ptr %12, align 8
+  %237 = add i64 %236, 472
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load i64, ptr %238, align 8
+  %240 = add nsw i64 %239, -16
+  %241 = and i64 %240, %106
+  %242 = add nsw i64 %241, %52
+  %243 = inttoptr i64 %242 to ptr
+  store i64 %116, ptr %243, align 8
+  %244 = add i64 %242, 8
   %245 = inttoptr i64 %244 to ptr
-  store i64 %118, ptr %245, align 8
-  %246 = add i64 %244, 8
-  %247 = inttoptr i64 %246 to ptr
-  store i64 %234, ptr %247, align 8
-  br label %208
-248:
-  %249 = phi i64 [ %192, %189 ], [ %194, %197 ], [ %194, %193 ]
-  %250 = trunc i64 %249 to i32
-  %251 = add i64 %78, %224
-  %252 = inttoptr i64 %251 to ptr
-  store i32 %250, ptr %252, align 4
-  br label %208
-253:
-  %254 = load i64, ptr %18, align 8
-  %255 = trunc i64 %59 to i32
-  %256 = inttoptr i64 %254 to ptr
-  store i32 %255, ptr %256, align 4
-  %257 = add nsw i64 %254, 4
-  store i64 %257, ptr %18, align 8
+  store i64 %232, ptr %245, align 8
+  br label %206
+246:
+  %247 = phi i64 [ %190, %187 ], [ %192, %195 ], [ %192, %191 ]
+  %248 = trunc i64 %247 to i32
+  %249 = add i64 %76, %222
+  %250 = inttoptr i64 %249 to ptr
+  store i32 %248, ptr %250, align 4
+  br label %206
+251:
+  %252 = load i64, ptr %18, align 8
+  %253 = trunc i64 %57 to i32
+  %254 = inttoptr i64 %252 to ptr
+  store i32 %253, ptr %254, align 4
+  %255 = add nsw i64 %252, 4
+  store i64 %255, ptr %18, align 8
+  br label %447
+256:
+  %257 = load i64, ptr %18, align 8
   br label %258
 258:
-  %259 = icmp eq i64 %60, %50
-  br i1 %259, label %260, label %58
-260:
-  %261 = load i64, ptr %18, align 8
-  br label %262
-262:
-  %263 = phi i64 [ %44, %41 ], [ %261, %260 ]
-  %264 = sub i64 %263, %44
-  %265 = add nuw i64 %264, 3
-  %266 = lshr i64 %265, 2
-  %267 = icmp slt i64 %264, 1
-  %268 = icmp eq i64 %266, 0
-  %269 = select i1 %267, i1 true, i1 %268
-  br i1 %269, label %450, label %270
-270:
-  %271 = icmp ne i64 %5, 0
-  %272 = add nsw i64 %1, 44802560
-  %273 = add i64 %1, 40
-  %274 = inttoptr i64 %273 to ptr
-  %275 = icmp eq i64 %5, 0
+  %259 = phi i64 [ %42, %39 ], [ %257, %256 ]
+  %260 = sub i64 %259, %42
+  %261 = add nuw i64 %260, 3
+  %262 = lshr i64 %261, 2
+  %263 = icmp slt i64 %260, 1
+  %264 = icmp eq i64 %262, 0
+  %265 = select i1 %263, i1 true, i1 %264
+  br i1 %265, label %446, label %266
+266:
+  %267 = icmp ne i64 %5, 0
+  %268 = add nsw i64 %1, 44802560
+  %269 = add i64 %1, 40
+  %270 = inttoptr i64 %269 to ptr
+  %271 = icmp eq i64 %5, 0
   br label %463
-276:
-  %277 = icmp sgt i64 %464, 1
-  br i1 %277, label %463, label %450
-278:
-  %279 = load i64, ptr %12, align 8
-  %280 = shl nuw nsw i64 %425, 1
-  %281 = add nsw i64 %279, %280
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i32, ptr %282, align 4
-  %284 = and i32 %283, -2
-  %285 = icmp eq i32 %284, 2
-  br i1 %285, label %411, label %286
-286:
-  br i1 %487, label %319, label %287
+272:
+  %273 = icmp sgt i64 %464, 1
+  br i1 %273, label %463, label %446
+274:
+  %275 = load i64, ptr %12, align 8
+  %276 = shl nuw nsw i64 %421, 1
+  %277 = add nsw i64 %275, %276
+  %278 = inttoptr i64 %277 to ptr
+  %279 = load i32, ptr %278, align 4
+  %280 = and i32 %279, -2
+  %281 = icmp eq i32 %280, 2
+  br i1 %281, label %407, label %282
+282:
+  br i1 %487, label %315, label %283
+283:
+  %284 = and i64 %416, 7
+  %285 = icmp eq i64 %284, 4
+  %286 = select i1 %267, i1 %285, i1 false
+  br i1 %286, label %287, label %407
 287:
-  %288 = and i64 %420, 7
-  %289 = icmp eq i64 %288, 4
-  %290 = select i1 %271, i1 %289, i1 false
-  br i1 %290, label %291, label %411
-291:
-  %292 = load i64, ptr %12, align 8
-  %293 = shl nuw nsw i64 %420, 1
-  %294 = or disjoint i64 %293, 4
-  %295 = add i64 %294, %292
-  %296 = inttoptr i64 %295 to ptr
-  %297 = load i32, ptr %296, align 4
-  %298 = zext i32 %297 to i64
-  %299 = or i64 %425, 1
-  %300 = xor i64 %298, -7046029254386353131
-  %301 = xor i64 %299, -2960836687051489901
-  %302 = zext i64 %300 to i128
-  %303 = zext i64 %301 to i128
-  %304 = mul nuw i128 %302, %303
-  %305 = lshr i128 %304, 64
-  %306 = xor i128 %305, %304
-  %307 = trunc i128 %306 to i64
-  %308 = add i64 %292, 472
-  %309 = inttoptr i64 %308 to ptr
-  %310 = load i64, ptr %309, align 8
-  %311 = add nsw i64 %310, -16
-  %312 = and i64 %311, %307
-  %313 = add nsw i64 %312, %272
-  %314 = inttoptr i64 %313 to ptr
-  %315 = load i64, ptr %314, align 8
-  %316 = shl nuw i64 %299, 32
-  %317 = or disjoint i64 %316, %298
-  %318 = icmp eq i64 %315, %317
-  br i1 %318, label %426, label %430
-319:
-  %320 = load i64, ptr %12, align 8
-  %321 = add i64 %320, 312
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i64, ptr %322, align 8
-  %324 = icmp eq i64 %323, 0
-  %325 = and i64 %420, 3
-  %326 = icmp eq i64 %325, 0
-  %327 = select i1 %324, i1 %326, i1 false
-  br i1 %327, label %328, label %411
-328:
-  br i1 %275, label %329, label %340
-329:
-  %330 = add i64 %320, 456
-  %331 = inttoptr i64 %330 to ptr
-  %332 = load i64, ptr %331, align 8
-  %333 = icmp eq i64 %332, 0
-  br i1 %333, label %340, label %334
-334:
-  %335 = shl nuw nsw i64 %420, 1
-  %336 = add nsw i64 %320, %335
-  %337 = inttoptr i64 %336 to ptr
-  %338 = load i32, ptr %337, align 4
-  %339 = icmp ult i32 %338, 10
-  br i1 %339, label %411, label %367
-340:
-  %341 = and i64 %420, 4
-  %342 = icmp eq i64 %341, 0
-  br i1 %342, label %350, label %343
-343:
-  %344 = shl nuw nsw i64 %420, 1
-  %345 = or disjoint i64 %344, 4
-  %346 = add i64 %345, %320
-  %347 = inttoptr i64 %346 to ptr
-  %348 = load i32, ptr %347, align 4
-  %349 = zext i32 %348 to i64
-  br label %350
-350:
-  %351 = phi i64 [ %349, %343 ], [ %420, %340 ]
-  %352 = shl nuw nsw i64 %351, 1
-  %353 = add nsw i64 %352, %320
-  %354 = inttoptr i64 %353 to ptr
-  %355 = load i32, ptr %354, align 4
-  %356 = lshr i32 %355, 1
-  %357 = icmp eq i32 %356, 0
-  br i1 %357, label %411, label %358
-358:
-  %359 = zext nneg i32 %356 to i64
-  %360 = shl nuw nsw i64 %359, 2
-  %361 = add i64 %353, 4
-  %362 = add i64 %361, %360
-  %363 = inttoptr i64 %362 to ptr
-  %364 = load i32, ptr %363, align 4
-  %365 = and i32 %364, 3
-  %366 = icmp eq i32 %365, 0
-  br i1 %366, label %367, label %411
-367:
-  %368 = or i64 %425, 1
-  %369 = xor i64 %420, -7046029254386353131
-  %370 = xor i64 %368, -2960836687051489901
-  %371 = zext i64 %369 to i128
-  %372 = zext i64 %370 to i128
-  %373 = mul nuw i128 %372, %371
-  %374 = lshr i128 %373, 64
-  %375 = xor i128 %374, %373
-  %376 = trunc i128 %375 to i64
-  %377 = add i64 %320, 472
-  %378 = inttoptr i64 %377 to ptr
-  %379 = load i64, ptr %378, align 8
-  %380 = add nsw i64 %379, -16
-  %381 = and i64 %380, %376
-  %382 = add nsw i64 %381, %272
-  %383 = inttoptr i64 %382 to ptr
-  %384 = load i64, ptr %383, align 8
-  %385 = shl nuw i64 %368, 32
-  %386 = or disjoint i64 %385, %420
-  %387 = icmp eq i64 %384, %386
-  br i1 %387, label %388, label %392
+  %288 = load i64, ptr %12, align 8
+  %289 = shl nuw nsw i64 %416, 1
+  %290 = or disjoint i64 %289, 4
+  %291 = add i64 %290, %288
+  %292 = inttoptr i64 %291 to ptr
+  %293 = load i32, ptr %292, align 4
+  %294 = zext i32 %293 to i64
+  %295 = or i64 %421, 1
+  %296 = xor i64 %294, -7046029254386353131
+  %297 = xor i64 %295, -2960836687051489901
+  %298 = zext i64 %296 to i128
+  %299 = zext i64 %297 to i128
+  %300 = mul nuw i128 %298, %299
+  %301 = lshr i128 %300, 64
+  %302 = xor i128 %301, %300
+  %303 = trunc i128 %302 to i64
+  %304 = add i64 %288, 472
+  %305 = inttoptr i64 %304 to ptr
+  %306 = load i64, ptr %305, align 8
+  %307 = add nsw i64 %306, -16
+  %308 = and i64 %307, %303
+  %309 = add nsw i64 %308, %268
+  %310 = inttoptr i64 %309 to ptr
+  %311 = load i64, ptr %310, align 8
+  %312 = shl nuw i64 %295, 32
+  %313 = or disjoint i64 %312, %294
+  %314 = icmp eq i64 %311, %313
+  br i1 %314, label %422, label %426
+315:
+  %316 = load i64, ptr %12, align 8
+  %317 = add i64 %316, 312
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i64, ptr %318, align 8
+  %320 = icmp eq i64 %319, 0
+  %321 = and i64 %416, 3
+  %322 = icmp eq i64 %321, 0
+  %323 = select i1 %320, i1 %322, i1 false
+  br i1 %323, label %324, label %407
+324:
+  br i1 %271, label %325, label %336
+325:
+  %326 = add i64 %316, 456
+  %327 = inttoptr i64 %326 to ptr
+  %328 = load i64, ptr %327, align 8
+  %329 = icmp eq i64 %328, 0
+  br i1 %329, label %336, label %330
+330:
+  %331 = shl nuw nsw i64 %416, 1
+  %332 = add nsw i64 %316, %331
+  %333 = inttoptr i64 %332 to ptr
+  %334 = load i32, ptr %333, align 4
+  %335 = icmp ult i32 %334, 10
+  br i1 %335, label %407, label %363
+336:
+  %337 = and i64 %416, 4
+  %338 = icmp eq i64 %337, 0
+  br i1 %338, label %346, label %339
+339:
+  %340 = shl nuw nsw i64 %416, 1
+  %341 = or disjoint i64 %340, 4
+  %342 = add i64 %341, %316
+  %343 = inttoptr i64 %342 to ptr
+  %344 = load i32, ptr %343, align 4
+  %345 = zext i32 %344 to i64
+  br label %346
+346:
+  %347 = phi i64 [ %345, %339 ], [ %416, %336 ]
+  %348 = shl nuw nsw i64 %347, 1
+  %349 = add nsw i64 %348, %316
+  %350 = inttoptr i64 %349 to ptr
+  %351 = load i32, ptr %350, align 4
+  %352 = lshr i32 %351, 1
+  %353 = icmp eq i32 %352, 0
+  br i1 %353, label %407, label %354
+354:
+  %355 = zext nneg i32 %352 to i64
+  %356 = shl nuw nsw i64 %355, 2
+  %357 = add i64 %349, 4
+  %358 = add i64 %357, %356
+  %359 = inttoptr i64 %358 to ptr
+  %360 = load i32, ptr %359, align 4
+  %361 = and i32 %360, 3
+  %362 = icmp eq i32 %361, 0
+  br i1 %362, label %363, label %407
+363:
+  %364 = or i64 %421, 1
+  %365 = xor i64 %416, -7046029254386353131
+  %366 = xor i64 %364, -2960836687051489901
+  %367 = zext i64 %365 to i128
+  %368 = zext i64 %366 to i128
+  %369 = mul nuw i128 %368, %367
+  %370 = lshr i128 %369, 64
+  %371 = xor i128 %370, %369
+  %372 = trunc i128 %371 to i64
+  %373 = add i64 %316, 472
+  %374 = inttoptr i64 %373 to ptr
+  %375 = load i64, ptr %374, align 8
+  %376 = add nsw i64 %375, -16
+  %377 = and i64 %376, %372
+  %378 = add nsw i64 %377, %268
+  %379 = inttoptr i64 %378 to ptr
+  %380 = load i64, ptr %379, align 8
+  %381 = shl nuw i64 %364, 32
+  %382 = or disjoint i64 %381, %416
+  %383 = icmp eq i64 %380, %382
+  br i1 %383, label %384, label %388
+384:
+  %385 = add i64 %378, 8
+  %386 = inttoptr i64 %385 to ptr
+  %387 = load i64, ptr %386, align 8
+  br label %441
 388:
-  %389 = add i64 %382, 8
-  %390 = inttoptr i64 %389 to ptr
-  %391 = load i64, ptr %390, align 8
-  br label %445
-392:
   store i64 0, ptr %8, align 8
-  call fastcc void @3(ptr %8, i64 %1, i64 %420, i64 %425, i64 %5)
-  %393 = load i64, ptr %8, align 8
-  %394 = load i64, ptr %274, align 8
-  %395 = icmp eq i64 %394, 0
-  br i1 %395, label %396, label %445
-396:
-  %397 = load i64, ptr %12, align 8
-  %398 = add i64 %397, 472
-  %399 = inttoptr i64 %398 to ptr
-  %400 = load i64, ptr %399, align 8
-  %401 = add nsw i64 %400, -16
-  %402 = and i64 %401, %376
-  %403 = add nsw i64 %402, %272
-  %404 = inttoptr i64 %403 to ptr
-  store i64 %386, ptr %404, align 8
-  %405 = add i64 %403, 8
-  %406 = inttoptr i64 %405 to ptr
-  store i64 %393, ptr %406, align 8
-  br label %445
+  call fastcc void @3(ptr %8, i64 %1, i64 %416, i64 %421, i64 %5)
+  %389 = load i64, ptr %8, align 8
+  %390 = load i64, ptr %270, align 8
+  %391 = icmp eq i64 %390, 0
+  br i1 %391, label %392, label %441
+392:
+  %393 = load i64, ptr %12, align 8
+  %394 = add i64 %393, 472
+  %395 = inttoptr i64 %394 to ptr
+  %396 = load i64, ptr %395, align 8
+  %397 = add nsw i64 %396, -16
+  %398 = and i64 %397, %372
+  %399 = add nsw i64 %398, %268
+  %400 = inttoptr i64 %399 to ptr
+  store i64 %382, ptr %400, align 8
+  %401 = add i64 %399, 8
+  %402 = inttoptr i64 %401 to ptr
+  store i64 %389, ptr %402, align 8
+  br label %441
+403:
+  %404 = phi i64 [ %442, %441 ], [ %425, %422 ], [ %427, %430 ], [ %427, %426 ]
+  %405 = lshr i64 %404, 32
+  %406 = trunc nuw i64 %405 to i32
+  store i32 %406, ptr %419, align 4
+  br label %407
 407:
-  %408 = phi i64 [ %446, %445 ], [ %429, %426 ], [ %431, %434 ], [ %431, %430 ]
-  %409 = lshr i64 %408, 32
-  %410 = trunc nuw i64 %409 to i32
-  store i32 %410, ptr %423, align 4
-  br label %411
-411:
-  %412 = icmp eq i64 %4, %415
-  br i1 %412, label %276, label %413
-413:
-  %414 = phi i64 [ 0, %474 ], [ %415, %411 ]
-  %415 = add nuw nsw i64 %414, 1
-  %416 = mul nsw i64 %414, %3
-  %417 = add i64 %484, %416
-  %418 = inttoptr i64 %417 to ptr
-  %419 = load i32, ptr %418, align 4
-  %420 = zext i32 %419 to i64
-  %421 = mul nsw i64 %414, %473
-  %422 = add i64 %421, %19
-  %423 = inttoptr i64 %422 to ptr
-  %424 = load i32, ptr %423, align 4
-  %425 = zext i32 %424 to i64
-  br i1 %485, label %286, label %278
+  %408 = icmp eq i64 %4, %411
+  br i1 %408, label %272, label %409
+409:
+  %410 = phi i64 [ 0, %474 ], [ %411, %407 ]
+  %411 = add nuw nsw i64 %410, 1
+  %412 = mul nsw i64 %410, %3
+  %413 = add i64 %484, %412
+  %414 = inttoptr i64 %413 to ptr
+  %415 = load i32, ptr %414, align 4
+  %416 = zext i32 %415 to i64
+  %417 = mul nsw i64 %410, %473
+  %418 = add i64 %417, %19
+  %419 = inttoptr i64 %418 to ptr
+  %420 = load i32, ptr %419, align 4
+  %421 = zext i32 %420 to i64
+  br i1 %485, label %282, label %274
+422:
+  %423 = add i64 %309, 8
+  %424 = inttoptr i64 %423 to ptr
+  %425 = load i64, ptr %424, align 8
+  br label %403
 426:
-  %427 = add i64 %313, 8
-  %428 = inttoptr i64 %427 to ptr
-  %429 = load i64, ptr %428, align 8
-  br label %407
-430:
   store i64 0, ptr %7, align 8
-  call fastcc void @3(ptr %7, i64 %1, i64 %298, i64 %425, i64 %5)
-  %431 = load i64, ptr %7, align 8
-  %432 = load i64, ptr %274, align 8
-  %433 = icmp eq i64 %432, 0
-  br i1 %433, label %434, label %407
-434:
-  %435 = load i64, ptr %12, align 8
-  %436 = add i64 %435, 472
-  %437 = inttoptr i64 %436 to ptr
-  %438 = load i64, ptr %437, align 8
-  %439 = add nsw i64 %438, -16
-  %440 = and i64 %439, %307
-  %441 = add nsw i64 %440, %272
-  %442 = inttoptr i64 %441 to ptr
-  store i64 %317, ptr %442, align 8
-  %443 = add i64 %441, 8
-  %444 = inttoptr i64 %443 to ptr
-  store i64 %431, ptr %444, align 8
-  br label %407
-445:
-  %446 = phi i64 [ %391, %388 ], [ %393, %396 ], [ %393, %392 ]
-  %447 = trunc i64 %446 to i32
-  %448 = add i64 %488, %421
-  %449 = inttoptr i64 %448 to ptr
-  store i32 %447, ptr %449, align 4
-  br label %407
-450:
+  call fastcc void @3(ptr %7, i64 %1, i64 %294, i64 %421, i64 %5)
+  %427 = load i64, ptr %7, align 8
+  %428 = load i64, ptr %270, align 8
+  %429 = icmp eq i64 %428, 0
+  br i1 %429, label %430, label %403
+430:
+  %431 = load i64, ptr %12, align 8
+  %432 = add i64 %431, 472
+  %433 = inttoptr i64 %432 to ptr
+  %434 = load i64, ptr %433, align 8
+  %435 = add nsw i64 %434, -16
+  %436 = and i64 %435, %303
+  %437 = add nsw i64 %436, %268
+  %438 = inttoptr i64 %437 to ptr
+  store i64 %313, ptr %438, align 8
+  %439 = add i64 %437, 8
+  %440 = inttoptr i64 %439 to ptr
+  store i64 %427, ptr %440, align 8
+  br label %403
+441:
+  %442 = phi i64 [ %387, %384 ], [ %389, %392 ], [ %389, %388 ]
+  %443 = trunc i64 %442 to i32
+  %444 = add i64 %488, %417
+  %445 = inttoptr i64 %444 to ptr
+  store i32 %443, ptr %445, align 4
+  br label %403
+446:
   store i64 %20, ptr %0, align 8
   ret void
+447:
+  %448 = icmp eq i64 %58, %48
+  br i1 %448, label %256, label %56
+449:
+  %450 = icmp eq i64 %4, %453
+  br i1 %450, label %39, label %451
 451:
-  %452 = phi i64 [ 0, %23 ], [ %453, %39 ]
+  %452 = phi i64 [ 0, %23 ], [ %453, %449 ]
   %453 = add nuw nsw i64 %452, 1
   %454 = mul nsw i64 %452, %22
   %455 = load i64, ptr %25, align 8
@@ -545,12 +545,12 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i32 %456, ptr %459, align 4
   %460 = load i64, ptr %27, align 8
   %461 = icmp eq i64 %460, 0
-  br i1 %461, label %39, label %30
+  br i1 %461, label %449, label %30
 462:
-  br i1 %213, label %253, label %258
+  br i1 %211, label %251, label %447
 463:
-  %464 = phi i64 [ %266, %270 ], [ %466, %276 ]
-  %465 = phi i64 [ %44, %270 ], [ %467, %276 ]
+  %464 = phi i64 [ %262, %266 ], [ %466, %272 ]
+  %465 = phi i64 [ %42, %266 ], [ %467, %272 ]
   %466 = add nsw i64 %464, -1
   %467 = add i64 %465, 4
   %468 = load i64, ptr %12, align 8
@@ -559,13 +559,13 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %471 = load i64, ptr %470, align 8
   %472 = shl i64 %471, 2
   %473 = add i64 %472, 8
-  br i1 %21, label %276, label %474
+  br i1 %21, label %272, label %474
 474:
   %475 = inttoptr i64 %465 to ptr
   %476 = load i32, ptr %475, align 4
   %477 = zext i32 %476 to i64
   %478 = shl nuw nsw i64 %477, 3
-  %479 = add i64 %478, %47
+  %479 = add i64 %478, %45
   %480 = inttoptr i64 %479 to ptr
   %481 = load i64, ptr %480, align 8
   %482 = shl i64 %481, 2
@@ -575,7 +575,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %486 = and i64 %481, 8589934592
   %487 = icmp eq i64 %486, 0
   %488 = add i64 %483, %20
-  br label %413
+  br label %409
 }
 define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
@@ -690,7 +690,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %100 = add nuw nsw i64 %92, 8
   br label %104
 101:
-  %102 = phi i64 [ %119, %111 ], [ %105, %104 ]
+  %102 = phi i64 [ %105, %104 ], [ %119, %111 ]
   %103 = icmp eq i64 %107, %99
   br i1 %103, label %120, label %104
 104:
@@ -752,7 +752,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %151 = add nuw nsw i64 %143, 8
   br label %155
 152:
-  %153 = phi i64 [ %170, %162 ], [ %156, %155 ]
+  %153 = phi i64 [ %156, %155 ], [ %170, %162 ]
   %154 = icmp eq i64 %158, %150
   br i1 %154, label %171, label %155
 155:
@@ -864,17 +864,17 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i32 %315, ptr %239, align 4
   %240 = add nsw i64 %238, 4
   store i64 %240, ptr %258, align 8
-  br label %241
+  br label %245
 241:
-  %242 = icmp eq i64 %309, %304
-  br i1 %242, label %243, label %307
-243:
   store i64 0, ptr %8, align 8
   call fastcc void @6(ptr %8, i64 %1, i64 %290, i64 0)
-  %244 = load i64, ptr %8, align 8
-  %245 = load i64, ptr %191, align 8
-  %246 = icmp eq i64 %245, 0
-  br i1 %246, label %369, label %380
+  %242 = load i64, ptr %8, align 8
+  %243 = load i64, ptr %191, align 8
+  %244 = icmp eq i64 %243, 0
+  br i1 %244, label %369, label %380
+245:
+  %246 = icmp eq i64 %309, %304
+  br i1 %246, label %241, label %307
 247:
   %248 = add i64 %221, 376
   %249 = inttoptr i64 %248 to ptr
@@ -900,7 +900,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %268 = add nuw nsw i64 %260, 8
   br label %272
 269:
-  %270 = phi i64 [ %287, %279 ], [ %273, %272 ]
+  %270 = phi i64 [ %273, %272 ], [ %287, %279 ]
   %271 = icmp eq i64 %275, %267
   br i1 %271, label %288, label %272
 272:
@@ -940,14 +940,14 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %300 = load i32, ptr %299, align 4
   %301 = lshr i32 %300, 1
   %302 = icmp eq i32 %301, 0
-  br i1 %302, label %243, label %303
+  br i1 %302, label %241, label %303
 303:
   %304 = zext nneg i32 %301 to i64
   %305 = add nuw nsw i64 %32, 8
   %306 = add nuw nsw i64 %292, 8
   br label %307
 307:
-  %308 = phi i64 [ 0, %303 ], [ %309, %241 ]
+  %308 = phi i64 [ 0, %303 ], [ %309, %245 ]
   %309 = add nuw nsw i64 %308, 1
   %310 = shl i64 %308, 2
   %311 = load i64, ptr %17, align 8
@@ -969,7 +969,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %326 = add nuw nsw i64 %318, 8
   br label %330
 327:
-  %328 = phi i64 [ %345, %337 ], [ %331, %330 ]
+  %328 = phi i64 [ %331, %330 ], [ %345, %337 ]
   %329 = icmp eq i64 %333, %325
   br i1 %329, label %346, label %330
 330:
@@ -1016,11 +1016,11 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %363 = zext nneg i8 %362 to i64
   %364 = or disjoint i64 %353, %363
   %365 = icmp samesign ult i64 %364, %297
-  br i1 %365, label %237, label %241
+  br i1 %365, label %237, label %245
 366:
   %367 = add nuw nsw i64 %353, 8
   %368 = icmp samesign ult i64 %367, %297
-  br i1 %368, label %352, label %241
+  br i1 %368, label %352, label %245
 369:
   %370 = load i64, ptr %17, align 8
   %371 = add i64 %370, 472
@@ -1033,10 +1033,10 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %231, ptr %377, align 8
   %378 = add i64 %376, 8
   %379 = inttoptr i64 %378 to ptr
-  store i64 %244, ptr %379, align 8
+  store i64 %242, ptr %379, align 8
   br label %380
 380:
-  %381 = phi i64 [ %236, %233 ], [ %244, %243 ], [ %244, %369 ]
+  %381 = phi i64 [ %236, %233 ], [ %242, %241 ], [ %242, %369 ]
   %382 = shl i64 %381, 32
   %383 = or disjoint i64 %382, %210
   br label %384
@@ -1077,7 +1077,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %29 = load i32, ptr %28, align 4
   %30 = and i32 %29, -2
   %31 = icmp eq i32 %30, 2
-  br i1 %31, label %2210, label %32
+  br i1 %31, label %2135, label %32
 32:
   %33 = add i64 %26, 456
   %34 = inttoptr i64 %33 to ptr
@@ -1087,7 +1087,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %38 = select i1 %36, i1 %37, i1 false
   %39 = and i64 %2, 7
   %40 = icmp ne i64 %39, 4
-  br i1 %40, label %1186, label %41
+  br i1 %40, label %1136, label %41
 41:
   %42 = shl nuw nsw i64 %2, 1
   %43 = add nsw i64 %26, %42
@@ -1095,7 +1095,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %45 = load i32, ptr %44, align 4
   %46 = lshr i32 %45, 1
   %47 = icmp eq i32 %46, 0
-  br i1 %47, label %1717, label %48
+  br i1 %47, label %1667, label %48
 48:
   %49 = zext nneg i32 %46 to i64
   %50 = add i64 %43, 4
@@ -1112,7 +1112,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %61 = and i32 %60, 3
   %62 = icmp eq i32 %61, 0
   %63 = select i1 %62, i1 true, i1 %38
-  br i1 %63, label %1717, label %64
+  br i1 %63, label %1667, label %64
 64:
   store i64 0, ptr %18, align 8
   %65 = or disjoint i64 %42, 4
@@ -1140,35 +1140,35 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %87 = shl i64 %3, 32
   %88 = or disjoint i64 %87, %69
   %89 = icmp eq i64 %86, %88
-  br i1 %89, label %608, label %614
+  br i1 %89, label %583, label %589
 90:
-  %91 = phi i64 [ 0, %93 ], [ %565, %557 ]
-  %92 = icmp eq i64 %1150, %1130
-  br i1 %92, label %567, label %1147
+  %91 = phi i64 [ 0, %93 ], [ %540, %532 ]
+  %92 = icmp eq i64 %1100, %1080
+  br i1 %92, label %542, label %1097
 93:
-  %94 = icmp slt i64 %1148, 1
+  %94 = icmp slt i64 %1098, 1
   br i1 %94, label %90, label %95
 95:
-  %96 = add i64 %1132, %1151
+  %96 = add i64 %1082, %1101
   %97 = inttoptr i64 %96 to ptr
-  br label %1153
+  br label %1103
 98:
-  %99 = add i64 %1166, 4
+  %99 = add i64 %1116, 4
   %100 = inttoptr i64 %99 to ptr
   %101 = load i32, ptr %100, align 4
   %102 = zext i32 %101 to i64
   %103 = shl nuw nsw i64 %102, 1
   %104 = shl i64 %147, 2
-  %105 = add i64 %1164, 8
+  %105 = add i64 %1114, 8
   %106 = add i64 %105, %104
   %107 = add i64 %106, %103
   %108 = inttoptr i64 %107 to ptr
   %109 = load i32, ptr %108, align 4
   br label %110
 110:
-  %111 = phi i32 [ %109, %98 ], [ %1163, %146 ]
+  %111 = phi i32 [ %109, %98 ], [ %1113, %146 ]
   %112 = zext i32 %111 to i64
-  %113 = add i64 %1164, %65
+  %113 = add i64 %1114, %65
   %114 = inttoptr i64 %113 to ptr
   %115 = load i32, ptr %114, align 4
   %116 = zext i32 %115 to i64
@@ -1178,7 +1178,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %118 = tail call i64 @llvm.smax.i64(i64 %117, i64 0)
   %119 = load i64, ptr %24, align 8
   %120 = shl i64 %118, 2
-  %121 = add i64 %1133, %119
+  %121 = add i64 %1083, %119
   %122 = add i64 %121, %120
   %123 = inttoptr i64 %122 to ptr
   %124 = load i32, ptr %123, align 4
@@ -1186,15 +1186,15 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %126 = add i64 %119, 376
   %127 = inttoptr i64 %126 to ptr
   %128 = load i64, ptr %127, align 8
-  %129 = icmp eq i64 %128, %1162
-  br i1 %129, label %1174, label %149
+  %129 = icmp eq i64 %128, %1112
+  br i1 %129, label %1124, label %149
 130:
-  %131 = phi i64 [ 0, %1153 ], [ %144, %143 ]
+  %131 = phi i64 [ 0, %1103 ], [ %144, %143 ]
   %132 = shl nsw i64 %131, 2
-  %133 = add nsw i64 %1167, %132
+  %133 = add nsw i64 %1117, %132
   %134 = inttoptr i64 %133 to ptr
   %135 = load <8 x i32>, ptr %134, align 4
-  %136 = icmp eq <8 x i32> %135, %1173
+  %136 = icmp eq <8 x i32> %135, %1123
   %137 = bitcast <8 x i1> %136 to i8
   %138 = icmp eq i8 %137, 0
   br i1 %138, label %143, label %139
@@ -1205,11 +1205,11 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %146
 143:
   %144 = add nuw nsw i64 %131, 8
-  %145 = icmp samesign ult i64 %144, %1171
+  %145 = icmp samesign ult i64 %144, %1121
   br i1 %145, label %130, label %146
 146:
   %147 = phi i64 [ %142, %139 ], [ %144, %143 ]
-  %148 = icmp slt i64 %147, %1171
+  %148 = icmp slt i64 %147, %1121
   br i1 %148, label %98, label %110
 149:
   %150 = and i64 %125, 3
@@ -1221,9 +1221,9 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %155 = and i64 %125, 254
   %156 = icmp samesign ult i64 %155, 6
   %157 = select i1 %154, i1 true, i1 %156
-  br i1 %157, label %1174, label %158
+  br i1 %157, label %1124, label %158
 158:
-  %159 = add nsw i64 %119, %1165
+  %159 = add nsw i64 %119, %1115
   %160 = add i64 %159, 4
   %161 = inttoptr i64 %160 to ptr
   %162 = load i32, ptr %161, align 4
@@ -1248,7 +1248,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %223
 180:
   %181 = xor i64 %125, -7046029254386353131
-  %182 = xor i64 %1162, -2960836687051489901
+  %182 = xor i64 %1112, -2960836687051489901
   %183 = zext i64 %181 to i128
   %184 = zext i64 %182 to i128
   %185 = mul nuw i128 %183, %184
@@ -1260,10 +1260,10 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %191 = load i64, ptr %190, align 8
   %192 = add nsw i64 %191, -16
   %193 = and i64 %192, %188
-  %194 = add nsw i64 %1134, %193
+  %194 = add nsw i64 %1084, %193
   %195 = inttoptr i64 %194 to ptr
   %196 = load i64, ptr %195, align 8
-  %197 = shl nuw i64 %1162, 32
+  %197 = shl nuw i64 %1112, 32
   %198 = or disjoint i64 %197, %125
   %199 = icmp eq i64 %196, %198
   br i1 %199, label %200, label %226
@@ -1296,2544 +1296,2463 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %222 = icmp slt i64 %221, %170
   br i1 %222, label %173, label %223
 223:
-  %224 = phi i64 [ %125, %220 ], [ %203, %200 ], [ %179, %173 ]
+  %224 = phi i64 [ %203, %200 ], [ %125, %220 ], [ %179, %173 ]
   %225 = icmp eq i64 %224, 0
-  br i1 %225, label %226, label %1174
+  br i1 %225, label %226, label %1124
 226:
   store i64 0, ptr %14, align 8
-  call fastcc void @10(ptr %14, i64 %1, i64 %125, i64 %1162)
+  call fastcc void @10(ptr %14, i64 %1, i64 %125, i64 %1112)
   %227 = load i64, ptr %14, align 8
-  br label %1174
+  br label %1124
 228:
-  br i1 %36, label %554, label %229
+  br i1 %36, label %529, label %229
 229:
-  %230 = load i64, ptr %1098, align 8
-  %231 = icmp eq i64 %1175, %1155
-  br i1 %231, label %550, label %232
+  %230 = load i64, ptr %1048, align 8
+  %231 = icmp eq i64 %1125, %1105
+  br i1 %231, label %232, label %233
 232:
-  %233 = phi i64 [ %445, %483 ], [ %230, %229 ]
-  %234 = phi i64 [ %487, %483 ], [ %1155, %229 ]
-  %235 = phi i64 [ %486, %483 ], [ %1175, %229 ]
-  %236 = and i64 %234, 1
-  %237 = and i64 %236, %235
-  %238 = icmp eq i64 %237, 0
-  br i1 %238, label %245, label %239
-239:
-  %240 = shl i64 %235, 32
-  %241 = ashr i64 %240, 33
-  %242 = shl i64 %234, 32
-  %243 = ashr i64 %242, 33
-  %244 = sub nsw i64 %241, %243
-  br label %551
-245:
-  %246 = and i64 %235, 1
-  %247 = icmp ne i64 %246, 0
-  %248 = and i64 %235, 255
-  %249 = icmp eq i64 %248, 10
-  %250 = or i1 %247, %249
-  %251 = and i64 %235, 2
-  %252 = icmp eq i64 %251, 0
-  %253 = select i1 %252, i64 4, i64 255
-  %254 = and i64 %253, %235
-  %255 = select i1 %250, i64 1, i64 %254
-  %256 = icmp ne i64 %236, 0
-  %257 = and i64 %234, 255
-  %258 = icmp eq i64 %257, 10
-  %259 = or i1 %256, %258
-  %260 = and i64 %234, 2
-  %261 = icmp eq i64 %260, 0
-  %262 = select i1 %261, i64 4, i64 255
-  %263 = and i64 %262, %234
-  %264 = select i1 %259, i64 1, i64 %263
-  %265 = icmp ne i64 %255, %264
-  %266 = icmp eq i64 %255, 1
-  %267 = or i1 %265, %266
-  br i1 %267, label %268, label %319
-268:
-  %269 = icmp eq i64 %255, %264
-  %270 = icmp eq i64 %255, 14
-  %271 = or i1 %269, %270
-  %272 = icmp eq i64 %264, 14
-  %273 = or i1 %272, %271
-  br i1 %273, label %276, label %274
-274:
-  %275 = or i64 %233, 1
-  store i64 %275, ptr %1098, align 8
-  br label %276
-276:
-  %277 = phi i64 [ %233, %268 ], [ %275, %274 ]
-  br i1 %266, label %283, label %278
-278:
-  %279 = icmp samesign ult i64 %255, 7
-  br i1 %279, label %280, label %283
-280:
-  %281 = getelementptr inbounds nuw i64, ptr @0, i64 %255
-  %282 = load i64, ptr %281, align 8
-  br label %283
-283:
-  %284 = phi i64 [ %282, %280 ], [ 2, %276 ], [ 0, %278 ]
-  %285 = icmp eq i64 %264, 1
-  br i1 %285, label %493, label %488
-286:
-  br i1 %266, label %292, label %287
+  store i64 %230, ptr %1048, align 8
+  br label %532
+233:
+  %234 = phi i64 [ %426, %454 ], [ %230, %229 ]
+  %235 = phi i64 [ %459, %454 ], [ %1125, %229 ]
+  %236 = phi i64 [ %462, %454 ], [ %1105, %229 ]
+  %237 = and i64 %236, 1
+  %238 = and i64 %237, %235
+  %239 = icmp eq i64 %238, 0
+  br i1 %239, label %246, label %240
+240:
+  %241 = shl i64 %235, 32
+  %242 = ashr i64 %241, 33
+  %243 = shl i64 %236, 32
+  %244 = ashr i64 %243, 33
+  %245 = sub nsw i64 %242, %244
+  br label %526
+246:
+  %247 = and i64 %235, 1
+  %248 = icmp ne i64 %247, 0
+  %249 = and i64 %235, 255
+  %250 = icmp eq i64 %249, 10
+  %251 = or i1 %248, %250
+  %252 = and i64 %235, 2
+  %253 = icmp eq i64 %252, 0
+  %254 = and i64 %235, 4
+  %255 = select i1 %253, i64 %254, i64 %249
+  %256 = select i1 %251, i64 1, i64 %255
+  %257 = icmp ne i64 %237, 0
+  %258 = and i64 %236, 255
+  %259 = icmp eq i64 %258, 10
+  %260 = or i1 %257, %259
+  %261 = and i64 %236, 2
+  %262 = icmp eq i64 %261, 0
+  %263 = and i64 %236, 4
+  %264 = select i1 %262, i64 %263, i64 %258
+  %265 = select i1 %260, i64 1, i64 %264
+  %266 = icmp ne i64 %256, %265
+  %267 = icmp eq i64 %256, 1
+  %268 = or i1 %267, %266
+  br i1 %268, label %269, label %320
+269:
+  %270 = icmp eq i64 %256, %265
+  %271 = icmp eq i64 %256, 14
+  %272 = or i1 %271, %270
+  %273 = icmp eq i64 %265, 14
+  %274 = or i1 %273, %272
+  br i1 %274, label %277, label %275
+275:
+  %276 = or i64 %234, 1
+  store i64 %276, ptr %1048, align 8
+  br label %277
+277:
+  %278 = phi i64 [ %234, %269 ], [ %276, %275 ]
+  br i1 %267, label %284, label %279
+279:
+  %280 = icmp samesign ult i64 %256, 7
+  br i1 %280, label %281, label %284
+281:
+  %282 = getelementptr inbounds nuw i64, ptr @0, i64 %256
+  %283 = load i64, ptr %282, align 8
+  br label %284
+284:
+  %285 = phi i64 [ %283, %281 ], [ 2, %277 ], [ 0, %279 ]
+  %286 = icmp eq i64 %265, 1
+  br i1 %286, label %469, label %464
 287:
-  %288 = icmp samesign ult i64 %255, 7
-  br i1 %288, label %289, label %292
-289:
-  %290 = getelementptr inbounds nuw i64, ptr @0, i64 %255
-  %291 = load i64, ptr %290, align 8
-  br label %292
-292:
-  %293 = phi i64 [ %291, %289 ], [ 2, %286 ], [ 0, %287 ]
-  br i1 %285, label %501, label %496
-294:
-  br i1 %266, label %316, label %319
+  br i1 %267, label %293, label %288
+288:
+  %289 = icmp samesign ult i64 %256, 7
+  br i1 %289, label %290, label %293
+290:
+  %291 = getelementptr inbounds nuw i64, ptr @0, i64 %256
+  %292 = load i64, ptr %291, align 8
+  br label %293
+293:
+  %294 = phi i64 [ %292, %290 ], [ 2, %287 ], [ 0, %288 ]
+  br i1 %286, label %477, label %472
 295:
-  %296 = shl i64 %235, 32
-  %297 = ashr i64 %296, 33
-  br label %317
-298:
-  %299 = ashr i64 %235, 32
-  %300 = icmp eq i64 %299, 0
-  br i1 %300, label %301, label %317
-301:
-  %302 = load i64, ptr %24, align 8
-  %303 = add i64 %302, 200
-  %304 = inttoptr i64 %303 to ptr
-  %305 = load i64, ptr %304, align 8
-  %306 = lshr i64 %235, 8
-  %307 = xor i64 %306, -1
-  %308 = shl nsw i64 %307, 3
-  %309 = add i64 %305, %308
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load i64, ptr %310, align 8
-  %312 = add nsw i64 %311, 40
-  %313 = inttoptr i64 %312 to ptr
-  %314 = load i32, ptr %313, align 4
-  %315 = sext i32 %314 to i64
-  br label %317
-316:
-  br i1 %247, label %295, label %298
+  br i1 %267, label %317, label %320
+296:
+  %297 = shl i64 %235, 32
+  %298 = ashr i64 %297, 33
+  br label %318
+299:
+  %300 = ashr i64 %235, 32
+  %301 = icmp eq i64 %300, 0
+  br i1 %301, label %302, label %318
+302:
+  %303 = load i64, ptr %24, align 8
+  %304 = add i64 %303, 200
+  %305 = inttoptr i64 %304 to ptr
+  %306 = load i64, ptr %305, align 8
+  %307 = lshr i64 %235, 8
+  %308 = xor i64 %307, -1
+  %309 = shl nsw i64 %308, 3
+  %310 = add i64 %306, %309
+  %311 = inttoptr i64 %310 to ptr
+  %312 = load i64, ptr %311, align 8
+  %313 = add nsw i64 %312, 40
+  %314 = inttoptr i64 %313 to ptr
+  %315 = load i32, ptr %314, align 4
+  %316 = sext i32 %315 to i64
+  br label %318
 317:
-  %318 = phi i64 [ %297, %295 ], [ %315, %301 ], [ %299, %298 ]
-  br i1 %256, label %504, label %507
-319:
-  %320 = phi i64 [ %277, %294 ], [ %233, %245 ]
-  br i1 %252, label %323, label %321
-321:
-  %322 = sub nsw i64 %235, %234
-  br label %551
-323:
-  %324 = icmp eq i64 %255, 4
-  %325 = load i64, ptr %24, align 8
-  %326 = shl nsw i64 %235, 1
-  br i1 %324, label %329, label %327
-327:
-  %328 = shl nsw i64 %234, 1
-  br label %442
-329:
-  %330 = add i64 %325, 4
-  %331 = add i64 %330, %326
-  %332 = inttoptr i64 %331 to ptr
-  %333 = load i32, ptr %332, align 4
-  %334 = shl nsw i64 %234, 1
-  %335 = add i64 %330, %334
-  %336 = inttoptr i64 %335 to ptr
-  %337 = load i32, ptr %336, align 4
-  %338 = icmp eq i32 %333, %337
-  br i1 %338, label %442, label %339
-339:
-  %340 = add nsw i64 %325, %326
-  %341 = add i64 %340, 4
-  %342 = inttoptr i64 %341 to ptr
-  %343 = load i32, ptr %342, align 4
-  %344 = zext i32 %343 to i64
-  %345 = shl nuw nsw i64 %344, 1
-  %346 = add nsw i64 %345, %325
-  %347 = add i64 %346, 4
-  %348 = inttoptr i64 %347 to ptr
-  %349 = load i32, ptr %348, align 4
-  %350 = add nsw i64 %325, %334
-  %351 = add i64 %350, 4
-  %352 = inttoptr i64 %351 to ptr
-  %353 = load i32, ptr %352, align 4
-  %354 = zext i32 %353 to i64
-  %355 = shl nuw nsw i64 %354, 1
-  %356 = add nsw i64 %355, %325
-  %357 = add i64 %356, 4
-  %358 = inttoptr i64 %357 to ptr
-  %359 = load i32, ptr %358, align 4
-  %360 = icmp eq i32 %359, 6
-  %361 = icmp eq i32 %349, 6
-  %362 = and i1 %361, %360
-  br i1 %362, label %442, label %363
-363:
-  %364 = inttoptr i64 %356 to ptr
-  %365 = load i32, ptr %364, align 4
-  %366 = icmp ult i32 %365, 2
-  br i1 %366, label %401, label %367
-367:
-  %368 = and i64 %235, 5
-  %369 = icmp eq i64 %368, 4
-  br i1 %369, label %370, label %384
-370:
-  %371 = inttoptr i64 %340 to ptr
-  %372 = load i32, ptr %371, align 4
-  %373 = and i32 %372, 1
-  %374 = icmp eq i32 %373, 0
-  br i1 %374, label %384, label %375
-375:
-  %376 = xor i32 %372, %365
-  %377 = icmp ult i32 %376, 2
-  br i1 %377, label %378, label %401
-378:
-  %379 = add nsw i64 %356, 8
-  %380 = inttoptr i64 %379 to ptr
-  %381 = load i32, ptr %380, align 4
-  %382 = and i32 %381, 1
-  %383 = icmp eq i32 %382, 0
-  br i1 %383, label %439, label %401
-384:
-  %385 = add nsw i64 %346, 8
-  %386 = inttoptr i64 %385 to ptr
-  %387 = load i32, ptr %386, align 4
-  %388 = zext i32 %387 to i64
-  %389 = and i32 %387, 1
-  %390 = icmp ne i32 %389, 0
-  %391 = and i64 %388, 255
-  %392 = icmp eq i64 %391, 10
-  %393 = or i1 %390, %392
-  br i1 %393, label %401, label %394
-394:
-  %395 = and i32 %387, 2
-  %396 = icmp eq i32 %395, 0
-  %397 = select i1 %396, i64 4, i64 254
-  %398 = and i64 %397, %388
-  %399 = icmp ne i64 %398, 6
-  %400 = or i1 %360, %399
-  br i1 %400, label %401, label %439
-401:
-  %402 = inttoptr i64 %346 to ptr
-  %403 = load i32, ptr %402, align 4
-  %404 = icmp ult i32 %403, 2
-  br i1 %404, label %442, label %405
-405:
-  %406 = and i64 %234, 7
-  %407 = icmp eq i64 %406, 4
-  br i1 %407, label %408, label %422
-408:
-  %409 = inttoptr i64 %350 to ptr
+  br i1 %248, label %296, label %299
+318:
+  %319 = phi i64 [ %298, %296 ], [ %316, %302 ], [ %300, %299 ]
+  br i1 %257, label %480, label %483
+320:
+  %321 = phi i64 [ %278, %295 ], [ %234, %246 ]
+  br i1 %253, label %324, label %322
+322:
+  %323 = sub nsw i64 %235, %236
+  br label %526
+324:
+  %325 = icmp eq i64 %256, 4
+  %326 = load i64, ptr %24, align 8
+  %327 = shl nsw i64 %235, 1
+  br i1 %325, label %330, label %328
+328:
+  %329 = shl nsw i64 %236, 1
+  br label %423
+330:
+  %331 = add i64 %326, 4
+  %332 = add i64 %331, %327
+  %333 = inttoptr i64 %332 to ptr
+  %334 = load i32, ptr %333, align 4
+  %335 = shl nsw i64 %236, 1
+  %336 = add i64 %331, %335
+  %337 = inttoptr i64 %336 to ptr
+  %338 = load i32, ptr %337, align 4
+  %339 = icmp eq i32 %334, %338
+  br i1 %339, label %423, label %340
+340:
+  %341 = add nsw i64 %326, %327
+  %342 = add i64 %341, 4
+  %343 = inttoptr i64 %342 to ptr
+  %344 = load i32, ptr %343, align 4
+  %345 = zext i32 %344 to i64
+  %346 = shl nuw nsw i64 %345, 1
+  %347 = add nsw i64 %346, %326
+  %348 = add i64 %347, 4
+  %349 = inttoptr i64 %348 to ptr
+  %350 = load i32, ptr %349, align 4
+  %351 = add nsw i64 %326, %335
+  %352 = add i64 %351, 4
+  %353 = inttoptr i64 %352 to ptr
+  %354 = load i32, ptr %353, align 4
+  %355 = zext i32 %354 to i64
+  %356 = shl nuw nsw i64 %355, 1
+  %357 = add nsw i64 %356, %326
+  %358 = add i64 %357, 4
+  %359 = inttoptr i64 %358 to ptr
+  %360 = load i32, ptr %359, align 4
+  %361 = icmp eq i32 %360, 6
+  %362 = icmp eq i32 %350, 6
+  %363 = and i1 %362, %361
+  br i1 %363, label %423, label %364
+364:
+  %365 = inttoptr i64 %357 to ptr
+  %366 = load i32, ptr %365, align 4
+  %367 = icmp ult i32 %366, 2
+  br i1 %367, label %392, label %368
+368:
+  %369 = and i64 %235, 5
+  %370 = icmp eq i64 %369, 4
+  br i1 %370, label %371, label %385
+371:
+  %372 = inttoptr i64 %341 to ptr
+  %373 = load i32, ptr %372, align 4
+  %374 = and i32 %373, 1
+  %375 = icmp eq i32 %374, 0
+  br i1 %375, label %385, label %376
+376:
+  %377 = xor i32 %373, %366
+  %378 = icmp ult i32 %377, 2
+  br i1 %378, label %379, label %392
+379:
+  %380 = add nsw i64 %357, 8
+  %381 = inttoptr i64 %380 to ptr
+  %382 = load i32, ptr %381, align 4
+  %383 = and i32 %382, 1
+  %384 = icmp eq i32 %383, 0
+  br i1 %384, label %420, label %392
+385:
+  %386 = add nsw i64 %347, 8
+  %387 = inttoptr i64 %386 to ptr
+  %388 = load i32, ptr %387, align 4
+  %389 = and i32 %388, 255
+  %390 = icmp ne i32 %389, 6
+  %391 = or i1 %361, %390
+  br i1 %391, label %392, label %420
+392:
+  %393 = inttoptr i64 %347 to ptr
+  %394 = load i32, ptr %393, align 4
+  %395 = icmp ult i32 %394, 2
+  br i1 %395, label %423, label %396
+396:
+  %397 = and i64 %236, 7
+  %398 = icmp eq i64 %397, 4
+  br i1 %398, label %399, label %413
+399:
+  %400 = inttoptr i64 %351 to ptr
+  %401 = load i32, ptr %400, align 4
+  %402 = and i32 %401, 1
+  %403 = icmp eq i32 %402, 0
+  br i1 %403, label %413, label %404
+404:
+  %405 = xor i32 %401, %394
+  %406 = icmp ult i32 %405, 2
+  br i1 %406, label %407, label %423
+407:
+  %408 = add nsw i64 %347, 8
+  %409 = inttoptr i64 %408 to ptr
   %410 = load i32, ptr %409, align 4
   %411 = and i32 %410, 1
   %412 = icmp eq i32 %411, 0
-  br i1 %412, label %422, label %413
+  br i1 %412, label %420, label %423
 413:
-  %414 = xor i32 %410, %403
-  %415 = icmp ult i32 %414, 2
-  br i1 %415, label %416, label %442
-416:
-  %417 = add nsw i64 %346, 8
-  %418 = inttoptr i64 %417 to ptr
-  %419 = load i32, ptr %418, align 4
-  %420 = and i32 %419, 1
-  %421 = icmp eq i32 %420, 0
-  br i1 %421, label %439, label %442
-422:
-  %423 = add nsw i64 %356, 8
-  %424 = inttoptr i64 %423 to ptr
-  %425 = load i32, ptr %424, align 4
-  %426 = zext i32 %425 to i64
-  %427 = and i32 %425, 1
-  %428 = icmp ne i32 %427, 0
-  %429 = and i64 %426, 255
-  %430 = icmp eq i64 %429, 10
-  %431 = or i1 %428, %430
-  br i1 %431, label %442, label %432
-432:
-  %433 = and i32 %425, 2
-  %434 = icmp eq i32 %433, 0
-  %435 = select i1 %434, i64 4, i64 254
-  %436 = and i64 %435, %426
-  %437 = icmp eq i64 %436, 6
-  br i1 %437, label %438, label %442
+  %414 = add nsw i64 %357, 8
+  %415 = inttoptr i64 %414 to ptr
+  %416 = load i32, ptr %415, align 4
+  %417 = and i32 %416, 255
+  %418 = icmp eq i32 %417, 6
+  br i1 %418, label %419, label %423
+419:
+  br i1 %362, label %423, label %420
+420:
+  %421 = or i64 %321, 1
+  store i64 %421, ptr %1048, align 8
+  %422 = load i64, ptr %24, align 8
+  br label %423
+423:
+  %424 = phi i64 [ %329, %328 ], [ %335, %413 ], [ %335, %392 ], [ %335, %404 ], [ %335, %340 ], [ %335, %419 ], [ %335, %420 ], [ %335, %330 ], [ %335, %407 ]
+  %425 = phi i64 [ %326, %328 ], [ %326, %413 ], [ %326, %392 ], [ %326, %404 ], [ %326, %340 ], [ %326, %419 ], [ %422, %420 ], [ %326, %330 ], [ %326, %407 ]
+  %426 = phi i64 [ %321, %328 ], [ %321, %413 ], [ %321, %392 ], [ %321, %404 ], [ %321, %340 ], [ %321, %419 ], [ %421, %420 ], [ %321, %330 ], [ %321, %407 ]
+  %427 = phi i1 [ false, %328 ], [ true, %413 ], [ true, %392 ], [ true, %404 ], [ true, %340 ], [ true, %419 ], [ true, %420 ], [ false, %330 ], [ true, %407 ]
+  %428 = add nsw i64 %425, %327
+  %429 = inttoptr i64 %428 to ptr
+  %430 = load i32, ptr %429, align 4
+  %431 = lshr i32 %430, 1
+  %432 = zext nneg i32 %431 to i64
+  %433 = add nsw i64 %425, %424
+  %434 = inttoptr i64 %433 to ptr
+  %435 = load i32, ptr %434, align 4
+  %436 = lshr i32 %435, 1
+  %437 = icmp eq i32 %431, %436
+  br i1 %437, label %441, label %438
 438:
-  br i1 %361, label %442, label %439
-439:
-  %440 = or i64 %320, 1
-  store i64 %440, ptr %1098, align 8
-  %441 = load i64, ptr %24, align 8
-  br label %442
+  %439 = zext nneg i32 %436 to i64
+  %440 = sub nsw i64 %432, %439
+  br label %526
+441:
+  br i1 %427, label %442, label %445
 442:
-  %443 = phi i64 [ %328, %327 ], [ %334, %422 ], [ %334, %432 ], [ %334, %401 ], [ %334, %413 ], [ %334, %339 ], [ %334, %438 ], [ %334, %439 ], [ %334, %329 ], [ %334, %416 ]
-  %444 = phi i64 [ %325, %327 ], [ %325, %422 ], [ %325, %432 ], [ %325, %401 ], [ %325, %413 ], [ %325, %339 ], [ %325, %438 ], [ %441, %439 ], [ %325, %329 ], [ %325, %416 ]
-  %445 = phi i64 [ %320, %327 ], [ %320, %422 ], [ %320, %432 ], [ %320, %401 ], [ %320, %413 ], [ %320, %339 ], [ %320, %438 ], [ %440, %439 ], [ %320, %329 ], [ %320, %416 ]
-  %446 = phi i1 [ false, %327 ], [ true, %422 ], [ true, %432 ], [ true, %401 ], [ true, %413 ], [ true, %339 ], [ true, %438 ], [ true, %439 ], [ false, %329 ], [ true, %416 ]
-  %447 = add nsw i64 %444, %326
-  %448 = inttoptr i64 %447 to ptr
-  %449 = load i32, ptr %448, align 4
-  %450 = lshr i32 %449, 1
-  %451 = zext nneg i32 %450 to i64
-  %452 = add nsw i64 %444, %443
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i32, ptr %453, align 4
-  %455 = lshr i32 %454, 1
-  %456 = icmp eq i32 %450, %455
-  br i1 %456, label %460, label %457
-457:
-  %458 = zext nneg i32 %455 to i64
-  %459 = sub nsw i64 %451, %458
-  br label %551
-460:
-  br i1 %446, label %461, label %469
-461:
-  %462 = add i64 %447, 4
-  %463 = inttoptr i64 %462 to ptr
-  %464 = load i32, ptr %463, align 4
-  %465 = add i64 %452, 4
-  %466 = inttoptr i64 %465 to ptr
-  %467 = load i32, ptr %466, align 4
-  %468 = icmp eq i32 %464, %467
-  br i1 %468, label %550, label %483
+  %443 = add i64 %428, 4
+  %444 = add i64 %433, 4
+  br label %454
+445:
+  %446 = add nsw i64 %428, 8
+  %447 = add nsw i64 %433, 8
+  br label %504
+448:
+  %449 = sub nsw i64 %235, %236
+  br label %526
+450:
+  %451 = shl i64 %524, 2
+  %452 = add i64 %451, %446
+  %453 = add i64 %451, %447
+  br label %454
+454:
+  %455 = phi i64 [ %444, %442 ], [ %453, %450 ]
+  %456 = phi i64 [ %443, %442 ], [ %452, %450 ]
+  %457 = inttoptr i64 %456 to ptr
+  %458 = load i32, ptr %457, align 4
+  %459 = zext i32 %458 to i64
+  %460 = inttoptr i64 %455 to ptr
+  %461 = load i32, ptr %460, align 4
+  %462 = zext i32 %461 to i64
+  %463 = icmp eq i32 %458, %461
+  br i1 %463, label %232, label %233
+464:
+  %465 = icmp samesign ult i64 %265, 7
+  br i1 %465, label %466, label %469
+466:
+  %467 = getelementptr inbounds nuw i64, ptr @0, i64 %265
+  %468 = load i64, ptr %467, align 8
+  br label %469
 469:
-  %470 = add nsw i64 %447, 8
-  %471 = add nsw i64 %452, 8
-  br label %528
+  %470 = phi i64 [ %468, %466 ], [ 2, %284 ], [ 0, %464 ]
+  %471 = icmp eq i64 %285, %470
+  br i1 %471, label %295, label %287
 472:
-  %473 = sub nsw i64 %235, %234
-  br label %551
+  %473 = icmp samesign ult i64 %265, 7
+  br i1 %473, label %474, label %477
 474:
-  %475 = shl i64 %548, 2
-  %476 = add i64 %475, %470
-  %477 = inttoptr i64 %476 to ptr
-  %478 = load i32, ptr %477, align 4
-  %479 = add i64 %475, %471
-  %480 = inttoptr i64 %479 to ptr
-  %481 = load i32, ptr %480, align 4
-  %482 = icmp eq i32 %478, %481
-  br i1 %482, label %550, label %483
+  %475 = getelementptr inbounds nuw i64, ptr @1, i64 %265
+  %476 = load i64, ptr %475, align 8
+  br label %477
+477:
+  %478 = phi i64 [ %476, %474 ], [ -2, %293 ], [ 0, %472 ]
+  %479 = add nsw i64 %478, %294
+  br label %526
+480:
+  %481 = shl i64 %236, 32
+  %482 = ashr i64 %481, 33
+  br label %501
 483:
-  %484 = phi i32 [ %481, %474 ], [ %467, %461 ]
-  %485 = phi i32 [ %478, %474 ], [ %464, %461 ]
-  %486 = zext i32 %485 to i64
-  %487 = zext i32 %484 to i64
-  br label %232
-488:
-  %489 = icmp samesign ult i64 %264, 7
-  br i1 %489, label %490, label %493
-490:
-  %491 = getelementptr inbounds nuw i64, ptr @0, i64 %264
-  %492 = load i64, ptr %491, align 8
-  br label %493
-493:
-  %494 = phi i64 [ %492, %490 ], [ 2, %283 ], [ 0, %488 ]
-  %495 = icmp eq i64 %284, %494
-  br i1 %495, label %294, label %286
-496:
-  %497 = icmp samesign ult i64 %264, 7
-  br i1 %497, label %498, label %501
-498:
-  %499 = getelementptr inbounds nuw i64, ptr @1, i64 %264
-  %500 = load i64, ptr %499, align 8
+  %484 = ashr i64 %236, 32
+  %485 = icmp eq i64 %484, 0
+  br i1 %485, label %486, label %501
+486:
+  %487 = load i64, ptr %24, align 8
+  %488 = add i64 %487, 200
+  %489 = inttoptr i64 %488 to ptr
+  %490 = load i64, ptr %489, align 8
+  %491 = lshr i64 %236, 8
+  %492 = xor i64 %491, -1
+  %493 = shl nsw i64 %492, 3
+  %494 = add i64 %490, %493
+  %495 = inttoptr i64 %494 to ptr
+  %496 = load i64, ptr %495, align 8
+  %497 = add nsw i64 %496, 40
+  %498 = inttoptr i64 %497 to ptr
+  %499 = load i32, ptr %498, align 4
+  %500 = sext i32 %499 to i64
   br label %501
 501:
-  %502 = phi i64 [ %500, %498 ], [ -2, %292 ], [ 0, %496 ]
-  %503 = add nsw i64 %502, %293
-  br label %551
+  %502 = phi i64 [ %482, %480 ], [ %500, %486 ], [ %484, %483 ]
+  %503 = sub nsw i64 %319, %502
+  br label %526
 504:
-  %505 = shl i64 %234, 32
-  %506 = ashr i64 %505, 33
-  br label %525
-507:
-  %508 = ashr i64 %234, 32
-  %509 = icmp eq i64 %508, 0
-  br i1 %509, label %510, label %525
-510:
-  %511 = load i64, ptr %24, align 8
-  %512 = add i64 %511, 200
-  %513 = inttoptr i64 %512 to ptr
-  %514 = load i64, ptr %513, align 8
-  %515 = lshr i64 %234, 8
-  %516 = xor i64 %515, -1
-  %517 = shl nsw i64 %516, 3
-  %518 = add i64 %514, %517
-  %519 = inttoptr i64 %518 to ptr
-  %520 = load i64, ptr %519, align 8
-  %521 = add nsw i64 %520, 40
-  %522 = inttoptr i64 %521 to ptr
-  %523 = load i32, ptr %522, align 4
-  %524 = sext i32 %523 to i64
-  br label %525
-525:
-  %526 = phi i64 [ %506, %504 ], [ %524, %510 ], [ %508, %507 ]
-  %527 = sub nsw i64 %318, %526
-  br label %551
-528:
-  %529 = phi i64 [ 0, %469 ], [ %545, %544 ]
-  %530 = shl nsw i64 %529, 2
-  %531 = add nsw i64 %530, %470
-  %532 = add nsw i64 %530, %471
-  %533 = inttoptr i64 %531 to ptr
-  %534 = load <8 x i32>, ptr %533, align 4
-  %535 = inttoptr i64 %532 to ptr
-  %536 = load <8 x i32>, ptr %535, align 4
-  %537 = icmp ne <8 x i32> %534, %536
-  %538 = bitcast <8 x i1> %537 to i8
-  %539 = icmp eq i8 %538, 0
-  br i1 %539, label %544, label %540
-540:
-  %541 = tail call i8 @llvm.cttz.i8(i8 %538, i1 true)
-  %542 = zext nneg i8 %541 to i64
-  %543 = or disjoint i64 %529, %542
-  br label %547
-544:
-  %545 = add nuw nsw i64 %529, 8
-  %546 = icmp samesign ult i64 %545, %451
-  br i1 %546, label %528, label %547
-547:
-  %548 = phi i64 [ %543, %540 ], [ %545, %544 ]
-  %549 = icmp slt i64 %548, %451
-  br i1 %549, label %474, label %472
-550:
-  store i64 %230, ptr %1098, align 8
-  br label %557
-551:
-  %552 = phi i64 [ %244, %239 ], [ %503, %501 ], [ %527, %525 ], [ %322, %321 ], [ %459, %457 ], [ %473, %472 ]
-  store i64 %230, ptr %1098, align 8
-  %553 = icmp sgt i64 %552, -1
-  br i1 %553, label %557, label %556
-554:
-  %555 = icmp slt i64 %1175, %1155
-  br i1 %555, label %556, label %557
-556:
-  br label %557
-557:
-  %558 = phi i64 [ %1175, %556 ], [ %1155, %554 ], [ %1155, %551 ], [ %1155, %550 ]
-  %559 = phi i64 [ 0, %556 ], [ %1154, %554 ], [ %1154, %551 ], [ %1154, %550 ]
-  %560 = shl i64 %559, 2
-  %561 = add i64 %560, %1108
-  %562 = inttoptr i64 %561 to ptr
-  store i32 %1161, ptr %562, align 4
-  %563 = icmp eq i64 %1175, %558
-  %564 = zext i1 %563 to i64
-  %565 = add nsw i64 %559, %564
-  %566 = icmp eq i64 %1157, %1148
-  br i1 %566, label %90, label %1153
-567:
-  %568 = phi i64 [ 1, %1147 ], [ %91, %90 ]
-  %569 = load i64, ptr %24, align 8
-  br label %570
-570:
-  %571 = phi i64 [ %1123, %1120 ], [ %569, %567 ]
-  %572 = phi i64 [ %1115, %1120 ], [ %568, %567 ]
-  %573 = inttoptr i64 %1108 to ptr
-  %574 = load i32, ptr %573, align 4
-  %575 = zext i32 %574 to i64
-  %576 = add i64 %571, 376
-  %577 = inttoptr i64 %576 to ptr
-  %578 = load i64, ptr %577, align 8
-  %579 = icmp eq i64 %578, %575
-  br i1 %579, label %1177, label %580
-580:
-  %581 = xor i64 %2, -7046029254386353131
-  %582 = xor i64 %575, -2960836687051489901
-  %583 = zext i64 %581 to i128
-  %584 = zext i64 %582 to i128
-  %585 = mul nuw i128 %584, %583
-  %586 = lshr i128 %585, 64
-  %587 = xor i128 %586, %585
-  %588 = trunc i128 %587 to i64
-  %589 = add i64 %571, 464
-  %590 = inttoptr i64 %589 to ptr
-  %591 = load i64, ptr %590, align 8
-  %592 = add nsw i64 %1, 36413952
-  %593 = add nsw i64 %591, -16
-  %594 = and i64 %593, %588
-  %595 = add nsw i64 %592, %594
-  %596 = inttoptr i64 %595 to ptr
-  %597 = load i64, ptr %596, align 8
-  %598 = shl nuw i64 %575, 32
-  %599 = or disjoint i64 %598, %2
-  %600 = icmp eq i64 %597, %599
-  br i1 %600, label %601, label %606
-601:
-  %602 = add i64 %595, 8
-  %603 = inttoptr i64 %602 to ptr
-  %604 = load i64, ptr %603, align 8
-  %605 = icmp eq i64 %604, 0
-  br i1 %605, label %606, label %1177
-606:
+  %505 = phi i64 [ 0, %445 ], [ %521, %520 ]
+  %506 = shl nsw i64 %505, 2
+  %507 = add nsw i64 %506, %446
+  %508 = add nsw i64 %506, %447
+  %509 = inttoptr i64 %507 to ptr
+  %510 = load <8 x i32>, ptr %509, align 4
+  %511 = inttoptr i64 %508 to ptr
+  %512 = load <8 x i32>, ptr %511, align 4
+  %513 = icmp ne <8 x i32> %510, %512
+  %514 = bitcast <8 x i1> %513 to i8
+  %515 = icmp eq i8 %514, 0
+  br i1 %515, label %520, label %516
+516:
+  %517 = tail call i8 @llvm.cttz.i8(i8 %514, i1 true)
+  %518 = zext nneg i8 %517 to i64
+  %519 = or disjoint i64 %505, %518
+  br label %523
+520:
+  %521 = add nuw nsw i64 %505, 8
+  %522 = icmp samesign ult i64 %521, %432
+  br i1 %522, label %504, label %523
+523:
+  %524 = phi i64 [ %519, %516 ], [ %521, %520 ]
+  %525 = icmp slt i64 %524, %432
+  br i1 %525, label %450, label %448
+526:
+  %527 = phi i64 [ %245, %240 ], [ %479, %477 ], [ %503, %501 ], [ %323, %322 ], [ %440, %438 ], [ %449, %448 ]
+  store i64 %230, ptr %1048, align 8
+  %528 = icmp sgt i64 %527, -1
+  br i1 %528, label %532, label %531
+529:
+  %530 = icmp slt i64 %1125, %1105
+  br i1 %530, label %531, label %532
+531:
+  br label %532
+532:
+  %533 = phi i64 [ %1125, %531 ], [ %1105, %529 ], [ %1105, %526 ], [ %1105, %232 ]
+  %534 = phi i64 [ 0, %531 ], [ %1104, %529 ], [ %1104, %526 ], [ %1104, %232 ]
+  %535 = shl i64 %534, 2
+  %536 = add i64 %535, %1058
+  %537 = inttoptr i64 %536 to ptr
+  store i32 %1111, ptr %537, align 4
+  %538 = icmp eq i64 %1125, %533
+  %539 = zext i1 %538 to i64
+  %540 = add nsw i64 %534, %539
+  %541 = icmp eq i64 %1107, %1098
+  br i1 %541, label %90, label %1103
+542:
+  %543 = phi i64 [ 1, %1097 ], [ %91, %90 ]
+  %544 = load i64, ptr %24, align 8
+  br label %545
+545:
+  %546 = phi i64 [ %1073, %1070 ], [ %544, %542 ]
+  %547 = phi i64 [ %1065, %1070 ], [ %543, %542 ]
+  %548 = inttoptr i64 %1058 to ptr
+  %549 = load i32, ptr %548, align 4
+  %550 = zext i32 %549 to i64
+  %551 = add i64 %546, 376
+  %552 = inttoptr i64 %551 to ptr
+  %553 = load i64, ptr %552, align 8
+  %554 = icmp eq i64 %553, %550
+  br i1 %554, label %1127, label %555
+555:
+  %556 = xor i64 %2, -7046029254386353131
+  %557 = xor i64 %550, -2960836687051489901
+  %558 = zext i64 %556 to i128
+  %559 = zext i64 %557 to i128
+  %560 = mul nuw i128 %559, %558
+  %561 = lshr i128 %560, 64
+  %562 = xor i128 %561, %560
+  %563 = trunc i128 %562 to i64
+  %564 = add i64 %546, 464
+  %565 = inttoptr i64 %564 to ptr
+  %566 = load i64, ptr %565, align 8
+  %567 = add nsw i64 %1, 36413952
+  %568 = add nsw i64 %566, -16
+  %569 = and i64 %568, %563
+  %570 = add nsw i64 %567, %569
+  %571 = inttoptr i64 %570 to ptr
+  %572 = load i64, ptr %571, align 8
+  %573 = shl nuw i64 %550, 32
+  %574 = or disjoint i64 %573, %2
+  %575 = icmp eq i64 %572, %574
+  br i1 %575, label %576, label %581
+576:
+  %577 = add i64 %570, 8
+  %578 = inttoptr i64 %577 to ptr
+  %579 = load i64, ptr %578, align 8
+  %580 = icmp eq i64 %579, 0
+  br i1 %580, label %581, label %1127
+581:
   store i64 0, ptr %13, align 8
-  call fastcc void @10(ptr %13, i64 %1, i64 %2, i64 %575)
-  %607 = load i64, ptr %13, align 8
-  br label %1177
-608:
-  %609 = add i64 %84, 8
-  %610 = inttoptr i64 %609 to ptr
-  %611 = load i64, ptr %610, align 8
-  %612 = add i64 %1, 40
-  %613 = inttoptr i64 %612 to ptr
-  br label %1097
-614:
+  call fastcc void @10(ptr %13, i64 %1, i64 %2, i64 %550)
+  %582 = load i64, ptr %13, align 8
+  br label %1127
+583:
+  %584 = add i64 %84, 8
+  %585 = inttoptr i64 %584 to ptr
+  %586 = load i64, ptr %585, align 8
+  %587 = add i64 %1, 40
+  %588 = inttoptr i64 %587 to ptr
+  br label %1047
+589:
   store i64 0, ptr %17, align 8
-  %615 = add i64 %1, 48
-  %616 = inttoptr i64 %615 to ptr
-  %617 = load i64, ptr %616, align 8
-  %618 = lshr i32 %29, 1
-  %619 = icmp eq i32 %618, 0
-  br i1 %619, label %982, label %620
-620:
-  %621 = zext nneg i32 %618 to i64
-  %622 = add i64 %25, 8
-  %623 = and i64 %69, 3
-  %624 = icmp eq i64 %623, 0
-  %625 = and i32 %68, 1
-  %626 = icmp ne i32 %625, 0
-  %627 = and i64 %69, 254
-  %628 = icmp samesign ult i64 %627, 6
-  %629 = select i1 %626, i1 true, i1 %628
-  %630 = insertelement <8 x i32> poison, i32 %68, i64 0
-  %631 = shufflevector <8 x i32> %630, <8 x i32> poison, <8 x i32> zeroinitializer
-  %632 = add nsw i64 %1, 36413952
-  %633 = add i64 %1, 40
-  %634 = inttoptr i64 %633 to ptr
-  br label %992
-635:
-  br i1 %36, label %961, label %636
-636:
-  %637 = load i64, ptr %634, align 8
-  %638 = icmp eq i64 %1077, %993
-  br i1 %638, label %957, label %639
-639:
-  %640 = phi i64 [ %852, %890 ], [ %637, %636 ]
-  %641 = phi i64 [ %894, %890 ], [ %1077, %636 ]
-  %642 = phi i64 [ %893, %890 ], [ %993, %636 ]
-  %643 = and i64 %641, 1
-  %644 = and i64 %643, %642
-  %645 = icmp eq i64 %644, 0
-  br i1 %645, label %652, label %646
-646:
-  %647 = shl i64 %641, 32
-  %648 = ashr i64 %647, 33
-  %649 = shl i64 %642, 32
-  %650 = ashr i64 %649, 33
-  %651 = sub nsw i64 %648, %650
-  br label %958
-652:
-  %653 = icmp ne i64 %643, 0
-  %654 = and i64 %641, 255
-  %655 = icmp eq i64 %654, 10
-  %656 = or i1 %653, %655
-  %657 = and i64 %641, 2
-  %658 = icmp eq i64 %657, 0
-  %659 = select i1 %658, i64 4, i64 255
-  %660 = and i64 %659, %641
-  %661 = select i1 %656, i64 1, i64 %660
-  %662 = and i64 %642, 1
-  %663 = icmp ne i64 %662, 0
-  %664 = and i64 %642, 255
-  %665 = icmp eq i64 %664, 10
-  %666 = or i1 %663, %665
-  %667 = and i64 %642, 2
-  %668 = icmp eq i64 %667, 0
-  %669 = select i1 %668, i64 4, i64 255
-  %670 = and i64 %669, %642
-  %671 = select i1 %666, i64 1, i64 %670
-  %672 = icmp ne i64 %661, %671
-  %673 = icmp eq i64 %661, 1
-  %674 = or i1 %673, %672
-  br i1 %674, label %675, label %726
-675:
-  %676 = icmp eq i64 %661, %671
-  %677 = icmp eq i64 %661, 14
-  %678 = or i1 %677, %676
-  %679 = icmp eq i64 %671, 14
-  %680 = or i1 %679, %678
-  br i1 %680, label %683, label %681
-681:
-  %682 = or i64 %640, 1
-  store i64 %682, ptr %634, align 8
-  br label %683
-683:
-  %684 = phi i64 [ %640, %675 ], [ %682, %681 ]
-  br i1 %673, label %690, label %685
-685:
-  %686 = icmp samesign ult i64 %661, 7
-  br i1 %686, label %687, label %690
-687:
-  %688 = getelementptr inbounds nuw i64, ptr @0, i64 %661
-  %689 = load i64, ptr %688, align 8
-  br label %690
-690:
-  %691 = phi i64 [ %689, %687 ], [ 2, %683 ], [ 0, %685 ]
-  %692 = icmp eq i64 %671, 1
-  br i1 %692, label %900, label %895
-693:
-  br i1 %673, label %699, label %694
-694:
-  %695 = icmp samesign ult i64 %661, 7
-  br i1 %695, label %696, label %699
-696:
-  %697 = getelementptr inbounds nuw i64, ptr @0, i64 %661
-  %698 = load i64, ptr %697, align 8
-  br label %699
-699:
-  %700 = phi i64 [ %698, %696 ], [ 2, %693 ], [ 0, %694 ]
-  br i1 %692, label %908, label %903
-701:
-  br i1 %673, label %723, label %726
-702:
-  %703 = shl i64 %641, 32
-  %704 = ashr i64 %703, 33
-  br label %724
-705:
-  %706 = ashr i64 %641, 32
-  %707 = icmp eq i64 %706, 0
-  br i1 %707, label %708, label %724
-708:
-  %709 = load i64, ptr %24, align 8
-  %710 = add i64 %709, 200
-  %711 = inttoptr i64 %710 to ptr
-  %712 = load i64, ptr %711, align 8
-  %713 = lshr i64 %641, 8
-  %714 = xor i64 %713, -1
-  %715 = shl nsw i64 %714, 3
-  %716 = add i64 %712, %715
-  %717 = inttoptr i64 %716 to ptr
-  %718 = load i64, ptr %717, align 8
-  %719 = add nsw i64 %718, 40
-  %720 = inttoptr i64 %719 to ptr
-  %721 = load i32, ptr %720, align 4
-  %722 = sext i32 %721 to i64
-  br label %724
-723:
-  br i1 %653, label %702, label %705
-724:
-  %725 = phi i64 [ %704, %702 ], [ %722, %708 ], [ %706, %705 ]
-  br i1 %663, label %911, label %914
-726:
-  %727 = phi i64 [ %684, %701 ], [ %640, %652 ]
-  br i1 %658, label %730, label %728
-728:
-  %729 = sub nsw i64 %641, %642
-  br label %958
-730:
-  %731 = icmp eq i64 %661, 4
-  %732 = load i64, ptr %24, align 8
-  %733 = shl nsw i64 %641, 1
-  br i1 %731, label %736, label %734
-734:
-  %735 = shl nsw i64 %642, 1
-  br label %849
-736:
-  %737 = add i64 %732, 4
-  %738 = add i64 %737, %733
-  %739 = inttoptr i64 %738 to ptr
-  %740 = load i32, ptr %739, align 4
-  %741 = shl nsw i64 %642, 1
-  %742 = add i64 %737, %741
-  %743 = inttoptr i64 %742 to ptr
-  %744 = load i32, ptr %743, align 4
-  %745 = icmp eq i32 %740, %744
-  br i1 %745, label %849, label %746
-746:
-  %747 = add nsw i64 %732, %733
-  %748 = add i64 %747, 4
-  %749 = inttoptr i64 %748 to ptr
-  %750 = load i32, ptr %749, align 4
-  %751 = zext i32 %750 to i64
-  %752 = shl nuw nsw i64 %751, 1
-  %753 = add nsw i64 %752, %732
-  %754 = add i64 %753, 4
-  %755 = inttoptr i64 %754 to ptr
-  %756 = load i32, ptr %755, align 4
-  %757 = add nsw i64 %732, %741
-  %758 = add i64 %757, 4
-  %759 = inttoptr i64 %758 to ptr
-  %760 = load i32, ptr %759, align 4
-  %761 = zext i32 %760 to i64
-  %762 = shl nuw nsw i64 %761, 1
-  %763 = add nsw i64 %762, %732
-  %764 = add i64 %763, 4
-  %765 = inttoptr i64 %764 to ptr
-  %766 = load i32, ptr %765, align 4
-  %767 = icmp eq i32 %766, 6
-  %768 = icmp eq i32 %756, 6
-  %769 = and i1 %768, %767
-  br i1 %769, label %849, label %770
-770:
-  %771 = inttoptr i64 %763 to ptr
-  %772 = load i32, ptr %771, align 4
-  %773 = icmp ult i32 %772, 2
-  br i1 %773, label %808, label %774
-774:
-  %775 = and i64 %641, 5
-  %776 = icmp eq i64 %775, 4
-  br i1 %776, label %777, label %791
-777:
-  %778 = inttoptr i64 %747 to ptr
-  %779 = load i32, ptr %778, align 4
-  %780 = and i32 %779, 1
-  %781 = icmp eq i32 %780, 0
-  br i1 %781, label %791, label %782
-782:
-  %783 = xor i32 %779, %772
-  %784 = icmp ult i32 %783, 2
-  br i1 %784, label %785, label %808
-785:
-  %786 = add nsw i64 %763, 8
-  %787 = inttoptr i64 %786 to ptr
-  %788 = load i32, ptr %787, align 4
-  %789 = and i32 %788, 1
-  %790 = icmp eq i32 %789, 0
-  br i1 %790, label %846, label %808
-791:
-  %792 = add nsw i64 %753, 8
-  %793 = inttoptr i64 %792 to ptr
-  %794 = load i32, ptr %793, align 4
-  %795 = zext i32 %794 to i64
-  %796 = and i32 %794, 1
-  %797 = icmp ne i32 %796, 0
-  %798 = and i64 %795, 255
-  %799 = icmp eq i64 %798, 10
-  %800 = or i1 %797, %799
-  br i1 %800, label %808, label %801
-801:
-  %802 = and i32 %794, 2
-  %803 = icmp eq i32 %802, 0
-  %804 = select i1 %803, i64 4, i64 254
-  %805 = and i64 %804, %795
-  %806 = icmp ne i64 %805, 6
-  %807 = or i1 %767, %806
-  br i1 %807, label %808, label %846
-808:
-  %809 = inttoptr i64 %753 to ptr
-  %810 = load i32, ptr %809, align 4
-  %811 = icmp ult i32 %810, 2
-  br i1 %811, label %849, label %812
-812:
-  %813 = and i64 %642, 7
-  %814 = icmp eq i64 %813, 4
-  br i1 %814, label %815, label %829
-815:
-  %816 = inttoptr i64 %757 to ptr
-  %817 = load i32, ptr %816, align 4
-  %818 = and i32 %817, 1
-  %819 = icmp eq i32 %818, 0
-  br i1 %819, label %829, label %820
-820:
-  %821 = xor i32 %817, %810
-  %822 = icmp ult i32 %821, 2
-  br i1 %822, label %823, label %849
-823:
-  %824 = add nsw i64 %753, 8
-  %825 = inttoptr i64 %824 to ptr
-  %826 = load i32, ptr %825, align 4
-  %827 = and i32 %826, 1
-  %828 = icmp eq i32 %827, 0
-  br i1 %828, label %846, label %849
-829:
-  %830 = add nsw i64 %763, 8
-  %831 = inttoptr i64 %830 to ptr
-  %832 = load i32, ptr %831, align 4
-  %833 = zext i32 %832 to i64
-  %834 = and i32 %832, 1
-  %835 = icmp ne i32 %834, 0
-  %836 = and i64 %833, 255
-  %837 = icmp eq i64 %836, 10
-  %838 = or i1 %835, %837
-  br i1 %838, label %849, label %839
-839:
-  %840 = and i32 %832, 2
-  %841 = icmp eq i32 %840, 0
-  %842 = select i1 %841, i64 4, i64 254
-  %843 = and i64 %842, %833
-  %844 = icmp eq i64 %843, 6
-  br i1 %844, label %845, label %849
-845:
-  br i1 %768, label %849, label %846
-846:
-  %847 = or i64 %727, 1
-  store i64 %847, ptr %634, align 8
-  %848 = load i64, ptr %24, align 8
-  br label %849
-849:
-  %850 = phi i64 [ %735, %734 ], [ %741, %829 ], [ %741, %839 ], [ %741, %808 ], [ %741, %820 ], [ %741, %746 ], [ %741, %845 ], [ %741, %846 ], [ %741, %736 ], [ %741, %823 ]
-  %851 = phi i64 [ %732, %734 ], [ %732, %829 ], [ %732, %839 ], [ %732, %808 ], [ %732, %820 ], [ %732, %746 ], [ %732, %845 ], [ %848, %846 ], [ %732, %736 ], [ %732, %823 ]
-  %852 = phi i64 [ %727, %734 ], [ %727, %829 ], [ %727, %839 ], [ %727, %808 ], [ %727, %820 ], [ %727, %746 ], [ %727, %845 ], [ %847, %846 ], [ %727, %736 ], [ %727, %823 ]
-  %853 = phi i1 [ false, %734 ], [ true, %829 ], [ true, %839 ], [ true, %808 ], [ true, %820 ], [ true, %746 ], [ true, %845 ], [ true, %846 ], [ false, %736 ], [ true, %823 ]
-  %854 = add nsw i64 %851, %733
-  %855 = inttoptr i64 %854 to ptr
-  %856 = load i32, ptr %855, align 4
-  %857 = lshr i32 %856, 1
-  %858 = zext nneg i32 %857 to i64
-  %859 = add nsw i64 %851, %850
-  %860 = inttoptr i64 %859 to ptr
-  %861 = load i32, ptr %860, align 4
-  %862 = lshr i32 %861, 1
-  %863 = icmp eq i32 %857, %862
-  br i1 %863, label %867, label %864
-864:
-  %865 = zext nneg i32 %862 to i64
-  %866 = sub nsw i64 %858, %865
-  br label %958
-867:
-  br i1 %853, label %868, label %876
-868:
-  %869 = add i64 %854, 4
-  %870 = inttoptr i64 %869 to ptr
-  %871 = load i32, ptr %870, align 4
-  %872 = add i64 %859, 4
-  %873 = inttoptr i64 %872 to ptr
-  %874 = load i32, ptr %873, align 4
-  %875 = icmp eq i32 %871, %874
-  br i1 %875, label %957, label %890
-876:
-  %877 = add nsw i64 %854, 8
-  %878 = add nsw i64 %859, 8
-  br label %935
-879:
-  %880 = sub nsw i64 %641, %642
-  br label %958
-881:
-  %882 = shl i64 %955, 2
-  %883 = add i64 %882, %877
-  %884 = inttoptr i64 %883 to ptr
-  %885 = load i32, ptr %884, align 4
-  %886 = add i64 %882, %878
-  %887 = inttoptr i64 %886 to ptr
-  %888 = load i32, ptr %887, align 4
-  %889 = icmp eq i32 %885, %888
-  br i1 %889, label %957, label %890
-890:
-  %891 = phi i32 [ %885, %881 ], [ %871, %868 ]
-  %892 = phi i32 [ %888, %881 ], [ %874, %868 ]
-  %893 = zext i32 %892 to i64
-  %894 = zext i32 %891 to i64
-  br label %639
-895:
-  %896 = icmp samesign ult i64 %671, 7
-  br i1 %896, label %897, label %900
-897:
-  %898 = getelementptr inbounds nuw i64, ptr @0, i64 %671
-  %899 = load i64, ptr %898, align 8
-  br label %900
-900:
-  %901 = phi i64 [ %899, %897 ], [ 2, %690 ], [ 0, %895 ]
-  %902 = icmp eq i64 %691, %901
-  br i1 %902, label %701, label %693
-903:
-  %904 = icmp samesign ult i64 %671, 7
-  br i1 %904, label %905, label %908
-905:
-  %906 = getelementptr inbounds nuw i64, ptr @1, i64 %671
-  %907 = load i64, ptr %906, align 8
+  %590 = add i64 %1, 48
+  %591 = inttoptr i64 %590 to ptr
+  %592 = load i64, ptr %591, align 8
+  %593 = lshr i32 %29, 1
+  %594 = icmp eq i32 %593, 0
+  br i1 %594, label %930, label %595
+595:
+  %596 = zext nneg i32 %593 to i64
+  %597 = add i64 %25, 8
+  %598 = and i64 %69, 3
+  %599 = icmp eq i64 %598, 0
+  %600 = and i32 %68, 1
+  %601 = icmp ne i32 %600, 0
+  %602 = and i64 %69, 254
+  %603 = icmp samesign ult i64 %602, 6
+  %604 = select i1 %601, i1 true, i1 %603
+  %605 = insertelement <8 x i32> poison, i32 %68, i64 0
+  %606 = shufflevector <8 x i32> %605, <8 x i32> poison, <8 x i32> zeroinitializer
+  %607 = add nsw i64 %1, 36413952
+  %608 = add i64 %1, 40
+  %609 = inttoptr i64 %608 to ptr
+  br label %942
+610:
+  br i1 %36, label %911, label %611
+611:
+  %612 = load i64, ptr %609, align 8
+  %613 = icmp eq i64 %1027, %943
+  br i1 %613, label %614, label %615
+614:
+  store i64 %612, ptr %609, align 8
+  br label %914
+615:
+  %616 = phi i64 [ %808, %836 ], [ %612, %611 ]
+  %617 = phi i64 [ %841, %836 ], [ %943, %611 ]
+  %618 = phi i64 [ %844, %836 ], [ %1027, %611 ]
+  %619 = and i64 %618, 1
+  %620 = and i64 %619, %617
+  %621 = icmp eq i64 %620, 0
+  br i1 %621, label %628, label %622
+622:
+  %623 = shl i64 %618, 32
+  %624 = ashr i64 %623, 33
+  %625 = shl i64 %617, 32
+  %626 = ashr i64 %625, 33
+  %627 = sub nsw i64 %624, %626
   br label %908
+628:
+  %629 = icmp ne i64 %619, 0
+  %630 = and i64 %618, 255
+  %631 = icmp eq i64 %630, 10
+  %632 = or i1 %629, %631
+  %633 = and i64 %618, 2
+  %634 = icmp eq i64 %633, 0
+  %635 = and i64 %618, 4
+  %636 = select i1 %634, i64 %635, i64 %630
+  %637 = select i1 %632, i64 1, i64 %636
+  %638 = and i64 %617, 1
+  %639 = icmp ne i64 %638, 0
+  %640 = and i64 %617, 255
+  %641 = icmp eq i64 %640, 10
+  %642 = or i1 %639, %641
+  %643 = and i64 %617, 2
+  %644 = icmp eq i64 %643, 0
+  %645 = and i64 %617, 4
+  %646 = select i1 %644, i64 %645, i64 %640
+  %647 = select i1 %642, i64 1, i64 %646
+  %648 = icmp ne i64 %637, %647
+  %649 = icmp eq i64 %637, 1
+  %650 = or i1 %649, %648
+  br i1 %650, label %651, label %702
+651:
+  %652 = icmp eq i64 %637, %647
+  %653 = icmp eq i64 %637, 14
+  %654 = or i1 %653, %652
+  %655 = icmp eq i64 %647, 14
+  %656 = or i1 %655, %654
+  br i1 %656, label %659, label %657
+657:
+  %658 = or i64 %616, 1
+  store i64 %658, ptr %609, align 8
+  br label %659
+659:
+  %660 = phi i64 [ %616, %651 ], [ %658, %657 ]
+  br i1 %649, label %666, label %661
+661:
+  %662 = icmp samesign ult i64 %637, 7
+  br i1 %662, label %663, label %666
+663:
+  %664 = getelementptr inbounds nuw i64, ptr @0, i64 %637
+  %665 = load i64, ptr %664, align 8
+  br label %666
+666:
+  %667 = phi i64 [ %665, %663 ], [ 2, %659 ], [ 0, %661 ]
+  %668 = icmp eq i64 %647, 1
+  br i1 %668, label %851, label %846
+669:
+  br i1 %649, label %675, label %670
+670:
+  %671 = icmp samesign ult i64 %637, 7
+  br i1 %671, label %672, label %675
+672:
+  %673 = getelementptr inbounds nuw i64, ptr @0, i64 %637
+  %674 = load i64, ptr %673, align 8
+  br label %675
+675:
+  %676 = phi i64 [ %674, %672 ], [ 2, %669 ], [ 0, %670 ]
+  br i1 %668, label %859, label %854
+677:
+  br i1 %649, label %699, label %702
+678:
+  %679 = shl i64 %618, 32
+  %680 = ashr i64 %679, 33
+  br label %700
+681:
+  %682 = ashr i64 %618, 32
+  %683 = icmp eq i64 %682, 0
+  br i1 %683, label %684, label %700
+684:
+  %685 = load i64, ptr %24, align 8
+  %686 = add i64 %685, 200
+  %687 = inttoptr i64 %686 to ptr
+  %688 = load i64, ptr %687, align 8
+  %689 = lshr i64 %618, 8
+  %690 = xor i64 %689, -1
+  %691 = shl nsw i64 %690, 3
+  %692 = add i64 %688, %691
+  %693 = inttoptr i64 %692 to ptr
+  %694 = load i64, ptr %693, align 8
+  %695 = add nsw i64 %694, 40
+  %696 = inttoptr i64 %695 to ptr
+  %697 = load i32, ptr %696, align 4
+  %698 = sext i32 %697 to i64
+  br label %700
+699:
+  br i1 %629, label %678, label %681
+700:
+  %701 = phi i64 [ %680, %678 ], [ %698, %684 ], [ %682, %681 ]
+  br i1 %639, label %862, label %865
+702:
+  %703 = phi i64 [ %660, %677 ], [ %616, %628 ]
+  br i1 %634, label %706, label %704
+704:
+  %705 = sub nsw i64 %618, %617
+  br label %908
+706:
+  %707 = icmp eq i64 %637, 4
+  %708 = load i64, ptr %24, align 8
+  %709 = shl nsw i64 %618, 1
+  br i1 %707, label %712, label %710
+710:
+  %711 = shl nsw i64 %617, 1
+  br label %805
+712:
+  %713 = add i64 %708, 4
+  %714 = add i64 %713, %709
+  %715 = inttoptr i64 %714 to ptr
+  %716 = load i32, ptr %715, align 4
+  %717 = shl nsw i64 %617, 1
+  %718 = add i64 %713, %717
+  %719 = inttoptr i64 %718 to ptr
+  %720 = load i32, ptr %719, align 4
+  %721 = icmp eq i32 %716, %720
+  br i1 %721, label %805, label %722
+722:
+  %723 = add nsw i64 %708, %709
+  %724 = add i64 %723, 4
+  %725 = inttoptr i64 %724 to ptr
+  %726 = load i32, ptr %725, align 4
+  %727 = zext i32 %726 to i64
+  %728 = shl nuw nsw i64 %727, 1
+  %729 = add nsw i64 %728, %708
+  %730 = add i64 %729, 4
+  %731 = inttoptr i64 %730 to ptr
+  %732 = load i32, ptr %731, align 4
+  %733 = add nsw i64 %708, %717
+  %734 = add i64 %733, 4
+  %735 = inttoptr i64 %734 to ptr
+  %736 = load i32, ptr %735, align 4
+  %737 = zext i32 %736 to i64
+  %738 = shl nuw nsw i64 %737, 1
+  %739 = add nsw i64 %738, %708
+  %740 = add i64 %739, 4
+  %741 = inttoptr i64 %740 to ptr
+  %742 = load i32, ptr %741, align 4
+  %743 = icmp eq i32 %742, 6
+  %744 = icmp eq i32 %732, 6
+  %745 = and i1 %744, %743
+  br i1 %745, label %805, label %746
+746:
+  %747 = inttoptr i64 %739 to ptr
+  %748 = load i32, ptr %747, align 4
+  %749 = icmp ult i32 %748, 2
+  br i1 %749, label %774, label %750
+750:
+  %751 = and i64 %618, 5
+  %752 = icmp eq i64 %751, 4
+  br i1 %752, label %753, label %767
+753:
+  %754 = inttoptr i64 %723 to ptr
+  %755 = load i32, ptr %754, align 4
+  %756 = and i32 %755, 1
+  %757 = icmp eq i32 %756, 0
+  br i1 %757, label %767, label %758
+758:
+  %759 = xor i32 %755, %748
+  %760 = icmp ult i32 %759, 2
+  br i1 %760, label %761, label %774
+761:
+  %762 = add nsw i64 %739, 8
+  %763 = inttoptr i64 %762 to ptr
+  %764 = load i32, ptr %763, align 4
+  %765 = and i32 %764, 1
+  %766 = icmp eq i32 %765, 0
+  br i1 %766, label %802, label %774
+767:
+  %768 = add nsw i64 %729, 8
+  %769 = inttoptr i64 %768 to ptr
+  %770 = load i32, ptr %769, align 4
+  %771 = and i32 %770, 255
+  %772 = icmp ne i32 %771, 6
+  %773 = or i1 %743, %772
+  br i1 %773, label %774, label %802
+774:
+  %775 = inttoptr i64 %729 to ptr
+  %776 = load i32, ptr %775, align 4
+  %777 = icmp ult i32 %776, 2
+  br i1 %777, label %805, label %778
+778:
+  %779 = and i64 %617, 7
+  %780 = icmp eq i64 %779, 4
+  br i1 %780, label %781, label %795
+781:
+  %782 = inttoptr i64 %733 to ptr
+  %783 = load i32, ptr %782, align 4
+  %784 = and i32 %783, 1
+  %785 = icmp eq i32 %784, 0
+  br i1 %785, label %795, label %786
+786:
+  %787 = xor i32 %783, %776
+  %788 = icmp ult i32 %787, 2
+  br i1 %788, label %789, label %805
+789:
+  %790 = add nsw i64 %729, 8
+  %791 = inttoptr i64 %790 to ptr
+  %792 = load i32, ptr %791, align 4
+  %793 = and i32 %792, 1
+  %794 = icmp eq i32 %793, 0
+  br i1 %794, label %802, label %805
+795:
+  %796 = add nsw i64 %739, 8
+  %797 = inttoptr i64 %796 to ptr
+  %798 = load i32, ptr %797, align 4
+  %799 = and i32 %798, 255
+  %800 = icmp eq i32 %799, 6
+  br i1 %800, label %801, label %805
+801:
+  br i1 %744, label %805, label %802
+802:
+  %803 = or i64 %703, 1
+  store i64 %803, ptr %609, align 8
+  %804 = load i64, ptr %24, align 8
+  br label %805
+805:
+  %806 = phi i64 [ %711, %710 ], [ %717, %795 ], [ %717, %774 ], [ %717, %786 ], [ %717, %722 ], [ %717, %801 ], [ %717, %802 ], [ %717, %712 ], [ %717, %789 ]
+  %807 = phi i64 [ %708, %710 ], [ %708, %795 ], [ %708, %774 ], [ %708, %786 ], [ %708, %722 ], [ %708, %801 ], [ %804, %802 ], [ %708, %712 ], [ %708, %789 ]
+  %808 = phi i64 [ %703, %710 ], [ %703, %795 ], [ %703, %774 ], [ %703, %786 ], [ %703, %722 ], [ %703, %801 ], [ %803, %802 ], [ %703, %712 ], [ %703, %789 ]
+  %809 = phi i1 [ false, %710 ], [ true, %795 ], [ true, %774 ], [ true, %786 ], [ true, %722 ], [ true, %801 ], [ true, %802 ], [ false, %712 ], [ true, %789 ]
+  %810 = add nsw i64 %807, %709
+  %811 = inttoptr i64 %810 to ptr
+  %812 = load i32, ptr %811, align 4
+  %813 = lshr i32 %812, 1
+  %814 = zext nneg i32 %813 to i64
+  %815 = add nsw i64 %807, %806
+  %816 = inttoptr i64 %815 to ptr
+  %817 = load i32, ptr %816, align 4
+  %818 = lshr i32 %817, 1
+  %819 = icmp eq i32 %813, %818
+  br i1 %819, label %823, label %820
+820:
+  %821 = zext nneg i32 %818 to i64
+  %822 = sub nsw i64 %814, %821
+  br label %908
+823:
+  br i1 %809, label %824, label %827
+824:
+  %825 = add i64 %810, 4
+  %826 = add i64 %815, 4
+  br label %836
+827:
+  %828 = add nsw i64 %810, 8
+  %829 = add nsw i64 %815, 8
+  br label %886
+830:
+  %831 = sub nsw i64 %618, %617
+  br label %908
+832:
+  %833 = shl i64 %906, 2
+  %834 = add i64 %833, %828
+  %835 = add i64 %833, %829
+  br label %836
+836:
+  %837 = phi i64 [ %825, %824 ], [ %834, %832 ]
+  %838 = phi i64 [ %826, %824 ], [ %835, %832 ]
+  %839 = inttoptr i64 %838 to ptr
+  %840 = load i32, ptr %839, align 4
+  %841 = zext i32 %840 to i64
+  %842 = inttoptr i64 %837 to ptr
+  %843 = load i32, ptr %842, align 4
+  %844 = zext i32 %843 to i64
+  %845 = icmp eq i32 %843, %840
+  br i1 %845, label %614, label %615
+846:
+  %847 = icmp samesign ult i64 %647, 7
+  br i1 %847, label %848, label %851
+848:
+  %849 = getelementptr inbounds nuw i64, ptr @0, i64 %647
+  %850 = load i64, ptr %849, align 8
+  br label %851
+851:
+  %852 = phi i64 [ %850, %848 ], [ 2, %666 ], [ 0, %846 ]
+  %853 = icmp eq i64 %667, %852
+  br i1 %853, label %677, label %669
+854:
+  %855 = icmp samesign ult i64 %647, 7
+  br i1 %855, label %856, label %859
+856:
+  %857 = getelementptr inbounds nuw i64, ptr @1, i64 %647
+  %858 = load i64, ptr %857, align 8
+  br label %859
+859:
+  %860 = phi i64 [ %858, %856 ], [ -2, %675 ], [ 0, %854 ]
+  %861 = add nsw i64 %860, %676
+  br label %908
+862:
+  %863 = shl i64 %617, 32
+  %864 = ashr i64 %863, 33
+  br label %883
+865:
+  %866 = ashr i64 %617, 32
+  %867 = icmp eq i64 %866, 0
+  br i1 %867, label %868, label %883
+868:
+  %869 = load i64, ptr %24, align 8
+  %870 = add i64 %869, 200
+  %871 = inttoptr i64 %870 to ptr
+  %872 = load i64, ptr %871, align 8
+  %873 = lshr i64 %617, 8
+  %874 = xor i64 %873, -1
+  %875 = shl nsw i64 %874, 3
+  %876 = add i64 %872, %875
+  %877 = inttoptr i64 %876 to ptr
+  %878 = load i64, ptr %877, align 8
+  %879 = add nsw i64 %878, 40
+  %880 = inttoptr i64 %879 to ptr
+  %881 = load i32, ptr %880, align 4
+  %882 = sext i32 %881 to i64
+  br label %883
+883:
+  %884 = phi i64 [ %864, %862 ], [ %882, %868 ], [ %866, %865 ]
+  %885 = sub nsw i64 %701, %884
+  br label %908
+886:
+  %887 = phi i64 [ 0, %827 ], [ %903, %902 ]
+  %888 = shl nsw i64 %887, 2
+  %889 = add nsw i64 %888, %828
+  %890 = add nsw i64 %888, %829
+  %891 = inttoptr i64 %889 to ptr
+  %892 = load <8 x i32>, ptr %891, align 4
+  %893 = inttoptr i64 %890 to ptr
+  %894 = load <8 x i32>, ptr %893, align 4
+  %895 = icmp ne <8 x i32> %892, %894
+  %896 = bitcast <8 x i1> %895 to i8
+  %897 = icmp eq i8 %896, 0
+  br i1 %897, label %902, label %898
+898:
+  %899 = tail call i8 @llvm.cttz.i8(i8 %896, i1 true)
+  %900 = zext nneg i8 %899 to i64
+  %901 = or disjoint i64 %887, %900
+  br label %905
+902:
+  %903 = add nuw nsw i64 %887, 8
+  %904 = icmp samesign ult i64 %903, %814
+  br i1 %904, label %886, label %905
+905:
+  %906 = phi i64 [ %901, %898 ], [ %903, %902 ]
+  %907 = icmp slt i64 %906, %814
+  br i1 %907, label %832, label %830
 908:
-  %909 = phi i64 [ %907, %905 ], [ -2, %699 ], [ 0, %903 ]
-  %910 = add nsw i64 %909, %700
-  br label %958
+  %909 = phi i64 [ %627, %622 ], [ %861, %859 ], [ %885, %883 ], [ %705, %704 ], [ %822, %820 ], [ %831, %830 ]
+  store i64 %612, ptr %609, align 8
+  %910 = icmp sgt i64 %909, -1
+  br i1 %910, label %914, label %913
 911:
-  %912 = shl i64 %642, 32
-  %913 = ashr i64 %912, 33
-  br label %932
+  %912 = icmp slt i64 %1027, %943
+  br i1 %912, label %913, label %914
+913:
+  store i64 %592, ptr %591, align 8
+  br label %914
 914:
-  %915 = ashr i64 %642, 32
-  %916 = icmp eq i64 %915, 0
-  br i1 %916, label %917, label %932
+  %915 = phi i64 [ %1027, %913 ], [ %943, %911 ], [ %943, %908 ], [ %943, %614 ]
+  %916 = icmp eq i64 %1027, %915
+  br i1 %916, label %917, label %940
 917:
-  %918 = load i64, ptr %24, align 8
-  %919 = add i64 %918, 200
-  %920 = inttoptr i64 %919 to ptr
-  %921 = load i64, ptr %920, align 8
-  %922 = lshr i64 %642, 8
-  %923 = xor i64 %922, -1
-  %924 = shl nsw i64 %923, 3
-  %925 = add i64 %921, %924
-  %926 = inttoptr i64 %925 to ptr
-  %927 = load i64, ptr %926, align 8
-  %928 = add nsw i64 %927, 40
-  %929 = inttoptr i64 %928 to ptr
-  %930 = load i32, ptr %929, align 4
-  %931 = sext i32 %930 to i64
-  br label %932
-932:
-  %933 = phi i64 [ %913, %911 ], [ %931, %917 ], [ %915, %914 ]
-  %934 = sub nsw i64 %725, %933
-  br label %958
-935:
-  %936 = phi i64 [ 0, %876 ], [ %952, %951 ]
-  %937 = shl nsw i64 %936, 2
-  %938 = add nsw i64 %937, %877
-  %939 = add nsw i64 %937, %878
-  %940 = inttoptr i64 %938 to ptr
-  %941 = load <8 x i32>, ptr %940, align 4
-  %942 = inttoptr i64 %939 to ptr
-  %943 = load <8 x i32>, ptr %942, align 4
-  %944 = icmp ne <8 x i32> %941, %943
-  %945 = bitcast <8 x i1> %944 to i8
-  %946 = icmp eq i8 %945, 0
-  br i1 %946, label %951, label %947
-947:
-  %948 = tail call i8 @llvm.cttz.i8(i8 %945, i1 true)
-  %949 = zext nneg i8 %948 to i64
-  %950 = or disjoint i64 %936, %949
-  br label %954
-951:
-  %952 = add nuw nsw i64 %936, 8
-  %953 = icmp samesign ult i64 %952, %858
-  br i1 %953, label %935, label %954
-954:
-  %955 = phi i64 [ %950, %947 ], [ %952, %951 ]
-  %956 = icmp slt i64 %955, %858
-  br i1 %956, label %881, label %879
+  %918 = load i64, ptr %591, align 8
+  %919 = inttoptr i64 %918 to ptr
+  store i32 %951, ptr %919, align 4
+  %920 = add nsw i64 %918, 4
+  store i64 %920, ptr %591, align 8
+  br label %940
+921:
+  %922 = load i64, ptr %591, align 8
+  %923 = load i64, ptr %24, align 8
+  %924 = add nsw i64 %923, %25
+  %925 = inttoptr i64 %924 to ptr
+  %926 = load i32, ptr %925, align 4
+  %927 = lshr i32 %926, 1
+  %928 = zext nneg i32 %927 to i64
+  %929 = shl nuw nsw i64 %928, 2
+  br label %930
+930:
+  %931 = phi i64 [ %929, %921 ], [ 0, %589 ]
+  %932 = phi i64 [ %922, %921 ], [ %592, %589 ]
+  %933 = phi i64 [ %915, %921 ], [ 0, %589 ]
+  %934 = sub nsw i64 %932, %592
+  %935 = icmp eq i64 %934, %931
+  br i1 %935, label %936, label %937
+936:
+  store i64 %592, ptr %591, align 8
+  br label %1029
+937:
+  store i64 0, ptr %17, align 8
+  call fastcc void @6(ptr %17, i64 %1, i64 %592, i64 0)
+  %938 = load i64, ptr %17, align 8
+  %939 = shl i64 %938, 32
+  br label %1029
+940:
+  %941 = icmp eq i64 %945, %596
+  br i1 %941, label %921, label %942
+942:
+  %943 = phi i64 [ 0, %595 ], [ %915, %940 ]
+  %944 = phi i64 [ 0, %595 ], [ %945, %940 ]
+  %945 = add nuw nsw i64 %944, 1
+  %946 = load i64, ptr %24, align 8
+  %947 = shl i64 %944, 2
+  %948 = add i64 %597, %947
+  %949 = add i64 %948, %946
+  %950 = inttoptr i64 %949 to ptr
+  %951 = load i32, ptr %950, align 4
+  %952 = zext i32 %951 to i64
+  store i64 0, ptr %16, align 8
+  %953 = add i64 %946, 376
+  %954 = inttoptr i64 %953 to ptr
+  %955 = load i64, ptr %954, align 8
+  %956 = icmp eq i64 %955, %952
+  br i1 %956, label %1026, label %957
 957:
-  store i64 %637, ptr %634, align 8
-  br label %964
+  br i1 %599, label %980, label %958
 958:
-  %959 = phi i64 [ %651, %646 ], [ %910, %908 ], [ %934, %932 ], [ %729, %728 ], [ %866, %864 ], [ %880, %879 ]
-  store i64 %637, ptr %634, align 8
-  %960 = icmp sgt i64 %959, -1
-  br i1 %960, label %964, label %963
-961:
-  %962 = icmp slt i64 %1077, %993
-  br i1 %962, label %963, label %964
-963:
-  store i64 %617, ptr %616, align 8
-  br label %964
-964:
-  %965 = phi i64 [ %1077, %963 ], [ %993, %961 ], [ %993, %958 ], [ %993, %957 ]
-  %966 = icmp eq i64 %1077, %965
-  br i1 %966, label %967, label %971
-967:
-  %968 = load i64, ptr %616, align 8
-  %969 = inttoptr i64 %968 to ptr
-  store i32 %1001, ptr %969, align 4
-  %970 = add nsw i64 %968, 4
-  store i64 %970, ptr %616, align 8
-  br label %971
-971:
-  %972 = icmp eq i64 %995, %621
-  br i1 %972, label %973, label %992
+  br i1 %604, label %1026, label %959
+959:
+  %960 = shl nuw nsw i64 %952, 1
+  %961 = add nsw i64 %960, %946
+  %962 = add i64 %961, 4
+  %963 = inttoptr i64 %962 to ptr
+  %964 = load i32, ptr %963, align 4
+  %965 = zext i32 %964 to i64
+  %966 = shl nuw nsw i64 %965, 1
+  %967 = add nsw i64 %966, %946
+  %968 = add nsw i64 %967, 8
+  %969 = inttoptr i64 %967 to ptr
+  %970 = load i32, ptr %969, align 4
+  %971 = lshr i32 %970, 1
+  %972 = zext nneg i32 %971 to i64
+  br label %1002
 973:
-  %974 = load i64, ptr %616, align 8
-  %975 = load i64, ptr %24, align 8
-  %976 = add nsw i64 %975, %25
+  %974 = add nsw i64 %961, 8
+  %975 = shl i64 %1019, 2
+  %976 = add i64 %974, %975
   %977 = inttoptr i64 %976 to ptr
   %978 = load i32, ptr %977, align 4
-  %979 = lshr i32 %978, 1
-  %980 = zext nneg i32 %979 to i64
-  %981 = shl nuw nsw i64 %980, 2
-  br label %982
-982:
-  %983 = phi i64 [ %981, %973 ], [ 0, %614 ]
-  %984 = phi i64 [ %974, %973 ], [ %617, %614 ]
-  %985 = phi i64 [ %965, %973 ], [ 0, %614 ]
-  %986 = sub nsw i64 %984, %617
-  %987 = icmp eq i64 %986, %983
-  br i1 %987, label %988, label %989
-988:
-  store i64 %617, ptr %616, align 8
-  br label %1079
-989:
-  store i64 0, ptr %17, align 8
-  call fastcc void @6(ptr %17, i64 %1, i64 %617, i64 0)
-  %990 = load i64, ptr %17, align 8
-  %991 = shl i64 %990, 32
-  br label %1079
-992:
-  %993 = phi i64 [ 0, %620 ], [ %965, %971 ]
-  %994 = phi i64 [ 0, %620 ], [ %995, %971 ]
-  %995 = add nuw nsw i64 %994, 1
-  %996 = load i64, ptr %24, align 8
-  %997 = shl i64 %994, 2
-  %998 = add i64 %622, %997
-  %999 = add i64 %998, %996
+  %979 = zext i32 %978 to i64
+  br label %1021
+980:
+  %981 = xor i64 %952, -2960836687051489901
+  %982 = zext i64 %981 to i128
+  %983 = mul nuw i128 %982, %72
+  %984 = lshr i128 %983, 64
+  %985 = xor i128 %984, %983
+  %986 = trunc i128 %985 to i64
+  %987 = add i64 %946, 464
+  %988 = inttoptr i64 %987 to ptr
+  %989 = load i64, ptr %988, align 8
+  %990 = add nsw i64 %989, -16
+  %991 = and i64 %990, %986
+  %992 = add nsw i64 %607, %991
+  %993 = inttoptr i64 %992 to ptr
+  %994 = load i64, ptr %993, align 8
+  %995 = shl nuw i64 %952, 32
+  %996 = or disjoint i64 %995, %69
+  %997 = icmp eq i64 %994, %996
+  br i1 %997, label %998, label %1024
+998:
+  %999 = add i64 %992, 8
   %1000 = inttoptr i64 %999 to ptr
-  %1001 = load i32, ptr %1000, align 4
-  %1002 = zext i32 %1001 to i64
-  store i64 0, ptr %16, align 8
-  %1003 = add i64 %996, 376
-  %1004 = inttoptr i64 %1003 to ptr
-  %1005 = load i64, ptr %1004, align 8
-  %1006 = icmp eq i64 %1005, %1002
-  br i1 %1006, label %1076, label %1007
-1007:
-  br i1 %624, label %1030, label %1008
-1008:
-  br i1 %629, label %1076, label %1009
-1009:
-  %1010 = shl nuw nsw i64 %1002, 1
-  %1011 = add nsw i64 %1010, %996
-  %1012 = add i64 %1011, 4
-  %1013 = inttoptr i64 %1012 to ptr
-  %1014 = load i32, ptr %1013, align 4
-  %1015 = zext i32 %1014 to i64
-  %1016 = shl nuw nsw i64 %1015, 1
-  %1017 = add nsw i64 %1016, %996
-  %1018 = add nsw i64 %1017, 8
-  %1019 = inttoptr i64 %1017 to ptr
-  %1020 = load i32, ptr %1019, align 4
-  %1021 = lshr i32 %1020, 1
-  %1022 = zext nneg i32 %1021 to i64
-  br label %1052
-1023:
-  %1024 = add nsw i64 %1011, 8
-  %1025 = shl i64 %1069, 2
-  %1026 = add i64 %1024, %1025
-  %1027 = inttoptr i64 %1026 to ptr
-  %1028 = load i32, ptr %1027, align 4
-  %1029 = zext i32 %1028 to i64
-  br label %1071
-1030:
-  %1031 = xor i64 %1002, -2960836687051489901
-  %1032 = zext i64 %1031 to i128
-  %1033 = mul nuw i128 %1032, %72
-  %1034 = lshr i128 %1033, 64
-  %1035 = xor i128 %1034, %1033
-  %1036 = trunc i128 %1035 to i64
-  %1037 = add i64 %996, 464
-  %1038 = inttoptr i64 %1037 to ptr
-  %1039 = load i64, ptr %1038, align 8
-  %1040 = add nsw i64 %1039, -16
-  %1041 = and i64 %1040, %1036
-  %1042 = add nsw i64 %632, %1041
-  %1043 = inttoptr i64 %1042 to ptr
-  %1044 = load i64, ptr %1043, align 8
-  %1045 = shl nuw i64 %1002, 32
-  %1046 = or disjoint i64 %1045, %69
-  %1047 = icmp eq i64 %1044, %1046
-  br i1 %1047, label %1048, label %1074
-1048:
-  %1049 = add i64 %1042, 8
-  %1050 = inttoptr i64 %1049 to ptr
-  %1051 = load i64, ptr %1050, align 8
-  br label %1071
+  %1001 = load i64, ptr %1000, align 8
+  br label %1021
+1002:
+  %1003 = phi i64 [ 0, %959 ], [ %1016, %1015 ]
+  %1004 = shl nsw i64 %1003, 2
+  %1005 = add nsw i64 %968, %1004
+  %1006 = inttoptr i64 %1005 to ptr
+  %1007 = load <8 x i32>, ptr %1006, align 4
+  %1008 = icmp eq <8 x i32> %1007, %606
+  %1009 = bitcast <8 x i1> %1008 to i8
+  %1010 = icmp eq i8 %1009, 0
+  br i1 %1010, label %1015, label %1011
+1011:
+  %1012 = tail call i8 @llvm.cttz.i8(i8 %1009, i1 true)
+  %1013 = zext nneg i8 %1012 to i64
+  %1014 = or disjoint i64 %1003, %1013
+  br label %1018
+1015:
+  %1016 = add nuw nsw i64 %1003, 8
+  %1017 = icmp samesign ult i64 %1016, %972
+  br i1 %1017, label %1002, label %1018
+1018:
+  %1019 = phi i64 [ %1014, %1011 ], [ %1016, %1015 ]
+  %1020 = icmp slt i64 %1019, %972
+  br i1 %1020, label %973, label %1021
+1021:
+  %1022 = phi i64 [ %1001, %998 ], [ %69, %1018 ], [ %979, %973 ]
+  %1023 = icmp eq i64 %1022, 0
+  br i1 %1023, label %1024, label %1026
+1024:
+  call fastcc void @10(ptr %16, i64 %1, i64 %69, i64 %952)
+  %1025 = load i64, ptr %16, align 8
+  br label %1026
+1026:
+  %1027 = phi i64 [ %69, %942 ], [ %1022, %1021 ], [ %1025, %1024 ], [ %69, %958 ]
+  %1028 = icmp eq i64 %944, 0
+  br i1 %1028, label %913, label %610
+1029:
+  %1030 = phi i64 [ %939, %937 ], [ %87, %936 ]
+  %1031 = add i64 %1, 40
+  %1032 = inttoptr i64 %1031 to ptr
+  %1033 = load i64, ptr %1032, align 8
+  %1034 = icmp eq i64 %1033, 0
+  br i1 %1034, label %1035, label %1134
+1035:
+  %1036 = or i64 %1030, %933
+  %1037 = load i64, ptr %24, align 8
+  %1038 = add i64 %1037, 472
+  %1039 = inttoptr i64 %1038 to ptr
+  %1040 = load i64, ptr %1039, align 8
+  %1041 = add nsw i64 %1040, -16
+  %1042 = and i64 %1041, %77
+  %1043 = add nsw i64 %1042, %81
+  %1044 = inttoptr i64 %1043 to ptr
+  store i64 %88, ptr %1044, align 8
+  %1045 = add i64 %1043, 8
+  %1046 = inttoptr i64 %1045 to ptr
+  store i64 %1036, ptr %1046, align 8
+  br label %1047
+1047:
+  %1048 = phi ptr [ %1032, %1035 ], [ %588, %583 ]
+  %1049 = phi i64 [ %1036, %1035 ], [ %586, %583 ]
+  %1050 = load i64, ptr %1048, align 8
+  %1051 = icmp eq i64 %1050, 0
+  br i1 %1051, label %1052, label %1134
 1052:
-  %1053 = phi i64 [ 0, %1009 ], [ %1066, %1065 ]
-  %1054 = shl nsw i64 %1053, 2
-  %1055 = add nsw i64 %1018, %1054
-  %1056 = inttoptr i64 %1055 to ptr
-  %1057 = load <8 x i32>, ptr %1056, align 4
-  %1058 = icmp eq <8 x i32> %1057, %631
-  %1059 = bitcast <8 x i1> %1058 to i8
-  %1060 = icmp eq i8 %1059, 0
-  br i1 %1060, label %1065, label %1061
-1061:
-  %1062 = tail call i8 @llvm.cttz.i8(i8 %1059, i1 true)
-  %1063 = zext nneg i8 %1062 to i64
-  %1064 = or disjoint i64 %1053, %1063
-  br label %1068
-1065:
-  %1066 = add nuw nsw i64 %1053, 8
-  %1067 = icmp samesign ult i64 %1066, %1022
-  br i1 %1067, label %1052, label %1068
-1068:
-  %1069 = phi i64 [ %1064, %1061 ], [ %1066, %1065 ]
-  %1070 = icmp slt i64 %1069, %1022
-  br i1 %1070, label %1023, label %1071
-1071:
-  %1072 = phi i64 [ %69, %1068 ], [ %1051, %1048 ], [ %1029, %1023 ]
-  %1073 = icmp eq i64 %1072, 0
-  br i1 %1073, label %1074, label %1076
-1074:
-  call fastcc void @10(ptr %16, i64 %1, i64 %69, i64 %1002)
-  %1075 = load i64, ptr %16, align 8
-  br label %1076
-1076:
-  %1077 = phi i64 [ %69, %992 ], [ %1072, %1071 ], [ %1075, %1074 ], [ %69, %1008 ]
-  %1078 = icmp eq i64 %994, 0
-  br i1 %1078, label %963, label %635
+  %1053 = load i64, ptr %24, align 8
+  %1054 = shl i64 %1049, 1
+  %1055 = and i64 %1054, 8589934590
+  %1056 = add i64 %1, 48
+  %1057 = inttoptr i64 %1056 to ptr
+  %1058 = load i64, ptr %1057, align 8
+  %1059 = lshr i64 %1049, 31
+  %1060 = and i64 %1059, 8589934590
+  %1061 = add nsw i64 %1053, %1060
+  %1062 = inttoptr i64 %1061 to ptr
+  %1063 = load i32, ptr %1062, align 4
+  %1064 = lshr i32 %1063, 1
+  %1065 = zext nneg i32 %1064 to i64
+  %1066 = add nsw i64 %1061, 8
+  %1067 = add nuw nsw i64 %1065, 7
+  %1068 = lshr i64 %1067, 3
+  %1069 = icmp eq i64 %1068, 0
+  br i1 %1069, label %1070, label %1085
+1070:
+  %1071 = shl nuw nsw i64 %1065, 2
+  %1072 = add nsw i64 %1071, %1058
+  store i64 %1072, ptr %1057, align 8
+  %1073 = load i64, ptr %24, align 8
+  %1074 = add nsw i64 %1073, %42
+  %1075 = inttoptr i64 %1074 to ptr
+  %1076 = load i32, ptr %1075, align 4
+  %1077 = lshr i32 %1076, 1
+  %1078 = icmp eq i32 %1077, 0
+  br i1 %1078, label %545, label %1079
 1079:
-  %1080 = phi i64 [ %991, %989 ], [ %87, %988 ]
-  %1081 = add i64 %1, 40
-  %1082 = inttoptr i64 %1081 to ptr
-  %1083 = load i64, ptr %1082, align 8
-  %1084 = icmp eq i64 %1083, 0
-  br i1 %1084, label %1085, label %1184
-1085:
-  %1086 = or i64 %1080, %985
-  %1087 = load i64, ptr %24, align 8
-  %1088 = add i64 %1087, 472
-  %1089 = inttoptr i64 %1088 to ptr
-  %1090 = load i64, ptr %1089, align 8
-  %1091 = add nsw i64 %1090, -16
-  %1092 = and i64 %1091, %77
-  %1093 = add nsw i64 %1092, %81
-  %1094 = inttoptr i64 %1093 to ptr
-  store i64 %88, ptr %1094, align 8
-  %1095 = add i64 %1093, 8
-  %1096 = inttoptr i64 %1095 to ptr
-  store i64 %1086, ptr %1096, align 8
+  %1080 = zext nneg i32 %1077 to i64
+  %1081 = add nuw nsw i64 %1055, 8
+  %1082 = add i64 %1081, %1053
+  %1083 = add nuw nsw i64 %42, 8
+  %1084 = add nsw i64 %1, 36413952
   br label %1097
+1085:
+  %1086 = phi i64 [ %1088, %1085 ], [ %1068, %1052 ]
+  %1087 = phi i64 [ %1089, %1085 ], [ 0, %1052 ]
+  %1088 = add nsw i64 %1086, -1
+  %1089 = add nuw nsw i64 %1087, 8
+  %1090 = shl nsw i64 %1087, 2
+  %1091 = add nsw i64 %1066, %1090
+  %1092 = add nsw i64 %1090, %1058
+  %1093 = inttoptr i64 %1091 to ptr
+  %1094 = load <8 x i32>, ptr %1093, align 4
+  %1095 = inttoptr i64 %1092 to ptr
+  store <8 x i32> %1094, ptr %1095, align 4
+  %1096 = icmp samesign ugt i64 %1086, 1
+  br i1 %1096, label %1085, label %1070
 1097:
-  %1098 = phi ptr [ %1082, %1085 ], [ %613, %608 ]
-  %1099 = phi i64 [ %1086, %1085 ], [ %611, %608 ]
-  %1100 = load i64, ptr %1098, align 8
-  %1101 = icmp eq i64 %1100, 0
-  br i1 %1101, label %1102, label %1184
-1102:
-  %1103 = load i64, ptr %24, align 8
-  %1104 = shl i64 %1099, 1
-  %1105 = and i64 %1104, 8589934590
-  %1106 = add i64 %1, 48
-  %1107 = inttoptr i64 %1106 to ptr
-  %1108 = load i64, ptr %1107, align 8
-  %1109 = lshr i64 %1099, 31
-  %1110 = and i64 %1109, 8589934590
-  %1111 = add nsw i64 %1103, %1110
-  %1112 = inttoptr i64 %1111 to ptr
-  %1113 = load i32, ptr %1112, align 4
-  %1114 = lshr i32 %1113, 1
-  %1115 = zext nneg i32 %1114 to i64
-  %1116 = add nsw i64 %1111, 8
-  %1117 = add nuw nsw i64 %1115, 7
-  %1118 = lshr i64 %1117, 3
-  %1119 = icmp eq i64 %1118, 0
-  br i1 %1119, label %1120, label %1135
-1120:
-  %1121 = shl nuw nsw i64 %1115, 2
-  %1122 = add nsw i64 %1121, %1108
-  store i64 %1122, ptr %1107, align 8
-  %1123 = load i64, ptr %24, align 8
-  %1124 = add nsw i64 %1123, %42
-  %1125 = inttoptr i64 %1124 to ptr
-  %1126 = load i32, ptr %1125, align 4
-  %1127 = lshr i32 %1126, 1
-  %1128 = icmp eq i32 %1127, 0
-  br i1 %1128, label %570, label %1129
-1129:
-  %1130 = zext nneg i32 %1127 to i64
-  %1131 = add nuw nsw i64 %1105, 8
-  %1132 = add i64 %1131, %1103
-  %1133 = add nuw nsw i64 %42, 8
-  %1134 = add nsw i64 %1, 36413952
-  br label %1147
-1135:
-  %1136 = phi i64 [ %1138, %1135 ], [ %1118, %1102 ]
-  %1137 = phi i64 [ %1139, %1135 ], [ 0, %1102 ]
-  %1138 = add nsw i64 %1136, -1
-  %1139 = add nuw nsw i64 %1137, 8
-  %1140 = shl nsw i64 %1137, 2
-  %1141 = add nsw i64 %1116, %1140
-  %1142 = add nsw i64 %1140, %1108
-  %1143 = inttoptr i64 %1141 to ptr
-  %1144 = load <8 x i32>, ptr %1143, align 4
-  %1145 = inttoptr i64 %1142 to ptr
-  store <8 x i32> %1144, ptr %1145, align 4
-  %1146 = icmp samesign ugt i64 %1136, 1
-  br i1 %1146, label %1135, label %1120
-1147:
-  %1148 = phi i64 [ %1115, %1129 ], [ %91, %90 ]
-  %1149 = phi i64 [ 0, %1129 ], [ %1150, %90 ]
-  %1150 = add nuw nsw i64 %1149, 1
-  %1151 = shl i64 %1149, 2
-  %1152 = icmp eq i64 %1148, 1
-  br i1 %1152, label %567, label %93
-1153:
-  %1154 = phi i64 [ 0, %95 ], [ %565, %557 ]
-  %1155 = phi i64 [ 0, %95 ], [ %558, %557 ]
-  %1156 = phi i64 [ 0, %95 ], [ %1157, %557 ]
-  %1157 = add nuw nsw i64 %1156, 1
-  %1158 = shl i64 %1156, 2
-  %1159 = add i64 %1158, %1108
-  %1160 = inttoptr i64 %1159 to ptr
-  %1161 = load i32, ptr %1160, align 4
-  %1162 = zext i32 %1161 to i64
-  %1163 = load i32, ptr %97, align 4
-  %1164 = load i64, ptr %24, align 8
-  %1165 = shl nuw nsw i64 %1162, 1
-  %1166 = add nsw i64 %1164, %1165
-  %1167 = add nsw i64 %1166, 8
-  %1168 = inttoptr i64 %1166 to ptr
-  %1169 = load i32, ptr %1168, align 4
-  %1170 = lshr i32 %1169, 1
-  %1171 = zext nneg i32 %1170 to i64
-  %1172 = insertelement <8 x i32> poison, i32 %1163, i64 0
-  %1173 = shufflevector <8 x i32> %1172, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1098 = phi i64 [ %1065, %1079 ], [ %91, %90 ]
+  %1099 = phi i64 [ 0, %1079 ], [ %1100, %90 ]
+  %1100 = add nuw nsw i64 %1099, 1
+  %1101 = shl i64 %1099, 2
+  %1102 = icmp eq i64 %1098, 1
+  br i1 %1102, label %542, label %93
+1103:
+  %1104 = phi i64 [ 0, %95 ], [ %540, %532 ]
+  %1105 = phi i64 [ 0, %95 ], [ %533, %532 ]
+  %1106 = phi i64 [ 0, %95 ], [ %1107, %532 ]
+  %1107 = add nuw nsw i64 %1106, 1
+  %1108 = shl i64 %1106, 2
+  %1109 = add i64 %1108, %1058
+  %1110 = inttoptr i64 %1109 to ptr
+  %1111 = load i32, ptr %1110, align 4
+  %1112 = zext i32 %1111 to i64
+  %1113 = load i32, ptr %97, align 4
+  %1114 = load i64, ptr %24, align 8
+  %1115 = shl nuw nsw i64 %1112, 1
+  %1116 = add nsw i64 %1114, %1115
+  %1117 = add nsw i64 %1116, 8
+  %1118 = inttoptr i64 %1116 to ptr
+  %1119 = load i32, ptr %1118, align 4
+  %1120 = lshr i32 %1119, 1
+  %1121 = zext nneg i32 %1120 to i64
+  %1122 = insertelement <8 x i32> poison, i32 %1113, i64 0
+  %1123 = shufflevector <8 x i32> %1122, <8 x i32> poison, <8 x i32> zeroinitializer
   br label %130
-1174:
-  %1175 = phi i64 [ %125, %110 ], [ %224, %223 ], [ %227, %226 ], [ %125, %152 ]
-  %1176 = icmp eq i64 %1156, 0
-  br i1 %1176, label %556, label %228
-1177:
-  %1178 = phi i64 [ %2, %570 ], [ %604, %601 ], [ %607, %606 ]
-  %1179 = shl nsw i64 %572, 2
-  %1180 = add nsw i64 %1179, %1108
-  store i64 %1180, ptr %1107, align 8
+1124:
+  %1125 = phi i64 [ %125, %110 ], [ %224, %223 ], [ %227, %226 ], [ %125, %152 ]
+  %1126 = icmp eq i64 %1106, 0
+  br i1 %1126, label %531, label %228
+1127:
+  %1128 = phi i64 [ %2, %545 ], [ %579, %576 ], [ %582, %581 ]
+  %1129 = shl nsw i64 %547, 2
+  %1130 = add nsw i64 %1129, %1058
+  store i64 %1130, ptr %1057, align 8
   store i64 0, ptr %18, align 8
-  call fastcc void @6(ptr %18, i64 %1, i64 %1108, i64 0)
-  %1181 = load i64, ptr %18, align 8
-  %1182 = shl i64 %1181, 32
-  %1183 = or i64 %1182, %1178
-  br label %1184
-1184:
-  %1185 = phi i64 [ %1183, %1177 ], [ 0, %1097 ], [ 0, %1079 ]
-  br label %2208
-1186:
-  %1187 = icmp eq i64 %39, 0
-  %1188 = or i64 %4, %39
-  %1189 = or i64 %1188, %35
-  %1190 = icmp eq i64 %1189, 0
-  br i1 %1190, label %1191, label %1717
-1191:
-  %1192 = shl nuw nsw i64 %2, 1
-  %1193 = add nsw i64 %26, %1192
-  %1194 = add nsw i64 %1193, 8
-  %1195 = inttoptr i64 %1193 to ptr
-  %1196 = load i32, ptr %1195, align 4
-  %1197 = lshr i32 %1196, 1
-  %1198 = zext nneg i32 %1197 to i64
-  %1199 = add i64 %1, 48
-  %1200 = inttoptr i64 %1199 to ptr
-  %1201 = load i64, ptr %1200, align 8
-  %1202 = lshr i32 %29, 1
-  %1203 = icmp eq i32 %1202, 0
-  br i1 %1203, label %1300, label %1204
-1204:
-  %1205 = zext nneg i32 %1202 to i64
-  %1206 = add i64 %25, 8
-  %1207 = icmp eq i32 %1197, 0
-  %1208 = add nsw i64 %1, 36413952
-  br label %1465
-1209:
-  %1210 = and i64 %1489, 3
-  %1211 = icmp eq i64 %1210, 0
-  br i1 %1211, label %1240, label %1212
-1212:
-  %1213 = and i32 %1488, 1
-  %1214 = icmp ne i32 %1213, 0
-  %1215 = and i64 %1489, 254
-  %1216 = icmp samesign ult i64 %1215, 6
-  %1217 = select i1 %1214, i1 true, i1 %1216
-  br i1 %1217, label %1495, label %1218
-1218:
-  %1219 = add nsw i64 %1490, %1477
-  %1220 = add i64 %1219, 4
-  %1221 = inttoptr i64 %1220 to ptr
-  %1222 = load i32, ptr %1221, align 4
-  %1223 = zext i32 %1222 to i64
-  %1224 = shl nuw nsw i64 %1223, 1
-  %1225 = add nsw i64 %1224, %1490
-  %1226 = add nsw i64 %1225, 8
-  %1227 = inttoptr i64 %1225 to ptr
-  %1228 = load i32, ptr %1227, align 4
-  %1229 = lshr i32 %1228, 1
-  %1230 = zext nneg i32 %1229 to i64
-  %1231 = insertelement <8 x i32> poison, i32 %1488, i64 0
-  %1232 = shufflevector <8 x i32> %1231, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1261
+  call fastcc void @6(ptr %18, i64 %1, i64 %1058, i64 0)
+  %1131 = load i64, ptr %18, align 8
+  %1132 = shl i64 %1131, 32
+  %1133 = or i64 %1132, %1128
+  br label %1134
+1134:
+  %1135 = phi i64 [ %1133, %1127 ], [ 0, %1047 ], [ 0, %1029 ]
+  br label %2133
+1136:
+  %1137 = icmp eq i64 %39, 0
+  %1138 = or i64 %4, %39
+  %1139 = or i64 %1138, %35
+  %1140 = icmp eq i64 %1139, 0
+  br i1 %1140, label %1141, label %1667
+1141:
+  %1142 = shl nuw nsw i64 %2, 1
+  %1143 = add nsw i64 %26, %1142
+  %1144 = add nsw i64 %1143, 8
+  %1145 = inttoptr i64 %1143 to ptr
+  %1146 = load i32, ptr %1145, align 4
+  %1147 = lshr i32 %1146, 1
+  %1148 = zext nneg i32 %1147 to i64
+  %1149 = add i64 %1, 48
+  %1150 = inttoptr i64 %1149 to ptr
+  %1151 = load i64, ptr %1150, align 8
+  %1152 = lshr i32 %29, 1
+  %1153 = icmp eq i32 %1152, 0
+  br i1 %1153, label %1248, label %1154
+1154:
+  %1155 = zext nneg i32 %1152 to i64
+  %1156 = add i64 %25, 8
+  %1157 = icmp eq i32 %1147, 0
+  %1158 = add nsw i64 %1, 36413952
+  br label %1415
+1159:
+  %1160 = and i64 %1439, 3
+  %1161 = icmp eq i64 %1160, 0
+  br i1 %1161, label %1190, label %1162
+1162:
+  %1163 = and i32 %1438, 1
+  %1164 = icmp ne i32 %1163, 0
+  %1165 = and i64 %1439, 254
+  %1166 = icmp samesign ult i64 %1165, 6
+  %1167 = select i1 %1164, i1 true, i1 %1166
+  br i1 %1167, label %1445, label %1168
+1168:
+  %1169 = add nsw i64 %1440, %1427
+  %1170 = add i64 %1169, 4
+  %1171 = inttoptr i64 %1170 to ptr
+  %1172 = load i32, ptr %1171, align 4
+  %1173 = zext i32 %1172 to i64
+  %1174 = shl nuw nsw i64 %1173, 1
+  %1175 = add nsw i64 %1174, %1440
+  %1176 = add nsw i64 %1175, 8
+  %1177 = inttoptr i64 %1175 to ptr
+  %1178 = load i32, ptr %1177, align 4
+  %1179 = lshr i32 %1178, 1
+  %1180 = zext nneg i32 %1179 to i64
+  %1181 = insertelement <8 x i32> poison, i32 %1438, i64 0
+  %1182 = shufflevector <8 x i32> %1181, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1211
+1183:
+  %1184 = add nsw i64 %1169, 8
+  %1185 = shl i64 %1228, 2
+  %1186 = add i64 %1184, %1185
+  %1187 = inttoptr i64 %1186 to ptr
+  %1188 = load i32, ptr %1187, align 4
+  %1189 = zext i32 %1188 to i64
+  br label %1230
+1190:
+  %1191 = xor i64 %1439, -7046029254386353131
+  %1192 = zext i64 %1191 to i128
+  %1193 = mul nuw i128 %1192, %1429
+  %1194 = lshr i128 %1193, 64
+  %1195 = xor i128 %1194, %1193
+  %1196 = trunc i128 %1195 to i64
+  %1197 = add i64 %1440, 464
+  %1198 = inttoptr i64 %1197 to ptr
+  %1199 = load i64, ptr %1198, align 8
+  %1200 = add nsw i64 %1199, -16
+  %1201 = and i64 %1200, %1196
+  %1202 = add nsw i64 %1158, %1201
+  %1203 = inttoptr i64 %1202 to ptr
+  %1204 = load i64, ptr %1203, align 8
+  %1205 = or disjoint i64 %1430, %1439
+  %1206 = icmp eq i64 %1204, %1205
+  br i1 %1206, label %1207, label %1233
+1207:
+  %1208 = add i64 %1202, 8
+  %1209 = inttoptr i64 %1208 to ptr
+  %1210 = load i64, ptr %1209, align 8
+  br label %1230
+1211:
+  %1212 = phi i64 [ 0, %1168 ], [ %1225, %1224 ]
+  %1213 = shl nsw i64 %1212, 2
+  %1214 = add nsw i64 %1176, %1213
+  %1215 = inttoptr i64 %1214 to ptr
+  %1216 = load <8 x i32>, ptr %1215, align 4
+  %1217 = icmp eq <8 x i32> %1216, %1182
+  %1218 = bitcast <8 x i1> %1217 to i8
+  %1219 = icmp eq i8 %1218, 0
+  br i1 %1219, label %1224, label %1220
+1220:
+  %1221 = tail call i8 @llvm.cttz.i8(i8 %1218, i1 true)
+  %1222 = zext nneg i8 %1221 to i64
+  %1223 = or disjoint i64 %1212, %1222
+  br label %1227
+1224:
+  %1225 = add nuw nsw i64 %1212, 8
+  %1226 = icmp samesign ult i64 %1225, %1180
+  br i1 %1226, label %1211, label %1227
+1227:
+  %1228 = phi i64 [ %1223, %1220 ], [ %1225, %1224 ]
+  %1229 = icmp slt i64 %1228, %1180
+  br i1 %1229, label %1183, label %1230
+1230:
+  %1231 = phi i64 [ %1210, %1207 ], [ %1439, %1227 ], [ %1189, %1183 ]
+  %1232 = icmp eq i64 %1231, 0
+  br i1 %1232, label %1233, label %1445
 1233:
-  %1234 = add nsw i64 %1219, 8
-  %1235 = shl i64 %1278, 2
-  %1236 = add i64 %1234, %1235
-  %1237 = inttoptr i64 %1236 to ptr
-  %1238 = load i32, ptr %1237, align 4
-  %1239 = zext i32 %1238 to i64
-  br label %1280
-1240:
-  %1241 = xor i64 %1489, -7046029254386353131
-  %1242 = zext i64 %1241 to i128
-  %1243 = mul nuw i128 %1242, %1479
-  %1244 = lshr i128 %1243, 64
-  %1245 = xor i128 %1244, %1243
-  %1246 = trunc i128 %1245 to i64
-  %1247 = add i64 %1490, 464
-  %1248 = inttoptr i64 %1247 to ptr
-  %1249 = load i64, ptr %1248, align 8
-  %1250 = add nsw i64 %1249, -16
-  %1251 = and i64 %1250, %1246
-  %1252 = add nsw i64 %1208, %1251
-  %1253 = inttoptr i64 %1252 to ptr
-  %1254 = load i64, ptr %1253, align 8
-  %1255 = or disjoint i64 %1480, %1489
-  %1256 = icmp eq i64 %1254, %1255
-  br i1 %1256, label %1257, label %1283
-1257:
-  %1258 = add i64 %1252, 8
-  %1259 = inttoptr i64 %1258 to ptr
-  %1260 = load i64, ptr %1259, align 8
-  br label %1280
-1261:
-  %1262 = phi i64 [ 0, %1218 ], [ %1275, %1274 ]
-  %1263 = shl nsw i64 %1262, 2
-  %1264 = add nsw i64 %1226, %1263
-  %1265 = inttoptr i64 %1264 to ptr
-  %1266 = load <8 x i32>, ptr %1265, align 4
-  %1267 = icmp eq <8 x i32> %1266, %1232
-  %1268 = bitcast <8 x i1> %1267 to i8
-  %1269 = icmp eq i8 %1268, 0
-  br i1 %1269, label %1274, label %1270
-1270:
-  %1271 = tail call i8 @llvm.cttz.i8(i8 %1268, i1 true)
-  %1272 = zext nneg i8 %1271 to i64
-  %1273 = or disjoint i64 %1262, %1272
-  br label %1277
-1274:
-  %1275 = add nuw nsw i64 %1262, 8
-  %1276 = icmp samesign ult i64 %1275, %1230
-  br i1 %1276, label %1261, label %1277
-1277:
-  %1278 = phi i64 [ %1273, %1270 ], [ %1275, %1274 ]
-  %1279 = icmp slt i64 %1278, %1230
-  br i1 %1279, label %1233, label %1280
-1280:
-  %1281 = phi i64 [ %1489, %1277 ], [ %1260, %1257 ], [ %1239, %1233 ]
-  %1282 = icmp eq i64 %1281, 0
-  br i1 %1282, label %1283, label %1495
-1283:
   store i64 0, ptr %10, align 8
-  call fastcc void @10(ptr %10, i64 %1, i64 %1489, i64 %1475)
-  %1284 = load i64, ptr %10, align 8
-  br label %1495
-1285:
-  %1286 = phi i64 [ 0, %1465 ], [ %1505, %1495 ]
-  %1287 = icmp eq i64 %1467, 0
-  %1288 = icmp slt i64 %1286, %1466
-  %1289 = select i1 %1287, i1 true, i1 %1288
-  br i1 %1289, label %1290, label %1291
-1290:
-  store i64 %1201, ptr %1200, align 8
-  br label %1291
-1291:
-  %1292 = phi i64 [ %1286, %1290 ], [ %1466, %1285 ]
-  %1293 = icmp eq i64 %1286, %1292
-  br i1 %1293, label %1294, label %1298
-1294:
-  %1295 = load i64, ptr %1200, align 8
-  %1296 = inttoptr i64 %1295 to ptr
-  store i32 %1474, ptr %1296, align 4
-  %1297 = add nsw i64 %1295, 4
-  store i64 %1297, ptr %1200, align 8
-  br label %1298
-1298:
-  %1299 = icmp eq i64 %1468, %1205
-  br i1 %1299, label %1300, label %1465
-1300:
+  call fastcc void @10(ptr %10, i64 %1, i64 %1439, i64 %1425)
+  %1234 = load i64, ptr %10, align 8
+  br label %1445
+1235:
+  %1236 = phi i64 [ 0, %1415 ], [ %1455, %1445 ]
+  %1237 = icmp eq i64 %1417, 0
+  %1238 = icmp slt i64 %1236, %1416
+  %1239 = select i1 %1237, i1 true, i1 %1238
+  br i1 %1239, label %1240, label %1241
+1240:
+  store i64 %1151, ptr %1150, align 8
+  br label %1241
+1241:
+  %1242 = phi i64 [ %1236, %1240 ], [ %1416, %1235 ]
+  %1243 = icmp eq i64 %1236, %1242
+  br i1 %1243, label %1244, label %1413
+1244:
+  %1245 = load i64, ptr %1150, align 8
+  %1246 = inttoptr i64 %1245 to ptr
+  store i32 %1424, ptr %1246, align 4
+  %1247 = add nsw i64 %1245, 4
+  store i64 %1247, ptr %1150, align 8
+  br label %1413
+1248:
   store i64 0, ptr %11, align 8
-  call fastcc void @6(ptr %11, i64 %1, i64 %1201, i64 0)
-  %1301 = load i64, ptr %11, align 8
-  %1302 = add i64 %1, 40
-  %1303 = inttoptr i64 %1302 to ptr
-  %1304 = load i64, ptr %1303, align 8
-  %1305 = icmp eq i64 %1304, 0
-  br i1 %1305, label %1306, label %1715
-1306:
-  %1307 = shl nsw i64 %1301, 1
-  %1308 = load i64, ptr %24, align 8
-  %1309 = add i64 %1307, 8
-  %1310 = add i64 %1308, %1309
-  %1311 = inttoptr i64 %1310 to ptr
-  %1312 = load i32, ptr %1311, align 4
-  %1313 = zext i32 %1312 to i64
-  %1314 = add i64 %1308, 376
-  %1315 = inttoptr i64 %1314 to ptr
-  %1316 = load i64, ptr %1315, align 8
-  %1317 = icmp eq i64 %1316, %1313
-  br i1 %1317, label %1590, label %1507
-1318:
-  %1319 = icmp eq i64 %1606, %1600
-  br i1 %1319, label %1712, label %1605
-1320:
-  %1321 = icmp eq i64 %1613, %1198
-  br i1 %1321, label %1318, label %1611
-1322:
-  %1323 = load i64, ptr %1200, align 8
-  %1324 = load i64, ptr %24, align 8
-  %1325 = add nsw i64 %1324, %1307
-  %1326 = inttoptr i64 %1325 to ptr
-  %1327 = load i32, ptr %1326, align 4
-  %1328 = lshr i32 %1327, 1
-  %1329 = icmp eq i32 %1328, 0
-  br i1 %1329, label %1363, label %1330
-1330:
-  %1331 = zext nneg i32 %1328 to i64
-  %1332 = and i64 %2, 3
-  %1333 = icmp eq i64 %1332, 0
-  %1334 = and i64 %2, 1
-  %1335 = icmp ne i64 %1334, 0
-  %1336 = and i64 %2, 254
-  %1337 = icmp samesign ult i64 %1336, 6
-  %1338 = select i1 %1335, i1 true, i1 %1337
-  %1339 = trunc nuw i64 %2 to i32
-  %1340 = insertelement <8 x i32> poison, i32 %1339, i64 0
-  %1341 = shufflevector <8 x i32> %1340, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1342 = xor i64 %2, -7046029254386353131
-  %1343 = zext i64 %1342 to i128
-  br label %1372
-1344:
-  store i64 %1323, ptr %1200, align 8
-  br label %1345
-1345:
-  %1346 = phi i64 [ %1457, %1344 ], [ %1373, %1456 ]
-  %1347 = icmp eq i64 %1457, %1346
-  br i1 %1347, label %1348, label %1352
-1348:
-  %1349 = load i64, ptr %1200, align 8
-  %1350 = inttoptr i64 %1349 to ptr
-  store i32 %1381, ptr %1350, align 4
-  %1351 = add nsw i64 %1349, 4
-  store i64 %1351, ptr %1200, align 8
-  br label %1352
-1352:
-  %1353 = icmp eq i64 %1375, %1331
-  br i1 %1353, label %1354, label %1372
-1354:
-  %1355 = load i64, ptr %1200, align 8
-  %1356 = load i64, ptr %24, align 8
-  %1357 = add nsw i64 %1356, %1307
-  %1358 = inttoptr i64 %1357 to ptr
-  %1359 = load i32, ptr %1358, align 4
-  %1360 = lshr i32 %1359, 1
-  %1361 = zext nneg i32 %1360 to i64
-  %1362 = shl nuw nsw i64 %1361, 2
-  br label %1363
-1363:
-  %1364 = phi i64 [ %1362, %1354 ], [ 0, %1322 ]
-  %1365 = phi i64 [ %1355, %1354 ], [ %1323, %1322 ]
-  %1366 = phi i64 [ %1346, %1354 ], [ 0, %1322 ]
-  %1367 = sub nsw i64 %1365, %1323
-  %1368 = icmp eq i64 %1367, %1364
-  br i1 %1368, label %1369, label %1370
-1369:
-  store i64 %1323, ptr %1200, align 8
-  br label %1461
-1370:
+  call fastcc void @6(ptr %11, i64 %1, i64 %1151, i64 0)
+  %1249 = load i64, ptr %11, align 8
+  %1250 = add i64 %1, 40
+  %1251 = inttoptr i64 %1250 to ptr
+  %1252 = load i64, ptr %1251, align 8
+  %1253 = icmp eq i64 %1252, 0
+  br i1 %1253, label %1254, label %1665
+1254:
+  %1255 = shl nsw i64 %1249, 1
+  %1256 = load i64, ptr %24, align 8
+  %1257 = add i64 %1255, 8
+  %1258 = add i64 %1256, %1257
+  %1259 = inttoptr i64 %1258 to ptr
+  %1260 = load i32, ptr %1259, align 4
+  %1261 = zext i32 %1260 to i64
+  %1262 = add i64 %1256, 376
+  %1263 = inttoptr i64 %1262 to ptr
+  %1264 = load i64, ptr %1263, align 8
+  %1265 = icmp eq i64 %1264, %1261
+  br i1 %1265, label %1540, label %1457
+1266:
+  %1267 = icmp eq i64 %1556, %1550
+  br i1 %1267, label %1662, label %1555
+1268:
+  %1269 = icmp eq i64 %1563, %1148
+  br i1 %1269, label %1266, label %1561
+1270:
+  %1271 = load i64, ptr %1150, align 8
+  %1272 = load i64, ptr %24, align 8
+  %1273 = add nsw i64 %1272, %1255
+  %1274 = inttoptr i64 %1273 to ptr
+  %1275 = load i32, ptr %1274, align 4
+  %1276 = lshr i32 %1275, 1
+  %1277 = icmp eq i32 %1276, 0
+  br i1 %1277, label %1309, label %1278
+1278:
+  %1279 = zext nneg i32 %1276 to i64
+  %1280 = and i64 %2, 3
+  %1281 = icmp eq i64 %1280, 0
+  %1282 = and i64 %2, 1
+  %1283 = icmp ne i64 %1282, 0
+  %1284 = and i64 %2, 254
+  %1285 = icmp samesign ult i64 %1284, 6
+  %1286 = select i1 %1283, i1 true, i1 %1285
+  %1287 = trunc nuw i64 %2 to i32
+  %1288 = insertelement <8 x i32> poison, i32 %1287, i64 0
+  %1289 = shufflevector <8 x i32> %1288, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1290 = xor i64 %2, -7046029254386353131
+  %1291 = zext i64 %1290 to i128
+  br label %1320
+1292:
+  store i64 %1271, ptr %1150, align 8
+  br label %1293
+1293:
+  %1294 = phi i64 [ %1405, %1292 ], [ %1321, %1404 ]
+  %1295 = icmp eq i64 %1405, %1294
+  br i1 %1295, label %1296, label %1318
+1296:
+  %1297 = load i64, ptr %1150, align 8
+  %1298 = inttoptr i64 %1297 to ptr
+  store i32 %1329, ptr %1298, align 4
+  %1299 = add nsw i64 %1297, 4
+  store i64 %1299, ptr %1150, align 8
+  br label %1318
+1300:
+  %1301 = load i64, ptr %1150, align 8
+  %1302 = load i64, ptr %24, align 8
+  %1303 = add nsw i64 %1302, %1255
+  %1304 = inttoptr i64 %1303 to ptr
+  %1305 = load i32, ptr %1304, align 4
+  %1306 = lshr i32 %1305, 1
+  %1307 = zext nneg i32 %1306 to i64
+  %1308 = shl nuw nsw i64 %1307, 2
+  br label %1309
+1309:
+  %1310 = phi i64 [ %1308, %1300 ], [ 0, %1270 ]
+  %1311 = phi i64 [ %1301, %1300 ], [ %1271, %1270 ]
+  %1312 = phi i64 [ %1294, %1300 ], [ 0, %1270 ]
+  %1313 = sub nsw i64 %1311, %1271
+  %1314 = icmp eq i64 %1313, %1310
+  br i1 %1314, label %1315, label %1316
+1315:
+  store i64 %1271, ptr %1150, align 8
+  br label %1409
+1316:
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %1323, i64 0)
-  %1371 = load i64, ptr %7, align 8
-  br label %1461
-1372:
-  %1373 = phi i64 [ 0, %1330 ], [ %1346, %1352 ]
-  %1374 = phi i64 [ 0, %1330 ], [ %1375, %1352 ]
-  %1375 = add nuw nsw i64 %1374, 1
-  %1376 = load i64, ptr %24, align 8
-  %1377 = shl i64 %1374, 2
-  %1378 = add i64 %1377, %1309
-  %1379 = add i64 %1378, %1376
-  %1380 = inttoptr i64 %1379 to ptr
-  %1381 = load i32, ptr %1380, align 4
-  %1382 = zext i32 %1381 to i64
-  %1383 = add i64 %1376, 376
+  call fastcc void @6(ptr %7, i64 %1, i64 %1271, i64 0)
+  %1317 = load i64, ptr %7, align 8
+  br label %1409
+1318:
+  %1319 = icmp eq i64 %1323, %1279
+  br i1 %1319, label %1300, label %1320
+1320:
+  %1321 = phi i64 [ 0, %1278 ], [ %1294, %1318 ]
+  %1322 = phi i64 [ 0, %1278 ], [ %1323, %1318 ]
+  %1323 = add nuw nsw i64 %1322, 1
+  %1324 = load i64, ptr %24, align 8
+  %1325 = shl i64 %1322, 2
+  %1326 = add i64 %1325, %1257
+  %1327 = add i64 %1326, %1324
+  %1328 = inttoptr i64 %1327 to ptr
+  %1329 = load i32, ptr %1328, align 4
+  %1330 = zext i32 %1329 to i64
+  %1331 = add i64 %1324, 376
+  %1332 = inttoptr i64 %1331 to ptr
+  %1333 = load i64, ptr %1332, align 8
+  %1334 = icmp eq i64 %1333, %1330
+  br i1 %1334, label %1404, label %1335
+1335:
+  br i1 %1281, label %1358, label %1336
+1336:
+  br i1 %1286, label %1404, label %1337
+1337:
+  %1338 = shl nuw nsw i64 %1330, 1
+  %1339 = add nsw i64 %1338, %1324
+  %1340 = add i64 %1339, 4
+  %1341 = inttoptr i64 %1340 to ptr
+  %1342 = load i32, ptr %1341, align 4
+  %1343 = zext i32 %1342 to i64
+  %1344 = shl nuw nsw i64 %1343, 1
+  %1345 = add nsw i64 %1344, %1324
+  %1346 = add nsw i64 %1345, 8
+  %1347 = inttoptr i64 %1345 to ptr
+  %1348 = load i32, ptr %1347, align 4
+  %1349 = lshr i32 %1348, 1
+  %1350 = zext nneg i32 %1349 to i64
+  br label %1380
+1351:
+  %1352 = add nsw i64 %1339, 8
+  %1353 = shl i64 %1397, 2
+  %1354 = add i64 %1352, %1353
+  %1355 = inttoptr i64 %1354 to ptr
+  %1356 = load i32, ptr %1355, align 4
+  %1357 = zext i32 %1356 to i64
+  br label %1399
+1358:
+  %1359 = xor i64 %1330, -2960836687051489901
+  %1360 = zext i64 %1359 to i128
+  %1361 = mul nuw i128 %1360, %1291
+  %1362 = lshr i128 %1361, 64
+  %1363 = xor i128 %1362, %1361
+  %1364 = trunc i128 %1363 to i64
+  %1365 = add i64 %1324, 464
+  %1366 = inttoptr i64 %1365 to ptr
+  %1367 = load i64, ptr %1366, align 8
+  %1368 = add nsw i64 %1367, -16
+  %1369 = and i64 %1368, %1364
+  %1370 = add nsw i64 %1369, %1554
+  %1371 = inttoptr i64 %1370 to ptr
+  %1372 = load i64, ptr %1371, align 8
+  %1373 = shl nuw i64 %1330, 32
+  %1374 = or disjoint i64 %1373, %2
+  %1375 = icmp eq i64 %1372, %1374
+  br i1 %1375, label %1376, label %1402
+1376:
+  %1377 = add i64 %1370, 8
+  %1378 = inttoptr i64 %1377 to ptr
+  %1379 = load i64, ptr %1378, align 8
+  br label %1399
+1380:
+  %1381 = phi i64 [ 0, %1337 ], [ %1394, %1393 ]
+  %1382 = shl nsw i64 %1381, 2
+  %1383 = add nsw i64 %1346, %1382
   %1384 = inttoptr i64 %1383 to ptr
-  %1385 = load i64, ptr %1384, align 8
-  %1386 = icmp eq i64 %1385, %1382
-  br i1 %1386, label %1456, label %1387
-1387:
-  br i1 %1333, label %1410, label %1388
-1388:
-  br i1 %1338, label %1456, label %1389
+  %1385 = load <8 x i32>, ptr %1384, align 4
+  %1386 = icmp eq <8 x i32> %1385, %1289
+  %1387 = bitcast <8 x i1> %1386 to i8
+  %1388 = icmp eq i8 %1387, 0
+  br i1 %1388, label %1393, label %1389
 1389:
-  %1390 = shl nuw nsw i64 %1382, 1
-  %1391 = add nsw i64 %1390, %1376
-  %1392 = add i64 %1391, 4
-  %1393 = inttoptr i64 %1392 to ptr
-  %1394 = load i32, ptr %1393, align 4
-  %1395 = zext i32 %1394 to i64
-  %1396 = shl nuw nsw i64 %1395, 1
-  %1397 = add nsw i64 %1396, %1376
-  %1398 = add nsw i64 %1397, 8
-  %1399 = inttoptr i64 %1397 to ptr
-  %1400 = load i32, ptr %1399, align 4
-  %1401 = lshr i32 %1400, 1
-  %1402 = zext nneg i32 %1401 to i64
-  br label %1432
-1403:
-  %1404 = add nsw i64 %1391, 8
-  %1405 = shl i64 %1449, 2
-  %1406 = add i64 %1404, %1405
-  %1407 = inttoptr i64 %1406 to ptr
-  %1408 = load i32, ptr %1407, align 4
-  %1409 = zext i32 %1408 to i64
-  br label %1451
-1410:
-  %1411 = xor i64 %1382, -2960836687051489901
-  %1412 = zext i64 %1411 to i128
-  %1413 = mul nuw i128 %1412, %1343
-  %1414 = lshr i128 %1413, 64
-  %1415 = xor i128 %1414, %1413
-  %1416 = trunc i128 %1415 to i64
-  %1417 = add i64 %1376, 464
-  %1418 = inttoptr i64 %1417 to ptr
-  %1419 = load i64, ptr %1418, align 8
-  %1420 = add nsw i64 %1419, -16
-  %1421 = and i64 %1420, %1416
-  %1422 = add nsw i64 %1421, %1604
-  %1423 = inttoptr i64 %1422 to ptr
-  %1424 = load i64, ptr %1423, align 8
-  %1425 = shl nuw i64 %1382, 32
-  %1426 = or disjoint i64 %1425, %2
-  %1427 = icmp eq i64 %1424, %1426
-  br i1 %1427, label %1428, label %1454
-1428:
-  %1429 = add i64 %1422, 8
-  %1430 = inttoptr i64 %1429 to ptr
-  %1431 = load i64, ptr %1430, align 8
-  br label %1451
-1432:
-  %1433 = phi i64 [ 0, %1389 ], [ %1446, %1445 ]
-  %1434 = shl nsw i64 %1433, 2
-  %1435 = add nsw i64 %1398, %1434
-  %1436 = inttoptr i64 %1435 to ptr
-  %1437 = load <8 x i32>, ptr %1436, align 4
-  %1438 = icmp eq <8 x i32> %1437, %1341
-  %1439 = bitcast <8 x i1> %1438 to i8
-  %1440 = icmp eq i8 %1439, 0
-  br i1 %1440, label %1445, label %1441
-1441:
-  %1442 = tail call i8 @llvm.cttz.i8(i8 %1439, i1 true)
-  %1443 = zext nneg i8 %1442 to i64
-  %1444 = or disjoint i64 %1433, %1443
-  br label %1448
-1445:
-  %1446 = add nuw nsw i64 %1433, 8
-  %1447 = icmp samesign ult i64 %1446, %1402
-  br i1 %1447, label %1432, label %1448
-1448:
-  %1449 = phi i64 [ %1444, %1441 ], [ %1446, %1445 ]
-  %1450 = icmp slt i64 %1449, %1402
-  br i1 %1450, label %1403, label %1451
-1451:
-  %1452 = phi i64 [ %2, %1448 ], [ %1431, %1428 ], [ %1409, %1403 ]
-  %1453 = icmp eq i64 %1452, 0
-  br i1 %1453, label %1454, label %1456
-1454:
+  %1390 = tail call i8 @llvm.cttz.i8(i8 %1387, i1 true)
+  %1391 = zext nneg i8 %1390 to i64
+  %1392 = or disjoint i64 %1381, %1391
+  br label %1396
+1393:
+  %1394 = add nuw nsw i64 %1381, 8
+  %1395 = icmp samesign ult i64 %1394, %1350
+  br i1 %1395, label %1380, label %1396
+1396:
+  %1397 = phi i64 [ %1392, %1389 ], [ %1394, %1393 ]
+  %1398 = icmp slt i64 %1397, %1350
+  br i1 %1398, label %1351, label %1399
+1399:
+  %1400 = phi i64 [ %1379, %1376 ], [ %2, %1396 ], [ %1357, %1351 ]
+  %1401 = icmp eq i64 %1400, 0
+  br i1 %1401, label %1402, label %1404
+1402:
   store i64 0, ptr %6, align 8
-  call fastcc void @10(ptr %6, i64 %1, i64 %2, i64 %1382)
-  %1455 = load i64, ptr %6, align 8
-  br label %1456
-1456:
-  %1457 = phi i64 [ %2, %1372 ], [ %1452, %1451 ], [ %1455, %1454 ], [ %2, %1388 ]
-  %1458 = icmp eq i64 %1374, 0
-  %1459 = icmp slt i64 %1457, %1373
-  %1460 = select i1 %1458, i1 true, i1 %1459
-  br i1 %1460, label %1344, label %1345
-1461:
-  %1462 = phi i64 [ %1371, %1370 ], [ %1301, %1369 ]
-  %1463 = shl i64 %1462, 32
-  %1464 = or i64 %1463, %1366
-  br label %1715
-1465:
-  %1466 = phi i64 [ 0, %1204 ], [ %1292, %1298 ]
-  %1467 = phi i64 [ 0, %1204 ], [ %1468, %1298 ]
-  %1468 = add nuw nsw i64 %1467, 1
-  %1469 = load i64, ptr %24, align 8
-  %1470 = shl i64 %1467, 2
-  %1471 = add i64 %1206, %1470
-  %1472 = add i64 %1471, %1469
-  %1473 = inttoptr i64 %1472 to ptr
-  %1474 = load i32, ptr %1473, align 4
-  %1475 = zext i32 %1474 to i64
-  br i1 %1207, label %1285, label %1476
-1476:
-  %1477 = shl nuw nsw i64 %1475, 1
-  %1478 = xor i64 %1475, -2960836687051489901
-  %1479 = zext i64 %1478 to i128
-  %1480 = shl nuw i64 %1475, 32
-  br label %1481
-1481:
-  %1482 = phi i64 [ 0, %1476 ], [ %1505, %1495 ]
-  %1483 = phi i64 [ 0, %1476 ], [ %1484, %1495 ]
-  %1484 = add nuw nsw i64 %1483, 1
-  %1485 = shl i64 %1483, 2
-  %1486 = add i64 %1485, %1194
+  call fastcc void @10(ptr %6, i64 %1, i64 %2, i64 %1330)
+  %1403 = load i64, ptr %6, align 8
+  br label %1404
+1404:
+  %1405 = phi i64 [ %2, %1320 ], [ %1400, %1399 ], [ %1403, %1402 ], [ %2, %1336 ]
+  %1406 = icmp eq i64 %1322, 0
+  %1407 = icmp slt i64 %1405, %1321
+  %1408 = select i1 %1406, i1 true, i1 %1407
+  br i1 %1408, label %1292, label %1293
+1409:
+  %1410 = phi i64 [ %1317, %1316 ], [ %1249, %1315 ]
+  %1411 = shl i64 %1410, 32
+  %1412 = or i64 %1411, %1312
+  br label %1665
+1413:
+  %1414 = icmp eq i64 %1418, %1155
+  br i1 %1414, label %1248, label %1415
+1415:
+  %1416 = phi i64 [ 0, %1154 ], [ %1242, %1413 ]
+  %1417 = phi i64 [ 0, %1154 ], [ %1418, %1413 ]
+  %1418 = add nuw nsw i64 %1417, 1
+  %1419 = load i64, ptr %24, align 8
+  %1420 = shl i64 %1417, 2
+  %1421 = add i64 %1156, %1420
+  %1422 = add i64 %1421, %1419
+  %1423 = inttoptr i64 %1422 to ptr
+  %1424 = load i32, ptr %1423, align 4
+  %1425 = zext i32 %1424 to i64
+  br i1 %1157, label %1235, label %1426
+1426:
+  %1427 = shl nuw nsw i64 %1425, 1
+  %1428 = xor i64 %1425, -2960836687051489901
+  %1429 = zext i64 %1428 to i128
+  %1430 = shl nuw i64 %1425, 32
+  br label %1431
+1431:
+  %1432 = phi i64 [ 0, %1426 ], [ %1455, %1445 ]
+  %1433 = phi i64 [ 0, %1426 ], [ %1434, %1445 ]
+  %1434 = add nuw nsw i64 %1433, 1
+  %1435 = shl i64 %1433, 2
+  %1436 = add i64 %1435, %1144
+  %1437 = inttoptr i64 %1436 to ptr
+  %1438 = load i32, ptr %1437, align 4
+  %1439 = zext i32 %1438 to i64
+  %1440 = load i64, ptr %24, align 8
+  %1441 = add i64 %1440, 376
+  %1442 = inttoptr i64 %1441 to ptr
+  %1443 = load i64, ptr %1442, align 8
+  %1444 = icmp eq i64 %1443, %1425
+  br i1 %1444, label %1445, label %1159
+1445:
+  %1446 = phi i64 [ %1439, %1431 ], [ %1231, %1230 ], [ %1234, %1233 ], [ %1439, %1162 ]
+  %1447 = lshr i64 %1446, 32
+  %1448 = xor i64 %1447, %1446
+  %1449 = mul i64 %1448, -2960836687051489901
+  %1450 = lshr i64 %1449, 32
+  %1451 = xor i64 %1450, %1449
+  %1452 = mul i64 %1451, -2960836687051489901
+  %1453 = lshr i64 %1452, 32
+  %1454 = xor i64 %1453, %1452
+  %1455 = add nsw i64 %1454, %1432
+  %1456 = icmp eq i64 %1434, %1148
+  br i1 %1456, label %1235, label %1431
+1457:
+  %1458 = and i64 %2, 3
+  %1459 = icmp eq i64 %1458, 0
+  br i1 %1459, label %1490, label %1460
+1460:
+  %1461 = and i64 %2, 1
+  %1462 = icmp ne i64 %1461, 0
+  %1463 = and i64 %2, 254
+  %1464 = icmp samesign ult i64 %1463, 6
+  %1465 = select i1 %1462, i1 true, i1 %1464
+  br i1 %1465, label %1540, label %1466
+1466:
+  %1467 = shl nuw nsw i64 %1261, 1
+  %1468 = add nsw i64 %1467, %1256
+  %1469 = add i64 %1468, 4
+  %1470 = inttoptr i64 %1469 to ptr
+  %1471 = load i32, ptr %1470, align 4
+  %1472 = zext i32 %1471 to i64
+  %1473 = shl nuw nsw i64 %1472, 1
+  %1474 = add nsw i64 %1473, %1256
+  %1475 = add nsw i64 %1474, 8
+  %1476 = inttoptr i64 %1474 to ptr
+  %1477 = load i32, ptr %1476, align 4
+  %1478 = lshr i32 %1477, 1
+  %1479 = zext nneg i32 %1478 to i64
+  %1480 = trunc nuw i64 %2 to i32
+  %1481 = insertelement <8 x i32> poison, i32 %1480, i64 0
+  %1482 = shufflevector <8 x i32> %1481, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1515
+1483:
+  %1484 = add nsw i64 %1468, 8
+  %1485 = shl i64 %1532, 2
+  %1486 = add i64 %1484, %1485
   %1487 = inttoptr i64 %1486 to ptr
   %1488 = load i32, ptr %1487, align 4
   %1489 = zext i32 %1488 to i64
-  %1490 = load i64, ptr %24, align 8
-  %1491 = add i64 %1490, 376
-  %1492 = inttoptr i64 %1491 to ptr
-  %1493 = load i64, ptr %1492, align 8
-  %1494 = icmp eq i64 %1493, %1475
-  br i1 %1494, label %1495, label %1209
-1495:
-  %1496 = phi i64 [ %1489, %1481 ], [ %1281, %1280 ], [ %1284, %1283 ], [ %1489, %1212 ]
-  %1497 = lshr i64 %1496, 32
-  %1498 = xor i64 %1497, %1496
-  %1499 = mul i64 %1498, -2960836687051489901
-  %1500 = lshr i64 %1499, 32
-  %1501 = xor i64 %1500, %1499
-  %1502 = mul i64 %1501, -2960836687051489901
-  %1503 = lshr i64 %1502, 32
-  %1504 = xor i64 %1503, %1502
-  %1505 = add nsw i64 %1504, %1482
-  %1506 = icmp eq i64 %1484, %1198
-  br i1 %1506, label %1285, label %1481
-1507:
-  %1508 = and i64 %2, 3
-  %1509 = icmp eq i64 %1508, 0
-  br i1 %1509, label %1540, label %1510
-1510:
-  %1511 = and i64 %2, 1
-  %1512 = icmp ne i64 %1511, 0
-  %1513 = and i64 %2, 254
-  %1514 = icmp samesign ult i64 %1513, 6
-  %1515 = select i1 %1512, i1 true, i1 %1514
-  br i1 %1515, label %1590, label %1516
-1516:
-  %1517 = shl nuw nsw i64 %1313, 1
-  %1518 = add nsw i64 %1517, %1308
-  %1519 = add i64 %1518, 4
-  %1520 = inttoptr i64 %1519 to ptr
-  %1521 = load i32, ptr %1520, align 4
-  %1522 = zext i32 %1521 to i64
-  %1523 = shl nuw nsw i64 %1522, 1
-  %1524 = add nsw i64 %1523, %1308
-  %1525 = add nsw i64 %1524, 8
-  %1526 = inttoptr i64 %1524 to ptr
-  %1527 = load i32, ptr %1526, align 4
-  %1528 = lshr i32 %1527, 1
-  %1529 = zext nneg i32 %1528 to i64
-  %1530 = trunc nuw i64 %2 to i32
-  %1531 = insertelement <8 x i32> poison, i32 %1530, i64 0
-  %1532 = shufflevector <8 x i32> %1531, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1565
-1533:
-  %1534 = add nsw i64 %1518, 8
-  %1535 = shl i64 %1582, 2
-  %1536 = add i64 %1534, %1535
-  %1537 = inttoptr i64 %1536 to ptr
-  %1538 = load i32, ptr %1537, align 4
-  %1539 = zext i32 %1538 to i64
-  br label %1584
-1540:
-  %1541 = xor i64 %2, -7046029254386353131
-  %1542 = xor i64 %1313, -2960836687051489901
-  %1543 = zext i64 %1541 to i128
-  %1544 = zext i64 %1542 to i128
-  %1545 = mul nuw i128 %1544, %1543
-  %1546 = lshr i128 %1545, 64
-  %1547 = xor i128 %1546, %1545
-  %1548 = trunc i128 %1547 to i64
-  %1549 = add i64 %1308, 464
-  %1550 = inttoptr i64 %1549 to ptr
-  %1551 = load i64, ptr %1550, align 8
-  %1552 = add nsw i64 %1, 36413952
-  %1553 = add nsw i64 %1551, -16
-  %1554 = and i64 %1553, %1548
-  %1555 = add nsw i64 %1552, %1554
-  %1556 = inttoptr i64 %1555 to ptr
-  %1557 = load i64, ptr %1556, align 8
-  %1558 = shl nuw i64 %1313, 32
-  %1559 = or disjoint i64 %1558, %2
-  %1560 = icmp eq i64 %1557, %1559
-  br i1 %1560, label %1561, label %1587
-1561:
-  %1562 = add i64 %1555, 8
-  %1563 = inttoptr i64 %1562 to ptr
-  %1564 = load i64, ptr %1563, align 8
-  br label %1584
-1565:
-  %1566 = phi i64 [ 0, %1516 ], [ %1579, %1578 ]
-  %1567 = shl nsw i64 %1566, 2
-  %1568 = add nsw i64 %1525, %1567
-  %1569 = inttoptr i64 %1568 to ptr
-  %1570 = load <8 x i32>, ptr %1569, align 4
-  %1571 = icmp eq <8 x i32> %1570, %1532
-  %1572 = bitcast <8 x i1> %1571 to i8
-  %1573 = icmp eq i8 %1572, 0
-  br i1 %1573, label %1578, label %1574
-1574:
-  %1575 = tail call i8 @llvm.cttz.i8(i8 %1572, i1 true)
-  %1576 = zext nneg i8 %1575 to i64
-  %1577 = or disjoint i64 %1566, %1576
-  br label %1581
-1578:
-  %1579 = add nuw nsw i64 %1566, 8
-  %1580 = icmp samesign ult i64 %1579, %1529
-  br i1 %1580, label %1565, label %1581
-1581:
-  %1582 = phi i64 [ %1577, %1574 ], [ %1579, %1578 ]
-  %1583 = icmp slt i64 %1582, %1529
-  br i1 %1583, label %1533, label %1584
-1584:
-  %1585 = phi i64 [ %2, %1581 ], [ %1564, %1561 ], [ %1539, %1533 ]
-  %1586 = icmp eq i64 %1585, 0
-  br i1 %1586, label %1587, label %1590
-1587:
+  br label %1534
+1490:
+  %1491 = xor i64 %2, -7046029254386353131
+  %1492 = xor i64 %1261, -2960836687051489901
+  %1493 = zext i64 %1491 to i128
+  %1494 = zext i64 %1492 to i128
+  %1495 = mul nuw i128 %1494, %1493
+  %1496 = lshr i128 %1495, 64
+  %1497 = xor i128 %1496, %1495
+  %1498 = trunc i128 %1497 to i64
+  %1499 = add i64 %1256, 464
+  %1500 = inttoptr i64 %1499 to ptr
+  %1501 = load i64, ptr %1500, align 8
+  %1502 = add nsw i64 %1, 36413952
+  %1503 = add nsw i64 %1501, -16
+  %1504 = and i64 %1503, %1498
+  %1505 = add nsw i64 %1502, %1504
+  %1506 = inttoptr i64 %1505 to ptr
+  %1507 = load i64, ptr %1506, align 8
+  %1508 = shl nuw i64 %1261, 32
+  %1509 = or disjoint i64 %1508, %2
+  %1510 = icmp eq i64 %1507, %1509
+  br i1 %1510, label %1511, label %1537
+1511:
+  %1512 = add i64 %1505, 8
+  %1513 = inttoptr i64 %1512 to ptr
+  %1514 = load i64, ptr %1513, align 8
+  br label %1534
+1515:
+  %1516 = phi i64 [ 0, %1466 ], [ %1529, %1528 ]
+  %1517 = shl nsw i64 %1516, 2
+  %1518 = add nsw i64 %1475, %1517
+  %1519 = inttoptr i64 %1518 to ptr
+  %1520 = load <8 x i32>, ptr %1519, align 4
+  %1521 = icmp eq <8 x i32> %1520, %1482
+  %1522 = bitcast <8 x i1> %1521 to i8
+  %1523 = icmp eq i8 %1522, 0
+  br i1 %1523, label %1528, label %1524
+1524:
+  %1525 = tail call i8 @llvm.cttz.i8(i8 %1522, i1 true)
+  %1526 = zext nneg i8 %1525 to i64
+  %1527 = or disjoint i64 %1516, %1526
+  br label %1531
+1528:
+  %1529 = add nuw nsw i64 %1516, 8
+  %1530 = icmp samesign ult i64 %1529, %1479
+  br i1 %1530, label %1515, label %1531
+1531:
+  %1532 = phi i64 [ %1527, %1524 ], [ %1529, %1528 ]
+  %1533 = icmp slt i64 %1532, %1479
+  br i1 %1533, label %1483, label %1534
+1534:
+  %1535 = phi i64 [ %1514, %1511 ], [ %2, %1531 ], [ %1489, %1483 ]
+  %1536 = icmp eq i64 %1535, 0
+  br i1 %1536, label %1537, label %1540
+1537:
   store i64 0, ptr %9, align 8
-  call fastcc void @10(ptr %9, i64 %1, i64 %2, i64 %1313)
-  %1588 = load i64, ptr %9, align 8
-  %1589 = load i64, ptr %24, align 8
-  br label %1590
-1590:
-  %1591 = phi i64 [ %1308, %1306 ], [ %1308, %1584 ], [ %1589, %1587 ], [ %1308, %1510 ]
-  %1592 = phi i64 [ %2, %1306 ], [ %1585, %1584 ], [ %1588, %1587 ], [ %2, %1510 ]
-  %1593 = add nsw i64 %1591, %1307
-  %1594 = inttoptr i64 %1593 to ptr
-  %1595 = load i32, ptr %1594, align 4
-  %1596 = lshr i32 %1595, 1
-  %1597 = zext nneg i32 %1596 to i64
-  %1598 = add nsw i64 %1597, -1
-  %1599 = icmp ult i32 %1595, 4
-  %1600 = select i1 %1599, i64 0, i64 %1598
-  %1601 = icmp sgt i64 %1600, 0
-  br i1 %1601, label %1602, label %1712
-1602:
-  %1603 = icmp eq i32 %1197, 0
-  %1604 = add nsw i64 %1, 36413952
-  br label %1605
-1605:
-  %1606 = phi i64 [ 1, %1602 ], [ %1607, %1318 ]
-  %1607 = add nuw nsw i64 %1606, 1
-  br i1 %1603, label %1318, label %1608
-1608:
-  %1609 = shl i64 %1606, 2
-  %1610 = add i64 %1609, %1309
-  br label %1611
-1611:
-  %1612 = phi i64 [ 0, %1608 ], [ %1613, %1320 ]
-  %1613 = add nuw nsw i64 %1612, 1
-  %1614 = shl i64 %1612, 2
-  %1615 = add i64 %1614, %1194
-  %1616 = inttoptr i64 %1615 to ptr
-  %1617 = load i32, ptr %1616, align 4
-  %1618 = zext i32 %1617 to i64
-  %1619 = load i64, ptr %24, align 8
-  %1620 = add i64 %1610, %1619
-  %1621 = inttoptr i64 %1620 to ptr
-  %1622 = load i32, ptr %1621, align 4
-  %1623 = zext i32 %1622 to i64
-  %1624 = add i64 %1619, 376
+  call fastcc void @10(ptr %9, i64 %1, i64 %2, i64 %1261)
+  %1538 = load i64, ptr %9, align 8
+  %1539 = load i64, ptr %24, align 8
+  br label %1540
+1540:
+  %1541 = phi i64 [ %1256, %1254 ], [ %1256, %1534 ], [ %1539, %1537 ], [ %1256, %1460 ]
+  %1542 = phi i64 [ %2, %1254 ], [ %1535, %1534 ], [ %1538, %1537 ], [ %2, %1460 ]
+  %1543 = add nsw i64 %1541, %1255
+  %1544 = inttoptr i64 %1543 to ptr
+  %1545 = load i32, ptr %1544, align 4
+  %1546 = lshr i32 %1545, 1
+  %1547 = zext nneg i32 %1546 to i64
+  %1548 = add nsw i64 %1547, -1
+  %1549 = icmp ult i32 %1545, 4
+  %1550 = select i1 %1549, i64 0, i64 %1548
+  %1551 = icmp sgt i64 %1550, 0
+  br i1 %1551, label %1552, label %1662
+1552:
+  %1553 = icmp eq i32 %1147, 0
+  %1554 = add nsw i64 %1, 36413952
+  br label %1555
+1555:
+  %1556 = phi i64 [ 1, %1552 ], [ %1557, %1266 ]
+  %1557 = add nuw nsw i64 %1556, 1
+  br i1 %1553, label %1266, label %1558
+1558:
+  %1559 = shl i64 %1556, 2
+  %1560 = add i64 %1559, %1257
+  br label %1561
+1561:
+  %1562 = phi i64 [ 0, %1558 ], [ %1563, %1268 ]
+  %1563 = add nuw nsw i64 %1562, 1
+  %1564 = shl i64 %1562, 2
+  %1565 = add i64 %1564, %1144
+  %1566 = inttoptr i64 %1565 to ptr
+  %1567 = load i32, ptr %1566, align 4
+  %1568 = zext i32 %1567 to i64
+  %1569 = load i64, ptr %24, align 8
+  %1570 = add i64 %1560, %1569
+  %1571 = inttoptr i64 %1570 to ptr
+  %1572 = load i32, ptr %1571, align 4
+  %1573 = zext i32 %1572 to i64
+  %1574 = add i64 %1569, 376
+  %1575 = inttoptr i64 %1574 to ptr
+  %1576 = load i64, ptr %1575, align 8
+  %1577 = icmp eq i64 %1576, %1573
+  br i1 %1577, label %1658, label %1578
+1578:
+  %1579 = and i64 %1568, 3
+  %1580 = icmp eq i64 %1579, 0
+  br i1 %1580, label %1610, label %1581
+1581:
+  %1582 = and i32 %1567, 1
+  %1583 = icmp ne i32 %1582, 0
+  %1584 = and i64 %1568, 254
+  %1585 = icmp samesign ult i64 %1584, 6
+  %1586 = select i1 %1583, i1 true, i1 %1585
+  br i1 %1586, label %1658, label %1587
+1587:
+  %1588 = shl nuw nsw i64 %1573, 1
+  %1589 = add nsw i64 %1588, %1569
+  %1590 = add i64 %1589, 4
+  %1591 = inttoptr i64 %1590 to ptr
+  %1592 = load i32, ptr %1591, align 4
+  %1593 = zext i32 %1592 to i64
+  %1594 = shl nuw nsw i64 %1593, 1
+  %1595 = add nsw i64 %1594, %1569
+  %1596 = add nsw i64 %1595, 8
+  %1597 = inttoptr i64 %1595 to ptr
+  %1598 = load i32, ptr %1597, align 4
+  %1599 = lshr i32 %1598, 1
+  %1600 = zext nneg i32 %1599 to i64
+  %1601 = insertelement <8 x i32> poison, i32 %1567, i64 0
+  %1602 = shufflevector <8 x i32> %1601, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1634
+1603:
+  %1604 = add nsw i64 %1589, 8
+  %1605 = shl i64 %1651, 2
+  %1606 = add i64 %1604, %1605
+  %1607 = inttoptr i64 %1606 to ptr
+  %1608 = load i32, ptr %1607, align 4
+  %1609 = zext i32 %1608 to i64
+  br label %1653
+1610:
+  %1611 = xor i64 %1568, -7046029254386353131
+  %1612 = xor i64 %1573, -2960836687051489901
+  %1613 = zext i64 %1611 to i128
+  %1614 = zext i64 %1612 to i128
+  %1615 = mul nuw i128 %1614, %1613
+  %1616 = lshr i128 %1615, 64
+  %1617 = xor i128 %1616, %1615
+  %1618 = trunc i128 %1617 to i64
+  %1619 = add i64 %1569, 464
+  %1620 = inttoptr i64 %1619 to ptr
+  %1621 = load i64, ptr %1620, align 8
+  %1622 = add nsw i64 %1621, -16
+  %1623 = and i64 %1622, %1618
+  %1624 = add nsw i64 %1623, %1554
   %1625 = inttoptr i64 %1624 to ptr
   %1626 = load i64, ptr %1625, align 8
-  %1627 = icmp eq i64 %1626, %1623
-  br i1 %1627, label %1708, label %1628
-1628:
-  %1629 = and i64 %1618, 3
-  %1630 = icmp eq i64 %1629, 0
-  br i1 %1630, label %1660, label %1631
-1631:
-  %1632 = and i32 %1617, 1
-  %1633 = icmp ne i32 %1632, 0
-  %1634 = and i64 %1618, 254
-  %1635 = icmp samesign ult i64 %1634, 6
-  %1636 = select i1 %1633, i1 true, i1 %1635
-  br i1 %1636, label %1708, label %1637
-1637:
-  %1638 = shl nuw nsw i64 %1623, 1
-  %1639 = add nsw i64 %1638, %1619
-  %1640 = add i64 %1639, 4
-  %1641 = inttoptr i64 %1640 to ptr
-  %1642 = load i32, ptr %1641, align 4
-  %1643 = zext i32 %1642 to i64
-  %1644 = shl nuw nsw i64 %1643, 1
-  %1645 = add nsw i64 %1644, %1619
-  %1646 = add nsw i64 %1645, 8
-  %1647 = inttoptr i64 %1645 to ptr
-  %1648 = load i32, ptr %1647, align 4
-  %1649 = lshr i32 %1648, 1
-  %1650 = zext nneg i32 %1649 to i64
-  %1651 = insertelement <8 x i32> poison, i32 %1617, i64 0
-  %1652 = shufflevector <8 x i32> %1651, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1684
+  %1627 = shl nuw i64 %1573, 32
+  %1628 = or disjoint i64 %1627, %1568
+  %1629 = icmp eq i64 %1626, %1628
+  br i1 %1629, label %1630, label %1656
+1630:
+  %1631 = add i64 %1624, 8
+  %1632 = inttoptr i64 %1631 to ptr
+  %1633 = load i64, ptr %1632, align 8
+  br label %1653
+1634:
+  %1635 = phi i64 [ 0, %1587 ], [ %1648, %1647 ]
+  %1636 = shl nsw i64 %1635, 2
+  %1637 = add nsw i64 %1596, %1636
+  %1638 = inttoptr i64 %1637 to ptr
+  %1639 = load <8 x i32>, ptr %1638, align 4
+  %1640 = icmp eq <8 x i32> %1639, %1602
+  %1641 = bitcast <8 x i1> %1640 to i8
+  %1642 = icmp eq i8 %1641, 0
+  br i1 %1642, label %1647, label %1643
+1643:
+  %1644 = tail call i8 @llvm.cttz.i8(i8 %1641, i1 true)
+  %1645 = zext nneg i8 %1644 to i64
+  %1646 = or disjoint i64 %1635, %1645
+  br label %1650
+1647:
+  %1648 = add nuw nsw i64 %1635, 8
+  %1649 = icmp samesign ult i64 %1648, %1600
+  br i1 %1649, label %1634, label %1650
+1650:
+  %1651 = phi i64 [ %1646, %1643 ], [ %1648, %1647 ]
+  %1652 = icmp slt i64 %1651, %1600
+  br i1 %1652, label %1603, label %1653
 1653:
-  %1654 = add nsw i64 %1639, 8
-  %1655 = shl i64 %1701, 2
-  %1656 = add i64 %1654, %1655
-  %1657 = inttoptr i64 %1656 to ptr
-  %1658 = load i32, ptr %1657, align 4
-  %1659 = zext i32 %1658 to i64
-  br label %1703
-1660:
-  %1661 = xor i64 %1618, -7046029254386353131
-  %1662 = xor i64 %1623, -2960836687051489901
-  %1663 = zext i64 %1661 to i128
-  %1664 = zext i64 %1662 to i128
-  %1665 = mul nuw i128 %1664, %1663
-  %1666 = lshr i128 %1665, 64
-  %1667 = xor i128 %1666, %1665
-  %1668 = trunc i128 %1667 to i64
-  %1669 = add i64 %1619, 464
-  %1670 = inttoptr i64 %1669 to ptr
-  %1671 = load i64, ptr %1670, align 8
-  %1672 = add nsw i64 %1671, -16
-  %1673 = and i64 %1672, %1668
-  %1674 = add nsw i64 %1673, %1604
-  %1675 = inttoptr i64 %1674 to ptr
-  %1676 = load i64, ptr %1675, align 8
-  %1677 = shl nuw i64 %1623, 32
-  %1678 = or disjoint i64 %1677, %1618
-  %1679 = icmp eq i64 %1676, %1678
-  br i1 %1679, label %1680, label %1706
-1680:
-  %1681 = add i64 %1674, 8
-  %1682 = inttoptr i64 %1681 to ptr
-  %1683 = load i64, ptr %1682, align 8
-  br label %1703
-1684:
-  %1685 = phi i64 [ 0, %1637 ], [ %1698, %1697 ]
-  %1686 = shl nsw i64 %1685, 2
-  %1687 = add nsw i64 %1646, %1686
-  %1688 = inttoptr i64 %1687 to ptr
-  %1689 = load <8 x i32>, ptr %1688, align 4
-  %1690 = icmp eq <8 x i32> %1689, %1652
-  %1691 = bitcast <8 x i1> %1690 to i8
-  %1692 = icmp eq i8 %1691, 0
-  br i1 %1692, label %1697, label %1693
-1693:
-  %1694 = tail call i8 @llvm.cttz.i8(i8 %1691, i1 true)
-  %1695 = zext nneg i8 %1694 to i64
-  %1696 = or disjoint i64 %1685, %1695
-  br label %1700
-1697:
-  %1698 = add nuw nsw i64 %1685, 8
-  %1699 = icmp samesign ult i64 %1698, %1650
-  br i1 %1699, label %1684, label %1700
-1700:
-  %1701 = phi i64 [ %1696, %1693 ], [ %1698, %1697 ]
-  %1702 = icmp slt i64 %1701, %1650
-  br i1 %1702, label %1653, label %1703
-1703:
-  %1704 = phi i64 [ %1618, %1700 ], [ %1683, %1680 ], [ %1659, %1653 ]
-  %1705 = icmp eq i64 %1704, 0
-  br i1 %1705, label %1706, label %1708
-1706:
+  %1654 = phi i64 [ %1633, %1630 ], [ %1568, %1650 ], [ %1609, %1603 ]
+  %1655 = icmp eq i64 %1654, 0
+  br i1 %1655, label %1656, label %1658
+1656:
   store i64 0, ptr %8, align 8
-  call fastcc void @10(ptr %8, i64 %1, i64 %1618, i64 %1623)
-  %1707 = load i64, ptr %8, align 8
-  br label %1708
-1708:
-  %1709 = phi i64 [ %1618, %1611 ], [ %1704, %1703 ], [ %1707, %1706 ], [ %1618, %1631 ]
+  call fastcc void @10(ptr %8, i64 %1, i64 %1568, i64 %1573)
+  %1657 = load i64, ptr %8, align 8
+  br label %1658
+1658:
+  %1659 = phi i64 [ %1568, %1561 ], [ %1654, %1653 ], [ %1657, %1656 ], [ %1568, %1581 ]
   store i64 0, ptr %12, align 8
-  call fastcc void @11(ptr %12, i64 %1, i64 %1592, i64 %1709)
-  %1710 = load i64, ptr %12, align 8
-  %1711 = icmp slt i64 %1710, 0
-  br i1 %1711, label %1322, label %1320
-1712:
-  %1713 = shl i64 %1301, 32
-  %1714 = or i64 %1592, %1713
-  br label %1715
-1715:
-  %1716 = phi i64 [ %1714, %1712 ], [ %1464, %1461 ], [ 0, %1300 ]
-  br label %2208
-1717:
-  %1718 = phi i1 [ false, %41 ], [ %1187, %1186 ], [ false, %48 ]
-  %1719 = and i64 %2, 3
-  %1720 = icmp eq i64 %1719, 0
-  br i1 %1720, label %1721, label %1739
-1721:
-  %1722 = shl nuw nsw i64 %2, 1
-  %1723 = add nsw i64 %26, %1722
-  %1724 = inttoptr i64 %1723 to ptr
-  %1725 = load i32, ptr %1724, align 4
-  %1726 = icmp ult i32 %1725, 10
-  br i1 %1726, label %1739, label %1727
-1727:
-  %1728 = and i32 %1725, 1
-  %1729 = icmp eq i32 %1728, 0
-  %1730 = or i1 %40, %1729
-  br i1 %1730, label %1731, label %1739
-1731:
-  br i1 %1718, label %1732, label %2305
-1732:
-  %1733 = phi i64 [ %2309, %2305 ], [ %2, %1731 ]
-  call fastcc void @9(ptr %22, i64 %1, i64 %1733, i64 %3, i64 %4)
-  %1734 = load i64, ptr %22, align 8
-  %1735 = load i64, ptr %24, align 8
-  %1736 = shl nsw i64 %1734, 1
-  %1737 = add nsw i64 %1735, %1736
-  %1738 = inttoptr i64 %1737 to ptr
-  br label %1739
-1739:
-  %1740 = phi ptr [ %28, %1727 ], [ %28, %1717 ], [ %1738, %1732 ], [ %28, %1721 ]
-  %1741 = phi i64 [ %25, %1727 ], [ %25, %1717 ], [ %1736, %1732 ], [ %25, %1721 ]
-  %1742 = phi i64 [ %3, %1727 ], [ %3, %1717 ], [ %1734, %1732 ], [ %3, %1721 ]
+  call fastcc void @11(ptr %12, i64 %1, i64 %1542, i64 %1659)
+  %1660 = load i64, ptr %12, align 8
+  %1661 = icmp slt i64 %1660, 0
+  br i1 %1661, label %1270, label %1268
+1662:
+  %1663 = shl i64 %1249, 32
+  %1664 = or i64 %1542, %1663
+  br label %1665
+1665:
+  %1666 = phi i64 [ %1664, %1662 ], [ %1412, %1409 ], [ 0, %1248 ]
+  br label %2133
+1667:
+  %1668 = phi i1 [ false, %41 ], [ %1137, %1136 ], [ false, %48 ]
+  %1669 = and i64 %2, 3
+  %1670 = icmp eq i64 %1669, 0
+  br i1 %1670, label %1671, label %1689
+1671:
+  %1672 = shl nuw nsw i64 %2, 1
+  %1673 = add nsw i64 %26, %1672
+  %1674 = inttoptr i64 %1673 to ptr
+  %1675 = load i32, ptr %1674, align 4
+  %1676 = icmp ult i32 %1675, 10
+  br i1 %1676, label %1689, label %1677
+1677:
+  %1678 = and i32 %1675, 1
+  %1679 = icmp eq i32 %1678, 0
+  %1680 = or i1 %40, %1679
+  br i1 %1680, label %1681, label %1689
+1681:
+  br i1 %1668, label %1682, label %2230
+1682:
+  %1683 = phi i64 [ %2234, %2230 ], [ %2, %1681 ]
+  call fastcc void @9(ptr %22, i64 %1, i64 %1683, i64 %3, i64 %4)
+  %1684 = load i64, ptr %22, align 8
+  %1685 = load i64, ptr %24, align 8
+  %1686 = shl nsw i64 %1684, 1
+  %1687 = add nsw i64 %1685, %1686
+  %1688 = inttoptr i64 %1687 to ptr
+  br label %1689
+1689:
+  %1690 = phi ptr [ %28, %1677 ], [ %28, %1667 ], [ %1688, %1682 ], [ %28, %1671 ]
+  %1691 = phi i64 [ %25, %1677 ], [ %25, %1667 ], [ %1686, %1682 ], [ %25, %1671 ]
+  %1692 = phi i64 [ %3, %1677 ], [ %3, %1667 ], [ %1684, %1682 ], [ %3, %1671 ]
   store i64 0, ptr %20, align 8
-  %1743 = add i64 %1, 48
-  %1744 = inttoptr i64 %1743 to ptr
-  %1745 = load i64, ptr %1744, align 8
-  %1746 = load i32, ptr %1740, align 4
-  %1747 = lshr i32 %1746, 1
-  %1748 = icmp eq i32 %1747, 0
-  br i1 %1748, label %2108, label %1749
-1749:
-  %1750 = zext nneg i32 %1747 to i64
-  %1751 = add i64 %1741, 8
-  %1752 = and i64 %2, 1
-  %1753 = icmp ne i64 %1752, 0
-  %1754 = and i64 %2, 254
-  %1755 = icmp samesign ult i64 %1754, 6
-  %1756 = select i1 %1753, i1 true, i1 %1755
-  %1757 = trunc nuw i64 %2 to i32
-  %1758 = insertelement <8 x i32> poison, i32 %1757, i64 0
-  %1759 = shufflevector <8 x i32> %1758, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1760 = xor i64 %2, -7046029254386353131
-  %1761 = zext i64 %1760 to i128
-  %1762 = add nsw i64 %1, 36413952
-  %1763 = add i64 %1, 40
-  %1764 = inttoptr i64 %1763 to ptr
-  br label %2121
-1765:
-  br i1 %36, label %2091, label %1766
+  %1693 = add i64 %1, 48
+  %1694 = inttoptr i64 %1693 to ptr
+  %1695 = load i64, ptr %1694, align 8
+  %1696 = load i32, ptr %1690, align 4
+  %1697 = lshr i32 %1696, 1
+  %1698 = icmp eq i32 %1697, 0
+  br i1 %1698, label %2031, label %1699
+1699:
+  %1700 = zext nneg i32 %1697 to i64
+  %1701 = add i64 %1691, 8
+  %1702 = and i64 %2, 1
+  %1703 = icmp ne i64 %1702, 0
+  %1704 = and i64 %2, 254
+  %1705 = icmp samesign ult i64 %1704, 6
+  %1706 = select i1 %1703, i1 true, i1 %1705
+  %1707 = trunc nuw i64 %2 to i32
+  %1708 = insertelement <8 x i32> poison, i32 %1707, i64 0
+  %1709 = shufflevector <8 x i32> %1708, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1710 = xor i64 %2, -7046029254386353131
+  %1711 = zext i64 %1710 to i128
+  %1712 = add nsw i64 %1, 36413952
+  %1713 = add i64 %1, 40
+  %1714 = inttoptr i64 %1713 to ptr
+  br label %2046
+1715:
+  br i1 %36, label %2016, label %1716
+1716:
+  %1717 = load i64, ptr %1714, align 8
+  %1718 = icmp eq i64 %2131, %2047
+  br i1 %1718, label %1719, label %1720
+1719:
+  store i64 %1717, ptr %1714, align 8
+  br label %2019
+1720:
+  %1721 = phi i64 [ %1913, %1941 ], [ %1717, %1716 ]
+  %1722 = phi i64 [ %1946, %1941 ], [ %2131, %1716 ]
+  %1723 = phi i64 [ %1949, %1941 ], [ %2047, %1716 ]
+  %1724 = and i64 %1723, 1
+  %1725 = and i64 %1724, %1722
+  %1726 = icmp eq i64 %1725, 0
+  br i1 %1726, label %1733, label %1727
+1727:
+  %1728 = shl i64 %1722, 32
+  %1729 = ashr i64 %1728, 33
+  %1730 = shl i64 %1723, 32
+  %1731 = ashr i64 %1730, 33
+  %1732 = sub nsw i64 %1729, %1731
+  br label %2013
+1733:
+  %1734 = and i64 %1722, 1
+  %1735 = icmp ne i64 %1734, 0
+  %1736 = and i64 %1722, 255
+  %1737 = icmp eq i64 %1736, 10
+  %1738 = or i1 %1735, %1737
+  %1739 = and i64 %1722, 2
+  %1740 = icmp eq i64 %1739, 0
+  %1741 = and i64 %1722, 4
+  %1742 = select i1 %1740, i64 %1741, i64 %1736
+  %1743 = select i1 %1738, i64 1, i64 %1742
+  %1744 = icmp ne i64 %1724, 0
+  %1745 = and i64 %1723, 255
+  %1746 = icmp eq i64 %1745, 10
+  %1747 = or i1 %1744, %1746
+  %1748 = and i64 %1723, 2
+  %1749 = icmp eq i64 %1748, 0
+  %1750 = and i64 %1723, 4
+  %1751 = select i1 %1749, i64 %1750, i64 %1745
+  %1752 = select i1 %1747, i64 1, i64 %1751
+  %1753 = icmp ne i64 %1743, %1752
+  %1754 = icmp eq i64 %1743, 1
+  %1755 = or i1 %1753, %1754
+  br i1 %1755, label %1756, label %1807
+1756:
+  %1757 = icmp eq i64 %1743, %1752
+  %1758 = icmp eq i64 %1743, 14
+  %1759 = or i1 %1757, %1758
+  %1760 = icmp eq i64 %1752, 14
+  %1761 = or i1 %1760, %1759
+  br i1 %1761, label %1764, label %1762
+1762:
+  %1763 = or i64 %1721, 1
+  store i64 %1763, ptr %1714, align 8
+  br label %1764
+1764:
+  %1765 = phi i64 [ %1721, %1756 ], [ %1763, %1762 ]
+  br i1 %1754, label %1771, label %1766
 1766:
-  %1767 = load i64, ptr %1764, align 8
-  %1768 = icmp eq i64 %2206, %2122
-  br i1 %1768, label %2087, label %1769
-1769:
-  %1770 = phi i64 [ %1982, %2020 ], [ %1767, %1766 ]
-  %1771 = phi i64 [ %2024, %2020 ], [ %2122, %1766 ]
-  %1772 = phi i64 [ %2023, %2020 ], [ %2206, %1766 ]
-  %1773 = and i64 %1771, 1
-  %1774 = and i64 %1773, %1772
-  %1775 = icmp eq i64 %1774, 0
-  br i1 %1775, label %1782, label %1776
-1776:
-  %1777 = shl i64 %1772, 32
-  %1778 = ashr i64 %1777, 33
-  %1779 = shl i64 %1771, 32
-  %1780 = ashr i64 %1779, 33
-  %1781 = sub nsw i64 %1778, %1780
-  br label %2088
+  %1767 = icmp samesign ult i64 %1743, 7
+  br i1 %1767, label %1768, label %1771
+1768:
+  %1769 = getelementptr inbounds nuw i64, ptr @0, i64 %1743
+  %1770 = load i64, ptr %1769, align 8
+  br label %1771
+1771:
+  %1772 = phi i64 [ %1770, %1768 ], [ 2, %1764 ], [ 0, %1766 ]
+  %1773 = icmp eq i64 %1752, 1
+  br i1 %1773, label %1956, label %1951
+1774:
+  br i1 %1754, label %1780, label %1775
+1775:
+  %1776 = icmp samesign ult i64 %1743, 7
+  br i1 %1776, label %1777, label %1780
+1777:
+  %1778 = getelementptr inbounds nuw i64, ptr @0, i64 %1743
+  %1779 = load i64, ptr %1778, align 8
+  br label %1780
+1780:
+  %1781 = phi i64 [ %1779, %1777 ], [ 2, %1774 ], [ 0, %1775 ]
+  br i1 %1773, label %1964, label %1959
 1782:
-  %1783 = and i64 %1772, 1
-  %1784 = icmp ne i64 %1783, 0
-  %1785 = and i64 %1772, 255
-  %1786 = icmp eq i64 %1785, 10
-  %1787 = or i1 %1784, %1786
-  %1788 = and i64 %1772, 2
-  %1789 = icmp eq i64 %1788, 0
-  %1790 = select i1 %1789, i64 4, i64 255
-  %1791 = and i64 %1790, %1772
-  %1792 = select i1 %1787, i64 1, i64 %1791
-  %1793 = icmp ne i64 %1773, 0
-  %1794 = and i64 %1771, 255
-  %1795 = icmp eq i64 %1794, 10
-  %1796 = or i1 %1793, %1795
-  %1797 = and i64 %1771, 2
-  %1798 = icmp eq i64 %1797, 0
-  %1799 = select i1 %1798, i64 4, i64 255
-  %1800 = and i64 %1799, %1771
-  %1801 = select i1 %1796, i64 1, i64 %1800
-  %1802 = icmp ne i64 %1792, %1801
-  %1803 = icmp eq i64 %1792, 1
-  %1804 = or i1 %1802, %1803
-  br i1 %1804, label %1805, label %1856
+  br i1 %1754, label %1804, label %1807
+1783:
+  %1784 = shl i64 %1722, 32
+  %1785 = ashr i64 %1784, 33
+  br label %1805
+1786:
+  %1787 = ashr i64 %1722, 32
+  %1788 = icmp eq i64 %1787, 0
+  br i1 %1788, label %1789, label %1805
+1789:
+  %1790 = load i64, ptr %24, align 8
+  %1791 = add i64 %1790, 200
+  %1792 = inttoptr i64 %1791 to ptr
+  %1793 = load i64, ptr %1792, align 8
+  %1794 = lshr i64 %1722, 8
+  %1795 = xor i64 %1794, -1
+  %1796 = shl nsw i64 %1795, 3
+  %1797 = add i64 %1793, %1796
+  %1798 = inttoptr i64 %1797 to ptr
+  %1799 = load i64, ptr %1798, align 8
+  %1800 = add nsw i64 %1799, 40
+  %1801 = inttoptr i64 %1800 to ptr
+  %1802 = load i32, ptr %1801, align 4
+  %1803 = sext i32 %1802 to i64
+  br label %1805
+1804:
+  br i1 %1735, label %1783, label %1786
 1805:
-  %1806 = icmp eq i64 %1792, %1801
-  %1807 = icmp eq i64 %1792, 14
-  %1808 = or i1 %1806, %1807
-  %1809 = icmp eq i64 %1801, 14
-  %1810 = or i1 %1809, %1808
-  br i1 %1810, label %1813, label %1811
+  %1806 = phi i64 [ %1785, %1783 ], [ %1803, %1789 ], [ %1787, %1786 ]
+  br i1 %1744, label %1967, label %1970
+1807:
+  %1808 = phi i64 [ %1765, %1782 ], [ %1721, %1733 ]
+  br i1 %1740, label %1811, label %1809
+1809:
+  %1810 = sub nsw i64 %1722, %1723
+  br label %2013
 1811:
-  %1812 = or i64 %1770, 1
-  store i64 %1812, ptr %1764, align 8
-  br label %1813
-1813:
-  %1814 = phi i64 [ %1770, %1805 ], [ %1812, %1811 ]
-  br i1 %1803, label %1820, label %1815
+  %1812 = icmp eq i64 %1743, 4
+  %1813 = load i64, ptr %24, align 8
+  %1814 = shl nsw i64 %1722, 1
+  br i1 %1812, label %1817, label %1815
 1815:
-  %1816 = icmp samesign ult i64 %1792, 7
-  br i1 %1816, label %1817, label %1820
+  %1816 = shl nsw i64 %1723, 1
+  br label %1910
 1817:
-  %1818 = getelementptr inbounds nuw i64, ptr @0, i64 %1792
-  %1819 = load i64, ptr %1818, align 8
-  br label %1820
-1820:
-  %1821 = phi i64 [ %1819, %1817 ], [ 2, %1813 ], [ 0, %1815 ]
-  %1822 = icmp eq i64 %1801, 1
-  br i1 %1822, label %2030, label %2025
-1823:
-  br i1 %1803, label %1829, label %1824
-1824:
-  %1825 = icmp samesign ult i64 %1792, 7
-  br i1 %1825, label %1826, label %1829
-1826:
-  %1827 = getelementptr inbounds nuw i64, ptr @0, i64 %1792
-  %1828 = load i64, ptr %1827, align 8
-  br label %1829
-1829:
-  %1830 = phi i64 [ %1828, %1826 ], [ 2, %1823 ], [ 0, %1824 ]
-  br i1 %1822, label %2038, label %2033
-1831:
-  br i1 %1803, label %1853, label %1856
-1832:
-  %1833 = shl i64 %1772, 32
-  %1834 = ashr i64 %1833, 33
-  br label %1854
-1835:
-  %1836 = ashr i64 %1772, 32
-  %1837 = icmp eq i64 %1836, 0
-  br i1 %1837, label %1838, label %1854
-1838:
-  %1839 = load i64, ptr %24, align 8
-  %1840 = add i64 %1839, 200
-  %1841 = inttoptr i64 %1840 to ptr
-  %1842 = load i64, ptr %1841, align 8
-  %1843 = lshr i64 %1772, 8
-  %1844 = xor i64 %1843, -1
-  %1845 = shl nsw i64 %1844, 3
-  %1846 = add i64 %1842, %1845
-  %1847 = inttoptr i64 %1846 to ptr
-  %1848 = load i64, ptr %1847, align 8
-  %1849 = add nsw i64 %1848, 40
-  %1850 = inttoptr i64 %1849 to ptr
-  %1851 = load i32, ptr %1850, align 4
-  %1852 = sext i32 %1851 to i64
-  br label %1854
-1853:
-  br i1 %1784, label %1832, label %1835
-1854:
-  %1855 = phi i64 [ %1834, %1832 ], [ %1852, %1838 ], [ %1836, %1835 ]
-  br i1 %1793, label %2041, label %2044
-1856:
-  %1857 = phi i64 [ %1814, %1831 ], [ %1770, %1782 ]
-  br i1 %1789, label %1860, label %1858
+  %1818 = add i64 %1813, 4
+  %1819 = add i64 %1818, %1814
+  %1820 = inttoptr i64 %1819 to ptr
+  %1821 = load i32, ptr %1820, align 4
+  %1822 = shl nsw i64 %1723, 1
+  %1823 = add i64 %1818, %1822
+  %1824 = inttoptr i64 %1823 to ptr
+  %1825 = load i32, ptr %1824, align 4
+  %1826 = icmp eq i32 %1821, %1825
+  br i1 %1826, label %1910, label %1827
+1827:
+  %1828 = add nsw i64 %1813, %1814
+  %1829 = add i64 %1828, 4
+  %1830 = inttoptr i64 %1829 to ptr
+  %1831 = load i32, ptr %1830, align 4
+  %1832 = zext i32 %1831 to i64
+  %1833 = shl nuw nsw i64 %1832, 1
+  %1834 = add nsw i64 %1833, %1813
+  %1835 = add i64 %1834, 4
+  %1836 = inttoptr i64 %1835 to ptr
+  %1837 = load i32, ptr %1836, align 4
+  %1838 = add nsw i64 %1813, %1822
+  %1839 = add i64 %1838, 4
+  %1840 = inttoptr i64 %1839 to ptr
+  %1841 = load i32, ptr %1840, align 4
+  %1842 = zext i32 %1841 to i64
+  %1843 = shl nuw nsw i64 %1842, 1
+  %1844 = add nsw i64 %1843, %1813
+  %1845 = add i64 %1844, 4
+  %1846 = inttoptr i64 %1845 to ptr
+  %1847 = load i32, ptr %1846, align 4
+  %1848 = icmp eq i32 %1847, 6
+  %1849 = icmp eq i32 %1837, 6
+  %1850 = and i1 %1849, %1848
+  br i1 %1850, label %1910, label %1851
+1851:
+  %1852 = inttoptr i64 %1844 to ptr
+  %1853 = load i32, ptr %1852, align 4
+  %1854 = icmp ult i32 %1853, 2
+  br i1 %1854, label %1879, label %1855
+1855:
+  %1856 = and i64 %1722, 5
+  %1857 = icmp eq i64 %1856, 4
+  br i1 %1857, label %1858, label %1872
 1858:
-  %1859 = sub nsw i64 %1772, %1771
-  br label %2088
-1860:
-  %1861 = icmp eq i64 %1792, 4
-  %1862 = load i64, ptr %24, align 8
-  %1863 = shl nsw i64 %1772, 1
-  br i1 %1861, label %1866, label %1864
-1864:
-  %1865 = shl nsw i64 %1771, 1
-  br label %1979
+  %1859 = inttoptr i64 %1828 to ptr
+  %1860 = load i32, ptr %1859, align 4
+  %1861 = and i32 %1860, 1
+  %1862 = icmp eq i32 %1861, 0
+  br i1 %1862, label %1872, label %1863
+1863:
+  %1864 = xor i32 %1860, %1853
+  %1865 = icmp ult i32 %1864, 2
+  br i1 %1865, label %1866, label %1879
 1866:
-  %1867 = add i64 %1862, 4
-  %1868 = add i64 %1867, %1863
-  %1869 = inttoptr i64 %1868 to ptr
-  %1870 = load i32, ptr %1869, align 4
-  %1871 = shl nsw i64 %1771, 1
-  %1872 = add i64 %1867, %1871
-  %1873 = inttoptr i64 %1872 to ptr
-  %1874 = load i32, ptr %1873, align 4
-  %1875 = icmp eq i32 %1870, %1874
-  br i1 %1875, label %1979, label %1876
-1876:
-  %1877 = add nsw i64 %1862, %1863
-  %1878 = add i64 %1877, 4
-  %1879 = inttoptr i64 %1878 to ptr
-  %1880 = load i32, ptr %1879, align 4
-  %1881 = zext i32 %1880 to i64
-  %1882 = shl nuw nsw i64 %1881, 1
-  %1883 = add nsw i64 %1882, %1862
-  %1884 = add i64 %1883, 4
-  %1885 = inttoptr i64 %1884 to ptr
-  %1886 = load i32, ptr %1885, align 4
-  %1887 = add nsw i64 %1862, %1871
-  %1888 = add i64 %1887, 4
-  %1889 = inttoptr i64 %1888 to ptr
-  %1890 = load i32, ptr %1889, align 4
-  %1891 = zext i32 %1890 to i64
-  %1892 = shl nuw nsw i64 %1891, 1
-  %1893 = add nsw i64 %1892, %1862
-  %1894 = add i64 %1893, 4
-  %1895 = inttoptr i64 %1894 to ptr
-  %1896 = load i32, ptr %1895, align 4
-  %1897 = icmp eq i32 %1896, 6
-  %1898 = icmp eq i32 %1886, 6
-  %1899 = and i1 %1898, %1897
-  br i1 %1899, label %1979, label %1900
+  %1867 = add nsw i64 %1844, 8
+  %1868 = inttoptr i64 %1867 to ptr
+  %1869 = load i32, ptr %1868, align 4
+  %1870 = and i32 %1869, 1
+  %1871 = icmp eq i32 %1870, 0
+  br i1 %1871, label %1907, label %1879
+1872:
+  %1873 = add nsw i64 %1834, 8
+  %1874 = inttoptr i64 %1873 to ptr
+  %1875 = load i32, ptr %1874, align 4
+  %1876 = and i32 %1875, 255
+  %1877 = icmp ne i32 %1876, 6
+  %1878 = or i1 %1877, %1848
+  br i1 %1878, label %1879, label %1907
+1879:
+  %1880 = inttoptr i64 %1834 to ptr
+  %1881 = load i32, ptr %1880, align 4
+  %1882 = icmp ult i32 %1881, 2
+  br i1 %1882, label %1910, label %1883
+1883:
+  %1884 = and i64 %1723, 7
+  %1885 = icmp eq i64 %1884, 4
+  br i1 %1885, label %1886, label %1900
+1886:
+  %1887 = inttoptr i64 %1838 to ptr
+  %1888 = load i32, ptr %1887, align 4
+  %1889 = and i32 %1888, 1
+  %1890 = icmp eq i32 %1889, 0
+  br i1 %1890, label %1900, label %1891
+1891:
+  %1892 = xor i32 %1888, %1881
+  %1893 = icmp ult i32 %1892, 2
+  br i1 %1893, label %1894, label %1910
+1894:
+  %1895 = add nsw i64 %1834, 8
+  %1896 = inttoptr i64 %1895 to ptr
+  %1897 = load i32, ptr %1896, align 4
+  %1898 = and i32 %1897, 1
+  %1899 = icmp eq i32 %1898, 0
+  br i1 %1899, label %1907, label %1910
 1900:
-  %1901 = inttoptr i64 %1893 to ptr
-  %1902 = load i32, ptr %1901, align 4
-  %1903 = icmp ult i32 %1902, 2
-  br i1 %1903, label %1938, label %1904
-1904:
-  %1905 = and i64 %1772, 5
-  %1906 = icmp eq i64 %1905, 4
-  br i1 %1906, label %1907, label %1921
+  %1901 = add nsw i64 %1844, 8
+  %1902 = inttoptr i64 %1901 to ptr
+  %1903 = load i32, ptr %1902, align 4
+  %1904 = and i32 %1903, 255
+  %1905 = icmp eq i32 %1904, 6
+  br i1 %1905, label %1906, label %1910
+1906:
+  br i1 %1849, label %1910, label %1907
 1907:
-  %1908 = inttoptr i64 %1877 to ptr
-  %1909 = load i32, ptr %1908, align 4
-  %1910 = and i32 %1909, 1
-  %1911 = icmp eq i32 %1910, 0
-  br i1 %1911, label %1921, label %1912
-1912:
-  %1913 = xor i32 %1909, %1902
-  %1914 = icmp ult i32 %1913, 2
-  br i1 %1914, label %1915, label %1938
-1915:
-  %1916 = add nsw i64 %1893, 8
-  %1917 = inttoptr i64 %1916 to ptr
-  %1918 = load i32, ptr %1917, align 4
-  %1919 = and i32 %1918, 1
-  %1920 = icmp eq i32 %1919, 0
-  br i1 %1920, label %1976, label %1938
-1921:
-  %1922 = add nsw i64 %1883, 8
-  %1923 = inttoptr i64 %1922 to ptr
-  %1924 = load i32, ptr %1923, align 4
-  %1925 = zext i32 %1924 to i64
-  %1926 = and i32 %1924, 1
-  %1927 = icmp ne i32 %1926, 0
-  %1928 = and i64 %1925, 255
-  %1929 = icmp eq i64 %1928, 10
-  %1930 = or i1 %1927, %1929
-  br i1 %1930, label %1938, label %1931
-1931:
-  %1932 = and i32 %1924, 2
-  %1933 = icmp eq i32 %1932, 0
-  %1934 = select i1 %1933, i64 4, i64 254
-  %1935 = and i64 %1934, %1925
-  %1936 = icmp ne i64 %1935, 6
-  %1937 = or i1 %1936, %1897
-  br i1 %1937, label %1938, label %1976
-1938:
-  %1939 = inttoptr i64 %1883 to ptr
-  %1940 = load i32, ptr %1939, align 4
-  %1941 = icmp ult i32 %1940, 2
-  br i1 %1941, label %1979, label %1942
-1942:
-  %1943 = and i64 %1771, 7
-  %1944 = icmp eq i64 %1943, 4
-  br i1 %1944, label %1945, label %1959
-1945:
-  %1946 = inttoptr i64 %1887 to ptr
-  %1947 = load i32, ptr %1946, align 4
-  %1948 = and i32 %1947, 1
-  %1949 = icmp eq i32 %1948, 0
-  br i1 %1949, label %1959, label %1950
-1950:
-  %1951 = xor i32 %1947, %1940
-  %1952 = icmp ult i32 %1951, 2
-  br i1 %1952, label %1953, label %1979
+  %1908 = or i64 %1808, 1
+  store i64 %1908, ptr %1714, align 8
+  %1909 = load i64, ptr %24, align 8
+  br label %1910
+1910:
+  %1911 = phi i64 [ %1816, %1815 ], [ %1822, %1900 ], [ %1822, %1879 ], [ %1822, %1891 ], [ %1822, %1827 ], [ %1822, %1906 ], [ %1822, %1907 ], [ %1822, %1817 ], [ %1822, %1894 ]
+  %1912 = phi i64 [ %1813, %1815 ], [ %1813, %1900 ], [ %1813, %1879 ], [ %1813, %1891 ], [ %1813, %1827 ], [ %1813, %1906 ], [ %1909, %1907 ], [ %1813, %1817 ], [ %1813, %1894 ]
+  %1913 = phi i64 [ %1808, %1815 ], [ %1808, %1900 ], [ %1808, %1879 ], [ %1808, %1891 ], [ %1808, %1827 ], [ %1808, %1906 ], [ %1908, %1907 ], [ %1808, %1817 ], [ %1808, %1894 ]
+  %1914 = phi i1 [ false, %1815 ], [ true, %1900 ], [ true, %1879 ], [ true, %1891 ], [ true, %1827 ], [ true, %1906 ], [ true, %1907 ], [ false, %1817 ], [ true, %1894 ]
+  %1915 = add nsw i64 %1912, %1814
+  %1916 = inttoptr i64 %1915 to ptr
+  %1917 = load i32, ptr %1916, align 4
+  %1918 = lshr i32 %1917, 1
+  %1919 = zext nneg i32 %1918 to i64
+  %1920 = add nsw i64 %1912, %1911
+  %1921 = inttoptr i64 %1920 to ptr
+  %1922 = load i32, ptr %1921, align 4
+  %1923 = lshr i32 %1922, 1
+  %1924 = icmp eq i32 %1918, %1923
+  br i1 %1924, label %1928, label %1925
+1925:
+  %1926 = zext nneg i32 %1923 to i64
+  %1927 = sub nsw i64 %1919, %1926
+  br label %2013
+1928:
+  br i1 %1914, label %1929, label %1932
+1929:
+  %1930 = add i64 %1915, 4
+  %1931 = add i64 %1920, 4
+  br label %1941
+1932:
+  %1933 = add nsw i64 %1915, 8
+  %1934 = add nsw i64 %1920, 8
+  br label %1991
+1935:
+  %1936 = sub nsw i64 %1722, %1723
+  br label %2013
+1937:
+  %1938 = shl i64 %2011, 2
+  %1939 = add i64 %1938, %1933
+  %1940 = add i64 %1938, %1934
+  br label %1941
+1941:
+  %1942 = phi i64 [ %1931, %1929 ], [ %1940, %1937 ]
+  %1943 = phi i64 [ %1930, %1929 ], [ %1939, %1937 ]
+  %1944 = inttoptr i64 %1943 to ptr
+  %1945 = load i32, ptr %1944, align 4
+  %1946 = zext i32 %1945 to i64
+  %1947 = inttoptr i64 %1942 to ptr
+  %1948 = load i32, ptr %1947, align 4
+  %1949 = zext i32 %1948 to i64
+  %1950 = icmp eq i32 %1945, %1948
+  br i1 %1950, label %1719, label %1720
+1951:
+  %1952 = icmp samesign ult i64 %1752, 7
+  br i1 %1952, label %1953, label %1956
 1953:
-  %1954 = add nsw i64 %1883, 8
-  %1955 = inttoptr i64 %1954 to ptr
-  %1956 = load i32, ptr %1955, align 4
-  %1957 = and i32 %1956, 1
-  %1958 = icmp eq i32 %1957, 0
-  br i1 %1958, label %1976, label %1979
+  %1954 = getelementptr inbounds nuw i64, ptr @0, i64 %1752
+  %1955 = load i64, ptr %1954, align 8
+  br label %1956
+1956:
+  %1957 = phi i64 [ %1955, %1953 ], [ 2, %1771 ], [ 0, %1951 ]
+  %1958 = icmp eq i64 %1772, %1957
+  br i1 %1958, label %1782, label %1774
 1959:
-  %1960 = add nsw i64 %1893, 8
-  %1961 = inttoptr i64 %1960 to ptr
-  %1962 = load i32, ptr %1961, align 4
-  %1963 = zext i32 %1962 to i64
-  %1964 = and i32 %1962, 1
-  %1965 = icmp ne i32 %1964, 0
-  %1966 = and i64 %1963, 255
-  %1967 = icmp eq i64 %1966, 10
-  %1968 = or i1 %1965, %1967
-  br i1 %1968, label %1979, label %1969
-1969:
-  %1970 = and i32 %1962, 2
-  %1971 = icmp eq i32 %1970, 0
-  %1972 = select i1 %1971, i64 4, i64 254
-  %1973 = and i64 %1972, %1963
-  %1974 = icmp eq i64 %1973, 6
-  br i1 %1974, label %1975, label %1979
-1975:
-  br i1 %1898, label %1979, label %1976
-1976:
-  %1977 = or i64 %1857, 1
-  store i64 %1977, ptr %1764, align 8
-  %1978 = load i64, ptr %24, align 8
-  br label %1979
-1979:
-  %1980 = phi i64 [ %1865, %1864 ], [ %1871, %1959 ], [ %1871, %1969 ], [ %1871, %1938 ], [ %1871, %1950 ], [ %1871, %1876 ], [ %1871, %1975 ], [ %1871, %1976 ], [ %1871, %1866 ], [ %1871, %1953 ]
-  %1981 = phi i64 [ %1862, %1864 ], [ %1862, %1959 ], [ %1862, %1969 ], [ %1862, %1938 ], [ %1862, %1950 ], [ %1862, %1876 ], [ %1862, %1975 ], [ %1978, %1976 ], [ %1862, %1866 ], [ %1862, %1953 ]
-  %1982 = phi i64 [ %1857, %1864 ], [ %1857, %1959 ], [ %1857, %1969 ], [ %1857, %1938 ], [ %1857, %1950 ], [ %1857, %1876 ], [ %1857, %1975 ], [ %1977, %1976 ], [ %1857, %1866 ], [ %1857, %1953 ]
-  %1983 = phi i1 [ false, %1864 ], [ true, %1959 ], [ true, %1969 ], [ true, %1938 ], [ true, %1950 ], [ true, %1876 ], [ true, %1975 ], [ true, %1976 ], [ false, %1866 ], [ true, %1953 ]
-  %1984 = add nsw i64 %1981, %1863
+  %1960 = icmp samesign ult i64 %1752, 7
+  br i1 %1960, label %1961, label %1964
+1961:
+  %1962 = getelementptr inbounds nuw i64, ptr @1, i64 %1752
+  %1963 = load i64, ptr %1962, align 8
+  br label %1964
+1964:
+  %1965 = phi i64 [ %1963, %1961 ], [ -2, %1780 ], [ 0, %1959 ]
+  %1966 = add nsw i64 %1965, %1781
+  br label %2013
+1967:
+  %1968 = shl i64 %1723, 32
+  %1969 = ashr i64 %1968, 33
+  br label %1988
+1970:
+  %1971 = ashr i64 %1723, 32
+  %1972 = icmp eq i64 %1971, 0
+  br i1 %1972, label %1973, label %1988
+1973:
+  %1974 = load i64, ptr %24, align 8
+  %1975 = add i64 %1974, 200
+  %1976 = inttoptr i64 %1975 to ptr
+  %1977 = load i64, ptr %1976, align 8
+  %1978 = lshr i64 %1723, 8
+  %1979 = xor i64 %1978, -1
+  %1980 = shl nsw i64 %1979, 3
+  %1981 = add i64 %1977, %1980
+  %1982 = inttoptr i64 %1981 to ptr
+  %1983 = load i64, ptr %1982, align 8
+  %1984 = add nsw i64 %1983, 40
   %1985 = inttoptr i64 %1984 to ptr
   %1986 = load i32, ptr %1985, align 4
-  %1987 = lshr i32 %1986, 1
-  %1988 = zext nneg i32 %1987 to i64
-  %1989 = add nsw i64 %1981, %1980
-  %1990 = inttoptr i64 %1989 to ptr
-  %1991 = load i32, ptr %1990, align 4
-  %1992 = lshr i32 %1991, 1
-  %1993 = icmp eq i32 %1987, %1992
-  br i1 %1993, label %1997, label %1994
-1994:
-  %1995 = zext nneg i32 %1992 to i64
-  %1996 = sub nsw i64 %1988, %1995
-  br label %2088
-1997:
-  br i1 %1983, label %1998, label %2006
-1998:
-  %1999 = add i64 %1984, 4
-  %2000 = inttoptr i64 %1999 to ptr
-  %2001 = load i32, ptr %2000, align 4
-  %2002 = add i64 %1989, 4
-  %2003 = inttoptr i64 %2002 to ptr
-  %2004 = load i32, ptr %2003, align 4
-  %2005 = icmp eq i32 %2001, %2004
-  br i1 %2005, label %2087, label %2020
-2006:
-  %2007 = add nsw i64 %1984, 8
-  %2008 = add nsw i64 %1989, 8
-  br label %2065
-2009:
-  %2010 = sub nsw i64 %1772, %1771
-  br label %2088
-2011:
-  %2012 = shl i64 %2085, 2
-  %2013 = add i64 %2012, %2007
-  %2014 = inttoptr i64 %2013 to ptr
-  %2015 = load i32, ptr %2014, align 4
-  %2016 = add i64 %2012, %2008
-  %2017 = inttoptr i64 %2016 to ptr
-  %2018 = load i32, ptr %2017, align 4
-  %2019 = icmp eq i32 %2015, %2018
-  br i1 %2019, label %2087, label %2020
-2020:
-  %2021 = phi i32 [ %2018, %2011 ], [ %2004, %1998 ]
-  %2022 = phi i32 [ %2015, %2011 ], [ %2001, %1998 ]
-  %2023 = zext i32 %2022 to i64
-  %2024 = zext i32 %2021 to i64
-  br label %1769
-2025:
-  %2026 = icmp samesign ult i64 %1801, 7
-  br i1 %2026, label %2027, label %2030
-2027:
-  %2028 = getelementptr inbounds nuw i64, ptr @0, i64 %1801
-  %2029 = load i64, ptr %2028, align 8
-  br label %2030
-2030:
-  %2031 = phi i64 [ %2029, %2027 ], [ 2, %1820 ], [ 0, %2025 ]
-  %2032 = icmp eq i64 %1821, %2031
-  br i1 %2032, label %1831, label %1823
-2033:
-  %2034 = icmp samesign ult i64 %1801, 7
-  br i1 %2034, label %2035, label %2038
-2035:
-  %2036 = getelementptr inbounds nuw i64, ptr @1, i64 %1801
-  %2037 = load i64, ptr %2036, align 8
-  br label %2038
-2038:
-  %2039 = phi i64 [ %2037, %2035 ], [ -2, %1829 ], [ 0, %2033 ]
-  %2040 = add nsw i64 %2039, %1830
-  br label %2088
+  %1987 = sext i32 %1986 to i64
+  br label %1988
+1988:
+  %1989 = phi i64 [ %1969, %1967 ], [ %1987, %1973 ], [ %1971, %1970 ]
+  %1990 = sub nsw i64 %1806, %1989
+  br label %2013
+1991:
+  %1992 = phi i64 [ 0, %1932 ], [ %2008, %2007 ]
+  %1993 = shl nsw i64 %1992, 2
+  %1994 = add nsw i64 %1993, %1933
+  %1995 = add nsw i64 %1993, %1934
+  %1996 = inttoptr i64 %1994 to ptr
+  %1997 = load <8 x i32>, ptr %1996, align 4
+  %1998 = inttoptr i64 %1995 to ptr
+  %1999 = load <8 x i32>, ptr %1998, align 4
+  %2000 = icmp ne <8 x i32> %1997, %1999
+  %2001 = bitcast <8 x i1> %2000 to i8
+  %2002 = icmp eq i8 %2001, 0
+  br i1 %2002, label %2007, label %2003
+2003:
+  %2004 = tail call i8 @llvm.cttz.i8(i8 %2001, i1 true)
+  %2005 = zext nneg i8 %2004 to i64
+  %2006 = or disjoint i64 %1992, %2005
+  br label %2010
+2007:
+  %2008 = add nuw nsw i64 %1992, 8
+  %2009 = icmp samesign ult i64 %2008, %1919
+  br i1 %2009, label %1991, label %2010
+2010:
+  %2011 = phi i64 [ %2006, %2003 ], [ %2008, %2007 ]
+  %2012 = icmp slt i64 %2011, %1919
+  br i1 %2012, label %1937, label %1935
+2013:
+  %2014 = phi i64 [ %1732, %1727 ], [ %1966, %1964 ], [ %1990, %1988 ], [ %1810, %1809 ], [ %1927, %1925 ], [ %1936, %1935 ]
+  store i64 %1717, ptr %1714, align 8
+  %2015 = icmp sgt i64 %2014, -1
+  br i1 %2015, label %2019, label %2018
+2016:
+  %2017 = icmp slt i64 %2131, %2047
+  br i1 %2017, label %2018, label %2019
+2018:
+  store i64 %1695, ptr %1694, align 8
+  br label %2019
+2019:
+  %2020 = phi i64 [ %2131, %2018 ], [ %2047, %2016 ], [ %2047, %2013 ], [ %2047, %1719 ]
+  %2021 = icmp eq i64 %2131, %2020
+  br i1 %2021, label %2022, label %2044
+2022:
+  %2023 = load i64, ptr %1694, align 8
+  %2024 = inttoptr i64 %2023 to ptr
+  store i32 %2055, ptr %2024, align 4
+  %2025 = add nsw i64 %2023, 4
+  store i64 %2025, ptr %1694, align 8
+  br label %2044
+2026:
+  %2027 = load i64, ptr %1694, align 8
+  %2028 = load i64, ptr %24, align 8
+  %2029 = add nsw i64 %2028, %1691
+  %2030 = inttoptr i64 %2029 to ptr
+  br label %2031
+2031:
+  %2032 = phi ptr [ %2030, %2026 ], [ %1690, %1689 ]
+  %2033 = phi i64 [ %2027, %2026 ], [ %1695, %1689 ]
+  %2034 = phi i64 [ %2020, %2026 ], [ 0, %1689 ]
+  %2035 = sub nsw i64 %2033, %1695
+  %2036 = load i32, ptr %2032, align 4
+  %2037 = lshr i32 %2036, 1
+  %2038 = zext nneg i32 %2037 to i64
+  %2039 = shl nuw nsw i64 %2038, 2
+  %2040 = icmp eq i64 %2035, %2039
+  br i1 %2040, label %2041, label %2042
 2041:
-  %2042 = shl i64 %1771, 32
-  %2043 = ashr i64 %2042, 33
-  br label %2062
-2044:
-  %2045 = ashr i64 %1771, 32
-  %2046 = icmp eq i64 %2045, 0
-  br i1 %2046, label %2047, label %2062
-2047:
-  %2048 = load i64, ptr %24, align 8
-  %2049 = add i64 %2048, 200
-  %2050 = inttoptr i64 %2049 to ptr
-  %2051 = load i64, ptr %2050, align 8
-  %2052 = lshr i64 %1771, 8
-  %2053 = xor i64 %2052, -1
-  %2054 = shl nsw i64 %2053, 3
-  %2055 = add i64 %2051, %2054
-  %2056 = inttoptr i64 %2055 to ptr
-  %2057 = load i64, ptr %2056, align 8
-  %2058 = add nsw i64 %2057, 40
-  %2059 = inttoptr i64 %2058 to ptr
-  %2060 = load i32, ptr %2059, align 4
-  %2061 = sext i32 %2060 to i64
-  br label %2062
-2062:
-  %2063 = phi i64 [ %2043, %2041 ], [ %2061, %2047 ], [ %2045, %2044 ]
-  %2064 = sub nsw i64 %1855, %2063
-  br label %2088
-2065:
-  %2066 = phi i64 [ 0, %2006 ], [ %2082, %2081 ]
-  %2067 = shl nsw i64 %2066, 2
-  %2068 = add nsw i64 %2067, %2007
-  %2069 = add nsw i64 %2067, %2008
-  %2070 = inttoptr i64 %2068 to ptr
-  %2071 = load <8 x i32>, ptr %2070, align 4
-  %2072 = inttoptr i64 %2069 to ptr
-  %2073 = load <8 x i32>, ptr %2072, align 4
-  %2074 = icmp ne <8 x i32> %2071, %2073
-  %2075 = bitcast <8 x i1> %2074 to i8
-  %2076 = icmp eq i8 %2075, 0
-  br i1 %2076, label %2081, label %2077
-2077:
-  %2078 = tail call i8 @llvm.cttz.i8(i8 %2075, i1 true)
-  %2079 = zext nneg i8 %2078 to i64
-  %2080 = or disjoint i64 %2066, %2079
-  br label %2084
-2081:
-  %2082 = add nuw nsw i64 %2066, 8
-  %2083 = icmp samesign ult i64 %2082, %1988
-  br i1 %2083, label %2065, label %2084
-2084:
-  %2085 = phi i64 [ %2080, %2077 ], [ %2082, %2081 ]
-  %2086 = icmp slt i64 %2085, %1988
-  br i1 %2086, label %2011, label %2009
-2087:
-  store i64 %1767, ptr %1764, align 8
-  br label %2094
-2088:
-  %2089 = phi i64 [ %1781, %1776 ], [ %2040, %2038 ], [ %2064, %2062 ], [ %1859, %1858 ], [ %1996, %1994 ], [ %2010, %2009 ]
-  store i64 %1767, ptr %1764, align 8
-  %2090 = icmp sgt i64 %2089, -1
-  br i1 %2090, label %2094, label %2093
-2091:
-  %2092 = icmp slt i64 %2206, %2122
-  br i1 %2092, label %2093, label %2094
-2093:
-  store i64 %1745, ptr %1744, align 8
-  br label %2094
-2094:
-  %2095 = phi i64 [ %2206, %2093 ], [ %2122, %2091 ], [ %2122, %2088 ], [ %2122, %2087 ]
-  %2096 = icmp eq i64 %2206, %2095
-  br i1 %2096, label %2097, label %2101
-2097:
-  %2098 = load i64, ptr %1744, align 8
-  %2099 = inttoptr i64 %2098 to ptr
-  store i32 %2130, ptr %2099, align 4
-  %2100 = add nsw i64 %2098, 4
-  store i64 %2100, ptr %1744, align 8
-  br label %2101
-2101:
-  %2102 = icmp eq i64 %2124, %1750
-  br i1 %2102, label %2103, label %2121
-2103:
-  %2104 = load i64, ptr %1744, align 8
-  %2105 = load i64, ptr %24, align 8
-  %2106 = add nsw i64 %2105, %1741
-  %2107 = inttoptr i64 %2106 to ptr
-  br label %2108
-2108:
-  %2109 = phi ptr [ %2107, %2103 ], [ %1740, %1739 ]
-  %2110 = phi i64 [ %2104, %2103 ], [ %1745, %1739 ]
-  %2111 = phi i64 [ %2095, %2103 ], [ 0, %1739 ]
-  %2112 = sub nsw i64 %2110, %1745
-  %2113 = load i32, ptr %2109, align 4
-  %2114 = lshr i32 %2113, 1
-  %2115 = zext nneg i32 %2114 to i64
-  %2116 = shl nuw nsw i64 %2115, 2
-  %2117 = icmp eq i64 %2112, %2116
-  br i1 %2117, label %2118, label %2119
-2118:
-  store i64 %1745, ptr %1744, align 8
-  br label %2310
-2119:
+  store i64 %1695, ptr %1694, align 8
+  br label %2235
+2042:
   store i64 0, ptr %20, align 8
-  call fastcc void @6(ptr %20, i64 %1, i64 %1745, i64 0)
-  %2120 = load i64, ptr %20, align 8
-  br label %2310
-2121:
-  %2122 = phi i64 [ 0, %1749 ], [ %2095, %2101 ]
-  %2123 = phi i64 [ 0, %1749 ], [ %2124, %2101 ]
-  %2124 = add nuw nsw i64 %2123, 1
-  %2125 = load i64, ptr %24, align 8
-  %2126 = shl i64 %2123, 2
-  %2127 = add i64 %1751, %2126
-  %2128 = add i64 %2127, %2125
-  %2129 = inttoptr i64 %2128 to ptr
-  %2130 = load i32, ptr %2129, align 4
-  %2131 = zext i32 %2130 to i64
+  call fastcc void @6(ptr %20, i64 %1, i64 %1695, i64 0)
+  %2043 = load i64, ptr %20, align 8
+  br label %2235
+2044:
+  %2045 = icmp eq i64 %2049, %1700
+  br i1 %2045, label %2026, label %2046
+2046:
+  %2047 = phi i64 [ 0, %1699 ], [ %2020, %2044 ]
+  %2048 = phi i64 [ 0, %1699 ], [ %2049, %2044 ]
+  %2049 = add nuw nsw i64 %2048, 1
+  %2050 = load i64, ptr %24, align 8
+  %2051 = shl i64 %2048, 2
+  %2052 = add i64 %1701, %2051
+  %2053 = add i64 %2052, %2050
+  %2054 = inttoptr i64 %2053 to ptr
+  %2055 = load i32, ptr %2054, align 4
+  %2056 = zext i32 %2055 to i64
   store i64 0, ptr %19, align 8
-  %2132 = add i64 %2125, 376
-  %2133 = inttoptr i64 %2132 to ptr
-  %2134 = load i64, ptr %2133, align 8
-  %2135 = icmp eq i64 %2134, %2131
-  br i1 %2135, label %2205, label %2180
-2136:
-  br i1 %1756, label %2205, label %2137
-2137:
-  %2138 = shl nuw nsw i64 %2131, 1
-  %2139 = add nsw i64 %2138, %2125
-  %2140 = add i64 %2139, 4
-  %2141 = inttoptr i64 %2140 to ptr
-  %2142 = load i32, ptr %2141, align 4
-  %2143 = zext i32 %2142 to i64
-  %2144 = shl nuw nsw i64 %2143, 1
-  %2145 = add nsw i64 %2144, %2125
-  %2146 = add nsw i64 %2145, 8
-  %2147 = inttoptr i64 %2145 to ptr
-  %2148 = load i32, ptr %2147, align 4
-  %2149 = lshr i32 %2148, 1
-  %2150 = zext nneg i32 %2149 to i64
-  br label %2181
-2151:
-  %2152 = add nsw i64 %2139, 8
-  %2153 = shl i64 %2198, 2
-  %2154 = add i64 %2152, %2153
-  %2155 = inttoptr i64 %2154 to ptr
-  %2156 = load i32, ptr %2155, align 4
-  %2157 = zext i32 %2156 to i64
-  br label %2200
-2158:
-  %2159 = xor i64 %2131, -2960836687051489901
-  %2160 = zext i64 %2159 to i128
-  %2161 = mul nuw i128 %2160, %1761
-  %2162 = lshr i128 %2161, 64
-  %2163 = xor i128 %2162, %2161
-  %2164 = trunc i128 %2163 to i64
-  %2165 = add i64 %2125, 464
-  %2166 = inttoptr i64 %2165 to ptr
-  %2167 = load i64, ptr %2166, align 8
-  %2168 = add nsw i64 %2167, -16
-  %2169 = and i64 %2168, %2164
-  %2170 = add nsw i64 %1762, %2169
-  %2171 = inttoptr i64 %2170 to ptr
-  %2172 = load i64, ptr %2171, align 8
-  %2173 = shl nuw i64 %2131, 32
-  %2174 = or disjoint i64 %2173, %2
-  %2175 = icmp eq i64 %2172, %2174
-  br i1 %2175, label %2176, label %2203
-2176:
-  %2177 = add i64 %2170, 8
-  %2178 = inttoptr i64 %2177 to ptr
-  %2179 = load i64, ptr %2178, align 8
-  br label %2200
-2180:
-  br i1 %1720, label %2158, label %2136
-2181:
-  %2182 = phi i64 [ 0, %2137 ], [ %2195, %2194 ]
-  %2183 = shl nsw i64 %2182, 2
-  %2184 = add nsw i64 %2146, %2183
-  %2185 = inttoptr i64 %2184 to ptr
-  %2186 = load <8 x i32>, ptr %2185, align 4
-  %2187 = icmp eq <8 x i32> %2186, %1759
-  %2188 = bitcast <8 x i1> %2187 to i8
-  %2189 = icmp eq i8 %2188, 0
-  br i1 %2189, label %2194, label %2190
-2190:
-  %2191 = tail call i8 @llvm.cttz.i8(i8 %2188, i1 true)
-  %2192 = zext nneg i8 %2191 to i64
-  %2193 = or disjoint i64 %2182, %2192
-  br label %2197
-2194:
-  %2195 = add nuw nsw i64 %2182, 8
-  %2196 = icmp samesign ult i64 %2195, %2150
-  br i1 %2196, label %2181, label %2197
-2197:
-  %2198 = phi i64 [ %2193, %2190 ], [ %2195, %2194 ]
-  %2199 = icmp slt i64 %2198, %2150
-  br i1 %2199, label %2151, label %2200
-2200:
-  %2201 = phi i64 [ %2, %2197 ], [ %2179, %2176 ], [ %2157, %2151 ]
-  %2202 = icmp eq i64 %2201, 0
-  br i1 %2202, label %2203, label %2205
-2203:
-  call fastcc void @10(ptr %19, i64 %1, i64 %2, i64 %2131)
-  %2204 = load i64, ptr %19, align 8
-  br label %2205
-2205:
-  %2206 = phi i64 [ %2, %2121 ], [ %2201, %2200 ], [ %2204, %2203 ], [ %2, %2136 ]
-  %2207 = icmp eq i64 %2123, 0
-  br i1 %2207, label %2093, label %1765
-2208:
-  %2209 = phi i64 [ %2313, %2310 ], [ %1716, %1715 ], [ %1185, %1184 ], [ %2304, %2301 ]
-  store i64 %2209, ptr %0, align 8
+  %2057 = add i64 %2050, 376
+  %2058 = inttoptr i64 %2057 to ptr
+  %2059 = load i64, ptr %2058, align 8
+  %2060 = icmp eq i64 %2059, %2056
+  br i1 %2060, label %2130, label %2105
+2061:
+  br i1 %1706, label %2130, label %2062
+2062:
+  %2063 = shl nuw nsw i64 %2056, 1
+  %2064 = add nsw i64 %2063, %2050
+  %2065 = add i64 %2064, 4
+  %2066 = inttoptr i64 %2065 to ptr
+  %2067 = load i32, ptr %2066, align 4
+  %2068 = zext i32 %2067 to i64
+  %2069 = shl nuw nsw i64 %2068, 1
+  %2070 = add nsw i64 %2069, %2050
+  %2071 = add nsw i64 %2070, 8
+  %2072 = inttoptr i64 %2070 to ptr
+  %2073 = load i32, ptr %2072, align 4
+  %2074 = lshr i32 %2073, 1
+  %2075 = zext nneg i32 %2074 to i64
+  br label %2106
+2076:
+  %2077 = add nsw i64 %2064, 8
+  %2078 = shl i64 %2123, 2
+  %2079 = add i64 %2077, %2078
+  %2080 = inttoptr i64 %2079 to ptr
+  %2081 = load i32, ptr %2080, align 4
+  %2082 = zext i32 %2081 to i64
+  br label %2125
+2083:
+  %2084 = xor i64 %2056, -2960836687051489901
+  %2085 = zext i64 %2084 to i128
+  %2086 = mul nuw i128 %2085, %1711
+  %2087 = lshr i128 %2086, 64
+  %2088 = xor i128 %2087, %2086
+  %2089 = trunc i128 %2088 to i64
+  %2090 = add i64 %2050, 464
+  %2091 = inttoptr i64 %2090 to ptr
+  %2092 = load i64, ptr %2091, align 8
+  %2093 = add nsw i64 %2092, -16
+  %2094 = and i64 %2093, %2089
+  %2095 = add nsw i64 %1712, %2094
+  %2096 = inttoptr i64 %2095 to ptr
+  %2097 = load i64, ptr %2096, align 8
+  %2098 = shl nuw i64 %2056, 32
+  %2099 = or disjoint i64 %2098, %2
+  %2100 = icmp eq i64 %2097, %2099
+  br i1 %2100, label %2101, label %2128
+2101:
+  %2102 = add i64 %2095, 8
+  %2103 = inttoptr i64 %2102 to ptr
+  %2104 = load i64, ptr %2103, align 8
+  br label %2125
+2105:
+  br i1 %1670, label %2083, label %2061
+2106:
+  %2107 = phi i64 [ 0, %2062 ], [ %2120, %2119 ]
+  %2108 = shl nsw i64 %2107, 2
+  %2109 = add nsw i64 %2071, %2108
+  %2110 = inttoptr i64 %2109 to ptr
+  %2111 = load <8 x i32>, ptr %2110, align 4
+  %2112 = icmp eq <8 x i32> %2111, %1709
+  %2113 = bitcast <8 x i1> %2112 to i8
+  %2114 = icmp eq i8 %2113, 0
+  br i1 %2114, label %2119, label %2115
+2115:
+  %2116 = tail call i8 @llvm.cttz.i8(i8 %2113, i1 true)
+  %2117 = zext nneg i8 %2116 to i64
+  %2118 = or disjoint i64 %2107, %2117
+  br label %2122
+2119:
+  %2120 = add nuw nsw i64 %2107, 8
+  %2121 = icmp samesign ult i64 %2120, %2075
+  br i1 %2121, label %2106, label %2122
+2122:
+  %2123 = phi i64 [ %2118, %2115 ], [ %2120, %2119 ]
+  %2124 = icmp slt i64 %2123, %2075
+  br i1 %2124, label %2076, label %2125
+2125:
+  %2126 = phi i64 [ %2104, %2101 ], [ %2, %2122 ], [ %2082, %2076 ]
+  %2127 = icmp eq i64 %2126, 0
+  br i1 %2127, label %2128, label %2130
+2128:
+  call fastcc void @10(ptr %19, i64 %1, i64 %2, i64 %2056)
+  %2129 = load i64, ptr %19, align 8
+  br label %2130
+2130:
+  %2131 = phi i64 [ %2, %2046 ], [ %2126, %2125 ], [ %2129, %2128 ], [ %2, %2061 ]
+  %2132 = icmp eq i64 %2048, 0
+  br i1 %2132, label %2018, label %1715
+2133:
+  %2134 = phi i64 [ %2238, %2235 ], [ %1666, %1665 ], [ %1135, %1134 ], [ %2229, %2226 ]
+  store i64 %2134, ptr %0, align 8
   ret void
-2210:
-  %2211 = add nsw i64 %27, 8
-  %2212 = inttoptr i64 %2211 to ptr
-  %2213 = load i32, ptr %2212, align 4
-  %2214 = zext i32 %2213 to i64
-  %2215 = add i64 %26, 376
-  %2216 = inttoptr i64 %2215 to ptr
-  %2217 = load i64, ptr %2216, align 8
-  %2218 = icmp eq i64 %2217, %2214
-  br i1 %2218, label %2301, label %2219
-2219:
-  %2220 = and i64 %2, 3
-  %2221 = icmp eq i64 %2220, 0
-  br i1 %2221, label %2252, label %2222
-2222:
-  %2223 = and i64 %2, 1
-  %2224 = icmp ne i64 %2223, 0
-  %2225 = and i64 %2, 254
-  %2226 = icmp samesign ult i64 %2225, 6
-  %2227 = select i1 %2224, i1 true, i1 %2226
-  br i1 %2227, label %2301, label %2228
-2228:
-  %2229 = shl nuw nsw i64 %2214, 1
-  %2230 = add nsw i64 %2229, %26
-  %2231 = add i64 %2230, 4
+2135:
+  %2136 = add nsw i64 %27, 8
+  %2137 = inttoptr i64 %2136 to ptr
+  %2138 = load i32, ptr %2137, align 4
+  %2139 = zext i32 %2138 to i64
+  %2140 = add i64 %26, 376
+  %2141 = inttoptr i64 %2140 to ptr
+  %2142 = load i64, ptr %2141, align 8
+  %2143 = icmp eq i64 %2142, %2139
+  br i1 %2143, label %2226, label %2144
+2144:
+  %2145 = and i64 %2, 3
+  %2146 = icmp eq i64 %2145, 0
+  br i1 %2146, label %2177, label %2147
+2147:
+  %2148 = and i64 %2, 1
+  %2149 = icmp ne i64 %2148, 0
+  %2150 = and i64 %2, 254
+  %2151 = icmp samesign ult i64 %2150, 6
+  %2152 = select i1 %2149, i1 true, i1 %2151
+  br i1 %2152, label %2226, label %2153
+2153:
+  %2154 = shl nuw nsw i64 %2139, 1
+  %2155 = add nsw i64 %2154, %26
+  %2156 = add i64 %2155, 4
+  %2157 = inttoptr i64 %2156 to ptr
+  %2158 = load i32, ptr %2157, align 4
+  %2159 = zext i32 %2158 to i64
+  %2160 = shl nuw nsw i64 %2159, 1
+  %2161 = add nsw i64 %2160, %26
+  %2162 = add nsw i64 %2161, 8
+  %2163 = inttoptr i64 %2161 to ptr
+  %2164 = load i32, ptr %2163, align 4
+  %2165 = lshr i32 %2164, 1
+  %2166 = zext nneg i32 %2165 to i64
+  %2167 = trunc nuw i64 %2 to i32
+  %2168 = insertelement <8 x i32> poison, i32 %2167, i64 0
+  %2169 = shufflevector <8 x i32> %2168, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %2202
+2170:
+  %2171 = add nsw i64 %2155, 8
+  %2172 = shl i64 %2219, 2
+  %2173 = add i64 %2171, %2172
+  %2174 = inttoptr i64 %2173 to ptr
+  %2175 = load i32, ptr %2174, align 4
+  %2176 = zext i32 %2175 to i64
+  br label %2221
+2177:
+  %2178 = xor i64 %2, -7046029254386353131
+  %2179 = xor i64 %2139, -2960836687051489901
+  %2180 = zext i64 %2178 to i128
+  %2181 = zext i64 %2179 to i128
+  %2182 = mul nuw i128 %2181, %2180
+  %2183 = lshr i128 %2182, 64
+  %2184 = xor i128 %2183, %2182
+  %2185 = trunc i128 %2184 to i64
+  %2186 = add i64 %26, 464
+  %2187 = inttoptr i64 %2186 to ptr
+  %2188 = load i64, ptr %2187, align 8
+  %2189 = add nsw i64 %1, 36413952
+  %2190 = add nsw i64 %2188, -16
+  %2191 = and i64 %2190, %2185
+  %2192 = add nsw i64 %2189, %2191
+  %2193 = inttoptr i64 %2192 to ptr
+  %2194 = load i64, ptr %2193, align 8
+  %2195 = shl nuw i64 %2139, 32
+  %2196 = or disjoint i64 %2195, %2
+  %2197 = icmp eq i64 %2194, %2196
+  br i1 %2197, label %2198, label %2224
+2198:
+  %2199 = add i64 %2192, 8
+  %2200 = inttoptr i64 %2199 to ptr
+  %2201 = load i64, ptr %2200, align 8
+  br label %2221
+2202:
+  %2203 = phi i64 [ 0, %2153 ], [ %2216, %2215 ]
+  %2204 = shl nsw i64 %2203, 2
+  %2205 = add nsw i64 %2162, %2204
+  %2206 = inttoptr i64 %2205 to ptr
+  %2207 = load <8 x i32>, ptr %2206, align 4
+  %2208 = icmp eq <8 x i32> %2207, %2169
+  %2209 = bitcast <8 x i1> %2208 to i8
+  %2210 = icmp eq i8 %2209, 0
+  br i1 %2210, label %2215, label %2211
+2211:
+  %2212 = tail call i8 @llvm.cttz.i8(i8 %2209, i1 true)
+  %2213 = zext nneg i8 %2212 to i64
+  %2214 = or disjoint i64 %2203, %2213
+  br label %2218
+2215:
+  %2216 = add nuw nsw i64 %2203, 8
+  %2217 = icmp samesign ult i64 %2216, %2166
+  br i1 %2217, label %2202, label %2218
+2218:
+  %2219 = phi i64 [ %2214, %2211 ], [ %2216, %2215 ]
+  %2220 = icmp slt i64 %2219, %2166
+  br i1 %2220, label %2170, label %2221
+2221:
+  %2222 = phi i64 [ %2201, %2198 ], [ %2, %2218 ], [ %2176, %2170 ]
+  %2223 = icmp eq i64 %2222, 0
+  br i1 %2223, label %2224, label %2226
+2224:
+  store i64 0, ptr %21, align 8
+  call fastcc void @10(ptr %21, i64 %1, i64 %2, i64 %2139)
+  %2225 = load i64, ptr %21, align 8
+  br label %2226
+2226:
+  %2227 = phi i64 [ %2, %2135 ], [ %2222, %2221 ], [ %2225, %2224 ], [ %2, %2147 ]
+  %2228 = shl i64 %3, 32
+  %2229 = or i64 %2227, %2228
+  br label %2133
+2230:
+  %2231 = add i64 %1673, 4
   %2232 = inttoptr i64 %2231 to ptr
   %2233 = load i32, ptr %2232, align 4
   %2234 = zext i32 %2233 to i64
-  %2235 = shl nuw nsw i64 %2234, 1
-  %2236 = add nsw i64 %2235, %26
-  %2237 = add nsw i64 %2236, 8
-  %2238 = inttoptr i64 %2236 to ptr
-  %2239 = load i32, ptr %2238, align 4
-  %2240 = lshr i32 %2239, 1
-  %2241 = zext nneg i32 %2240 to i64
-  %2242 = trunc nuw i64 %2 to i32
-  %2243 = insertelement <8 x i32> poison, i32 %2242, i64 0
-  %2244 = shufflevector <8 x i32> %2243, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %2277
-2245:
-  %2246 = add nsw i64 %2230, 8
-  %2247 = shl i64 %2294, 2
-  %2248 = add i64 %2246, %2247
-  %2249 = inttoptr i64 %2248 to ptr
-  %2250 = load i32, ptr %2249, align 4
-  %2251 = zext i32 %2250 to i64
-  br label %2296
-2252:
-  %2253 = xor i64 %2, -7046029254386353131
-  %2254 = xor i64 %2214, -2960836687051489901
-  %2255 = zext i64 %2253 to i128
-  %2256 = zext i64 %2254 to i128
-  %2257 = mul nuw i128 %2256, %2255
-  %2258 = lshr i128 %2257, 64
-  %2259 = xor i128 %2258, %2257
-  %2260 = trunc i128 %2259 to i64
-  %2261 = add i64 %26, 464
-  %2262 = inttoptr i64 %2261 to ptr
-  %2263 = load i64, ptr %2262, align 8
-  %2264 = add nsw i64 %1, 36413952
-  %2265 = add nsw i64 %2263, -16
-  %2266 = and i64 %2265, %2260
-  %2267 = add nsw i64 %2264, %2266
-  %2268 = inttoptr i64 %2267 to ptr
-  %2269 = load i64, ptr %2268, align 8
-  %2270 = shl nuw i64 %2214, 32
-  %2271 = or disjoint i64 %2270, %2
-  %2272 = icmp eq i64 %2269, %2271
-  br i1 %2272, label %2273, label %2299
-2273:
-  %2274 = add i64 %2267, 8
-  %2275 = inttoptr i64 %2274 to ptr
-  %2276 = load i64, ptr %2275, align 8
-  br label %2296
-2277:
-  %2278 = phi i64 [ 0, %2228 ], [ %2291, %2290 ]
-  %2279 = shl nsw i64 %2278, 2
-  %2280 = add nsw i64 %2237, %2279
-  %2281 = inttoptr i64 %2280 to ptr
-  %2282 = load <8 x i32>, ptr %2281, align 4
-  %2283 = icmp eq <8 x i32> %2282, %2244
-  %2284 = bitcast <8 x i1> %2283 to i8
-  %2285 = icmp eq i8 %2284, 0
-  br i1 %2285, label %2290, label %2286
-2286:
-  %2287 = tail call i8 @llvm.cttz.i8(i8 %2284, i1 true)
-  %2288 = zext nneg i8 %2287 to i64
-  %2289 = or disjoint i64 %2278, %2288
-  br label %2293
-2290:
-  %2291 = add nuw nsw i64 %2278, 8
-  %2292 = icmp samesign ult i64 %2291, %2241
-  br i1 %2292, label %2277, label %2293
-2293:
-  %2294 = phi i64 [ %2289, %2286 ], [ %2291, %2290 ]
-  %2295 = icmp slt i64 %2294, %2241
-  br i1 %2295, label %2245, label %2296
-2296:
-  %2297 = phi i64 [ %2, %2293 ], [ %2276, %2273 ], [ %2251, %2245 ]
-  %2298 = icmp eq i64 %2297, 0
-  br i1 %2298, label %2299, label %2301
-2299:
-  store i64 0, ptr %21, align 8
-  call fastcc void @10(ptr %21, i64 %1, i64 %2, i64 %2214)
-  %2300 = load i64, ptr %21, align 8
-  br label %2301
-2301:
-  %2302 = phi i64 [ %2, %2210 ], [ %2297, %2296 ], [ %2300, %2299 ], [ %2, %2222 ]
-  %2303 = shl i64 %3, 32
-  %2304 = or i64 %2302, %2303
-  br label %2208
-2305:
-  %2306 = add i64 %1723, 4
-  %2307 = inttoptr i64 %2306 to ptr
-  %2308 = load i32, ptr %2307, align 4
-  %2309 = zext i32 %2308 to i64
-  br label %1732
-2310:
-  %2311 = phi i64 [ %2120, %2119 ], [ %1742, %2118 ]
-  %2312 = shl i64 %2311, 32
-  %2313 = or i64 %2312, %2111
-  br label %2208
+  br label %1682
+2235:
+  %2236 = phi i64 [ %2043, %2042 ], [ %1692, %2041 ]
+  %2237 = shl i64 %2236, 32
+  %2238 = or i64 %2237, %2034
+  br label %2133
 }
 define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
@@ -3989,376 +3908,376 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %15 = shl i64 %14, 32
   %16 = or i64 %15, %3
   %17 = xor i64 %16, -7046029254386353131
-  %18 = icmp sgt i64 %14, 3
-  br i1 %18, label %19, label %309
+  %18 = icmp slt i64 %14, 4
+  br i1 %18, label %288, label %19
 19:
   %20 = add i64 %2, 8
-  %21 = add nsw i64 %14, -8
-  br label %289
-22:
+  br label %292
+21:
   store i64 0, ptr %5, align 8
   store i64 0, ptr %6, align 8
-  %23 = add i64 %1, 40
-  %24 = inttoptr i64 %23 to ptr
-  %25 = load i64, ptr %24, align 8
-  %26 = icmp eq i64 %25, 0
-  br i1 %26, label %27, label %285
-27:
-  %28 = load i64, ptr %8, align 8
-  %29 = and i64 %13, -4
-  %30 = add nsw i64 %29, 7
-  %31 = and i64 %30, -8
-  %32 = add nsw i64 %31, 8
-  %33 = add i64 %28, 416
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = icmp eq i64 %35, 0
-  br i1 %36, label %195, label %37
-37:
-  %38 = add i64 %28, 96
-  %39 = inttoptr i64 %38 to ptr
-  %40 = load i64, ptr %39, align 8
-  %41 = shl nuw nsw i64 %340, 7
-  %42 = or disjoint i64 %41, 8
-  %43 = add i64 %42, %40
-  %44 = add i64 %28, 104
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i64, ptr %45, align 8
-  %47 = inttoptr i64 %46 to ptr
-  %48 = tail call i64 %47(i64 %43)
-  %49 = add i64 %28, 120
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load i64, ptr %50, align 8
-  %52 = add i64 %51, %341
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load atomic i64, ptr %53 acquire, align 8
-  %55 = add i64 %28, 80
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = add nsw i64 %54, -8
-  %59 = shl i64 %348, %58
-  %60 = add nsw i64 %59, %57
-  %61 = shl nsw i64 -1, %58
-  %62 = xor i64 %61, -1
-  %63 = and i64 %336, %62
-  %64 = shl nuw nsw i64 %63, 3
-  %65 = add i64 %64, %60
-  %66 = inttoptr i64 %65 to ptr
-  %67 = load atomic i64, ptr %66 acquire, align 8
-  %68 = icmp eq i64 %67, 0
-  br i1 %68, label %69, label %228
-69:
-  %70 = load i64, ptr %8, align 8
-  %71 = icmp slt i64 %14, 1
-  br i1 %71, label %72, label %169
-72:
-  %73 = phi i64 [ %3, %69 ], [ %181, %169 ]
-  %74 = add i64 %1, 360
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load i64, ptr %75, align 8
-  %77 = icmp eq i64 %3, 0
-  %78 = select i1 %77, i64 0, i64 8
-  %79 = and i64 %76, 8
-  %80 = xor i64 %79, %78
-  %81 = add nsw i64 %80, %76
-  %82 = add nsw i64 %81, %32
-  %83 = add i64 %1, 368
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i64, ptr %84, align 8
-  %86 = icmp sgt i64 %82, %85
-  br i1 %86, label %95, label %87
-87:
-  %88 = add i64 %1, 376
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = add i64 %70, 128
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = icmp eq i64 %90, %93
-  br label %95
-95:
-  %96 = phi i1 [ %94, %87 ], [ false, %72 ]
-  %97 = icmp sgt i64 %31, 1023
-  br i1 %97, label %102, label %98
-98:
-  %99 = shl nsw i64 %73, 1
-  %100 = icmp sgt i64 %99, %81
-  %101 = select i1 %96, i1 %100, i1 false
-  br i1 %101, label %102, label %131
-102:
-  %103 = add nsw i64 %31, 16
-  %104 = add i64 %70, 512
-  %105 = inttoptr i64 %104 to ptr
-  %106 = load atomic i64, ptr %105 acquire, align 8
-  %107 = add nsw i64 %106, %103
-  %108 = add i64 %70, 88
-  %109 = inttoptr i64 %108 to ptr
-  %110 = load atomic i64, ptr %109 acquire, align 8
-  %111 = shl i64 8, %110
-  %112 = add nsw i64 %107, %111
-  %113 = add i64 %70, 136
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i64, ptr %114, align 8
-  %116 = icmp sgt i64 %112, %115
-  br i1 %116, label %188, label %117
-117:
-  %118 = atomicrmw add ptr %105, i64 %103 acq_rel, align 8
-  %119 = freeze i64 %118
-  %120 = add nsw i64 %119, %103
-  %121 = load atomic i64, ptr %109 acquire, align 8
-  %122 = shl i64 8, %121
-  %123 = add nsw i64 %120, %122
-  %124 = load i64, ptr %114, align 8
-  %125 = icmp sgt i64 %123, %124
-  br i1 %125, label %188, label %126
+  %22 = add i64 %1, 40
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = icmp eq i64 %24, 0
+  br i1 %25, label %26, label %284
+26:
+  %27 = load i64, ptr %8, align 8
+  %28 = and i64 %13, -4
+  %29 = add nsw i64 %28, 7
+  %30 = and i64 %29, -8
+  %31 = add nsw i64 %30, 8
+  %32 = add i64 %27, 416
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = icmp eq i64 %34, 0
+  br i1 %35, label %194, label %36
+36:
+  %37 = add i64 %27, 96
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = shl nuw nsw i64 %340, 7
+  %41 = or disjoint i64 %40, 8
+  %42 = add i64 %41, %39
+  %43 = add i64 %27, 104
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i64, ptr %44, align 8
+  %46 = inttoptr i64 %45 to ptr
+  %47 = tail call i64 %46(i64 %42)
+  %48 = add i64 %27, 120
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = add i64 %50, %341
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load atomic i64, ptr %52 acquire, align 8
+  %54 = add i64 %27, 80
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = add nsw i64 %53, -8
+  %58 = shl i64 %348, %57
+  %59 = add nsw i64 %58, %56
+  %60 = shl nsw i64 -1, %57
+  %61 = xor i64 %60, -1
+  %62 = and i64 %336, %61
+  %63 = shl nuw nsw i64 %62, 3
+  %64 = add i64 %63, %59
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load atomic i64, ptr %65 acquire, align 8
+  %67 = icmp eq i64 %66, 0
+  br i1 %67, label %68, label %227
+68:
+  %69 = load i64, ptr %8, align 8
+  %70 = icmp slt i64 %14, 1
+  br i1 %70, label %71, label %168
+71:
+  %72 = phi i64 [ %3, %68 ], [ %180, %168 ]
+  %73 = add i64 %1, 360
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i64, ptr %74, align 8
+  %76 = icmp eq i64 %3, 0
+  %77 = select i1 %76, i64 0, i64 8
+  %78 = and i64 %75, 8
+  %79 = xor i64 %78, %77
+  %80 = add nsw i64 %79, %75
+  %81 = add nsw i64 %80, %31
+  %82 = add i64 %1, 368
+  %83 = inttoptr i64 %82 to ptr
+  %84 = load i64, ptr %83, align 8
+  %85 = icmp sgt i64 %81, %84
+  br i1 %85, label %94, label %86
+86:
+  %87 = add i64 %1, 376
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = add i64 %69, 128
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = icmp eq i64 %89, %92
+  br label %94
+94:
+  %95 = phi i1 [ %93, %86 ], [ false, %71 ]
+  %96 = icmp sgt i64 %30, 1023
+  br i1 %96, label %101, label %97
+97:
+  %98 = shl nsw i64 %72, 1
+  %99 = icmp sgt i64 %98, %80
+  %100 = select i1 %95, i1 %99, i1 false
+  br i1 %100, label %101, label %130
+101:
+  %102 = add nsw i64 %30, 16
+  %103 = add i64 %69, 512
+  %104 = inttoptr i64 %103 to ptr
+  %105 = load atomic i64, ptr %104 acquire, align 8
+  %106 = add nsw i64 %105, %102
+  %107 = add i64 %69, 88
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load atomic i64, ptr %108 acquire, align 8
+  %110 = shl i64 8, %109
+  %111 = add nsw i64 %106, %110
+  %112 = add i64 %69, 136
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i64, ptr %113, align 8
+  %115 = icmp sgt i64 %111, %114
+  br i1 %115, label %187, label %116
+116:
+  %117 = atomicrmw add ptr %104, i64 %102 acq_rel, align 8
+  %118 = add nsw i64 %117, %102
+  %119 = load atomic i64, ptr %108 acquire, align 8
+  %120 = shl i64 8, %119
+  %121 = add nsw i64 %118, %120
+  %122 = load i64, ptr %113, align 8
+  %123 = icmp sgt i64 %121, %122
+  %124 = icmp eq i64 %117, 0
+  %125 = or i1 %124, %123
+  br i1 %125, label %187, label %126
 126:
-  %127 = icmp eq i64 %119, 0
-  %128 = and i64 %119, 8
-  %129 = xor i64 %128, %78
-  %130 = add nsw i64 %129, %119
-  br i1 %127, label %188, label %183
+  %127 = and i64 %117, 8
+  %128 = xor i64 %127, %77
+  %129 = add nsw i64 %128, %117
+  br label %182
+130:
+  br i1 %95, label %165, label %131
 131:
-  br i1 %96, label %166, label %132
-132:
-  %133 = add i64 %70, 512
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load atomic i64, ptr %134 acquire, align 8
-  %136 = add nsw i64 %135, 4096
-  %137 = add i64 %70, 88
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load atomic i64, ptr %138 acquire, align 8
-  %140 = shl i64 8, %139
-  %141 = add nsw i64 %136, %140
-  %142 = add i64 %70, 136
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i64, ptr %143, align 8
-  %145 = icmp sgt i64 %141, %144
-  br i1 %145, label %188, label %146
-146:
-  %147 = atomicrmw add ptr %134, i64 4096 acq_rel, align 8
-  %148 = add nsw i64 %147, 4096
-  %149 = load atomic i64, ptr %138 acquire, align 8
-  %150 = shl i64 8, %149
-  %151 = add nsw i64 %150, %148
-  %152 = load i64, ptr %143, align 8
-  %153 = icmp sgt i64 %151, %152
-  %154 = icmp eq i64 %147, 0
-  %155 = or i1 %154, %153
-  br i1 %155, label %188, label %156
-156:
-  %157 = and i64 %147, 8
-  %158 = xor i64 %157, %78
-  %159 = add nsw i64 %158, %147
-  store i64 %148, ptr %84, align 8
-  %160 = add i64 %70, 128
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i64, ptr %161, align 8
-  %163 = add i64 %1, 376
-  %164 = inttoptr i64 %163 to ptr
-  store i64 %162, ptr %164, align 8
-  %165 = add nsw i64 %159, %32
-  br label %166
-166:
-  %167 = phi i64 [ %165, %156 ], [ %82, %131 ]
-  %168 = phi i64 [ %159, %156 ], [ %81, %131 ]
-  store i64 %167, ptr %75, align 8
-  br label %183
-169:
-  %170 = phi i64 [ %181, %169 ], [ %3, %69 ]
-  %171 = phi i64 [ %172, %169 ], [ 0, %69 ]
-  %172 = add nuw nsw i64 %171, 1
-  %173 = shl i64 %171, 2
-  %174 = add i64 %173, %2
-  %175 = inttoptr i64 %174 to ptr
-  %176 = load i32, ptr %175, align 4
-  %177 = zext i32 %176 to i64
-  %178 = and i64 %177, 3
-  %179 = icmp eq i64 %178, 0
-  %180 = select i1 %179, i64 %177, i64 0
-  %181 = tail call i64 @llvm.smax.i64(i64 %180, i64 %170)
-  %182 = icmp eq i64 %14, %172
-  br i1 %182, label %72, label %169
-183:
-  %184 = phi i64 [ %130, %126 ], [ %168, %166 ]
-  %185 = icmp eq i64 %184, 0
-  br i1 %185, label %188, label %186
-186:
+  %132 = add i64 %69, 512
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load atomic i64, ptr %133 acquire, align 8
+  %135 = add nsw i64 %134, 4096
+  %136 = add i64 %69, 88
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load atomic i64, ptr %137 acquire, align 8
+  %139 = shl i64 8, %138
+  %140 = add nsw i64 %135, %139
+  %141 = add i64 %69, 136
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i64, ptr %142, align 8
+  %144 = icmp sgt i64 %140, %143
+  br i1 %144, label %187, label %145
+145:
+  %146 = atomicrmw add ptr %133, i64 4096 acq_rel, align 8
+  %147 = add nsw i64 %146, 4096
+  %148 = load atomic i64, ptr %137 acquire, align 8
+  %149 = shl i64 8, %148
+  %150 = add nsw i64 %149, %147
+  %151 = load i64, ptr %142, align 8
+  %152 = icmp sgt i64 %150, %151
+  %153 = icmp eq i64 %146, 0
+  %154 = or i1 %153, %152
+  br i1 %154, label %187, label %155
+155:
+  %156 = and i64 %146, 8
+  %157 = xor i64 %156, %77
+  %158 = add nsw i64 %157, %146
+  store i64 %147, ptr %83, align 8
+  %159 = add i64 %69, 128
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i64, ptr %160, align 8
+  %162 = add i64 %1, 376
+  %163 = inttoptr i64 %162 to ptr
+  store i64 %161, ptr %163, align 8
+  %164 = add nsw i64 %158, %31
+  br label %165
+165:
+  %166 = phi i64 [ %164, %155 ], [ %81, %130 ]
+  %167 = phi i64 [ %158, %155 ], [ %80, %130 ]
+  store i64 %166, ptr %74, align 8
+  br label %182
+168:
+  %169 = phi i64 [ %180, %168 ], [ %3, %68 ]
+  %170 = phi i64 [ %171, %168 ], [ 0, %68 ]
+  %171 = add nuw nsw i64 %170, 1
+  %172 = shl i64 %170, 2
+  %173 = add i64 %172, %2
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load i32, ptr %174, align 4
+  %176 = zext i32 %175 to i64
+  %177 = and i64 %176, 3
+  %178 = icmp eq i64 %177, 0
+  %179 = select i1 %178, i64 %176, i64 0
+  %180 = tail call i64 @llvm.smax.i64(i64 %179, i64 %169)
+  %181 = icmp eq i64 %14, %171
+  br i1 %181, label %71, label %168
+182:
+  %183 = phi i64 [ %129, %126 ], [ %167, %165 ]
+  %184 = icmp eq i64 %183, 0
+  br i1 %184, label %187, label %185
+185:
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
-  %187 = load i64, ptr %5, align 8
-  br label %188
-188:
-  %189 = phi i64 [ %187, %186 ], [ 0, %183 ], [ 0, %117 ], [ %234, %283 ], [ 0, %146 ], [ 0, %126 ], [ 0, %102 ], [ 0, %132 ]
-  %190 = add i64 %28, 112
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
-  %193 = inttoptr i64 %192 to ptr
-  %194 = tail call i64 %193(i64 %43)
-  br label %216
-195:
-  %196 = add i64 %28, 512
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load i64, ptr %197, align 8
-  %199 = icmp eq i64 %3, 0
-  %200 = select i1 %199, i64 0, i64 8
-  %201 = and i64 %198, 8
-  %202 = xor i64 %201, %200
-  %203 = add nsw i64 %202, %198
-  %204 = add nsw i64 %203, %32
-  %205 = add i64 %28, 88
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load atomic i64, ptr %206 acquire, align 8
-  %208 = shl i64 8, %207
-  %209 = add nsw i64 %204, %208
-  %210 = add i64 %28, 136
-  %211 = inttoptr i64 %210 to ptr
-  %212 = load i64, ptr %211, align 8
-  %213 = icmp sgt i64 %209, %212
-  br i1 %213, label %219, label %214
-214:
+  call fastcc void @7(ptr %5, i64 %27, i64 %183, i64 %2, i64 %14, i64 %3, i64 %336)
+  %186 = load i64, ptr %5, align 8
+  br label %187
+187:
+  %188 = phi i64 [ %186, %185 ], [ 0, %182 ], [ 0, %116 ], [ %233, %282 ], [ 0, %131 ], [ 0, %145 ], [ 0, %101 ]
+  %189 = add i64 %27, 112
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = inttoptr i64 %191 to ptr
+  %193 = tail call i64 %192(i64 %42)
+  br label %215
+194:
+  %195 = add i64 %27, 512
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load i64, ptr %196, align 8
+  %198 = icmp eq i64 %3, 0
+  %199 = select i1 %198, i64 0, i64 8
+  %200 = and i64 %197, 8
+  %201 = xor i64 %200, %199
+  %202 = add nsw i64 %201, %197
+  %203 = add nsw i64 %202, %31
+  %204 = add i64 %27, 88
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = shl i64 8, %206
+  %208 = add nsw i64 %203, %207
+  %209 = add i64 %27, 136
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load i64, ptr %210, align 8
+  %212 = icmp sgt i64 %208, %211
+  br i1 %212, label %218, label %213
+213:
   store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
-  %215 = load i64, ptr %6, align 8
-  store atomic i64 %204, ptr %197 release, align 8
-  br label %216
-216:
-  %217 = phi i64 [ %189, %188 ], [ %215, %214 ]
-  %218 = icmp eq i64 %217, 0
-  br i1 %218, label %219, label %285
-219:
-  %220 = add i64 %28, 144
-  %221 = inttoptr i64 %220 to ptr
-  store i64 1, ptr %221, align 8
-  %222 = add i64 %28, 64
-  %223 = inttoptr i64 %222 to ptr
-  store i64 1, ptr %223, align 8
-  %224 = add i64 %28, 72
-  %225 = inttoptr i64 %224 to ptr
-  %226 = load i64, ptr %225, align 8
-  %227 = inttoptr i64 %226 to ptr
-  store i64 1, ptr %227, align 8
-  store i64 2, ptr %24, align 8
-  br label %285
-228:
-  %229 = phi i64 [ %248, %242 ], [ %67, %37 ]
-  %230 = phi i64 [ %244, %242 ], [ %63, %37 ]
-  %231 = lshr i64 %229, 32
-  %232 = icmp eq i64 %231, %336
-  br i1 %232, label %233, label %242
-233:
-  %234 = and i64 %229, 4294967295
-  %235 = shl nuw nsw i64 %234, 1
-  %236 = add nsw i64 %235, %28
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i32, ptr %237, align 4
-  %239 = lshr i32 %238, 1
-  %240 = zext nneg i32 %239 to i64
-  %241 = icmp eq i64 %14, %240
-  br i1 %241, label %250, label %242
-242:
-  %243 = add nuw nsw i64 %230, 1
-  %244 = and i64 %243, %62
-  %245 = shl i64 %244, 3
-  %246 = add i64 %245, %60
-  %247 = inttoptr i64 %246 to ptr
-  %248 = load atomic i64, ptr %247 acquire, align 8
-  %249 = icmp eq i64 %248, 0
-  br i1 %249, label %69, label %228
-250:
-  %251 = and i64 %229, 7
-  %252 = icmp eq i64 %251, 4
-  br i1 %252, label %253, label %258
-253:
-  %254 = add i64 %236, 4
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i32, ptr %255, align 4
-  %257 = zext i32 %256 to i64
-  br label %258
-258:
-  %259 = phi i64 [ %257, %253 ], [ 0, %250 ]
-  %260 = icmp eq i64 %259, %3
-  br i1 %260, label %261, label %242
-261:
-  %262 = add nsw i64 %236, 8
-  br label %263
-263:
-  %264 = phi i64 [ 0, %261 ], [ %281, %280 ]
-  %265 = shl nsw i64 %264, 2
-  %266 = add nsw i64 %262, %265
-  %267 = add nsw i64 %265, %2
-  %268 = inttoptr i64 %266 to ptr
-  %269 = load <8 x i32>, ptr %268, align 4
-  %270 = inttoptr i64 %267 to ptr
-  %271 = load <8 x i32>, ptr %270, align 4
-  %272 = icmp ne <8 x i32> %269, %271
-  %273 = bitcast <8 x i1> %272 to i8
-  %274 = icmp eq i8 %273, 0
-  br i1 %274, label %280, label %275
-275:
-  %276 = tail call i8 @llvm.cttz.i8(i8 %273, i1 true)
-  %277 = zext nneg i8 %276 to i64
-  %278 = or disjoint i64 %264, %277
-  %279 = icmp slt i64 %278, %14
-  br i1 %279, label %242, label %283
-280:
-  %281 = add nuw nsw i64 %264, 8
-  %282 = icmp slt i64 %281, %14
-  br i1 %282, label %263, label %283
-283:
-  %284 = icmp eq i64 %234, 0
-  br i1 %284, label %69, label %188
-285:
-  %286 = phi i64 [ 0, %22 ], [ 0, %219 ], [ %217, %216 ]
-  br label %287
-287:
-  %288 = phi i64 [ %366, %415 ], [ %286, %285 ]
-  store i64 %288, ptr %0, align 8
+  call fastcc void @7(ptr %6, i64 %27, i64 %202, i64 %2, i64 %14, i64 %3, i64 %336)
+  %214 = load i64, ptr %6, align 8
+  store atomic i64 %203, ptr %196 release, align 8
+  br label %215
+215:
+  %216 = phi i64 [ %188, %187 ], [ %214, %213 ]
+  %217 = icmp eq i64 %216, 0
+  br i1 %217, label %218, label %284
+218:
+  %219 = add i64 %27, 144
+  %220 = inttoptr i64 %219 to ptr
+  store i64 1, ptr %220, align 8
+  %221 = add i64 %27, 64
+  %222 = inttoptr i64 %221 to ptr
+  store i64 1, ptr %222, align 8
+  %223 = add i64 %27, 72
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i64, ptr %224, align 8
+  %226 = inttoptr i64 %225 to ptr
+  store i64 1, ptr %226, align 8
+  store i64 2, ptr %23, align 8
+  br label %284
+227:
+  %228 = phi i64 [ %247, %241 ], [ %66, %36 ]
+  %229 = phi i64 [ %243, %241 ], [ %62, %36 ]
+  %230 = lshr i64 %228, 32
+  %231 = icmp eq i64 %230, %336
+  br i1 %231, label %232, label %241
+232:
+  %233 = and i64 %228, 4294967295
+  %234 = shl nuw nsw i64 %233, 1
+  %235 = add nsw i64 %234, %27
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load i32, ptr %236, align 4
+  %238 = lshr i32 %237, 1
+  %239 = zext nneg i32 %238 to i64
+  %240 = icmp eq i64 %14, %239
+  br i1 %240, label %249, label %241
+241:
+  %242 = add nuw nsw i64 %229, 1
+  %243 = and i64 %242, %61
+  %244 = shl i64 %243, 3
+  %245 = add i64 %244, %59
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load atomic i64, ptr %246 acquire, align 8
+  %248 = icmp eq i64 %247, 0
+  br i1 %248, label %68, label %227
+249:
+  %250 = and i64 %228, 7
+  %251 = icmp eq i64 %250, 4
+  br i1 %251, label %252, label %257
+252:
+  %253 = add i64 %235, 4
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load i32, ptr %254, align 4
+  %256 = zext i32 %255 to i64
+  br label %257
+257:
+  %258 = phi i64 [ %256, %252 ], [ 0, %249 ]
+  %259 = icmp eq i64 %258, %3
+  br i1 %259, label %260, label %241
+260:
+  %261 = add nsw i64 %235, 8
+  br label %262
+262:
+  %263 = phi i64 [ 0, %260 ], [ %280, %279 ]
+  %264 = shl nsw i64 %263, 2
+  %265 = add nsw i64 %261, %264
+  %266 = add nsw i64 %264, %2
+  %267 = inttoptr i64 %265 to ptr
+  %268 = load <8 x i32>, ptr %267, align 4
+  %269 = inttoptr i64 %266 to ptr
+  %270 = load <8 x i32>, ptr %269, align 4
+  %271 = icmp ne <8 x i32> %268, %270
+  %272 = bitcast <8 x i1> %271 to i8
+  %273 = icmp eq i8 %272, 0
+  br i1 %273, label %279, label %274
+274:
+  %275 = tail call i8 @llvm.cttz.i8(i8 %272, i1 true)
+  %276 = zext nneg i8 %275 to i64
+  %277 = or disjoint i64 %263, %276
+  %278 = icmp slt i64 %277, %14
+  br i1 %278, label %241, label %282
+279:
+  %280 = add nuw nsw i64 %263, 8
+  %281 = icmp slt i64 %280, %14
+  br i1 %281, label %262, label %282
+282:
+  %283 = icmp eq i64 %233, 0
+  br i1 %283, label %68, label %187
+284:
+  %285 = phi i64 [ 0, %21 ], [ 0, %218 ], [ %216, %215 ]
+  br label %286
+286:
+  %287 = phi i64 [ %366, %415 ], [ %285, %284 ]
+  store i64 %287, ptr %0, align 8
   ret void
-289:
-  %290 = phi i64 [ %306, %289 ], [ %17, %19 ]
-  %291 = phi i64 [ %307, %289 ], [ 0, %19 ]
-  %292 = shl i64 %291, 2
-  %293 = add i64 %292, %2
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load i64, ptr %294, align 4
-  %296 = xor i64 %295, -6884282663029611473
-  %297 = add i64 %20, %292
+288:
+  %289 = phi i64 [ %17, %4 ], [ %310, %292 ]
+  %290 = phi i64 [ 0, %4 ], [ %293, %292 ]
+  %291 = icmp slt i64 %290, %14
+  br i1 %291, label %313, label %329
+292:
+  %293 = phi i64 [ 4, %19 ], [ %311, %292 ]
+  %294 = phi i64 [ 0, %19 ], [ %293, %292 ]
+  %295 = phi i64 [ %17, %19 ], [ %310, %292 ]
+  %296 = shl i64 %294, 2
+  %297 = add i64 %296, %2
   %298 = inttoptr i64 %297 to ptr
   %299 = load i64, ptr %298, align 4
-  %300 = xor i64 %299, %290
-  %301 = zext i64 %296 to i128
-  %302 = zext i64 %300 to i128
-  %303 = mul nuw i128 %302, %301
-  %304 = lshr i128 %303, 64
-  %305 = xor i128 %304, %303
-  %306 = trunc i128 %305 to i64
-  %307 = add nuw nsw i64 %291, 4
-  %308 = icmp sgt i64 %291, %21
-  br i1 %308, label %309, label %289
-309:
-  %310 = phi i64 [ %17, %4 ], [ %306, %289 ]
-  %311 = phi i64 [ 0, %4 ], [ %307, %289 ]
-  %312 = icmp slt i64 %311, %14
-  br i1 %312, label %313, label %329
+  %300 = xor i64 %299, -6884282663029611473
+  %301 = add i64 %20, %296
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 4
+  %304 = xor i64 %303, %295
+  %305 = zext i64 %300 to i128
+  %306 = zext i64 %304 to i128
+  %307 = mul nuw i128 %306, %305
+  %308 = lshr i128 %307, 64
+  %309 = xor i128 %308, %307
+  %310 = trunc i128 %309 to i64
+  %311 = add nuw nsw i64 %293, 4
+  %312 = icmp sgt i64 %311, %14
+  br i1 %312, label %288, label %292
 313:
-  %314 = phi i64 [ %326, %313 ], [ %310, %309 ]
-  %315 = phi i64 [ %327, %313 ], [ %311, %309 ]
-  %316 = shl i64 %315, 2
+  %314 = phi i64 [ %327, %313 ], [ %290, %288 ]
+  %315 = phi i64 [ %326, %313 ], [ %289, %288 ]
+  %316 = shl i64 %314, 2
   %317 = add i64 %316, %2
   %318 = inttoptr i64 %317 to ptr
   %319 = load i32, ptr %318, align 4
   %320 = zext i32 %319 to i64
-  %321 = xor i64 %314, %320
+  %321 = xor i64 %315, %320
   %322 = zext i64 %321 to i128
   %323 = mul nuw i128 %322, 15485907386658061715
   %324 = lshr i128 %323, 64
   %325 = xor i128 %324, %323
   %326 = trunc i128 %325 to i64
-  %327 = add nuw nsw i64 %315, 1
+  %327 = add nuw nsw i64 %314, 1
   %328 = icmp eq i64 %327, %14
   br i1 %328, label %329, label %313
 329:
-  %330 = phi i64 [ %310, %309 ], [ %326, %313 ]
+  %330 = phi i64 [ %289, %288 ], [ %326, %313 ]
   %331 = zext i64 %330 to i128
   %332 = mul nuw i128 %331, 15485907386658061715
   %333 = lshr i128 %332, 64
@@ -4370,7 +4289,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %339 = load i64, ptr %338, align 8
   %340 = lshr i64 %336, 24
   %341 = shl nuw nsw i64 %340, 3
-  %342 = add i64 %341, %339
+  %342 = add i64 %339, %341
   %343 = inttoptr i64 %342 to ptr
   %344 = load atomic i64, ptr %343 acquire, align 8
   %345 = add i64 %9, 80
@@ -4388,7 +4307,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %357 = inttoptr i64 %356 to ptr
   %358 = load atomic i64, ptr %357 acquire, align 8
   %359 = icmp eq i64 %358, 0
-  br i1 %359, label %22, label %360
+  br i1 %359, label %21, label %360
 360:
   %361 = phi i64 [ %380, %374 ], [ %358, %329 ]
   %362 = phi i64 [ %376, %374 ], [ %354, %329 ]
@@ -4413,7 +4332,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %379 = inttoptr i64 %378 to ptr
   %380 = load atomic i64, ptr %379 acquire, align 8
   %381 = icmp eq i64 %380, 0
-  br i1 %381, label %22, label %360
+  br i1 %381, label %21, label %360
 382:
   %383 = and i64 %361, 7
   %384 = icmp eq i64 %383, 4
@@ -4456,7 +4375,7 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %414, label %395, label %415
 415:
   %416 = icmp eq i64 %366, 0
-  br i1 %416, label %22, label %287
+  br i1 %416, label %21, label %286
 }
 define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
@@ -4515,8 +4434,8 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %52 = or i1 %49, %51
   %53 = and i32 %46, 2
   %54 = icmp eq i32 %53, 0
-  %55 = select i1 %54, i64 4, i64 255
-  %56 = and i64 %55, %47
+  %55 = and i64 %47, 4
+  %56 = select i1 %54, i64 %55, i64 %50
   %57 = select i1 %52, i64 1, i64 %56
   %58 = icmp eq i64 %57, %40
   %59 = icmp eq i64 %57, 14
@@ -4573,9 +4492,9 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %103 = add i64 %1, 80
   %104 = inttoptr i64 %103 to ptr
   %105 = or disjoint i64 %86, 2048
-  br label %221
+  br label %214
 106:
-  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
+  %107 = phi i64 [ %81, %239 ], [ 0, %240 ], [ 0, %244 ]
   store i64 %107, ptr %0, align 8
   ret void
 108:
@@ -4604,7 +4523,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %128 = inttoptr i64 %127 to ptr
   %129 = load i64, ptr %128, align 8
   %130 = icmp sgt i64 %126, %129
-  br i1 %130, label %254, label %131
+  br i1 %130, label %240, label %131
 131:
   %132 = add i64 %1, 80
   %133 = inttoptr i64 %132 to ptr
@@ -4615,155 +4534,141 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %138 = icmp eq i64 %99, 63
   %139 = select i1 %138, i64 0, i64 %100
   %140 = icmp sgt i64 %139, 0
-  br i1 %140, label %141, label %162
+  br i1 %140, label %141, label %154
 141:
   %142 = add nsw i64 %89, -7
   %143 = shl i64 %135, %142
   %144 = shl nsw i64 -1, %142
   %145 = xor i64 %144, -1
-  br label %185
+  br label %179
 146:
   %147 = load i64, ptr %133, align 8
   %148 = add nsw i64 %147, %143
-  %149 = lshr i64 %191, 32
-  %150 = and i64 %149, %145
-  %151 = shl nuw nsw i64 %150, 3
-  %152 = add i64 %148, %151
+  %149 = lshr i64 %185, 32
+  br label %187
+150:
+  %151 = load i64, ptr %84, align 8
+  %152 = add i64 %151, %86
   %153 = inttoptr i64 %152 to ptr
-  %154 = load i64, ptr %153, align 8
-  %155 = icmp eq i64 %154, 0
-  br i1 %155, label %202, label %193
-156:
-  %157 = icmp eq i64 %187, %139
-  br i1 %157, label %158, label %185
+  br label %154
+154:
+  %155 = phi ptr [ %153, %150 ], [ %88, %131 ]
+  %156 = atomicrmw add ptr %155, i64 1 acq_rel, align 8
+  %157 = add nsw i64 %89, 1
+  br label %197
 158:
-  %159 = load i64, ptr %84, align 8
-  %160 = add i64 %159, %86
-  %161 = inttoptr i64 %160 to ptr
-  br label %162
-162:
-  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
-  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
-  %165 = add nsw i64 %89, 1
-  br label %204
-166:
-  %167 = add i64 %1, 88
-  %168 = inttoptr i64 %167 to ptr
-  store atomic i64 %219, ptr %168 release, align 8
-  %169 = icmp sgt i64 %214, %89
-  %170 = icmp sgt i64 %89, 12
-  %171 = and i1 %170, %169
-  br i1 %171, label %172, label %221
-172:
-  %173 = load i64, ptr %133, align 8
-  %174 = shl i64 2048, %99
-  %175 = add nsw i64 %173, %174
-  %176 = add i64 %1, 152
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = shl i64 8, %89
-  %180 = add i64 %1, 160
-  %181 = inttoptr i64 %180 to ptr
-  %182 = load i64, ptr %181, align 8
-  %183 = inttoptr i64 %178 to ptr
-  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
-  br label %221
-185:
-  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
-  %187 = add nuw nsw i64 %186, 1
-  %188 = shl i64 %186, 3
-  %189 = add i64 %137, %188
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = icmp eq i64 %191, 0
-  br i1 %192, label %156, label %146
-193:
-  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
-  %195 = add nuw nsw i64 %194, 1
-  %196 = and i64 %195, %145
-  %197 = shl i64 %196, 3
-  %198 = add i64 %197, %148
-  %199 = inttoptr i64 %198 to ptr
-  %200 = load i64, ptr %199, align 8
-  %201 = icmp eq i64 %200, 0
-  br i1 %201, label %202, label %193
-202:
-  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
-  store atomic i64 %191, ptr %203 release, align 8
-  br label %156
-204:
-  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
-  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
-  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
-  %208 = add nuw nsw i64 %207, 1
-  %209 = shl i64 %207, 3
-  %210 = load i64, ptr %84, align 8
-  %211 = add i64 %210, %209
-  %212 = inttoptr i64 %211 to ptr
-  %213 = load atomic i64, ptr %212 acquire, align 8
-  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
-  %215 = load i64, ptr %84, align 8
-  %216 = add i64 %215, %209
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load atomic i64, ptr %217 acquire, align 8
-  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
-  %220 = icmp eq i64 %208, 256
-  br i1 %220, label %166, label %204
-221:
-  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
-  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
-  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
-  %225 = load i64, ptr %91, align 8
-  %226 = add nsw i64 %225, %93
-  %227 = inttoptr i64 %226 to ptr
-  store i64 %97, ptr %227, align 8
-  %228 = load i64, ptr %223, align 8
-  %229 = add nsw i64 %224, -8
-  %230 = shl i64 %222, %229
-  %231 = add nsw i64 %228, %230
-  %232 = shl nuw i64 %6, 32
-  %233 = or i64 %232, %81
-  %234 = shl nsw i64 -1, %229
-  %235 = xor i64 %234, -1
-  %236 = lshr i64 %233, 32
-  %237 = and i64 %236, %235
-  %238 = shl nuw nsw i64 %237, 3
-  %239 = add i64 %231, %238
-  %240 = inttoptr i64 %239 to ptr
-  %241 = load i64, ptr %240, align 8
-  %242 = icmp eq i64 %241, 0
-  br i1 %242, label %252, label %243
-243:
-  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
-  %245 = add nuw nsw i64 %244, 1
-  %246 = and i64 %245, %235
-  %247 = shl i64 %246, 3
-  %248 = add i64 %247, %231
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load i64, ptr %249, align 8
-  %251 = icmp eq i64 %250, 0
-  br i1 %251, label %252, label %243
-252:
-  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
-  store atomic i64 %233, ptr %253 release, align 8
+  %159 = add i64 %1, 88
+  %160 = inttoptr i64 %159 to ptr
+  store atomic i64 %212, ptr %160 release, align 8
+  %161 = icmp sgt i64 %207, %89
+  %162 = icmp sgt i64 %89, 12
+  %163 = and i1 %162, %161
+  br i1 %163, label %164, label %214
+164:
+  %165 = load i64, ptr %133, align 8
+  %166 = shl i64 2048, %99
+  %167 = add nsw i64 %165, %166
+  %168 = add i64 %1, 152
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = shl i64 8, %89
+  %172 = add i64 %1, 160
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i64, ptr %173, align 8
+  %175 = inttoptr i64 %170 to ptr
+  %176 = tail call i64 %175(i64 %167, i64 %171, i64 %174)
+  br label %214
+177:
+  %178 = icmp eq i64 %181, %139
+  br i1 %178, label %150, label %179
+179:
+  %180 = phi i64 [ 0, %141 ], [ %181, %177 ]
+  %181 = add nuw nsw i64 %180, 1
+  %182 = shl i64 %180, 3
+  %183 = add i64 %137, %182
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i64, ptr %184, align 8
+  %186 = icmp eq i64 %185, 0
+  br i1 %186, label %177, label %146
+187:
+  %188 = phi i64 [ %149, %146 ], [ %195, %187 ]
+  %189 = and i64 %188, %145
+  %190 = shl i64 %189, 3
+  %191 = add i64 %148, %190
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = icmp eq i64 %193, 0
+  %195 = add nuw nsw i64 %189, 1
+  br i1 %194, label %196, label %187
+196:
+  store atomic i64 %185, ptr %192 release, align 8
+  br label %177
+197:
+  %198 = phi i64 [ %157, %154 ], [ %212, %197 ]
+  %199 = phi i64 [ %157, %154 ], [ %207, %197 ]
+  %200 = phi i64 [ 0, %154 ], [ %201, %197 ]
+  %201 = add nuw nsw i64 %200, 1
+  %202 = shl i64 %200, 3
+  %203 = load i64, ptr %84, align 8
+  %204 = add i64 %203, %202
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load atomic i64, ptr %205 acquire, align 8
+  %207 = tail call i64 @llvm.smin.i64(i64 %206, i64 %199)
+  %208 = load i64, ptr %84, align 8
+  %209 = add i64 %208, %202
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load atomic i64, ptr %210 acquire, align 8
+  %212 = tail call i64 @llvm.smax.i64(i64 %211, i64 %198)
+  %213 = icmp eq i64 %201, 256
+  br i1 %213, label %158, label %197
+214:
+  %215 = phi i64 [ %105, %102 ], [ %135, %158 ], [ %135, %164 ]
+  %216 = phi ptr [ %104, %102 ], [ %133, %158 ], [ %133, %164 ]
+  %217 = phi i64 [ %89, %102 ], [ %157, %158 ], [ %157, %164 ]
+  %218 = load i64, ptr %91, align 8
+  %219 = add nsw i64 %218, %93
+  %220 = inttoptr i64 %219 to ptr
+  store i64 %97, ptr %220, align 8
+  %221 = load i64, ptr %216, align 8
+  %222 = add nsw i64 %217, -8
+  %223 = shl i64 %215, %222
+  %224 = add nsw i64 %221, %223
+  %225 = shl nuw i64 %6, 32
+  %226 = or i64 %225, %81
+  %227 = shl nsw i64 -1, %222
+  %228 = xor i64 %227, -1
+  %229 = lshr i64 %226, 32
+  br label %230
+230:
+  %231 = phi i64 [ %229, %214 ], [ %238, %230 ]
+  %232 = and i64 %231, %228
+  %233 = shl i64 %232, 3
+  %234 = add i64 %224, %233
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i64, ptr %235, align 8
+  %237 = icmp eq i64 %236, 0
+  %238 = add nuw nsw i64 %232, 1
+  br i1 %237, label %239, label %230
+239:
+  store atomic i64 %226, ptr %235 release, align 8
   br label %106
-254:
-  %255 = icmp sgt i64 %4, -2
-  br i1 %255, label %256, label %106
-256:
-  %257 = add nsw i64 %4, 2
-  br label %258
-258:
-  %259 = phi i64 [ %261, %258 ], [ %257, %256 ]
-  %260 = phi i64 [ %262, %258 ], [ 0, %256 ]
-  %261 = add nsw i64 %259, -1
-  %262 = add nuw nsw i64 %260, 1
-  %263 = shl i64 %260, 2
-  %264 = add i64 %263, %8
-  %265 = inttoptr i64 %264 to ptr
-  store i32 0, ptr %265, align 4
-  %266 = icmp samesign ugt i64 %259, 1
-  br i1 %266, label %258, label %106
+240:
+  %241 = icmp sgt i64 %4, -2
+  br i1 %241, label %242, label %106
+242:
+  %243 = add nsw i64 %4, 2
+  br label %244
+244:
+  %245 = phi i64 [ %247, %244 ], [ %243, %242 ]
+  %246 = phi i64 [ %248, %244 ], [ 0, %242 ]
+  %247 = add nsw i64 %245, -1
+  %248 = add nuw nsw i64 %246, 1
+  %249 = shl i64 %246, 2
+  %250 = add i64 %249, %8
+  %251 = inttoptr i64 %250 to ptr
+  store i32 0, ptr %251, align 4
+  %252 = icmp samesign ugt i64 %245, 1
+  br i1 %252, label %244, label %106
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
@@ -4776,2615 +4681,1685 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %10 = add i64 %1, 40
   %11 = inttoptr i64 %10 to ptr
   %12 = load i64, ptr %11, align 8
-  %13 = icmp slt i64 %9, 1
-  br i1 %13, label %14, label %15
+  %13 = icmp sgt i64 %9, 0
+  br i1 %13, label %15, label %14
 14:
-  br label %2169
+  br label %1385
 15:
-  %16 = add i64 %2, -4
-  %17 = add i64 %1, 32
-  %18 = inttoptr i64 %17 to ptr
-  %19 = add nsw i64 %1, 35652096
-  %20 = add i64 %2, -8
-  br label %21
-21:
-  %22 = phi i64 [ 0, %15 ], [ %23, %1397 ]
-  %23 = add nuw nsw i64 %22, 1
-  %24 = shl i64 %22, 2
-  %25 = add i64 %24, %2
-  %26 = inttoptr i64 %25 to ptr
-  %27 = load i32, ptr %26, align 4
-  %28 = zext i32 %27 to i64
-  %29 = urem i64 %22, 12
-  %30 = sub nuw nsw i64 %22, %29
-  %31 = icmp eq i64 %29, 0
-  br i1 %31, label %1397, label %32
-32:
-  %33 = add i64 %16, %24
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i32, ptr %34, align 4
-  %36 = zext i32 %35 to i64
-  %37 = or i64 %36, %28
-  %38 = and i64 %37, 3
-  %39 = icmp eq i64 %38, 0
-  br i1 %39, label %352, label %40
-40:
-  %41 = icmp eq i32 %27, %35
-  br i1 %41, label %1397, label %42
-42:
-  %43 = phi i64 [ %292, %288 ], [ %28, %40 ]
-  %44 = phi i64 [ %291, %288 ], [ %36, %40 ]
-  %45 = and i64 %43, 1
-  %46 = and i64 %45, %44
-  %47 = icmp eq i64 %46, 0
-  br i1 %47, label %54, label %48
-48:
-  %49 = shl nuw i64 %43, 32
-  %50 = ashr i64 %49, 33
-  %51 = shl nuw i64 %44, 32
-  %52 = ashr i64 %51, 33
-  %53 = sub nsw i64 %50, %52
-  br label %702
-54:
-  %55 = icmp ne i64 %45, 0
-  %56 = and i64 %43, 255
-  %57 = icmp eq i64 %56, 10
-  %58 = or i1 %55, %57
-  %59 = and i64 %43, 2
-  %60 = icmp eq i64 %59, 0
-  %61 = select i1 %60, i64 4, i64 255
-  %62 = and i64 %61, %43
-  %63 = select i1 %58, i64 1, i64 %62
-  %64 = and i64 %44, 1
-  %65 = icmp ne i64 %64, 0
-  %66 = and i64 %44, 255
-  %67 = icmp eq i64 %66, 10
-  %68 = or i1 %65, %67
-  %69 = and i64 %44, 2
-  %70 = icmp eq i64 %69, 0
-  %71 = select i1 %70, i64 4, i64 255
-  %72 = and i64 %71, %44
-  %73 = select i1 %68, i64 1, i64 %72
-  %74 = icmp ne i64 %63, %73
-  %75 = icmp eq i64 %63, 1
-  %76 = or i1 %75, %74
-  br i1 %76, label %77, label %125
-77:
-  %78 = icmp eq i64 %63, %73
-  %79 = icmp eq i64 %63, 14
-  %80 = or i1 %79, %78
-  %81 = icmp eq i64 %73, 14
-  %82 = or i1 %81, %80
-  br i1 %82, label %86, label %83
-83:
-  %84 = load i64, ptr %11, align 8
-  %85 = or i64 %84, 1
-  store i64 %85, ptr %11, align 8
-  br label %86
-86:
-  br i1 %75, label %92, label %87
+  %16 = add i64 %1, 32
+  %17 = inttoptr i64 %16 to ptr
+  %18 = add nsw i64 %1, 35652096
+  br label %19
+19:
+  %20 = phi i64 [ 0, %15 ], [ %21, %662 ]
+  %21 = add nuw nsw i64 %20, 1
+  %22 = shl i64 %20, 2
+  %23 = add i64 %22, %2
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i32, ptr %24, align 4
+  %26 = zext i32 %25 to i64
+  %27 = urem i64 %20, 12
+  %28 = sub nuw nsw i64 %20, %27
+  %29 = icmp eq i64 %27, 0
+  br i1 %29, label %662, label %30
+30:
+  %31 = phi i64 [ %32, %656 ], [ %20, %19 ]
+  %32 = add nsw i64 %31, -1
+  %33 = shl i64 %32, 2
+  %34 = add i64 %33, %2
+  %35 = inttoptr i64 %34 to ptr
+  %36 = load i32, ptr %35, align 4
+  %37 = zext i32 %36 to i64
+  %38 = or i64 %37, %26
+  %39 = and i64 %38, 3
+  %40 = icmp eq i64 %39, 0
+  br i1 %40, label %328, label %41
+41:
+  %42 = icmp eq i32 %25, %36
+  br i1 %42, label %662, label %43
+43:
+  %44 = phi i64 [ %264, %259 ], [ %37, %41 ]
+  %45 = phi i64 [ %267, %259 ], [ %26, %41 ]
+  %46 = and i64 %45, 1
+  %47 = and i64 %46, %44
+  %48 = icmp eq i64 %47, 0
+  br i1 %48, label %55, label %49
+49:
+  %50 = shl nuw i64 %45, 32
+  %51 = ashr i64 %50, 33
+  %52 = shl nuw i64 %44, 32
+  %53 = ashr i64 %52, 33
+  %54 = sub nsw i64 %51, %53
+  br label %653
+55:
+  %56 = icmp ne i64 %46, 0
+  %57 = and i64 %45, 255
+  %58 = icmp eq i64 %57, 10
+  %59 = or i1 %56, %58
+  %60 = and i64 %45, 2
+  %61 = icmp eq i64 %60, 0
+  %62 = and i64 %45, 4
+  %63 = select i1 %61, i64 %62, i64 %57
+  %64 = select i1 %59, i64 1, i64 %63
+  %65 = and i64 %44, 1
+  %66 = icmp ne i64 %65, 0
+  %67 = and i64 %44, 255
+  %68 = icmp eq i64 %67, 10
+  %69 = or i1 %66, %68
+  %70 = and i64 %44, 2
+  %71 = icmp eq i64 %70, 0
+  %72 = and i64 %44, 4
+  %73 = select i1 %71, i64 %72, i64 %67
+  %74 = select i1 %69, i64 1, i64 %73
+  %75 = icmp ne i64 %64, %74
+  %76 = icmp eq i64 %64, 1
+  %77 = or i1 %76, %75
+  br i1 %77, label %78, label %126
+78:
+  %79 = icmp eq i64 %64, %74
+  %80 = icmp eq i64 %64, 14
+  %81 = or i1 %80, %79
+  %82 = icmp eq i64 %74, 14
+  %83 = or i1 %82, %81
+  br i1 %83, label %87, label %84
+84:
+  %85 = load i64, ptr %11, align 8
+  %86 = or i64 %85, 1
+  store i64 %86, ptr %11, align 8
+  br label %87
 87:
-  %88 = icmp samesign ult i64 %63, 7
-  br i1 %88, label %89, label %92
-89:
-  %90 = getelementptr inbounds nuw i64, ptr @0, i64 %63
-  %91 = load i64, ptr %90, align 8
-  br label %92
-92:
-  %93 = phi i64 [ %91, %89 ], [ 2, %86 ], [ 0, %87 ]
-  %94 = icmp eq i64 %73, 1
-  br i1 %94, label %298, label %293
-95:
-  br i1 %75, label %101, label %96
+  br i1 %76, label %93, label %88
+88:
+  %89 = icmp samesign ult i64 %64, 7
+  br i1 %89, label %90, label %93
+90:
+  %91 = getelementptr inbounds nuw i64, ptr @0, i64 %64
+  %92 = load i64, ptr %91, align 8
+  br label %93
+93:
+  %94 = phi i64 [ %92, %90 ], [ 2, %87 ], [ 0, %88 ]
+  %95 = icmp eq i64 %74, 1
+  br i1 %95, label %274, label %269
 96:
-  %97 = icmp samesign ult i64 %63, 7
-  br i1 %97, label %98, label %101
-98:
-  %99 = getelementptr inbounds nuw i64, ptr @0, i64 %63
-  %100 = load i64, ptr %99, align 8
-  br label %101
-101:
-  %102 = phi i64 [ %100, %98 ], [ 2, %95 ], [ 0, %96 ]
-  br i1 %94, label %306, label %301
-103:
-  br i1 %75, label %122, label %125
+  br i1 %76, label %102, label %97
+97:
+  %98 = icmp samesign ult i64 %64, 7
+  br i1 %98, label %99, label %102
+99:
+  %100 = getelementptr inbounds nuw i64, ptr @0, i64 %64
+  %101 = load i64, ptr %100, align 8
+  br label %102
+102:
+  %103 = phi i64 [ %101, %99 ], [ 2, %96 ], [ 0, %97 ]
+  br i1 %95, label %282, label %277
 104:
-  %105 = shl nuw i64 %43, 32
-  %106 = ashr i64 %105, 33
-  br label %123
-107:
-  %108 = load i64, ptr %18, align 8
-  %109 = add i64 %108, 200
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = lshr i64 %43, 8
-  %113 = xor i64 %112, -1
-  %114 = shl nsw i64 %113, 3
-  %115 = add i64 %111, %114
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = add nsw i64 %117, 40
-  %119 = inttoptr i64 %118 to ptr
-  %120 = load i32, ptr %119, align 4
-  %121 = sext i32 %120 to i64
-  br label %123
-122:
-  br i1 %55, label %104, label %107
+  br i1 %76, label %123, label %126
+105:
+  %106 = shl nuw i64 %45, 32
+  %107 = ashr i64 %106, 33
+  br label %124
+108:
+  %109 = load i64, ptr %17, align 8
+  %110 = add i64 %109, 200
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i64, ptr %111, align 8
+  %113 = lshr i64 %45, 8
+  %114 = xor i64 %113, -1
+  %115 = shl nsw i64 %114, 3
+  %116 = add i64 %112, %115
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i64, ptr %117, align 8
+  %119 = add nsw i64 %118, 40
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i32, ptr %120, align 4
+  %122 = sext i32 %121 to i64
+  br label %124
 123:
-  %124 = phi i64 [ %106, %104 ], [ %121, %107 ]
-  br i1 %65, label %309, label %312
-125:
-  br i1 %60, label %128, label %126
+  br i1 %56, label %105, label %108
+124:
+  %125 = phi i64 [ %107, %105 ], [ %122, %108 ]
+  br i1 %66, label %285, label %288
 126:
-  %127 = sub nsw i64 %43, %44
-  br label %702
-128:
-  %129 = icmp eq i64 %63, 4
-  %130 = load i64, ptr %18, align 8
-  %131 = shl nuw nsw i64 %43, 1
-  br i1 %129, label %134, label %132
-132:
-  %133 = shl nuw nsw i64 %44, 1
-  br label %248
-134:
-  %135 = add i64 %130, 4
-  %136 = add i64 %135, %131
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load i32, ptr %137, align 4
-  %139 = shl nuw nsw i64 %44, 1
-  %140 = add i64 %135, %139
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load i32, ptr %141, align 4
-  %143 = icmp eq i32 %138, %142
-  br i1 %143, label %248, label %144
-144:
-  %145 = add nsw i64 %130, %131
-  %146 = add i64 %145, 4
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load i32, ptr %147, align 4
-  %149 = zext i32 %148 to i64
-  %150 = shl nuw nsw i64 %149, 1
-  %151 = add nsw i64 %150, %130
-  %152 = add i64 %151, 4
-  %153 = inttoptr i64 %152 to ptr
-  %154 = load i32, ptr %153, align 4
-  %155 = add nsw i64 %130, %139
-  %156 = add i64 %155, 4
-  %157 = inttoptr i64 %156 to ptr
-  %158 = load i32, ptr %157, align 4
-  %159 = zext i32 %158 to i64
-  %160 = shl nuw nsw i64 %159, 1
-  %161 = add nsw i64 %160, %130
-  %162 = add i64 %161, 4
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i32, ptr %163, align 4
-  %165 = icmp eq i32 %164, 6
-  %166 = icmp eq i32 %154, 6
-  %167 = and i1 %166, %165
-  br i1 %167, label %248, label %168
-168:
-  %169 = inttoptr i64 %161 to ptr
-  %170 = load i32, ptr %169, align 4
-  %171 = icmp ult i32 %170, 2
-  br i1 %171, label %206, label %172
-172:
-  %173 = and i64 %43, 5
-  %174 = icmp eq i64 %173, 4
-  br i1 %174, label %175, label %189
-175:
-  %176 = inttoptr i64 %145 to ptr
-  %177 = load i32, ptr %176, align 4
-  %178 = and i32 %177, 1
-  %179 = icmp eq i32 %178, 0
-  br i1 %179, label %189, label %180
-180:
-  %181 = xor i32 %177, %170
-  %182 = icmp ult i32 %181, 2
-  br i1 %182, label %183, label %206
-183:
-  %184 = add nsw i64 %161, 8
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i32, ptr %185, align 4
-  %187 = and i32 %186, 1
-  %188 = icmp eq i32 %187, 0
-  br i1 %188, label %244, label %206
-189:
-  %190 = add nsw i64 %151, 8
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i32, ptr %191, align 4
-  %193 = zext i32 %192 to i64
-  %194 = and i32 %192, 1
-  %195 = icmp ne i32 %194, 0
-  %196 = and i64 %193, 255
-  %197 = icmp eq i64 %196, 10
-  %198 = or i1 %195, %197
-  br i1 %198, label %206, label %199
-199:
-  %200 = and i32 %192, 2
-  %201 = icmp eq i32 %200, 0
-  %202 = select i1 %201, i64 4, i64 254
-  %203 = and i64 %202, %193
-  %204 = icmp ne i64 %203, 6
-  %205 = or i1 %165, %204
-  br i1 %205, label %206, label %244
-206:
-  %207 = inttoptr i64 %151 to ptr
-  %208 = load i32, ptr %207, align 4
-  %209 = icmp ult i32 %208, 2
-  br i1 %209, label %248, label %210
-210:
-  %211 = and i64 %44, 7
-  %212 = icmp eq i64 %211, 4
-  br i1 %212, label %213, label %227
-213:
-  %214 = inttoptr i64 %155 to ptr
+  br i1 %61, label %129, label %127
+127:
+  %128 = sub nsw i64 %45, %44
+  br label %653
+129:
+  %130 = icmp eq i64 %64, 4
+  %131 = load i64, ptr %17, align 8
+  %132 = shl nuw nsw i64 %45, 1
+  br i1 %130, label %135, label %133
+133:
+  %134 = shl nuw nsw i64 %44, 1
+  br label %229
+135:
+  %136 = add i64 %131, 4
+  %137 = add i64 %136, %132
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i32, ptr %138, align 4
+  %140 = shl nuw nsw i64 %44, 1
+  %141 = add i64 %136, %140
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i32, ptr %142, align 4
+  %144 = icmp eq i32 %139, %143
+  br i1 %144, label %229, label %145
+145:
+  %146 = add nsw i64 %131, %132
+  %147 = add i64 %146, 4
+  %148 = inttoptr i64 %147 to ptr
+  %149 = load i32, ptr %148, align 4
+  %150 = zext i32 %149 to i64
+  %151 = shl nuw nsw i64 %150, 1
+  %152 = add nsw i64 %151, %131
+  %153 = add i64 %152, 4
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load i32, ptr %154, align 4
+  %156 = add nsw i64 %131, %140
+  %157 = add i64 %156, 4
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load i32, ptr %158, align 4
+  %160 = zext i32 %159 to i64
+  %161 = shl nuw nsw i64 %160, 1
+  %162 = add nsw i64 %161, %131
+  %163 = add i64 %162, 4
+  %164 = inttoptr i64 %163 to ptr
+  %165 = load i32, ptr %164, align 4
+  %166 = icmp eq i32 %165, 6
+  %167 = icmp eq i32 %155, 6
+  %168 = and i1 %167, %166
+  br i1 %168, label %229, label %169
+169:
+  %170 = inttoptr i64 %162 to ptr
+  %171 = load i32, ptr %170, align 4
+  %172 = icmp ult i32 %171, 2
+  br i1 %172, label %197, label %173
+173:
+  %174 = and i64 %45, 5
+  %175 = icmp eq i64 %174, 4
+  br i1 %175, label %176, label %190
+176:
+  %177 = inttoptr i64 %146 to ptr
+  %178 = load i32, ptr %177, align 4
+  %179 = and i32 %178, 1
+  %180 = icmp eq i32 %179, 0
+  br i1 %180, label %190, label %181
+181:
+  %182 = xor i32 %178, %171
+  %183 = icmp ult i32 %182, 2
+  br i1 %183, label %184, label %197
+184:
+  %185 = add nsw i64 %162, 8
+  %186 = inttoptr i64 %185 to ptr
+  %187 = load i32, ptr %186, align 4
+  %188 = and i32 %187, 1
+  %189 = icmp eq i32 %188, 0
+  br i1 %189, label %225, label %197
+190:
+  %191 = add nsw i64 %152, 8
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i32, ptr %192, align 4
+  %194 = and i32 %193, 255
+  %195 = icmp ne i32 %194, 6
+  %196 = or i1 %166, %195
+  br i1 %196, label %197, label %225
+197:
+  %198 = inttoptr i64 %152 to ptr
+  %199 = load i32, ptr %198, align 4
+  %200 = icmp ult i32 %199, 2
+  br i1 %200, label %229, label %201
+201:
+  %202 = and i64 %44, 7
+  %203 = icmp eq i64 %202, 4
+  br i1 %203, label %204, label %218
+204:
+  %205 = inttoptr i64 %156 to ptr
+  %206 = load i32, ptr %205, align 4
+  %207 = and i32 %206, 1
+  %208 = icmp eq i32 %207, 0
+  br i1 %208, label %218, label %209
+209:
+  %210 = xor i32 %206, %199
+  %211 = icmp ult i32 %210, 2
+  br i1 %211, label %212, label %229
+212:
+  %213 = add nsw i64 %152, 8
+  %214 = inttoptr i64 %213 to ptr
   %215 = load i32, ptr %214, align 4
   %216 = and i32 %215, 1
   %217 = icmp eq i32 %216, 0
-  br i1 %217, label %227, label %218
+  br i1 %217, label %225, label %229
 218:
-  %219 = xor i32 %215, %208
-  %220 = icmp ult i32 %219, 2
-  br i1 %220, label %221, label %248
-221:
-  %222 = add nsw i64 %151, 8
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load i32, ptr %223, align 4
-  %225 = and i32 %224, 1
-  %226 = icmp eq i32 %225, 0
-  br i1 %226, label %244, label %248
-227:
-  %228 = add nsw i64 %161, 8
-  %229 = inttoptr i64 %228 to ptr
-  %230 = load i32, ptr %229, align 4
-  %231 = zext i32 %230 to i64
-  %232 = and i32 %230, 1
-  %233 = icmp ne i32 %232, 0
-  %234 = and i64 %231, 255
-  %235 = icmp eq i64 %234, 10
-  %236 = or i1 %233, %235
-  br i1 %236, label %248, label %237
-237:
-  %238 = and i32 %230, 2
-  %239 = icmp eq i32 %238, 0
-  %240 = select i1 %239, i64 4, i64 254
-  %241 = and i64 %240, %231
-  %242 = icmp ne i64 %241, 6
-  %243 = or i1 %166, %242
-  br i1 %243, label %248, label %244
-244:
-  %245 = load i64, ptr %11, align 8
-  %246 = or i64 %245, 1
-  store i64 %246, ptr %11, align 8
-  %247 = load i64, ptr %18, align 8
-  br label %248
-248:
-  %249 = phi i64 [ %133, %132 ], [ %139, %227 ], [ %139, %237 ], [ %139, %206 ], [ %139, %218 ], [ %139, %144 ], [ %139, %221 ], [ %139, %244 ], [ %139, %134 ]
-  %250 = phi i64 [ %130, %132 ], [ %130, %227 ], [ %130, %237 ], [ %130, %206 ], [ %130, %218 ], [ %130, %144 ], [ %130, %221 ], [ %247, %244 ], [ %130, %134 ]
-  %251 = phi i1 [ false, %132 ], [ true, %227 ], [ true, %237 ], [ true, %206 ], [ true, %218 ], [ true, %144 ], [ true, %221 ], [ true, %244 ], [ false, %134 ]
-  %252 = add nsw i64 %250, %131
-  %253 = inttoptr i64 %252 to ptr
-  %254 = load i32, ptr %253, align 4
-  %255 = lshr i32 %254, 1
-  %256 = zext nneg i32 %255 to i64
-  %257 = add nsw i64 %250, %249
-  %258 = inttoptr i64 %257 to ptr
-  %259 = load i32, ptr %258, align 4
-  %260 = lshr i32 %259, 1
-  %261 = icmp eq i32 %255, %260
-  br i1 %261, label %265, label %262
-262:
-  %263 = zext nneg i32 %260 to i64
-  %264 = sub nsw i64 %256, %263
-  br label %702
-265:
-  br i1 %251, label %266, label %274
-266:
-  %267 = add i64 %252, 4
-  %268 = inttoptr i64 %267 to ptr
-  %269 = load i32, ptr %268, align 4
-  %270 = add i64 %257, 4
-  %271 = inttoptr i64 %270 to ptr
-  %272 = load i32, ptr %271, align 4
-  %273 = icmp eq i32 %269, %272
-  br i1 %273, label %1397, label %288
-274:
-  %275 = add nsw i64 %252, 8
-  %276 = add nsw i64 %257, 8
-  br label %330
-277:
-  %278 = sub nsw i64 %43, %44
-  br label %702
-279:
-  %280 = shl i64 %350, 2
-  %281 = add i64 %280, %275
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i32, ptr %282, align 4
-  %284 = add i64 %280, %276
-  %285 = inttoptr i64 %284 to ptr
-  %286 = load i32, ptr %285, align 4
-  %287 = icmp eq i32 %283, %286
-  br i1 %287, label %1397, label %288
-288:
-  %289 = phi i32 [ %283, %279 ], [ %269, %266 ]
-  %290 = phi i32 [ %286, %279 ], [ %272, %266 ]
-  %291 = zext i32 %290 to i64
-  %292 = zext i32 %289 to i64
-  br label %42
-293:
-  %294 = icmp samesign ult i64 %73, 7
-  br i1 %294, label %295, label %298
-295:
-  %296 = getelementptr inbounds nuw i64, ptr @0, i64 %73
-  %297 = load i64, ptr %296, align 8
-  br label %298
-298:
-  %299 = phi i64 [ %297, %295 ], [ 2, %92 ], [ 0, %293 ]
-  %300 = icmp eq i64 %93, %299
-  br i1 %300, label %103, label %95
-301:
-  %302 = icmp samesign ult i64 %73, 7
-  br i1 %302, label %303, label %306
-303:
-  %304 = getelementptr inbounds nuw i64, ptr @1, i64 %73
-  %305 = load i64, ptr %304, align 8
+  %219 = add nsw i64 %162, 8
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i32, ptr %220, align 4
+  %222 = and i32 %221, 255
+  %223 = icmp ne i32 %222, 6
+  %224 = or i1 %167, %223
+  br i1 %224, label %229, label %225
+225:
+  %226 = load i64, ptr %11, align 8
+  %227 = or i64 %226, 1
+  store i64 %227, ptr %11, align 8
+  %228 = load i64, ptr %17, align 8
+  br label %229
+229:
+  %230 = phi i64 [ %134, %133 ], [ %140, %218 ], [ %140, %197 ], [ %140, %209 ], [ %140, %145 ], [ %140, %212 ], [ %140, %225 ], [ %140, %135 ]
+  %231 = phi i64 [ %131, %133 ], [ %131, %218 ], [ %131, %197 ], [ %131, %209 ], [ %131, %145 ], [ %131, %212 ], [ %228, %225 ], [ %131, %135 ]
+  %232 = phi i1 [ false, %133 ], [ true, %218 ], [ true, %197 ], [ true, %209 ], [ true, %145 ], [ true, %212 ], [ true, %225 ], [ false, %135 ]
+  %233 = add nsw i64 %231, %132
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i32, ptr %234, align 4
+  %236 = lshr i32 %235, 1
+  %237 = zext nneg i32 %236 to i64
+  %238 = add nsw i64 %231, %230
+  %239 = inttoptr i64 %238 to ptr
+  %240 = load i32, ptr %239, align 4
+  %241 = lshr i32 %240, 1
+  %242 = icmp eq i32 %236, %241
+  br i1 %242, label %246, label %243
+243:
+  %244 = zext nneg i32 %241 to i64
+  %245 = sub nsw i64 %237, %244
+  br label %653
+246:
+  br i1 %232, label %247, label %250
+247:
+  %248 = add i64 %233, 4
+  %249 = add i64 %238, 4
+  br label %259
+250:
+  %251 = add nsw i64 %233, 8
+  %252 = add nsw i64 %238, 8
   br label %306
+253:
+  %254 = sub nsw i64 %45, %44
+  br label %653
+255:
+  %256 = shl i64 %326, 2
+  %257 = add i64 %256, %251
+  %258 = add i64 %256, %252
+  br label %259
+259:
+  %260 = phi i64 [ %248, %247 ], [ %257, %255 ]
+  %261 = phi i64 [ %249, %247 ], [ %258, %255 ]
+  %262 = inttoptr i64 %261 to ptr
+  %263 = load i32, ptr %262, align 4
+  %264 = zext i32 %263 to i64
+  %265 = inttoptr i64 %260 to ptr
+  %266 = load i32, ptr %265, align 4
+  %267 = zext i32 %266 to i64
+  %268 = icmp eq i32 %266, %263
+  br i1 %268, label %662, label %43
+269:
+  %270 = icmp samesign ult i64 %74, 7
+  br i1 %270, label %271, label %274
+271:
+  %272 = getelementptr inbounds nuw i64, ptr @0, i64 %74
+  %273 = load i64, ptr %272, align 8
+  br label %274
+274:
+  %275 = phi i64 [ %273, %271 ], [ 2, %93 ], [ 0, %269 ]
+  %276 = icmp eq i64 %94, %275
+  br i1 %276, label %104, label %96
+277:
+  %278 = icmp samesign ult i64 %74, 7
+  br i1 %278, label %279, label %282
+279:
+  %280 = getelementptr inbounds nuw i64, ptr @1, i64 %74
+  %281 = load i64, ptr %280, align 8
+  br label %282
+282:
+  %283 = phi i64 [ %281, %279 ], [ -2, %102 ], [ 0, %277 ]
+  %284 = add nsw i64 %283, %103
+  br label %653
+285:
+  %286 = shl nuw i64 %44, 32
+  %287 = ashr i64 %286, 33
+  br label %303
+288:
+  %289 = load i64, ptr %17, align 8
+  %290 = add i64 %289, 200
+  %291 = inttoptr i64 %290 to ptr
+  %292 = load i64, ptr %291, align 8
+  %293 = lshr i64 %44, 8
+  %294 = xor i64 %293, -1
+  %295 = shl nsw i64 %294, 3
+  %296 = add i64 %292, %295
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = add nsw i64 %298, 40
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i32, ptr %300, align 4
+  %302 = sext i32 %301 to i64
+  br label %303
+303:
+  %304 = phi i64 [ %287, %285 ], [ %302, %288 ]
+  %305 = sub nsw i64 %125, %304
+  br label %653
 306:
-  %307 = phi i64 [ %305, %303 ], [ -2, %101 ], [ 0, %301 ]
-  %308 = add nsw i64 %307, %102
-  br label %702
-309:
-  %310 = shl nuw i64 %44, 32
-  %311 = ashr i64 %310, 33
-  br label %327
-312:
-  %313 = load i64, ptr %18, align 8
-  %314 = add i64 %313, 200
-  %315 = inttoptr i64 %314 to ptr
-  %316 = load i64, ptr %315, align 8
-  %317 = lshr i64 %44, 8
-  %318 = xor i64 %317, -1
-  %319 = shl nsw i64 %318, 3
-  %320 = add i64 %316, %319
-  %321 = inttoptr i64 %320 to ptr
-  %322 = load i64, ptr %321, align 8
-  %323 = add nsw i64 %322, 40
-  %324 = inttoptr i64 %323 to ptr
-  %325 = load i32, ptr %324, align 4
-  %326 = sext i32 %325 to i64
-  br label %327
-327:
-  %328 = phi i64 [ %311, %309 ], [ %326, %312 ]
-  %329 = sub nsw i64 %124, %328
-  br label %702
-330:
-  %331 = phi i64 [ 0, %274 ], [ %347, %346 ]
-  %332 = shl nsw i64 %331, 2
-  %333 = add nsw i64 %332, %275
-  %334 = add nsw i64 %332, %276
-  %335 = inttoptr i64 %333 to ptr
-  %336 = load <8 x i32>, ptr %335, align 4
-  %337 = inttoptr i64 %334 to ptr
-  %338 = load <8 x i32>, ptr %337, align 4
-  %339 = icmp ne <8 x i32> %336, %338
-  %340 = bitcast <8 x i1> %339 to i8
-  %341 = icmp eq i8 %340, 0
-  br i1 %341, label %346, label %342
-342:
-  %343 = tail call i8 @llvm.cttz.i8(i8 %340, i1 true)
-  %344 = zext nneg i8 %343 to i64
-  %345 = or disjoint i64 %331, %344
-  br label %349
-346:
-  %347 = add nuw nsw i64 %331, 8
-  %348 = icmp samesign ult i64 %347, %256
-  br i1 %348, label %330, label %349
-349:
-  %350 = phi i64 [ %345, %342 ], [ %347, %346 ]
-  %351 = icmp slt i64 %350, %256
-  br i1 %351, label %279, label %277
-352:
-  %353 = shl nuw i64 %36, 32
-  %354 = or disjoint i64 %353, %28
-  %355 = xor i64 %354, -7046029254386353131
-  %356 = zext i64 %355 to i128
-  %357 = mul nuw i128 %356, 15485907386658061761
-  %358 = lshr i128 %357, 64
-  %359 = xor i128 %358, %357
-  %360 = trunc i128 %359 to i64
-  %361 = and i64 %360, 262128
-  %362 = add nsw i64 %361, %19
-  %363 = add i64 %362, 8
-  %364 = inttoptr i64 %363 to ptr
-  %365 = load i64, ptr %364, align 8
-  %366 = inttoptr i64 %362 to ptr
-  %367 = load i64, ptr %366, align 8
-  %368 = and i64 %365, 4294967295
-  %369 = icmp ne i64 %367, %354
-  %370 = icmp ne i64 %368, 82
-  %371 = or i1 %369, %370
-  %372 = lshr i64 %365, 32
-  %373 = icmp eq i64 %372, 0
-  %374 = or i1 %373, %371
-  br i1 %374, label %375, label %699
-375:
-  %376 = icmp eq i32 %27, %35
-  br i1 %376, label %692, label %377
-377:
-  %378 = phi i64 [ %627, %623 ], [ %28, %375 ]
-  %379 = phi i64 [ %626, %623 ], [ %36, %375 ]
-  %380 = and i64 %378, 1
-  %381 = and i64 %380, %379
-  %382 = icmp eq i64 %381, 0
-  br i1 %382, label %389, label %383
-383:
-  %384 = shl nuw i64 %378, 32
-  %385 = ashr i64 %384, 33
-  %386 = shl nuw i64 %379, 32
-  %387 = ashr i64 %386, 33
-  %388 = sub nsw i64 %385, %387
-  br label %687
-389:
-  %390 = icmp ne i64 %380, 0
-  %391 = and i64 %378, 255
-  %392 = icmp eq i64 %391, 10
-  %393 = or i1 %390, %392
-  %394 = and i64 %378, 2
-  %395 = icmp eq i64 %394, 0
-  %396 = select i1 %395, i64 4, i64 255
-  %397 = and i64 %396, %378
-  %398 = select i1 %393, i64 1, i64 %397
-  %399 = and i64 %379, 1
-  %400 = icmp ne i64 %399, 0
-  %401 = and i64 %379, 255
-  %402 = icmp eq i64 %401, 10
-  %403 = or i1 %400, %402
-  %404 = and i64 %379, 2
-  %405 = icmp eq i64 %404, 0
-  %406 = select i1 %405, i64 4, i64 255
-  %407 = and i64 %406, %379
-  %408 = select i1 %403, i64 1, i64 %407
-  %409 = icmp ne i64 %398, %408
-  %410 = icmp eq i64 %398, 1
-  %411 = or i1 %410, %409
-  br i1 %411, label %412, label %460
+  %307 = phi i64 [ 0, %250 ], [ %323, %322 ]
+  %308 = shl nsw i64 %307, 2
+  %309 = add nsw i64 %308, %251
+  %310 = add nsw i64 %308, %252
+  %311 = inttoptr i64 %309 to ptr
+  %312 = load <8 x i32>, ptr %311, align 4
+  %313 = inttoptr i64 %310 to ptr
+  %314 = load <8 x i32>, ptr %313, align 4
+  %315 = icmp ne <8 x i32> %312, %314
+  %316 = bitcast <8 x i1> %315 to i8
+  %317 = icmp eq i8 %316, 0
+  br i1 %317, label %322, label %318
+318:
+  %319 = tail call i8 @llvm.cttz.i8(i8 %316, i1 true)
+  %320 = zext nneg i8 %319 to i64
+  %321 = or disjoint i64 %307, %320
+  br label %325
+322:
+  %323 = add nuw nsw i64 %307, 8
+  %324 = icmp samesign ult i64 %323, %237
+  br i1 %324, label %306, label %325
+325:
+  %326 = phi i64 [ %321, %318 ], [ %323, %322 ]
+  %327 = icmp slt i64 %326, %237
+  br i1 %327, label %255, label %253
+328:
+  %329 = shl nuw i64 %37, 32
+  %330 = or disjoint i64 %329, %26
+  %331 = xor i64 %330, -7046029254386353131
+  %332 = zext i64 %331 to i128
+  %333 = mul nuw i128 %332, 15485907386658061761
+  %334 = lshr i128 %333, 64
+  %335 = xor i128 %334, %333
+  %336 = trunc i128 %335 to i64
+  %337 = and i64 %336, 262128
+  %338 = add nsw i64 %337, %18
+  %339 = add i64 %338, 8
+  %340 = inttoptr i64 %339 to ptr
+  %341 = load i64, ptr %340, align 8
+  %342 = inttoptr i64 %338 to ptr
+  %343 = load i64, ptr %342, align 8
+  %344 = and i64 %341, 4294967295
+  %345 = icmp ne i64 %343, %330
+  %346 = icmp ne i64 %344, 82
+  %347 = or i1 %345, %346
+  %348 = lshr i64 %341, 32
+  %349 = icmp eq i64 %348, 0
+  %350 = or i1 %349, %347
+  br i1 %350, label %351, label %650
+351:
+  %352 = icmp eq i32 %25, %36
+  br i1 %352, label %643, label %353
+353:
+  %354 = phi i64 [ %574, %569 ], [ %26, %351 ]
+  %355 = phi i64 [ %577, %569 ], [ %37, %351 ]
+  %356 = and i64 %355, 1
+  %357 = and i64 %356, %354
+  %358 = icmp eq i64 %357, 0
+  br i1 %358, label %365, label %359
+359:
+  %360 = shl nuw i64 %354, 32
+  %361 = ashr i64 %360, 33
+  %362 = shl nuw i64 %355, 32
+  %363 = ashr i64 %362, 33
+  %364 = sub nsw i64 %361, %363
+  br label %638
+365:
+  %366 = and i64 %354, 1
+  %367 = icmp ne i64 %366, 0
+  %368 = and i64 %354, 255
+  %369 = icmp eq i64 %368, 10
+  %370 = or i1 %367, %369
+  %371 = and i64 %354, 2
+  %372 = icmp eq i64 %371, 0
+  %373 = and i64 %354, 4
+  %374 = select i1 %372, i64 %373, i64 %368
+  %375 = select i1 %370, i64 1, i64 %374
+  %376 = icmp ne i64 %356, 0
+  %377 = and i64 %355, 255
+  %378 = icmp eq i64 %377, 10
+  %379 = or i1 %376, %378
+  %380 = and i64 %355, 2
+  %381 = icmp eq i64 %380, 0
+  %382 = and i64 %355, 4
+  %383 = select i1 %381, i64 %382, i64 %377
+  %384 = select i1 %379, i64 1, i64 %383
+  %385 = icmp ne i64 %375, %384
+  %386 = icmp eq i64 %375, 1
+  %387 = or i1 %386, %385
+  br i1 %387, label %388, label %436
+388:
+  %389 = icmp eq i64 %375, %384
+  %390 = icmp eq i64 %375, 14
+  %391 = or i1 %390, %389
+  %392 = icmp eq i64 %384, 14
+  %393 = or i1 %392, %391
+  br i1 %393, label %397, label %394
+394:
+  %395 = load i64, ptr %11, align 8
+  %396 = or i64 %395, 1
+  store i64 %396, ptr %11, align 8
+  br label %397
+397:
+  br i1 %386, label %403, label %398
+398:
+  %399 = icmp samesign ult i64 %375, 7
+  br i1 %399, label %400, label %403
+400:
+  %401 = getelementptr inbounds nuw i64, ptr @0, i64 %375
+  %402 = load i64, ptr %401, align 8
+  br label %403
+403:
+  %404 = phi i64 [ %402, %400 ], [ 2, %397 ], [ 0, %398 ]
+  %405 = icmp eq i64 %384, 1
+  br i1 %405, label %584, label %579
+406:
+  br i1 %386, label %412, label %407
+407:
+  %408 = icmp samesign ult i64 %375, 7
+  br i1 %408, label %409, label %412
+409:
+  %410 = getelementptr inbounds nuw i64, ptr @0, i64 %375
+  %411 = load i64, ptr %410, align 8
+  br label %412
 412:
-  %413 = icmp eq i64 %398, %408
-  %414 = icmp eq i64 %398, 14
-  %415 = or i1 %414, %413
-  %416 = icmp eq i64 %408, 14
-  %417 = or i1 %416, %415
-  br i1 %417, label %421, label %418
+  %413 = phi i64 [ %411, %409 ], [ 2, %406 ], [ 0, %407 ]
+  br i1 %405, label %592, label %587
+414:
+  br i1 %386, label %433, label %436
+415:
+  %416 = shl nuw i64 %354, 32
+  %417 = ashr i64 %416, 33
+  br label %434
 418:
-  %419 = load i64, ptr %11, align 8
-  %420 = or i64 %419, 1
-  store i64 %420, ptr %11, align 8
-  br label %421
-421:
-  br i1 %410, label %427, label %422
-422:
-  %423 = icmp samesign ult i64 %398, 7
-  br i1 %423, label %424, label %427
-424:
-  %425 = getelementptr inbounds nuw i64, ptr @0, i64 %398
-  %426 = load i64, ptr %425, align 8
-  br label %427
-427:
-  %428 = phi i64 [ %426, %424 ], [ 2, %421 ], [ 0, %422 ]
-  %429 = icmp eq i64 %408, 1
-  br i1 %429, label %633, label %628
-430:
-  br i1 %410, label %436, label %431
-431:
-  %432 = icmp samesign ult i64 %398, 7
-  br i1 %432, label %433, label %436
+  %419 = load i64, ptr %17, align 8
+  %420 = add i64 %419, 200
+  %421 = inttoptr i64 %420 to ptr
+  %422 = load i64, ptr %421, align 8
+  %423 = lshr i64 %354, 8
+  %424 = xor i64 %423, -1
+  %425 = shl nsw i64 %424, 3
+  %426 = add i64 %422, %425
+  %427 = inttoptr i64 %426 to ptr
+  %428 = load i64, ptr %427, align 8
+  %429 = add nsw i64 %428, 40
+  %430 = inttoptr i64 %429 to ptr
+  %431 = load i32, ptr %430, align 4
+  %432 = sext i32 %431 to i64
+  br label %434
 433:
-  %434 = getelementptr inbounds nuw i64, ptr @0, i64 %398
-  %435 = load i64, ptr %434, align 8
-  br label %436
+  br i1 %367, label %415, label %418
+434:
+  %435 = phi i64 [ %417, %415 ], [ %432, %418 ]
+  br i1 %376, label %595, label %598
 436:
-  %437 = phi i64 [ %435, %433 ], [ 2, %430 ], [ 0, %431 ]
-  br i1 %429, label %641, label %636
-438:
-  br i1 %410, label %457, label %460
+  br i1 %372, label %439, label %437
+437:
+  %438 = sub nsw i64 %354, %355
+  br label %638
 439:
-  %440 = shl nuw i64 %378, 32
-  %441 = ashr i64 %440, 33
-  br label %458
-442:
-  %443 = load i64, ptr %18, align 8
-  %444 = add i64 %443, 200
-  %445 = inttoptr i64 %444 to ptr
-  %446 = load i64, ptr %445, align 8
-  %447 = lshr i64 %378, 8
-  %448 = xor i64 %447, -1
-  %449 = shl nsw i64 %448, 3
-  %450 = add i64 %446, %449
-  %451 = inttoptr i64 %450 to ptr
-  %452 = load i64, ptr %451, align 8
-  %453 = add nsw i64 %452, 40
-  %454 = inttoptr i64 %453 to ptr
-  %455 = load i32, ptr %454, align 4
-  %456 = sext i32 %455 to i64
-  br label %458
-457:
-  br i1 %390, label %439, label %442
-458:
-  %459 = phi i64 [ %441, %439 ], [ %456, %442 ]
-  br i1 %400, label %644, label %647
-460:
-  br i1 %395, label %463, label %461
-461:
-  %462 = sub nsw i64 %378, %379
-  br label %687
-463:
-  %464 = icmp eq i64 %398, 4
-  %465 = load i64, ptr %18, align 8
-  %466 = shl nuw nsw i64 %378, 1
-  br i1 %464, label %469, label %467
-467:
-  %468 = shl nuw nsw i64 %379, 1
-  br label %583
-469:
-  %470 = add i64 %465, 4
-  %471 = add i64 %470, %466
-  %472 = inttoptr i64 %471 to ptr
-  %473 = load i32, ptr %472, align 4
-  %474 = shl nuw nsw i64 %379, 1
-  %475 = add i64 %470, %474
-  %476 = inttoptr i64 %475 to ptr
-  %477 = load i32, ptr %476, align 4
-  %478 = icmp eq i32 %473, %477
-  br i1 %478, label %583, label %479
+  %440 = icmp eq i64 %375, 4
+  %441 = load i64, ptr %17, align 8
+  %442 = shl nuw nsw i64 %354, 1
+  br i1 %440, label %445, label %443
+443:
+  %444 = shl nuw nsw i64 %355, 1
+  br label %539
+445:
+  %446 = add i64 %441, 4
+  %447 = add i64 %446, %442
+  %448 = inttoptr i64 %447 to ptr
+  %449 = load i32, ptr %448, align 4
+  %450 = shl nuw nsw i64 %355, 1
+  %451 = add i64 %446, %450
+  %452 = inttoptr i64 %451 to ptr
+  %453 = load i32, ptr %452, align 4
+  %454 = icmp eq i32 %449, %453
+  br i1 %454, label %539, label %455
+455:
+  %456 = add nsw i64 %441, %442
+  %457 = add i64 %456, 4
+  %458 = inttoptr i64 %457 to ptr
+  %459 = load i32, ptr %458, align 4
+  %460 = zext i32 %459 to i64
+  %461 = shl nuw nsw i64 %460, 1
+  %462 = add nsw i64 %461, %441
+  %463 = add i64 %462, 4
+  %464 = inttoptr i64 %463 to ptr
+  %465 = load i32, ptr %464, align 4
+  %466 = add nsw i64 %441, %450
+  %467 = add i64 %466, 4
+  %468 = inttoptr i64 %467 to ptr
+  %469 = load i32, ptr %468, align 4
+  %470 = zext i32 %469 to i64
+  %471 = shl nuw nsw i64 %470, 1
+  %472 = add nsw i64 %471, %441
+  %473 = add i64 %472, 4
+  %474 = inttoptr i64 %473 to ptr
+  %475 = load i32, ptr %474, align 4
+  %476 = icmp eq i32 %475, 6
+  %477 = icmp eq i32 %465, 6
+  %478 = and i1 %477, %476
+  br i1 %478, label %539, label %479
 479:
-  %480 = add nsw i64 %465, %466
-  %481 = add i64 %480, 4
-  %482 = inttoptr i64 %481 to ptr
-  %483 = load i32, ptr %482, align 4
-  %484 = zext i32 %483 to i64
-  %485 = shl nuw nsw i64 %484, 1
-  %486 = add nsw i64 %485, %465
-  %487 = add i64 %486, 4
-  %488 = inttoptr i64 %487 to ptr
-  %489 = load i32, ptr %488, align 4
-  %490 = add nsw i64 %465, %474
-  %491 = add i64 %490, 4
-  %492 = inttoptr i64 %491 to ptr
-  %493 = load i32, ptr %492, align 4
-  %494 = zext i32 %493 to i64
-  %495 = shl nuw nsw i64 %494, 1
-  %496 = add nsw i64 %495, %465
-  %497 = add i64 %496, 4
-  %498 = inttoptr i64 %497 to ptr
-  %499 = load i32, ptr %498, align 4
-  %500 = icmp eq i32 %499, 6
-  %501 = icmp eq i32 %489, 6
-  %502 = and i1 %501, %500
-  br i1 %502, label %583, label %503
-503:
-  %504 = inttoptr i64 %496 to ptr
-  %505 = load i32, ptr %504, align 4
-  %506 = icmp ult i32 %505, 2
-  br i1 %506, label %541, label %507
+  %480 = inttoptr i64 %472 to ptr
+  %481 = load i32, ptr %480, align 4
+  %482 = icmp ult i32 %481, 2
+  br i1 %482, label %507, label %483
+483:
+  %484 = and i64 %354, 5
+  %485 = icmp eq i64 %484, 4
+  br i1 %485, label %486, label %500
+486:
+  %487 = inttoptr i64 %456 to ptr
+  %488 = load i32, ptr %487, align 4
+  %489 = and i32 %488, 1
+  %490 = icmp eq i32 %489, 0
+  br i1 %490, label %500, label %491
+491:
+  %492 = xor i32 %488, %481
+  %493 = icmp ult i32 %492, 2
+  br i1 %493, label %494, label %507
+494:
+  %495 = add nsw i64 %472, 8
+  %496 = inttoptr i64 %495 to ptr
+  %497 = load i32, ptr %496, align 4
+  %498 = and i32 %497, 1
+  %499 = icmp eq i32 %498, 0
+  br i1 %499, label %535, label %507
+500:
+  %501 = add nsw i64 %462, 8
+  %502 = inttoptr i64 %501 to ptr
+  %503 = load i32, ptr %502, align 4
+  %504 = and i32 %503, 255
+  %505 = icmp ne i32 %504, 6
+  %506 = or i1 %476, %505
+  br i1 %506, label %507, label %535
 507:
-  %508 = and i64 %378, 5
-  %509 = icmp eq i64 %508, 4
-  br i1 %509, label %510, label %524
-510:
-  %511 = inttoptr i64 %480 to ptr
-  %512 = load i32, ptr %511, align 4
-  %513 = and i32 %512, 1
-  %514 = icmp eq i32 %513, 0
-  br i1 %514, label %524, label %515
-515:
-  %516 = xor i32 %512, %505
-  %517 = icmp ult i32 %516, 2
-  br i1 %517, label %518, label %541
-518:
-  %519 = add nsw i64 %496, 8
-  %520 = inttoptr i64 %519 to ptr
-  %521 = load i32, ptr %520, align 4
-  %522 = and i32 %521, 1
-  %523 = icmp eq i32 %522, 0
-  br i1 %523, label %579, label %541
-524:
-  %525 = add nsw i64 %486, 8
-  %526 = inttoptr i64 %525 to ptr
-  %527 = load i32, ptr %526, align 4
-  %528 = zext i32 %527 to i64
-  %529 = and i32 %527, 1
-  %530 = icmp ne i32 %529, 0
-  %531 = and i64 %528, 255
-  %532 = icmp eq i64 %531, 10
-  %533 = or i1 %530, %532
-  br i1 %533, label %541, label %534
-534:
-  %535 = and i32 %527, 2
-  %536 = icmp eq i32 %535, 0
-  %537 = select i1 %536, i64 4, i64 254
-  %538 = and i64 %537, %528
-  %539 = icmp ne i64 %538, 6
-  %540 = or i1 %500, %539
-  br i1 %540, label %541, label %579
-541:
-  %542 = inttoptr i64 %486 to ptr
-  %543 = load i32, ptr %542, align 4
-  %544 = icmp ult i32 %543, 2
-  br i1 %544, label %583, label %545
-545:
-  %546 = and i64 %379, 7
-  %547 = icmp eq i64 %546, 4
-  br i1 %547, label %548, label %562
-548:
-  %549 = inttoptr i64 %490 to ptr
+  %508 = inttoptr i64 %462 to ptr
+  %509 = load i32, ptr %508, align 4
+  %510 = icmp ult i32 %509, 2
+  br i1 %510, label %539, label %511
+511:
+  %512 = and i64 %355, 7
+  %513 = icmp eq i64 %512, 4
+  br i1 %513, label %514, label %528
+514:
+  %515 = inttoptr i64 %466 to ptr
+  %516 = load i32, ptr %515, align 4
+  %517 = and i32 %516, 1
+  %518 = icmp eq i32 %517, 0
+  br i1 %518, label %528, label %519
+519:
+  %520 = xor i32 %516, %509
+  %521 = icmp ult i32 %520, 2
+  br i1 %521, label %522, label %539
+522:
+  %523 = add nsw i64 %462, 8
+  %524 = inttoptr i64 %523 to ptr
+  %525 = load i32, ptr %524, align 4
+  %526 = and i32 %525, 1
+  %527 = icmp eq i32 %526, 0
+  br i1 %527, label %535, label %539
+528:
+  %529 = add nsw i64 %472, 8
+  %530 = inttoptr i64 %529 to ptr
+  %531 = load i32, ptr %530, align 4
+  %532 = and i32 %531, 255
+  %533 = icmp ne i32 %532, 6
+  %534 = or i1 %477, %533
+  br i1 %534, label %539, label %535
+535:
+  %536 = load i64, ptr %11, align 8
+  %537 = or i64 %536, 1
+  store i64 %537, ptr %11, align 8
+  %538 = load i64, ptr %17, align 8
+  br label %539
+539:
+  %540 = phi i64 [ %444, %443 ], [ %450, %528 ], [ %450, %507 ], [ %450, %519 ], [ %450, %455 ], [ %450, %522 ], [ %450, %535 ], [ %450, %445 ]
+  %541 = phi i64 [ %441, %443 ], [ %441, %528 ], [ %441, %507 ], [ %441, %519 ], [ %441, %455 ], [ %441, %522 ], [ %538, %535 ], [ %441, %445 ]
+  %542 = phi i1 [ false, %443 ], [ true, %528 ], [ true, %507 ], [ true, %519 ], [ true, %455 ], [ true, %522 ], [ true, %535 ], [ false, %445 ]
+  %543 = add nsw i64 %541, %442
+  %544 = inttoptr i64 %543 to ptr
+  %545 = load i32, ptr %544, align 4
+  %546 = lshr i32 %545, 1
+  %547 = zext nneg i32 %546 to i64
+  %548 = add nsw i64 %541, %540
+  %549 = inttoptr i64 %548 to ptr
   %550 = load i32, ptr %549, align 4
-  %551 = and i32 %550, 1
-  %552 = icmp eq i32 %551, 0
-  br i1 %552, label %562, label %553
+  %551 = lshr i32 %550, 1
+  %552 = icmp eq i32 %546, %551
+  br i1 %552, label %556, label %553
 553:
-  %554 = xor i32 %550, %543
-  %555 = icmp ult i32 %554, 2
-  br i1 %555, label %556, label %583
+  %554 = zext nneg i32 %551 to i64
+  %555 = sub nsw i64 %547, %554
+  br label %638
 556:
-  %557 = add nsw i64 %486, 8
-  %558 = inttoptr i64 %557 to ptr
-  %559 = load i32, ptr %558, align 4
-  %560 = and i32 %559, 1
-  %561 = icmp eq i32 %560, 0
-  br i1 %561, label %579, label %583
-562:
-  %563 = add nsw i64 %496, 8
-  %564 = inttoptr i64 %563 to ptr
-  %565 = load i32, ptr %564, align 4
-  %566 = zext i32 %565 to i64
-  %567 = and i32 %565, 1
-  %568 = icmp ne i32 %567, 0
-  %569 = and i64 %566, 255
-  %570 = icmp eq i64 %569, 10
-  %571 = or i1 %568, %570
-  br i1 %571, label %583, label %572
-572:
-  %573 = and i32 %565, 2
-  %574 = icmp eq i32 %573, 0
-  %575 = select i1 %574, i64 4, i64 254
-  %576 = and i64 %575, %566
-  %577 = icmp ne i64 %576, 6
-  %578 = or i1 %501, %577
-  br i1 %578, label %583, label %579
+  br i1 %542, label %557, label %560
+557:
+  %558 = add i64 %543, 4
+  %559 = add i64 %548, 4
+  br label %569
+560:
+  %561 = add nsw i64 %543, 8
+  %562 = add nsw i64 %548, 8
+  br label %616
+563:
+  %564 = sub nsw i64 %354, %355
+  br label %638
+565:
+  %566 = shl i64 %636, 2
+  %567 = add i64 %566, %561
+  %568 = add i64 %566, %562
+  br label %569
+569:
+  %570 = phi i64 [ %559, %557 ], [ %568, %565 ]
+  %571 = phi i64 [ %558, %557 ], [ %567, %565 ]
+  %572 = inttoptr i64 %571 to ptr
+  %573 = load i32, ptr %572, align 4
+  %574 = zext i32 %573 to i64
+  %575 = inttoptr i64 %570 to ptr
+  %576 = load i32, ptr %575, align 4
+  %577 = zext i32 %576 to i64
+  %578 = icmp eq i32 %573, %576
+  br i1 %578, label %643, label %353
 579:
-  %580 = load i64, ptr %11, align 8
-  %581 = or i64 %580, 1
-  store i64 %581, ptr %11, align 8
-  %582 = load i64, ptr %18, align 8
-  br label %583
-583:
-  %584 = phi i64 [ %468, %467 ], [ %474, %562 ], [ %474, %572 ], [ %474, %541 ], [ %474, %553 ], [ %474, %479 ], [ %474, %556 ], [ %474, %579 ], [ %474, %469 ]
-  %585 = phi i64 [ %465, %467 ], [ %465, %562 ], [ %465, %572 ], [ %465, %541 ], [ %465, %553 ], [ %465, %479 ], [ %465, %556 ], [ %582, %579 ], [ %465, %469 ]
-  %586 = phi i1 [ false, %467 ], [ true, %562 ], [ true, %572 ], [ true, %541 ], [ true, %553 ], [ true, %479 ], [ true, %556 ], [ true, %579 ], [ false, %469 ]
-  %587 = add nsw i64 %585, %466
-  %588 = inttoptr i64 %587 to ptr
-  %589 = load i32, ptr %588, align 4
-  %590 = lshr i32 %589, 1
-  %591 = zext nneg i32 %590 to i64
-  %592 = add nsw i64 %585, %584
-  %593 = inttoptr i64 %592 to ptr
-  %594 = load i32, ptr %593, align 4
-  %595 = lshr i32 %594, 1
-  %596 = icmp eq i32 %590, %595
-  br i1 %596, label %600, label %597
-597:
-  %598 = zext nneg i32 %595 to i64
-  %599 = sub nsw i64 %591, %598
-  br label %687
-600:
-  br i1 %586, label %601, label %609
-601:
-  %602 = add i64 %587, 4
-  %603 = inttoptr i64 %602 to ptr
-  %604 = load i32, ptr %603, align 4
-  %605 = add i64 %592, 4
-  %606 = inttoptr i64 %605 to ptr
-  %607 = load i32, ptr %606, align 4
-  %608 = icmp eq i32 %604, %607
-  br i1 %608, label %692, label %623
-609:
-  %610 = add nsw i64 %587, 8
-  %611 = add nsw i64 %592, 8
-  br label %665
-612:
-  %613 = sub nsw i64 %378, %379
-  br label %687
-614:
-  %615 = shl i64 %685, 2
-  %616 = add i64 %615, %610
-  %617 = inttoptr i64 %616 to ptr
-  %618 = load i32, ptr %617, align 4
-  %619 = add i64 %615, %611
-  %620 = inttoptr i64 %619 to ptr
-  %621 = load i32, ptr %620, align 4
-  %622 = icmp eq i32 %618, %621
-  br i1 %622, label %692, label %623
-623:
-  %624 = phi i32 [ %618, %614 ], [ %604, %601 ]
-  %625 = phi i32 [ %621, %614 ], [ %607, %601 ]
-  %626 = zext i32 %625 to i64
-  %627 = zext i32 %624 to i64
-  br label %377
+  %580 = icmp samesign ult i64 %384, 7
+  br i1 %580, label %581, label %584
+581:
+  %582 = getelementptr inbounds nuw i64, ptr @0, i64 %384
+  %583 = load i64, ptr %582, align 8
+  br label %584
+584:
+  %585 = phi i64 [ %583, %581 ], [ 2, %403 ], [ 0, %579 ]
+  %586 = icmp eq i64 %404, %585
+  br i1 %586, label %414, label %406
+587:
+  %588 = icmp samesign ult i64 %384, 7
+  br i1 %588, label %589, label %592
+589:
+  %590 = getelementptr inbounds nuw i64, ptr @1, i64 %384
+  %591 = load i64, ptr %590, align 8
+  br label %592
+592:
+  %593 = phi i64 [ %591, %589 ], [ -2, %412 ], [ 0, %587 ]
+  %594 = add nsw i64 %593, %413
+  br label %638
+595:
+  %596 = shl nuw i64 %355, 32
+  %597 = ashr i64 %596, 33
+  br label %613
+598:
+  %599 = load i64, ptr %17, align 8
+  %600 = add i64 %599, 200
+  %601 = inttoptr i64 %600 to ptr
+  %602 = load i64, ptr %601, align 8
+  %603 = lshr i64 %355, 8
+  %604 = xor i64 %603, -1
+  %605 = shl nsw i64 %604, 3
+  %606 = add i64 %602, %605
+  %607 = inttoptr i64 %606 to ptr
+  %608 = load i64, ptr %607, align 8
+  %609 = add nsw i64 %608, 40
+  %610 = inttoptr i64 %609 to ptr
+  %611 = load i32, ptr %610, align 4
+  %612 = sext i32 %611 to i64
+  br label %613
+613:
+  %614 = phi i64 [ %597, %595 ], [ %612, %598 ]
+  %615 = sub nsw i64 %435, %614
+  br label %638
+616:
+  %617 = phi i64 [ 0, %560 ], [ %633, %632 ]
+  %618 = shl nsw i64 %617, 2
+  %619 = add nsw i64 %618, %561
+  %620 = add nsw i64 %618, %562
+  %621 = inttoptr i64 %619 to ptr
+  %622 = load <8 x i32>, ptr %621, align 4
+  %623 = inttoptr i64 %620 to ptr
+  %624 = load <8 x i32>, ptr %623, align 4
+  %625 = icmp ne <8 x i32> %622, %624
+  %626 = bitcast <8 x i1> %625 to i8
+  %627 = icmp eq i8 %626, 0
+  br i1 %627, label %632, label %628
 628:
-  %629 = icmp samesign ult i64 %408, 7
-  br i1 %629, label %630, label %633
-630:
-  %631 = getelementptr inbounds nuw i64, ptr @0, i64 %408
-  %632 = load i64, ptr %631, align 8
-  br label %633
-633:
-  %634 = phi i64 [ %632, %630 ], [ 2, %427 ], [ 0, %628 ]
-  %635 = icmp eq i64 %428, %634
-  br i1 %635, label %438, label %430
-636:
-  %637 = icmp samesign ult i64 %408, 7
-  br i1 %637, label %638, label %641
+  %629 = tail call i8 @llvm.cttz.i8(i8 %626, i1 true)
+  %630 = zext nneg i8 %629 to i64
+  %631 = or disjoint i64 %617, %630
+  br label %635
+632:
+  %633 = add nuw nsw i64 %617, 8
+  %634 = icmp samesign ult i64 %633, %547
+  br i1 %634, label %616, label %635
+635:
+  %636 = phi i64 [ %631, %628 ], [ %633, %632 ]
+  %637 = icmp slt i64 %636, %547
+  br i1 %637, label %565, label %563
 638:
-  %639 = getelementptr inbounds nuw i64, ptr @1, i64 %408
-  %640 = load i64, ptr %639, align 8
-  br label %641
-641:
-  %642 = phi i64 [ %640, %638 ], [ -2, %436 ], [ 0, %636 ]
-  %643 = add nsw i64 %642, %437
-  br label %687
-644:
-  %645 = shl nuw i64 %379, 32
-  %646 = ashr i64 %645, 33
-  br label %662
+  %639 = phi i64 [ %364, %359 ], [ %594, %592 ], [ %615, %613 ], [ %438, %437 ], [ %555, %553 ], [ %564, %563 ]
+  %640 = freeze i64 %639
+  %641 = icmp slt i64 %640, 0
+  %642 = select i1 %641, i64 258, i64 2
+  br label %643
+643:
+  %644 = phi i64 [ %642, %638 ], [ 2, %351 ], [ 2, %569 ]
+  %645 = load i64, ptr %11, align 8
+  %646 = icmp eq i64 %645, 0
+  br i1 %646, label %647, label %650
 647:
-  %648 = load i64, ptr %18, align 8
-  %649 = add i64 %648, 200
-  %650 = inttoptr i64 %649 to ptr
-  %651 = load i64, ptr %650, align 8
-  %652 = lshr i64 %379, 8
-  %653 = xor i64 %652, -1
-  %654 = shl nsw i64 %653, 3
-  %655 = add i64 %651, %654
-  %656 = inttoptr i64 %655 to ptr
-  %657 = load i64, ptr %656, align 8
-  %658 = add nsw i64 %657, 40
-  %659 = inttoptr i64 %658 to ptr
-  %660 = load i32, ptr %659, align 4
-  %661 = sext i32 %660 to i64
-  br label %662
+  store i64 %330, ptr %342, align 8
+  %648 = shl nuw nsw i64 %644, 32
+  %649 = or disjoint i64 %648, 82
+  store i64 %649, ptr %340, align 8
+  br label %650
+650:
+  %651 = phi i64 [ %348, %328 ], [ %644, %647 ], [ %644, %643 ]
+  %652 = icmp eq i64 %651, 258
+  br i1 %652, label %656, label %662
+653:
+  %654 = phi i64 [ %54, %49 ], [ %284, %282 ], [ %305, %303 ], [ %128, %127 ], [ %245, %243 ], [ %254, %253 ]
+  %655 = icmp sgt i64 %654, -1
+  br i1 %655, label %662, label %656
+656:
+  %657 = load i32, ptr %35, align 4
+  %658 = shl i64 %31, 2
+  %659 = add i64 %658, %2
+  %660 = inttoptr i64 %659 to ptr
+  store i32 %657, ptr %660, align 4
+  %661 = icmp sgt i64 %32, %28
+  br i1 %661, label %30, label %662
 662:
-  %663 = phi i64 [ %646, %644 ], [ %661, %647 ]
-  %664 = sub nsw i64 %459, %663
-  br label %687
-665:
-  %666 = phi i64 [ 0, %609 ], [ %682, %681 ]
-  %667 = shl nsw i64 %666, 2
-  %668 = add nsw i64 %667, %610
-  %669 = add nsw i64 %667, %611
-  %670 = inttoptr i64 %668 to ptr
-  %671 = load <8 x i32>, ptr %670, align 4
-  %672 = inttoptr i64 %669 to ptr
-  %673 = load <8 x i32>, ptr %672, align 4
-  %674 = icmp ne <8 x i32> %671, %673
-  %675 = bitcast <8 x i1> %674 to i8
-  %676 = icmp eq i8 %675, 0
-  br i1 %676, label %681, label %677
-677:
-  %678 = tail call i8 @llvm.cttz.i8(i8 %675, i1 true)
-  %679 = zext nneg i8 %678 to i64
-  %680 = or disjoint i64 %666, %679
-  br label %684
+  %663 = phi i64 [ %20, %19 ], [ %31, %259 ], [ %31, %653 ], [ %32, %656 ], [ %31, %41 ], [ %31, %650 ]
+  %664 = shl i64 %663, 2
+  %665 = add i64 %664, %2
+  %666 = inttoptr i64 %665 to ptr
+  store i32 %25, ptr %666, align 4
+  %667 = icmp eq i64 %21, %9
+  br i1 %667, label %681, label %19
+668:
+  %669 = icmp slt i64 %674, %9
+  br i1 %669, label %670, label %1357
+670:
+  %671 = phi i64 [ %685, %683 ], [ %672, %668 ]
+  %672 = phi i64 [ %2, %683 ], [ %671, %668 ]
+  %673 = phi i64 [ 12, %683 ], [ %674, %668 ]
+  %674 = shl nsw i64 %673, 1
+  %675 = srem i64 %9, %674
+  %676 = icmp ne i64 %675, 0
+  %677 = sdiv i64 %9, %674
+  %678 = zext i1 %676 to i64
+  %679 = add nsw i64 %677, %678
+  %680 = icmp sgt i64 %679, 0
+  br i1 %680, label %686, label %668
 681:
-  %682 = add nuw nsw i64 %666, 8
-  %683 = icmp samesign ult i64 %682, %591
-  br i1 %683, label %665, label %684
-684:
-  %685 = phi i64 [ %680, %677 ], [ %682, %681 ]
-  %686 = icmp slt i64 %685, %591
-  br i1 %686, label %614, label %612
-687:
-  %688 = phi i64 [ %388, %383 ], [ %643, %641 ], [ %664, %662 ], [ %462, %461 ], [ %599, %597 ], [ %613, %612 ]
-  %689 = freeze i64 %688
-  %690 = icmp slt i64 %689, 0
-  %691 = select i1 %690, i64 258, i64 2
-  br label %692
-692:
-  %693 = phi i64 [ 2, %375 ], [ %691, %687 ], [ 2, %614 ], [ 2, %601 ]
-  %694 = load i64, ptr %11, align 8
-  %695 = icmp eq i64 %694, 0
-  br i1 %695, label %696, label %699
-696:
-  store i64 %354, ptr %366, align 8
-  %697 = shl nuw nsw i64 %693, 32
-  %698 = or disjoint i64 %697, 82
-  store i64 %698, ptr %364, align 8
-  br label %699
-699:
-  %700 = phi i64 [ %372, %352 ], [ %693, %696 ], [ %693, %692 ]
-  %701 = icmp eq i64 %700, 258
-  br i1 %701, label %705, label %1397
+  %682 = icmp sgt i64 %9, 12
+  br i1 %682, label %683, label %1357
+683:
+  %684 = and i64 %8, -4
+  %685 = add nsw i64 %684, %2
+  br label %670
+686:
+  %687 = phi i64 [ %690, %1355 ], [ 0, %670 ]
+  %688 = phi i64 [ %689, %1355 ], [ %679, %670 ]
+  %689 = add nsw i64 %688, -1
+  %690 = add i64 %687, %674
+  %691 = add nsw i64 %687, %673
+  %692 = tail call i64 @llvm.smin.i64(i64 %9, i64 %691)
+  %693 = shl nsw i64 %692, 2
+  %694 = add nsw i64 %693, %672
+  %695 = tail call i64 @llvm.smin.i64(i64 %9, i64 %690)
+  %696 = shl nsw i64 %695, 2
+  %697 = add nsw i64 %696, %672
+  %698 = shl nsw i64 %687, 2
+  %699 = icmp slt i64 %698, %693
+  %700 = icmp slt i64 %693, %696
+  %701 = select i1 %699, i1 true, i1 %700
+  br i1 %701, label %702, label %1355
 702:
-  %703 = phi i64 [ %53, %48 ], [ %308, %306 ], [ %329, %327 ], [ %127, %126 ], [ %264, %262 ], [ %278, %277 ]
-  %704 = icmp sgt i64 %703, -1
-  br i1 %704, label %1397, label %705
+  %703 = add nsw i64 %698, %672
+  %704 = add nsw i64 %698, %671
+  br label %705
 705:
-  %706 = add nsw i64 %22, -1
-  %707 = shl i64 %706, 2
-  %708 = add i64 %707, %2
-  %709 = inttoptr i64 %708 to ptr
-  %710 = load i32, ptr %709, align 4
-  store i32 %710, ptr %26, align 4
-  %711 = icmp sgt i64 %706, %30
-  br i1 %711, label %712, label %1397
-712:
-  %713 = phi i64 [ %1393, %1387 ], [ %24, %705 ]
-  %714 = phi i64 [ %1388, %1387 ], [ %706, %705 ]
-  %715 = add i64 %20, %713
-  %716 = inttoptr i64 %715 to ptr
-  %717 = load i32, ptr %716, align 4
-  %718 = zext i32 %717 to i64
-  %719 = or i64 %718, %28
-  %720 = and i64 %719, 3
-  %721 = icmp eq i64 %720, 0
-  br i1 %721, label %1034, label %722
-722:
-  %723 = icmp eq i32 %27, %717
-  br i1 %723, label %1397, label %724
+  %706 = phi i1 [ %699, %702 ], [ %1352, %1348 ]
+  %707 = phi i64 [ %704, %702 ], [ %1351, %1348 ]
+  %708 = phi i64 [ %694, %702 ], [ %1349, %1348 ]
+  %709 = phi i64 [ %703, %702 ], [ %1350, %1348 ]
+  %710 = icmp eq i64 %708, %697
+  br i1 %710, label %711, label %713
+711:
+  %712 = inttoptr i64 %709 to ptr
+  br label %1339
+713:
+  %714 = inttoptr i64 %708 to ptr
+  br i1 %706, label %715, label %1344
+715:
+  %716 = load i32, ptr %714, align 4
+  %717 = zext i32 %716 to i64
+  %718 = inttoptr i64 %709 to ptr
+  %719 = load i32, ptr %718, align 4
+  %720 = zext i32 %719 to i64
+  %721 = or i64 %720, %717
+  %722 = and i64 %721, 3
+  %723 = icmp eq i64 %722, 0
+  br i1 %723, label %1011, label %724
 724:
-  %725 = phi i64 [ %974, %970 ], [ %718, %722 ]
-  %726 = phi i64 [ %973, %970 ], [ %28, %722 ]
-  %727 = and i64 %725, 1
-  %728 = and i64 %727, %726
-  %729 = icmp eq i64 %728, 0
-  br i1 %729, label %736, label %730
-730:
-  %731 = shl nuw i64 %726, 32
-  %732 = ashr i64 %731, 33
-  %733 = shl nuw i64 %725, 32
+  %725 = icmp eq i32 %716, %719
+  br i1 %725, label %1339, label %726
+726:
+  %727 = phi i64 [ %947, %942 ], [ %720, %724 ]
+  %728 = phi i64 [ %950, %942 ], [ %717, %724 ]
+  %729 = and i64 %728, 1
+  %730 = and i64 %729, %727
+  %731 = icmp eq i64 %730, 0
+  br i1 %731, label %738, label %732
+732:
+  %733 = shl nuw i64 %728, 32
   %734 = ashr i64 %733, 33
-  %735 = sub nsw i64 %732, %734
-  br label %1384
-736:
-  %737 = and i64 %726, 1
-  %738 = icmp ne i64 %737, 0
-  %739 = and i64 %726, 255
-  %740 = icmp eq i64 %739, 10
-  %741 = or i1 %738, %740
-  %742 = and i64 %726, 2
-  %743 = icmp eq i64 %742, 0
-  %744 = select i1 %743, i64 4, i64 255
-  %745 = and i64 %744, %726
-  %746 = select i1 %741, i64 1, i64 %745
-  %747 = icmp ne i64 %727, 0
-  %748 = and i64 %725, 255
-  %749 = icmp eq i64 %748, 10
-  %750 = or i1 %747, %749
-  %751 = and i64 %725, 2
-  %752 = icmp eq i64 %751, 0
-  %753 = select i1 %752, i64 4, i64 255
-  %754 = and i64 %753, %725
-  %755 = select i1 %750, i64 1, i64 %754
-  %756 = icmp ne i64 %746, %755
-  %757 = icmp eq i64 %746, 1
-  %758 = or i1 %756, %757
-  br i1 %758, label %759, label %807
-759:
-  %760 = icmp eq i64 %746, %755
-  %761 = icmp eq i64 %746, 14
-  %762 = or i1 %760, %761
-  %763 = icmp eq i64 %755, 14
+  %735 = shl nuw i64 %727, 32
+  %736 = ashr i64 %735, 33
+  %737 = sub nsw i64 %734, %736
+  br label %1336
+738:
+  %739 = icmp ne i64 %729, 0
+  %740 = and i64 %728, 255
+  %741 = icmp eq i64 %740, 10
+  %742 = or i1 %739, %741
+  %743 = and i64 %728, 2
+  %744 = icmp eq i64 %743, 0
+  %745 = and i64 %728, 4
+  %746 = select i1 %744, i64 %745, i64 %740
+  %747 = select i1 %742, i64 1, i64 %746
+  %748 = and i64 %727, 1
+  %749 = icmp ne i64 %748, 0
+  %750 = and i64 %727, 255
+  %751 = icmp eq i64 %750, 10
+  %752 = or i1 %749, %751
+  %753 = and i64 %727, 2
+  %754 = icmp eq i64 %753, 0
+  %755 = and i64 %727, 4
+  %756 = select i1 %754, i64 %755, i64 %750
+  %757 = select i1 %752, i64 1, i64 %756
+  %758 = icmp ne i64 %747, %757
+  %759 = icmp eq i64 %747, 1
+  %760 = or i1 %759, %758
+  br i1 %760, label %761, label %809
+761:
+  %762 = icmp eq i64 %747, %757
+  %763 = icmp eq i64 %747, 14
   %764 = or i1 %763, %762
-  br i1 %764, label %768, label %765
-765:
-  %766 = load i64, ptr %11, align 8
-  %767 = or i64 %766, 1
-  store i64 %767, ptr %11, align 8
-  br label %768
-768:
-  br i1 %757, label %774, label %769
-769:
-  %770 = icmp samesign ult i64 %746, 7
-  br i1 %770, label %771, label %774
+  %765 = icmp eq i64 %757, 14
+  %766 = or i1 %765, %764
+  br i1 %766, label %770, label %767
+767:
+  %768 = load i64, ptr %11, align 8
+  %769 = or i64 %768, 1
+  store i64 %769, ptr %11, align 8
+  br label %770
+770:
+  br i1 %759, label %776, label %771
 771:
-  %772 = getelementptr inbounds nuw i64, ptr @0, i64 %746
-  %773 = load i64, ptr %772, align 8
-  br label %774
-774:
-  %775 = phi i64 [ %773, %771 ], [ 2, %768 ], [ 0, %769 ]
-  %776 = icmp eq i64 %755, 1
-  br i1 %776, label %980, label %975
-777:
-  br i1 %757, label %783, label %778
-778:
-  %779 = icmp samesign ult i64 %746, 7
-  br i1 %779, label %780, label %783
+  %772 = icmp samesign ult i64 %747, 7
+  br i1 %772, label %773, label %776
+773:
+  %774 = getelementptr inbounds nuw i64, ptr @0, i64 %747
+  %775 = load i64, ptr %774, align 8
+  br label %776
+776:
+  %777 = phi i64 [ %775, %773 ], [ 2, %770 ], [ 0, %771 ]
+  %778 = icmp eq i64 %757, 1
+  br i1 %778, label %957, label %952
+779:
+  br i1 %759, label %785, label %780
 780:
-  %781 = getelementptr inbounds nuw i64, ptr @0, i64 %746
-  %782 = load i64, ptr %781, align 8
-  br label %783
-783:
-  %784 = phi i64 [ %782, %780 ], [ 2, %777 ], [ 0, %778 ]
-  br i1 %776, label %988, label %983
+  %781 = icmp samesign ult i64 %747, 7
+  br i1 %781, label %782, label %785
+782:
+  %783 = getelementptr inbounds nuw i64, ptr @0, i64 %747
+  %784 = load i64, ptr %783, align 8
+  br label %785
 785:
-  br i1 %757, label %804, label %807
-786:
-  %787 = shl nuw i64 %726, 32
-  %788 = ashr i64 %787, 33
-  br label %805
-789:
-  %790 = load i64, ptr %18, align 8
-  %791 = add i64 %790, 200
-  %792 = inttoptr i64 %791 to ptr
-  %793 = load i64, ptr %792, align 8
-  %794 = lshr i64 %726, 8
-  %795 = xor i64 %794, -1
-  %796 = shl nsw i64 %795, 3
-  %797 = add i64 %793, %796
-  %798 = inttoptr i64 %797 to ptr
-  %799 = load i64, ptr %798, align 8
-  %800 = add nsw i64 %799, 40
-  %801 = inttoptr i64 %800 to ptr
-  %802 = load i32, ptr %801, align 4
-  %803 = sext i32 %802 to i64
-  br label %805
-804:
-  br i1 %738, label %786, label %789
-805:
-  %806 = phi i64 [ %788, %786 ], [ %803, %789 ]
-  br i1 %747, label %991, label %994
+  %786 = phi i64 [ %784, %782 ], [ 2, %779 ], [ 0, %780 ]
+  br i1 %778, label %965, label %960
+787:
+  br i1 %759, label %806, label %809
+788:
+  %789 = shl nuw i64 %728, 32
+  %790 = ashr i64 %789, 33
+  br label %807
+791:
+  %792 = load i64, ptr %17, align 8
+  %793 = add i64 %792, 200
+  %794 = inttoptr i64 %793 to ptr
+  %795 = load i64, ptr %794, align 8
+  %796 = lshr i64 %728, 8
+  %797 = xor i64 %796, -1
+  %798 = shl nsw i64 %797, 3
+  %799 = add i64 %795, %798
+  %800 = inttoptr i64 %799 to ptr
+  %801 = load i64, ptr %800, align 8
+  %802 = add nsw i64 %801, 40
+  %803 = inttoptr i64 %802 to ptr
+  %804 = load i32, ptr %803, align 4
+  %805 = sext i32 %804 to i64
+  br label %807
+806:
+  br i1 %739, label %788, label %791
 807:
-  br i1 %743, label %810, label %808
-808:
-  %809 = sub nsw i64 %726, %725
-  br label %1384
+  %808 = phi i64 [ %790, %788 ], [ %805, %791 ]
+  br i1 %749, label %968, label %971
+809:
+  br i1 %744, label %812, label %810
 810:
-  %811 = icmp eq i64 %746, 4
-  %812 = load i64, ptr %18, align 8
-  %813 = shl nuw nsw i64 %726, 1
-  br i1 %811, label %816, label %814
-814:
-  %815 = shl nuw nsw i64 %725, 1
-  br label %930
+  %811 = sub nsw i64 %728, %727
+  br label %1336
+812:
+  %813 = icmp eq i64 %747, 4
+  %814 = load i64, ptr %17, align 8
+  %815 = shl nuw nsw i64 %728, 1
+  br i1 %813, label %818, label %816
 816:
-  %817 = add i64 %812, 4
-  %818 = add i64 %817, %813
-  %819 = inttoptr i64 %818 to ptr
-  %820 = load i32, ptr %819, align 4
-  %821 = shl nuw nsw i64 %725, 1
-  %822 = add i64 %817, %821
-  %823 = inttoptr i64 %822 to ptr
-  %824 = load i32, ptr %823, align 4
-  %825 = icmp eq i32 %820, %824
-  br i1 %825, label %930, label %826
-826:
-  %827 = add nsw i64 %812, %813
-  %828 = add i64 %827, 4
-  %829 = inttoptr i64 %828 to ptr
-  %830 = load i32, ptr %829, align 4
-  %831 = zext i32 %830 to i64
-  %832 = shl nuw nsw i64 %831, 1
-  %833 = add nsw i64 %832, %812
-  %834 = add i64 %833, 4
-  %835 = inttoptr i64 %834 to ptr
-  %836 = load i32, ptr %835, align 4
-  %837 = add nsw i64 %812, %821
-  %838 = add i64 %837, 4
-  %839 = inttoptr i64 %838 to ptr
-  %840 = load i32, ptr %839, align 4
-  %841 = zext i32 %840 to i64
-  %842 = shl nuw nsw i64 %841, 1
-  %843 = add nsw i64 %842, %812
-  %844 = add i64 %843, 4
-  %845 = inttoptr i64 %844 to ptr
-  %846 = load i32, ptr %845, align 4
-  %847 = icmp eq i32 %846, 6
-  %848 = icmp eq i32 %836, 6
-  %849 = and i1 %848, %847
-  br i1 %849, label %930, label %850
-850:
-  %851 = inttoptr i64 %843 to ptr
-  %852 = load i32, ptr %851, align 4
-  %853 = icmp ult i32 %852, 2
-  br i1 %853, label %888, label %854
-854:
-  %855 = and i64 %726, 5
-  %856 = icmp eq i64 %855, 4
-  br i1 %856, label %857, label %871
-857:
-  %858 = inttoptr i64 %827 to ptr
-  %859 = load i32, ptr %858, align 4
-  %860 = and i32 %859, 1
-  %861 = icmp eq i32 %860, 0
-  br i1 %861, label %871, label %862
-862:
-  %863 = xor i32 %859, %852
-  %864 = icmp ult i32 %863, 2
-  br i1 %864, label %865, label %888
-865:
-  %866 = add nsw i64 %843, 8
-  %867 = inttoptr i64 %866 to ptr
-  %868 = load i32, ptr %867, align 4
-  %869 = and i32 %868, 1
-  %870 = icmp eq i32 %869, 0
-  br i1 %870, label %926, label %888
-871:
-  %872 = add nsw i64 %833, 8
-  %873 = inttoptr i64 %872 to ptr
-  %874 = load i32, ptr %873, align 4
-  %875 = zext i32 %874 to i64
-  %876 = and i32 %874, 1
-  %877 = icmp ne i32 %876, 0
-  %878 = and i64 %875, 255
-  %879 = icmp eq i64 %878, 10
-  %880 = or i1 %877, %879
-  br i1 %880, label %888, label %881
-881:
-  %882 = and i32 %874, 2
-  %883 = icmp eq i32 %882, 0
-  %884 = select i1 %883, i64 4, i64 254
-  %885 = and i64 %884, %875
-  %886 = icmp ne i64 %885, 6
-  %887 = or i1 %847, %886
-  br i1 %887, label %888, label %926
-888:
-  %889 = inttoptr i64 %833 to ptr
-  %890 = load i32, ptr %889, align 4
-  %891 = icmp ult i32 %890, 2
-  br i1 %891, label %930, label %892
+  %817 = shl nuw nsw i64 %727, 1
+  br label %912
+818:
+  %819 = add i64 %814, 4
+  %820 = add i64 %819, %815
+  %821 = inttoptr i64 %820 to ptr
+  %822 = load i32, ptr %821, align 4
+  %823 = shl nuw nsw i64 %727, 1
+  %824 = add i64 %819, %823
+  %825 = inttoptr i64 %824 to ptr
+  %826 = load i32, ptr %825, align 4
+  %827 = icmp eq i32 %822, %826
+  br i1 %827, label %912, label %828
+828:
+  %829 = add nsw i64 %814, %815
+  %830 = add i64 %829, 4
+  %831 = inttoptr i64 %830 to ptr
+  %832 = load i32, ptr %831, align 4
+  %833 = zext i32 %832 to i64
+  %834 = shl nuw nsw i64 %833, 1
+  %835 = add nsw i64 %834, %814
+  %836 = add i64 %835, 4
+  %837 = inttoptr i64 %836 to ptr
+  %838 = load i32, ptr %837, align 4
+  %839 = add nsw i64 %814, %823
+  %840 = add i64 %839, 4
+  %841 = inttoptr i64 %840 to ptr
+  %842 = load i32, ptr %841, align 4
+  %843 = zext i32 %842 to i64
+  %844 = shl nuw nsw i64 %843, 1
+  %845 = add nsw i64 %844, %814
+  %846 = add i64 %845, 4
+  %847 = inttoptr i64 %846 to ptr
+  %848 = load i32, ptr %847, align 4
+  %849 = icmp eq i32 %848, 6
+  %850 = icmp eq i32 %838, 6
+  %851 = and i1 %850, %849
+  br i1 %851, label %912, label %852
+852:
+  %853 = inttoptr i64 %845 to ptr
+  %854 = load i32, ptr %853, align 4
+  %855 = icmp ult i32 %854, 2
+  br i1 %855, label %880, label %856
+856:
+  %857 = and i64 %728, 5
+  %858 = icmp eq i64 %857, 4
+  br i1 %858, label %859, label %873
+859:
+  %860 = inttoptr i64 %829 to ptr
+  %861 = load i32, ptr %860, align 4
+  %862 = and i32 %861, 1
+  %863 = icmp eq i32 %862, 0
+  br i1 %863, label %873, label %864
+864:
+  %865 = xor i32 %861, %854
+  %866 = icmp ult i32 %865, 2
+  br i1 %866, label %867, label %880
+867:
+  %868 = add nsw i64 %845, 8
+  %869 = inttoptr i64 %868 to ptr
+  %870 = load i32, ptr %869, align 4
+  %871 = and i32 %870, 1
+  %872 = icmp eq i32 %871, 0
+  br i1 %872, label %908, label %880
+873:
+  %874 = add nsw i64 %835, 8
+  %875 = inttoptr i64 %874 to ptr
+  %876 = load i32, ptr %875, align 4
+  %877 = and i32 %876, 255
+  %878 = icmp ne i32 %877, 6
+  %879 = or i1 %849, %878
+  br i1 %879, label %880, label %908
+880:
+  %881 = inttoptr i64 %835 to ptr
+  %882 = load i32, ptr %881, align 4
+  %883 = icmp ult i32 %882, 2
+  br i1 %883, label %912, label %884
+884:
+  %885 = and i64 %727, 7
+  %886 = icmp eq i64 %885, 4
+  br i1 %886, label %887, label %901
+887:
+  %888 = inttoptr i64 %839 to ptr
+  %889 = load i32, ptr %888, align 4
+  %890 = and i32 %889, 1
+  %891 = icmp eq i32 %890, 0
+  br i1 %891, label %901, label %892
 892:
-  %893 = and i64 %725, 7
-  %894 = icmp eq i64 %893, 4
-  br i1 %894, label %895, label %909
+  %893 = xor i32 %889, %882
+  %894 = icmp ult i32 %893, 2
+  br i1 %894, label %895, label %912
 895:
-  %896 = inttoptr i64 %837 to ptr
-  %897 = load i32, ptr %896, align 4
-  %898 = and i32 %897, 1
-  %899 = icmp eq i32 %898, 0
-  br i1 %899, label %909, label %900
-900:
-  %901 = xor i32 %897, %890
-  %902 = icmp ult i32 %901, 2
-  br i1 %902, label %903, label %930
-903:
-  %904 = add nsw i64 %833, 8
-  %905 = inttoptr i64 %904 to ptr
-  %906 = load i32, ptr %905, align 4
-  %907 = and i32 %906, 1
-  %908 = icmp eq i32 %907, 0
-  br i1 %908, label %926, label %930
-909:
-  %910 = add nsw i64 %843, 8
-  %911 = inttoptr i64 %910 to ptr
-  %912 = load i32, ptr %911, align 4
-  %913 = zext i32 %912 to i64
-  %914 = and i32 %912, 1
-  %915 = icmp ne i32 %914, 0
-  %916 = and i64 %913, 255
-  %917 = icmp eq i64 %916, 10
-  %918 = or i1 %915, %917
-  br i1 %918, label %930, label %919
-919:
-  %920 = and i32 %912, 2
-  %921 = icmp eq i32 %920, 0
-  %922 = select i1 %921, i64 4, i64 254
-  %923 = and i64 %922, %913
-  %924 = icmp ne i64 %923, 6
-  %925 = or i1 %848, %924
-  br i1 %925, label %930, label %926
+  %896 = add nsw i64 %835, 8
+  %897 = inttoptr i64 %896 to ptr
+  %898 = load i32, ptr %897, align 4
+  %899 = and i32 %898, 1
+  %900 = icmp eq i32 %899, 0
+  br i1 %900, label %908, label %912
+901:
+  %902 = add nsw i64 %845, 8
+  %903 = inttoptr i64 %902 to ptr
+  %904 = load i32, ptr %903, align 4
+  %905 = and i32 %904, 255
+  %906 = icmp ne i32 %905, 6
+  %907 = or i1 %850, %906
+  br i1 %907, label %912, label %908
+908:
+  %909 = load i64, ptr %11, align 8
+  %910 = or i64 %909, 1
+  store i64 %910, ptr %11, align 8
+  %911 = load i64, ptr %17, align 8
+  br label %912
+912:
+  %913 = phi i64 [ %817, %816 ], [ %823, %901 ], [ %823, %880 ], [ %823, %892 ], [ %823, %828 ], [ %823, %895 ], [ %823, %908 ], [ %823, %818 ]
+  %914 = phi i64 [ %814, %816 ], [ %814, %901 ], [ %814, %880 ], [ %814, %892 ], [ %814, %828 ], [ %814, %895 ], [ %911, %908 ], [ %814, %818 ]
+  %915 = phi i1 [ false, %816 ], [ true, %901 ], [ true, %880 ], [ true, %892 ], [ true, %828 ], [ true, %895 ], [ true, %908 ], [ false, %818 ]
+  %916 = add nsw i64 %914, %815
+  %917 = inttoptr i64 %916 to ptr
+  %918 = load i32, ptr %917, align 4
+  %919 = lshr i32 %918, 1
+  %920 = zext nneg i32 %919 to i64
+  %921 = add nsw i64 %914, %913
+  %922 = inttoptr i64 %921 to ptr
+  %923 = load i32, ptr %922, align 4
+  %924 = lshr i32 %923, 1
+  %925 = icmp eq i32 %919, %924
+  br i1 %925, label %929, label %926
 926:
-  %927 = load i64, ptr %11, align 8
-  %928 = or i64 %927, 1
-  store i64 %928, ptr %11, align 8
-  %929 = load i64, ptr %18, align 8
-  br label %930
+  %927 = zext nneg i32 %924 to i64
+  %928 = sub nsw i64 %920, %927
+  br label %1336
+929:
+  br i1 %915, label %930, label %933
 930:
-  %931 = phi i64 [ %815, %814 ], [ %821, %909 ], [ %821, %919 ], [ %821, %888 ], [ %821, %900 ], [ %821, %826 ], [ %821, %903 ], [ %821, %926 ], [ %821, %816 ]
-  %932 = phi i64 [ %812, %814 ], [ %812, %909 ], [ %812, %919 ], [ %812, %888 ], [ %812, %900 ], [ %812, %826 ], [ %812, %903 ], [ %929, %926 ], [ %812, %816 ]
-  %933 = phi i1 [ false, %814 ], [ true, %909 ], [ true, %919 ], [ true, %888 ], [ true, %900 ], [ true, %826 ], [ true, %903 ], [ true, %926 ], [ false, %816 ]
-  %934 = add nsw i64 %932, %813
-  %935 = inttoptr i64 %934 to ptr
-  %936 = load i32, ptr %935, align 4
-  %937 = lshr i32 %936, 1
-  %938 = zext nneg i32 %937 to i64
-  %939 = add nsw i64 %932, %931
-  %940 = inttoptr i64 %939 to ptr
-  %941 = load i32, ptr %940, align 4
-  %942 = lshr i32 %941, 1
-  %943 = icmp eq i32 %937, %942
-  br i1 %943, label %947, label %944
-944:
-  %945 = zext nneg i32 %942 to i64
-  %946 = sub nsw i64 %938, %945
-  br label %1384
-947:
-  br i1 %933, label %948, label %956
-948:
-  %949 = add i64 %934, 4
-  %950 = inttoptr i64 %949 to ptr
-  %951 = load i32, ptr %950, align 4
-  %952 = add i64 %939, 4
-  %953 = inttoptr i64 %952 to ptr
-  %954 = load i32, ptr %953, align 4
-  %955 = icmp eq i32 %951, %954
-  br i1 %955, label %1397, label %970
-956:
-  %957 = add nsw i64 %934, 8
-  %958 = add nsw i64 %939, 8
-  br label %1012
-959:
-  %960 = sub nsw i64 %726, %725
-  br label %1384
-961:
-  %962 = shl i64 %1032, 2
-  %963 = add i64 %962, %957
-  %964 = inttoptr i64 %963 to ptr
-  %965 = load i32, ptr %964, align 4
-  %966 = add i64 %962, %958
-  %967 = inttoptr i64 %966 to ptr
-  %968 = load i32, ptr %967, align 4
-  %969 = icmp eq i32 %965, %968
-  br i1 %969, label %1397, label %970
-970:
-  %971 = phi i32 [ %968, %961 ], [ %954, %948 ]
-  %972 = phi i32 [ %965, %961 ], [ %951, %948 ]
-  %973 = zext i32 %972 to i64
-  %974 = zext i32 %971 to i64
-  br label %724
-975:
-  %976 = icmp samesign ult i64 %755, 7
-  br i1 %976, label %977, label %980
-977:
-  %978 = getelementptr inbounds nuw i64, ptr @0, i64 %755
-  %979 = load i64, ptr %978, align 8
-  br label %980
-980:
-  %981 = phi i64 [ %979, %977 ], [ 2, %774 ], [ 0, %975 ]
-  %982 = icmp eq i64 %775, %981
-  br i1 %982, label %785, label %777
-983:
-  %984 = icmp samesign ult i64 %755, 7
-  br i1 %984, label %985, label %988
-985:
-  %986 = getelementptr inbounds nuw i64, ptr @1, i64 %755
-  %987 = load i64, ptr %986, align 8
-  br label %988
-988:
-  %989 = phi i64 [ %987, %985 ], [ -2, %783 ], [ 0, %983 ]
-  %990 = add nsw i64 %989, %784
-  br label %1384
-991:
-  %992 = shl nuw i64 %725, 32
-  %993 = ashr i64 %992, 33
-  br label %1009
-994:
-  %995 = load i64, ptr %18, align 8
-  %996 = add i64 %995, 200
-  %997 = inttoptr i64 %996 to ptr
-  %998 = load i64, ptr %997, align 8
-  %999 = lshr i64 %725, 8
-  %1000 = xor i64 %999, -1
-  %1001 = shl nsw i64 %1000, 3
-  %1002 = add i64 %998, %1001
-  %1003 = inttoptr i64 %1002 to ptr
-  %1004 = load i64, ptr %1003, align 8
-  %1005 = add nsw i64 %1004, 40
-  %1006 = inttoptr i64 %1005 to ptr
-  %1007 = load i32, ptr %1006, align 4
-  %1008 = sext i32 %1007 to i64
-  br label %1009
-1009:
-  %1010 = phi i64 [ %993, %991 ], [ %1008, %994 ]
-  %1011 = sub nsw i64 %806, %1010
-  br label %1384
-1012:
-  %1013 = phi i64 [ 0, %956 ], [ %1029, %1028 ]
-  %1014 = shl nsw i64 %1013, 2
-  %1015 = add nsw i64 %1014, %957
-  %1016 = add nsw i64 %1014, %958
-  %1017 = inttoptr i64 %1015 to ptr
-  %1018 = load <8 x i32>, ptr %1017, align 4
-  %1019 = inttoptr i64 %1016 to ptr
-  %1020 = load <8 x i32>, ptr %1019, align 4
-  %1021 = icmp ne <8 x i32> %1018, %1020
-  %1022 = bitcast <8 x i1> %1021 to i8
-  %1023 = icmp eq i8 %1022, 0
-  br i1 %1023, label %1028, label %1024
-1024:
-  %1025 = tail call i8 @llvm.cttz.i8(i8 %1022, i1 true)
-  %1026 = zext nneg i8 %1025 to i64
-  %1027 = or disjoint i64 %1013, %1026
-  br label %1031
-1028:
-  %1029 = add nuw nsw i64 %1013, 8
-  %1030 = icmp samesign ult i64 %1029, %938
-  br i1 %1030, label %1012, label %1031
-1031:
-  %1032 = phi i64 [ %1027, %1024 ], [ %1029, %1028 ]
-  %1033 = icmp slt i64 %1032, %938
-  br i1 %1033, label %961, label %959
+  %931 = add i64 %916, 4
+  %932 = add i64 %921, 4
+  br label %942
+933:
+  %934 = add nsw i64 %916, 8
+  %935 = add nsw i64 %921, 8
+  br label %989
+936:
+  %937 = sub nsw i64 %728, %727
+  br label %1336
+938:
+  %939 = shl i64 %1009, 2
+  %940 = add i64 %939, %934
+  %941 = add i64 %939, %935
+  br label %942
+942:
+  %943 = phi i64 [ %931, %930 ], [ %940, %938 ]
+  %944 = phi i64 [ %932, %930 ], [ %941, %938 ]
+  %945 = inttoptr i64 %944 to ptr
+  %946 = load i32, ptr %945, align 4
+  %947 = zext i32 %946 to i64
+  %948 = inttoptr i64 %943 to ptr
+  %949 = load i32, ptr %948, align 4
+  %950 = zext i32 %949 to i64
+  %951 = icmp eq i32 %949, %946
+  br i1 %951, label %1339, label %726
+952:
+  %953 = icmp samesign ult i64 %757, 7
+  br i1 %953, label %954, label %957
+954:
+  %955 = getelementptr inbounds nuw i64, ptr @0, i64 %757
+  %956 = load i64, ptr %955, align 8
+  br label %957
+957:
+  %958 = phi i64 [ %956, %954 ], [ 2, %776 ], [ 0, %952 ]
+  %959 = icmp eq i64 %777, %958
+  br i1 %959, label %787, label %779
+960:
+  %961 = icmp samesign ult i64 %757, 7
+  br i1 %961, label %962, label %965
+962:
+  %963 = getelementptr inbounds nuw i64, ptr @1, i64 %757
+  %964 = load i64, ptr %963, align 8
+  br label %965
+965:
+  %966 = phi i64 [ %964, %962 ], [ -2, %785 ], [ 0, %960 ]
+  %967 = add nsw i64 %966, %786
+  br label %1336
+968:
+  %969 = shl nuw i64 %727, 32
+  %970 = ashr i64 %969, 33
+  br label %986
+971:
+  %972 = load i64, ptr %17, align 8
+  %973 = add i64 %972, 200
+  %974 = inttoptr i64 %973 to ptr
+  %975 = load i64, ptr %974, align 8
+  %976 = lshr i64 %727, 8
+  %977 = xor i64 %976, -1
+  %978 = shl nsw i64 %977, 3
+  %979 = add i64 %975, %978
+  %980 = inttoptr i64 %979 to ptr
+  %981 = load i64, ptr %980, align 8
+  %982 = add nsw i64 %981, 40
+  %983 = inttoptr i64 %982 to ptr
+  %984 = load i32, ptr %983, align 4
+  %985 = sext i32 %984 to i64
+  br label %986
+986:
+  %987 = phi i64 [ %970, %968 ], [ %985, %971 ]
+  %988 = sub nsw i64 %808, %987
+  br label %1336
+989:
+  %990 = phi i64 [ 0, %933 ], [ %1006, %1005 ]
+  %991 = shl nsw i64 %990, 2
+  %992 = add nsw i64 %991, %934
+  %993 = add nsw i64 %991, %935
+  %994 = inttoptr i64 %992 to ptr
+  %995 = load <8 x i32>, ptr %994, align 4
+  %996 = inttoptr i64 %993 to ptr
+  %997 = load <8 x i32>, ptr %996, align 4
+  %998 = icmp ne <8 x i32> %995, %997
+  %999 = bitcast <8 x i1> %998 to i8
+  %1000 = icmp eq i8 %999, 0
+  br i1 %1000, label %1005, label %1001
+1001:
+  %1002 = tail call i8 @llvm.cttz.i8(i8 %999, i1 true)
+  %1003 = zext nneg i8 %1002 to i64
+  %1004 = or disjoint i64 %990, %1003
+  br label %1008
+1005:
+  %1006 = add nuw nsw i64 %990, 8
+  %1007 = icmp samesign ult i64 %1006, %920
+  br i1 %1007, label %989, label %1008
+1008:
+  %1009 = phi i64 [ %1004, %1001 ], [ %1006, %1005 ]
+  %1010 = icmp slt i64 %1009, %920
+  br i1 %1010, label %938, label %936
+1011:
+  %1012 = shl nuw i64 %720, 32
+  %1013 = or disjoint i64 %1012, %717
+  %1014 = xor i64 %1013, -7046029254386353131
+  %1015 = zext i64 %1014 to i128
+  %1016 = mul nuw i128 %1015, 15485907386658061761
+  %1017 = lshr i128 %1016, 64
+  %1018 = xor i128 %1017, %1016
+  %1019 = trunc i128 %1018 to i64
+  %1020 = and i64 %1019, 262128
+  %1021 = add nsw i64 %1020, %18
+  %1022 = add i64 %1021, 8
+  %1023 = inttoptr i64 %1022 to ptr
+  %1024 = load i64, ptr %1023, align 8
+  %1025 = inttoptr i64 %1021 to ptr
+  %1026 = load i64, ptr %1025, align 8
+  %1027 = and i64 %1024, 4294967295
+  %1028 = icmp ne i64 %1026, %1013
+  %1029 = icmp ne i64 %1027, 82
+  %1030 = or i1 %1028, %1029
+  %1031 = lshr i64 %1024, 32
+  %1032 = icmp eq i64 %1031, 0
+  %1033 = or i1 %1032, %1030
+  br i1 %1033, label %1034, label %1333
 1034:
-  %1035 = shl nuw i64 %718, 32
-  %1036 = or disjoint i64 %1035, %28
-  %1037 = xor i64 %1036, -7046029254386353131
-  %1038 = zext i64 %1037 to i128
-  %1039 = mul nuw i128 %1038, 15485907386658061761
-  %1040 = lshr i128 %1039, 64
-  %1041 = xor i128 %1040, %1039
-  %1042 = trunc i128 %1041 to i64
-  %1043 = and i64 %1042, 262128
-  %1044 = add nsw i64 %1043, %19
-  %1045 = add i64 %1044, 8
-  %1046 = inttoptr i64 %1045 to ptr
-  %1047 = load i64, ptr %1046, align 8
-  %1048 = inttoptr i64 %1044 to ptr
-  %1049 = load i64, ptr %1048, align 8
-  %1050 = and i64 %1047, 4294967295
-  %1051 = icmp ne i64 %1049, %1036
-  %1052 = icmp ne i64 %1050, 82
-  %1053 = or i1 %1051, %1052
-  %1054 = lshr i64 %1047, 32
+  %1035 = icmp eq i32 %716, %719
+  br i1 %1035, label %1326, label %1036
+1036:
+  %1037 = phi i64 [ %1257, %1252 ], [ %717, %1034 ]
+  %1038 = phi i64 [ %1260, %1252 ], [ %720, %1034 ]
+  %1039 = and i64 %1038, 1
+  %1040 = and i64 %1039, %1037
+  %1041 = icmp eq i64 %1040, 0
+  br i1 %1041, label %1048, label %1042
+1042:
+  %1043 = shl nuw i64 %1037, 32
+  %1044 = ashr i64 %1043, 33
+  %1045 = shl nuw i64 %1038, 32
+  %1046 = ashr i64 %1045, 33
+  %1047 = sub nsw i64 %1044, %1046
+  br label %1321
+1048:
+  %1049 = and i64 %1037, 1
+  %1050 = icmp ne i64 %1049, 0
+  %1051 = and i64 %1037, 255
+  %1052 = icmp eq i64 %1051, 10
+  %1053 = or i1 %1050, %1052
+  %1054 = and i64 %1037, 2
   %1055 = icmp eq i64 %1054, 0
-  %1056 = or i1 %1055, %1053
-  br i1 %1056, label %1057, label %1381
-1057:
-  %1058 = icmp eq i32 %27, %717
-  br i1 %1058, label %1374, label %1059
-1059:
-  %1060 = phi i64 [ %1309, %1305 ], [ %718, %1057 ]
-  %1061 = phi i64 [ %1308, %1305 ], [ %28, %1057 ]
-  %1062 = and i64 %1060, 1
-  %1063 = and i64 %1062, %1061
+  %1056 = and i64 %1037, 4
+  %1057 = select i1 %1055, i64 %1056, i64 %1051
+  %1058 = select i1 %1053, i64 1, i64 %1057
+  %1059 = icmp ne i64 %1039, 0
+  %1060 = and i64 %1038, 255
+  %1061 = icmp eq i64 %1060, 10
+  %1062 = or i1 %1059, %1061
+  %1063 = and i64 %1038, 2
   %1064 = icmp eq i64 %1063, 0
-  br i1 %1064, label %1071, label %1065
-1065:
-  %1066 = shl nuw i64 %1061, 32
-  %1067 = ashr i64 %1066, 33
-  %1068 = shl nuw i64 %1060, 32
-  %1069 = ashr i64 %1068, 33
-  %1070 = sub nsw i64 %1067, %1069
-  br label %1369
+  %1065 = and i64 %1038, 4
+  %1066 = select i1 %1064, i64 %1065, i64 %1060
+  %1067 = select i1 %1062, i64 1, i64 %1066
+  %1068 = icmp ne i64 %1058, %1067
+  %1069 = icmp eq i64 %1058, 1
+  %1070 = or i1 %1069, %1068
+  br i1 %1070, label %1071, label %1119
 1071:
-  %1072 = and i64 %1061, 1
-  %1073 = icmp ne i64 %1072, 0
-  %1074 = and i64 %1061, 255
-  %1075 = icmp eq i64 %1074, 10
-  %1076 = or i1 %1073, %1075
-  %1077 = and i64 %1061, 2
-  %1078 = icmp eq i64 %1077, 0
-  %1079 = select i1 %1078, i64 4, i64 255
-  %1080 = and i64 %1079, %1061
-  %1081 = select i1 %1076, i64 1, i64 %1080
-  %1082 = icmp ne i64 %1062, 0
-  %1083 = and i64 %1060, 255
-  %1084 = icmp eq i64 %1083, 10
-  %1085 = or i1 %1082, %1084
-  %1086 = and i64 %1060, 2
-  %1087 = icmp eq i64 %1086, 0
-  %1088 = select i1 %1087, i64 4, i64 255
-  %1089 = and i64 %1088, %1060
-  %1090 = select i1 %1085, i64 1, i64 %1089
-  %1091 = icmp ne i64 %1081, %1090
-  %1092 = icmp eq i64 %1081, 1
-  %1093 = or i1 %1091, %1092
-  br i1 %1093, label %1094, label %1142
-1094:
-  %1095 = icmp eq i64 %1081, %1090
-  %1096 = icmp eq i64 %1081, 14
-  %1097 = or i1 %1095, %1096
-  %1098 = icmp eq i64 %1090, 14
-  %1099 = or i1 %1098, %1097
-  br i1 %1099, label %1103, label %1100
-1100:
-  %1101 = load i64, ptr %11, align 8
-  %1102 = or i64 %1101, 1
-  store i64 %1102, ptr %11, align 8
-  br label %1103
-1103:
-  br i1 %1092, label %1109, label %1104
-1104:
-  %1105 = icmp samesign ult i64 %1081, 7
-  br i1 %1105, label %1106, label %1109
-1106:
-  %1107 = getelementptr inbounds nuw i64, ptr @0, i64 %1081
-  %1108 = load i64, ptr %1107, align 8
-  br label %1109
-1109:
-  %1110 = phi i64 [ %1108, %1106 ], [ 2, %1103 ], [ 0, %1104 ]
-  %1111 = icmp eq i64 %1090, 1
-  br i1 %1111, label %1315, label %1310
-1112:
-  br i1 %1092, label %1118, label %1113
-1113:
-  %1114 = icmp samesign ult i64 %1081, 7
-  br i1 %1114, label %1115, label %1118
-1115:
-  %1116 = getelementptr inbounds nuw i64, ptr @0, i64 %1081
-  %1117 = load i64, ptr %1116, align 8
-  br label %1118
-1118:
-  %1119 = phi i64 [ %1117, %1115 ], [ 2, %1112 ], [ 0, %1113 ]
-  br i1 %1111, label %1323, label %1318
+  %1072 = icmp eq i64 %1058, %1067
+  %1073 = icmp eq i64 %1058, 14
+  %1074 = or i1 %1073, %1072
+  %1075 = icmp eq i64 %1067, 14
+  %1076 = or i1 %1075, %1074
+  br i1 %1076, label %1080, label %1077
+1077:
+  %1078 = load i64, ptr %11, align 8
+  %1079 = or i64 %1078, 1
+  store i64 %1079, ptr %11, align 8
+  br label %1080
+1080:
+  br i1 %1069, label %1086, label %1081
+1081:
+  %1082 = icmp samesign ult i64 %1058, 7
+  br i1 %1082, label %1083, label %1086
+1083:
+  %1084 = getelementptr inbounds nuw i64, ptr @0, i64 %1058
+  %1085 = load i64, ptr %1084, align 8
+  br label %1086
+1086:
+  %1087 = phi i64 [ %1085, %1083 ], [ 2, %1080 ], [ 0, %1081 ]
+  %1088 = icmp eq i64 %1067, 1
+  br i1 %1088, label %1267, label %1262
+1089:
+  br i1 %1069, label %1095, label %1090
+1090:
+  %1091 = icmp samesign ult i64 %1058, 7
+  br i1 %1091, label %1092, label %1095
+1092:
+  %1093 = getelementptr inbounds nuw i64, ptr @0, i64 %1058
+  %1094 = load i64, ptr %1093, align 8
+  br label %1095
+1095:
+  %1096 = phi i64 [ %1094, %1092 ], [ 2, %1089 ], [ 0, %1090 ]
+  br i1 %1088, label %1275, label %1270
+1097:
+  br i1 %1069, label %1116, label %1119
+1098:
+  %1099 = shl nuw i64 %1037, 32
+  %1100 = ashr i64 %1099, 33
+  br label %1117
+1101:
+  %1102 = load i64, ptr %17, align 8
+  %1103 = add i64 %1102, 200
+  %1104 = inttoptr i64 %1103 to ptr
+  %1105 = load i64, ptr %1104, align 8
+  %1106 = lshr i64 %1037, 8
+  %1107 = xor i64 %1106, -1
+  %1108 = shl nsw i64 %1107, 3
+  %1109 = add i64 %1105, %1108
+  %1110 = inttoptr i64 %1109 to ptr
+  %1111 = load i64, ptr %1110, align 8
+  %1112 = add nsw i64 %1111, 40
+  %1113 = inttoptr i64 %1112 to ptr
+  %1114 = load i32, ptr %1113, align 4
+  %1115 = sext i32 %1114 to i64
+  br label %1117
+1116:
+  br i1 %1050, label %1098, label %1101
+1117:
+  %1118 = phi i64 [ %1100, %1098 ], [ %1115, %1101 ]
+  br i1 %1059, label %1278, label %1281
+1119:
+  br i1 %1055, label %1122, label %1120
 1120:
-  br i1 %1092, label %1139, label %1142
-1121:
-  %1122 = shl nuw i64 %1061, 32
-  %1123 = ashr i64 %1122, 33
-  br label %1140
-1124:
-  %1125 = load i64, ptr %18, align 8
-  %1126 = add i64 %1125, 200
-  %1127 = inttoptr i64 %1126 to ptr
-  %1128 = load i64, ptr %1127, align 8
-  %1129 = lshr i64 %1061, 8
-  %1130 = xor i64 %1129, -1
-  %1131 = shl nsw i64 %1130, 3
-  %1132 = add i64 %1128, %1131
-  %1133 = inttoptr i64 %1132 to ptr
-  %1134 = load i64, ptr %1133, align 8
-  %1135 = add nsw i64 %1134, 40
-  %1136 = inttoptr i64 %1135 to ptr
-  %1137 = load i32, ptr %1136, align 4
-  %1138 = sext i32 %1137 to i64
-  br label %1140
-1139:
-  br i1 %1073, label %1121, label %1124
-1140:
-  %1141 = phi i64 [ %1123, %1121 ], [ %1138, %1124 ]
-  br i1 %1082, label %1326, label %1329
-1142:
-  br i1 %1078, label %1145, label %1143
-1143:
-  %1144 = sub nsw i64 %1061, %1060
-  br label %1369
-1145:
-  %1146 = icmp eq i64 %1081, 4
-  %1147 = load i64, ptr %18, align 8
-  %1148 = shl nuw nsw i64 %1061, 1
-  br i1 %1146, label %1151, label %1149
-1149:
-  %1150 = shl nuw nsw i64 %1060, 1
-  br label %1265
-1151:
-  %1152 = add i64 %1147, 4
-  %1153 = add i64 %1152, %1148
-  %1154 = inttoptr i64 %1153 to ptr
-  %1155 = load i32, ptr %1154, align 4
-  %1156 = shl nuw nsw i64 %1060, 1
-  %1157 = add i64 %1152, %1156
-  %1158 = inttoptr i64 %1157 to ptr
-  %1159 = load i32, ptr %1158, align 4
-  %1160 = icmp eq i32 %1155, %1159
-  br i1 %1160, label %1265, label %1161
-1161:
-  %1162 = add nsw i64 %1147, %1148
-  %1163 = add i64 %1162, 4
-  %1164 = inttoptr i64 %1163 to ptr
-  %1165 = load i32, ptr %1164, align 4
-  %1166 = zext i32 %1165 to i64
-  %1167 = shl nuw nsw i64 %1166, 1
-  %1168 = add nsw i64 %1167, %1147
-  %1169 = add i64 %1168, 4
-  %1170 = inttoptr i64 %1169 to ptr
+  %1121 = sub nsw i64 %1037, %1038
+  br label %1321
+1122:
+  %1123 = icmp eq i64 %1058, 4
+  %1124 = load i64, ptr %17, align 8
+  %1125 = shl nuw nsw i64 %1037, 1
+  br i1 %1123, label %1128, label %1126
+1126:
+  %1127 = shl nuw nsw i64 %1038, 1
+  br label %1222
+1128:
+  %1129 = add i64 %1124, 4
+  %1130 = add i64 %1129, %1125
+  %1131 = inttoptr i64 %1130 to ptr
+  %1132 = load i32, ptr %1131, align 4
+  %1133 = shl nuw nsw i64 %1038, 1
+  %1134 = add i64 %1129, %1133
+  %1135 = inttoptr i64 %1134 to ptr
+  %1136 = load i32, ptr %1135, align 4
+  %1137 = icmp eq i32 %1132, %1136
+  br i1 %1137, label %1222, label %1138
+1138:
+  %1139 = add nsw i64 %1124, %1125
+  %1140 = add i64 %1139, 4
+  %1141 = inttoptr i64 %1140 to ptr
+  %1142 = load i32, ptr %1141, align 4
+  %1143 = zext i32 %1142 to i64
+  %1144 = shl nuw nsw i64 %1143, 1
+  %1145 = add nsw i64 %1144, %1124
+  %1146 = add i64 %1145, 4
+  %1147 = inttoptr i64 %1146 to ptr
+  %1148 = load i32, ptr %1147, align 4
+  %1149 = add nsw i64 %1124, %1133
+  %1150 = add i64 %1149, 4
+  %1151 = inttoptr i64 %1150 to ptr
+  %1152 = load i32, ptr %1151, align 4
+  %1153 = zext i32 %1152 to i64
+  %1154 = shl nuw nsw i64 %1153, 1
+  %1155 = add nsw i64 %1154, %1124
+  %1156 = add i64 %1155, 4
+  %1157 = inttoptr i64 %1156 to ptr
+  %1158 = load i32, ptr %1157, align 4
+  %1159 = icmp eq i32 %1158, 6
+  %1160 = icmp eq i32 %1148, 6
+  %1161 = and i1 %1160, %1159
+  br i1 %1161, label %1222, label %1162
+1162:
+  %1163 = inttoptr i64 %1155 to ptr
+  %1164 = load i32, ptr %1163, align 4
+  %1165 = icmp ult i32 %1164, 2
+  br i1 %1165, label %1190, label %1166
+1166:
+  %1167 = and i64 %1037, 5
+  %1168 = icmp eq i64 %1167, 4
+  br i1 %1168, label %1169, label %1183
+1169:
+  %1170 = inttoptr i64 %1139 to ptr
   %1171 = load i32, ptr %1170, align 4
-  %1172 = add nsw i64 %1147, %1156
-  %1173 = add i64 %1172, 4
-  %1174 = inttoptr i64 %1173 to ptr
-  %1175 = load i32, ptr %1174, align 4
-  %1176 = zext i32 %1175 to i64
-  %1177 = shl nuw nsw i64 %1176, 1
-  %1178 = add nsw i64 %1177, %1147
-  %1179 = add i64 %1178, 4
-  %1180 = inttoptr i64 %1179 to ptr
-  %1181 = load i32, ptr %1180, align 4
-  %1182 = icmp eq i32 %1181, 6
-  %1183 = icmp eq i32 %1171, 6
-  %1184 = and i1 %1183, %1182
-  br i1 %1184, label %1265, label %1185
-1185:
-  %1186 = inttoptr i64 %1178 to ptr
-  %1187 = load i32, ptr %1186, align 4
-  %1188 = icmp ult i32 %1187, 2
-  br i1 %1188, label %1223, label %1189
-1189:
-  %1190 = and i64 %1061, 5
-  %1191 = icmp eq i64 %1190, 4
-  br i1 %1191, label %1192, label %1206
-1192:
-  %1193 = inttoptr i64 %1162 to ptr
-  %1194 = load i32, ptr %1193, align 4
-  %1195 = and i32 %1194, 1
-  %1196 = icmp eq i32 %1195, 0
-  br i1 %1196, label %1206, label %1197
+  %1172 = and i32 %1171, 1
+  %1173 = icmp eq i32 %1172, 0
+  br i1 %1173, label %1183, label %1174
+1174:
+  %1175 = xor i32 %1171, %1164
+  %1176 = icmp ult i32 %1175, 2
+  br i1 %1176, label %1177, label %1190
+1177:
+  %1178 = add nsw i64 %1155, 8
+  %1179 = inttoptr i64 %1178 to ptr
+  %1180 = load i32, ptr %1179, align 4
+  %1181 = and i32 %1180, 1
+  %1182 = icmp eq i32 %1181, 0
+  br i1 %1182, label %1218, label %1190
+1183:
+  %1184 = add nsw i64 %1145, 8
+  %1185 = inttoptr i64 %1184 to ptr
+  %1186 = load i32, ptr %1185, align 4
+  %1187 = and i32 %1186, 255
+  %1188 = icmp ne i32 %1187, 6
+  %1189 = or i1 %1159, %1188
+  br i1 %1189, label %1190, label %1218
+1190:
+  %1191 = inttoptr i64 %1145 to ptr
+  %1192 = load i32, ptr %1191, align 4
+  %1193 = icmp ult i32 %1192, 2
+  br i1 %1193, label %1222, label %1194
+1194:
+  %1195 = and i64 %1038, 7
+  %1196 = icmp eq i64 %1195, 4
+  br i1 %1196, label %1197, label %1211
 1197:
-  %1198 = xor i32 %1194, %1187
-  %1199 = icmp ult i32 %1198, 2
-  br i1 %1199, label %1200, label %1223
-1200:
-  %1201 = add nsw i64 %1178, 8
-  %1202 = inttoptr i64 %1201 to ptr
-  %1203 = load i32, ptr %1202, align 4
-  %1204 = and i32 %1203, 1
-  %1205 = icmp eq i32 %1204, 0
-  br i1 %1205, label %1261, label %1223
-1206:
-  %1207 = add nsw i64 %1168, 8
-  %1208 = inttoptr i64 %1207 to ptr
-  %1209 = load i32, ptr %1208, align 4
-  %1210 = zext i32 %1209 to i64
-  %1211 = and i32 %1209, 1
-  %1212 = icmp ne i32 %1211, 0
-  %1213 = and i64 %1210, 255
-  %1214 = icmp eq i64 %1213, 10
-  %1215 = or i1 %1212, %1214
-  br i1 %1215, label %1223, label %1216
-1216:
-  %1217 = and i32 %1209, 2
-  %1218 = icmp eq i32 %1217, 0
-  %1219 = select i1 %1218, i64 4, i64 254
-  %1220 = and i64 %1219, %1210
-  %1221 = icmp ne i64 %1220, 6
-  %1222 = or i1 %1182, %1221
-  br i1 %1222, label %1223, label %1261
-1223:
-  %1224 = inttoptr i64 %1168 to ptr
-  %1225 = load i32, ptr %1224, align 4
-  %1226 = icmp ult i32 %1225, 2
-  br i1 %1226, label %1265, label %1227
-1227:
-  %1228 = and i64 %1060, 7
-  %1229 = icmp eq i64 %1228, 4
-  br i1 %1229, label %1230, label %1244
-1230:
-  %1231 = inttoptr i64 %1172 to ptr
-  %1232 = load i32, ptr %1231, align 4
-  %1233 = and i32 %1232, 1
-  %1234 = icmp eq i32 %1233, 0
-  br i1 %1234, label %1244, label %1235
-1235:
-  %1236 = xor i32 %1232, %1225
-  %1237 = icmp ult i32 %1236, 2
-  br i1 %1237, label %1238, label %1265
-1238:
-  %1239 = add nsw i64 %1168, 8
-  %1240 = inttoptr i64 %1239 to ptr
-  %1241 = load i32, ptr %1240, align 4
-  %1242 = and i32 %1241, 1
-  %1243 = icmp eq i32 %1242, 0
-  br i1 %1243, label %1261, label %1265
-1244:
-  %1245 = add nsw i64 %1178, 8
-  %1246 = inttoptr i64 %1245 to ptr
-  %1247 = load i32, ptr %1246, align 4
-  %1248 = zext i32 %1247 to i64
-  %1249 = and i32 %1247, 1
-  %1250 = icmp ne i32 %1249, 0
-  %1251 = and i64 %1248, 255
-  %1252 = icmp eq i64 %1251, 10
-  %1253 = or i1 %1250, %1252
-  br i1 %1253, label %1265, label %1254
-1254:
-  %1255 = and i32 %1247, 2
-  %1256 = icmp eq i32 %1255, 0
-  %1257 = select i1 %1256, i64 4, i64 254
-  %1258 = and i64 %1257, %1248
-  %1259 = icmp ne i64 %1258, 6
-  %1260 = or i1 %1183, %1259
-  br i1 %1260, label %1265, label %1261
-1261:
-  %1262 = load i64, ptr %11, align 8
-  %1263 = or i64 %1262, 1
-  store i64 %1263, ptr %11, align 8
-  %1264 = load i64, ptr %18, align 8
-  br label %1265
-1265:
-  %1266 = phi i64 [ %1150, %1149 ], [ %1156, %1244 ], [ %1156, %1254 ], [ %1156, %1223 ], [ %1156, %1235 ], [ %1156, %1161 ], [ %1156, %1238 ], [ %1156, %1261 ], [ %1156, %1151 ]
-  %1267 = phi i64 [ %1147, %1149 ], [ %1147, %1244 ], [ %1147, %1254 ], [ %1147, %1223 ], [ %1147, %1235 ], [ %1147, %1161 ], [ %1147, %1238 ], [ %1264, %1261 ], [ %1147, %1151 ]
-  %1268 = phi i1 [ false, %1149 ], [ true, %1244 ], [ true, %1254 ], [ true, %1223 ], [ true, %1235 ], [ true, %1161 ], [ true, %1238 ], [ true, %1261 ], [ false, %1151 ]
-  %1269 = add nsw i64 %1267, %1148
-  %1270 = inttoptr i64 %1269 to ptr
-  %1271 = load i32, ptr %1270, align 4
-  %1272 = lshr i32 %1271, 1
-  %1273 = zext nneg i32 %1272 to i64
-  %1274 = add nsw i64 %1267, %1266
-  %1275 = inttoptr i64 %1274 to ptr
-  %1276 = load i32, ptr %1275, align 4
-  %1277 = lshr i32 %1276, 1
-  %1278 = icmp eq i32 %1272, %1277
-  br i1 %1278, label %1282, label %1279
-1279:
-  %1280 = zext nneg i32 %1277 to i64
-  %1281 = sub nsw i64 %1273, %1280
-  br label %1369
-1282:
-  br i1 %1268, label %1283, label %1291
-1283:
-  %1284 = add i64 %1269, 4
-  %1285 = inttoptr i64 %1284 to ptr
-  %1286 = load i32, ptr %1285, align 4
-  %1287 = add i64 %1274, 4
-  %1288 = inttoptr i64 %1287 to ptr
-  %1289 = load i32, ptr %1288, align 4
-  %1290 = icmp eq i32 %1286, %1289
-  br i1 %1290, label %1374, label %1305
-1291:
-  %1292 = add nsw i64 %1269, 8
-  %1293 = add nsw i64 %1274, 8
-  br label %1347
-1294:
-  %1295 = sub nsw i64 %1061, %1060
-  br label %1369
+  %1198 = inttoptr i64 %1149 to ptr
+  %1199 = load i32, ptr %1198, align 4
+  %1200 = and i32 %1199, 1
+  %1201 = icmp eq i32 %1200, 0
+  br i1 %1201, label %1211, label %1202
+1202:
+  %1203 = xor i32 %1199, %1192
+  %1204 = icmp ult i32 %1203, 2
+  br i1 %1204, label %1205, label %1222
+1205:
+  %1206 = add nsw i64 %1145, 8
+  %1207 = inttoptr i64 %1206 to ptr
+  %1208 = load i32, ptr %1207, align 4
+  %1209 = and i32 %1208, 1
+  %1210 = icmp eq i32 %1209, 0
+  br i1 %1210, label %1218, label %1222
+1211:
+  %1212 = add nsw i64 %1155, 8
+  %1213 = inttoptr i64 %1212 to ptr
+  %1214 = load i32, ptr %1213, align 4
+  %1215 = and i32 %1214, 255
+  %1216 = icmp ne i32 %1215, 6
+  %1217 = or i1 %1160, %1216
+  br i1 %1217, label %1222, label %1218
+1218:
+  %1219 = load i64, ptr %11, align 8
+  %1220 = or i64 %1219, 1
+  store i64 %1220, ptr %11, align 8
+  %1221 = load i64, ptr %17, align 8
+  br label %1222
+1222:
+  %1223 = phi i64 [ %1127, %1126 ], [ %1133, %1211 ], [ %1133, %1190 ], [ %1133, %1202 ], [ %1133, %1138 ], [ %1133, %1205 ], [ %1133, %1218 ], [ %1133, %1128 ]
+  %1224 = phi i64 [ %1124, %1126 ], [ %1124, %1211 ], [ %1124, %1190 ], [ %1124, %1202 ], [ %1124, %1138 ], [ %1124, %1205 ], [ %1221, %1218 ], [ %1124, %1128 ]
+  %1225 = phi i1 [ false, %1126 ], [ true, %1211 ], [ true, %1190 ], [ true, %1202 ], [ true, %1138 ], [ true, %1205 ], [ true, %1218 ], [ false, %1128 ]
+  %1226 = add nsw i64 %1224, %1125
+  %1227 = inttoptr i64 %1226 to ptr
+  %1228 = load i32, ptr %1227, align 4
+  %1229 = lshr i32 %1228, 1
+  %1230 = zext nneg i32 %1229 to i64
+  %1231 = add nsw i64 %1224, %1223
+  %1232 = inttoptr i64 %1231 to ptr
+  %1233 = load i32, ptr %1232, align 4
+  %1234 = lshr i32 %1233, 1
+  %1235 = icmp eq i32 %1229, %1234
+  br i1 %1235, label %1239, label %1236
+1236:
+  %1237 = zext nneg i32 %1234 to i64
+  %1238 = sub nsw i64 %1230, %1237
+  br label %1321
+1239:
+  br i1 %1225, label %1240, label %1243
+1240:
+  %1241 = add i64 %1226, 4
+  %1242 = add i64 %1231, 4
+  br label %1252
+1243:
+  %1244 = add nsw i64 %1226, 8
+  %1245 = add nsw i64 %1231, 8
+  br label %1299
+1246:
+  %1247 = sub nsw i64 %1037, %1038
+  br label %1321
+1248:
+  %1249 = shl i64 %1319, 2
+  %1250 = add i64 %1249, %1244
+  %1251 = add i64 %1249, %1245
+  br label %1252
+1252:
+  %1253 = phi i64 [ %1242, %1240 ], [ %1251, %1248 ]
+  %1254 = phi i64 [ %1241, %1240 ], [ %1250, %1248 ]
+  %1255 = inttoptr i64 %1254 to ptr
+  %1256 = load i32, ptr %1255, align 4
+  %1257 = zext i32 %1256 to i64
+  %1258 = inttoptr i64 %1253 to ptr
+  %1259 = load i32, ptr %1258, align 4
+  %1260 = zext i32 %1259 to i64
+  %1261 = icmp eq i32 %1256, %1259
+  br i1 %1261, label %1326, label %1036
+1262:
+  %1263 = icmp samesign ult i64 %1067, 7
+  br i1 %1263, label %1264, label %1267
+1264:
+  %1265 = getelementptr inbounds nuw i64, ptr @0, i64 %1067
+  %1266 = load i64, ptr %1265, align 8
+  br label %1267
+1267:
+  %1268 = phi i64 [ %1266, %1264 ], [ 2, %1086 ], [ 0, %1262 ]
+  %1269 = icmp eq i64 %1087, %1268
+  br i1 %1269, label %1097, label %1089
+1270:
+  %1271 = icmp samesign ult i64 %1067, 7
+  br i1 %1271, label %1272, label %1275
+1272:
+  %1273 = getelementptr inbounds nuw i64, ptr @1, i64 %1067
+  %1274 = load i64, ptr %1273, align 8
+  br label %1275
+1275:
+  %1276 = phi i64 [ %1274, %1272 ], [ -2, %1095 ], [ 0, %1270 ]
+  %1277 = add nsw i64 %1276, %1096
+  br label %1321
+1278:
+  %1279 = shl nuw i64 %1038, 32
+  %1280 = ashr i64 %1279, 33
+  br label %1296
+1281:
+  %1282 = load i64, ptr %17, align 8
+  %1283 = add i64 %1282, 200
+  %1284 = inttoptr i64 %1283 to ptr
+  %1285 = load i64, ptr %1284, align 8
+  %1286 = lshr i64 %1038, 8
+  %1287 = xor i64 %1286, -1
+  %1288 = shl nsw i64 %1287, 3
+  %1289 = add i64 %1285, %1288
+  %1290 = inttoptr i64 %1289 to ptr
+  %1291 = load i64, ptr %1290, align 8
+  %1292 = add nsw i64 %1291, 40
+  %1293 = inttoptr i64 %1292 to ptr
+  %1294 = load i32, ptr %1293, align 4
+  %1295 = sext i32 %1294 to i64
+  br label %1296
 1296:
-  %1297 = shl i64 %1367, 2
-  %1298 = add i64 %1297, %1292
-  %1299 = inttoptr i64 %1298 to ptr
-  %1300 = load i32, ptr %1299, align 4
-  %1301 = add i64 %1297, %1293
-  %1302 = inttoptr i64 %1301 to ptr
-  %1303 = load i32, ptr %1302, align 4
-  %1304 = icmp eq i32 %1300, %1303
-  br i1 %1304, label %1374, label %1305
-1305:
-  %1306 = phi i32 [ %1303, %1296 ], [ %1289, %1283 ]
-  %1307 = phi i32 [ %1300, %1296 ], [ %1286, %1283 ]
-  %1308 = zext i32 %1307 to i64
-  %1309 = zext i32 %1306 to i64
-  br label %1059
-1310:
-  %1311 = icmp samesign ult i64 %1090, 7
-  br i1 %1311, label %1312, label %1315
-1312:
-  %1313 = getelementptr inbounds nuw i64, ptr @0, i64 %1090
-  %1314 = load i64, ptr %1313, align 8
-  br label %1315
+  %1297 = phi i64 [ %1280, %1278 ], [ %1295, %1281 ]
+  %1298 = sub nsw i64 %1118, %1297
+  br label %1321
+1299:
+  %1300 = phi i64 [ 0, %1243 ], [ %1316, %1315 ]
+  %1301 = shl nsw i64 %1300, 2
+  %1302 = add nsw i64 %1301, %1244
+  %1303 = add nsw i64 %1301, %1245
+  %1304 = inttoptr i64 %1302 to ptr
+  %1305 = load <8 x i32>, ptr %1304, align 4
+  %1306 = inttoptr i64 %1303 to ptr
+  %1307 = load <8 x i32>, ptr %1306, align 4
+  %1308 = icmp ne <8 x i32> %1305, %1307
+  %1309 = bitcast <8 x i1> %1308 to i8
+  %1310 = icmp eq i8 %1309, 0
+  br i1 %1310, label %1315, label %1311
+1311:
+  %1312 = tail call i8 @llvm.cttz.i8(i8 %1309, i1 true)
+  %1313 = zext nneg i8 %1312 to i64
+  %1314 = or disjoint i64 %1300, %1313
+  br label %1318
 1315:
-  %1316 = phi i64 [ %1314, %1312 ], [ 2, %1109 ], [ 0, %1310 ]
-  %1317 = icmp eq i64 %1110, %1316
-  br i1 %1317, label %1120, label %1112
+  %1316 = add nuw nsw i64 %1300, 8
+  %1317 = icmp samesign ult i64 %1316, %1230
+  br i1 %1317, label %1299, label %1318
 1318:
-  %1319 = icmp samesign ult i64 %1090, 7
-  br i1 %1319, label %1320, label %1323
-1320:
-  %1321 = getelementptr inbounds nuw i64, ptr @1, i64 %1090
-  %1322 = load i64, ptr %1321, align 8
-  br label %1323
-1323:
-  %1324 = phi i64 [ %1322, %1320 ], [ -2, %1118 ], [ 0, %1318 ]
-  %1325 = add nsw i64 %1324, %1119
-  br label %1369
+  %1319 = phi i64 [ %1314, %1311 ], [ %1316, %1315 ]
+  %1320 = icmp slt i64 %1319, %1230
+  br i1 %1320, label %1248, label %1246
+1321:
+  %1322 = phi i64 [ %1047, %1042 ], [ %1277, %1275 ], [ %1298, %1296 ], [ %1121, %1120 ], [ %1238, %1236 ], [ %1247, %1246 ]
+  %1323 = freeze i64 %1322
+  %1324 = icmp slt i64 %1323, 0
+  %1325 = select i1 %1324, i64 258, i64 2
+  br label %1326
 1326:
-  %1327 = shl nuw i64 %1060, 32
-  %1328 = ashr i64 %1327, 33
-  br label %1344
-1329:
-  %1330 = load i64, ptr %18, align 8
-  %1331 = add i64 %1330, 200
-  %1332 = inttoptr i64 %1331 to ptr
-  %1333 = load i64, ptr %1332, align 8
-  %1334 = lshr i64 %1060, 8
-  %1335 = xor i64 %1334, -1
-  %1336 = shl nsw i64 %1335, 3
-  %1337 = add i64 %1333, %1336
-  %1338 = inttoptr i64 %1337 to ptr
-  %1339 = load i64, ptr %1338, align 8
-  %1340 = add nsw i64 %1339, 40
-  %1341 = inttoptr i64 %1340 to ptr
-  %1342 = load i32, ptr %1341, align 4
-  %1343 = sext i32 %1342 to i64
-  br label %1344
+  %1327 = phi i64 [ %1325, %1321 ], [ 2, %1034 ], [ 2, %1252 ]
+  %1328 = load i64, ptr %11, align 8
+  %1329 = icmp eq i64 %1328, 0
+  br i1 %1329, label %1330, label %1333
+1330:
+  store i64 %1013, ptr %1025, align 8
+  %1331 = shl nuw nsw i64 %1327, 32
+  %1332 = or disjoint i64 %1331, 82
+  store i64 %1332, ptr %1023, align 8
+  br label %1333
+1333:
+  %1334 = phi i64 [ %1031, %1011 ], [ %1327, %1330 ], [ %1327, %1326 ]
+  %1335 = icmp eq i64 %1334, 258
+  br i1 %1335, label %1344, label %1339
+1336:
+  %1337 = phi i64 [ %737, %732 ], [ %967, %965 ], [ %988, %986 ], [ %811, %810 ], [ %928, %926 ], [ %937, %936 ]
+  %1338 = icmp sgt i64 %1337, -1
+  br i1 %1338, label %1339, label %1344
+1339:
+  %1340 = phi ptr [ %712, %711 ], [ %718, %1336 ], [ %718, %724 ], [ %718, %1333 ], [ %718, %942 ]
+  %1341 = load i32, ptr %1340, align 4
+  %1342 = inttoptr i64 %707 to ptr
+  store i32 %1341, ptr %1342, align 4
+  %1343 = add nsw i64 %709, 4
+  br label %1348
 1344:
-  %1345 = phi i64 [ %1328, %1326 ], [ %1343, %1329 ]
-  %1346 = sub nsw i64 %1141, %1345
-  br label %1369
-1347:
-  %1348 = phi i64 [ 0, %1291 ], [ %1364, %1363 ]
-  %1349 = shl nsw i64 %1348, 2
-  %1350 = add nsw i64 %1349, %1292
-  %1351 = add nsw i64 %1349, %1293
-  %1352 = inttoptr i64 %1350 to ptr
-  %1353 = load <8 x i32>, ptr %1352, align 4
-  %1354 = inttoptr i64 %1351 to ptr
-  %1355 = load <8 x i32>, ptr %1354, align 4
-  %1356 = icmp ne <8 x i32> %1353, %1355
-  %1357 = bitcast <8 x i1> %1356 to i8
-  %1358 = icmp eq i8 %1357, 0
-  br i1 %1358, label %1363, label %1359
-1359:
-  %1360 = tail call i8 @llvm.cttz.i8(i8 %1357, i1 true)
-  %1361 = zext nneg i8 %1360 to i64
-  %1362 = or disjoint i64 %1348, %1361
-  br label %1366
-1363:
-  %1364 = add nuw nsw i64 %1348, 8
-  %1365 = icmp samesign ult i64 %1364, %1273
-  br i1 %1365, label %1347, label %1366
-1366:
-  %1367 = phi i64 [ %1362, %1359 ], [ %1364, %1363 ]
-  %1368 = icmp slt i64 %1367, %1273
-  br i1 %1368, label %1296, label %1294
-1369:
-  %1370 = phi i64 [ %1070, %1065 ], [ %1325, %1323 ], [ %1346, %1344 ], [ %1144, %1143 ], [ %1281, %1279 ], [ %1295, %1294 ]
-  %1371 = freeze i64 %1370
-  %1372 = icmp slt i64 %1371, 0
-  %1373 = select i1 %1372, i64 258, i64 2
-  br label %1374
-1374:
-  %1375 = phi i64 [ 2, %1057 ], [ %1373, %1369 ], [ 2, %1296 ], [ 2, %1283 ]
-  %1376 = load i64, ptr %11, align 8
-  %1377 = icmp eq i64 %1376, 0
-  br i1 %1377, label %1378, label %1381
-1378:
-  store i64 %1036, ptr %1048, align 8
-  %1379 = shl nuw nsw i64 %1375, 32
-  %1380 = or disjoint i64 %1379, 82
-  store i64 %1380, ptr %1046, align 8
-  br label %1381
-1381:
-  %1382 = phi i64 [ %1054, %1034 ], [ %1375, %1378 ], [ %1375, %1374 ]
-  %1383 = icmp eq i64 %1382, 258
-  br i1 %1383, label %1387, label %1397
-1384:
-  %1385 = phi i64 [ %735, %730 ], [ %990, %988 ], [ %1011, %1009 ], [ %809, %808 ], [ %946, %944 ], [ %960, %959 ]
-  %1386 = icmp sgt i64 %1385, -1
-  br i1 %1386, label %1397, label %1387
-1387:
-  %1388 = add nsw i64 %714, -1
-  %1389 = shl i64 %1388, 2
-  %1390 = add i64 %1389, %2
-  %1391 = inttoptr i64 %1390 to ptr
-  %1392 = load i32, ptr %1391, align 4
-  %1393 = shl i64 %714, 2
-  %1394 = add i64 %1393, %2
-  %1395 = inttoptr i64 %1394 to ptr
-  store i32 %1392, ptr %1395, align 4
-  %1396 = icmp sgt i64 %1388, %30
-  br i1 %1396, label %712, label %1397
-1397:
-  %1398 = phi i64 [ %22, %40 ], [ %706, %705 ], [ %22, %702 ], [ %22, %21 ], [ %22, %699 ], [ %714, %1384 ], [ %714, %948 ], [ %714, %961 ], [ %1388, %1387 ], [ %714, %722 ], [ %714, %1381 ], [ %22, %279 ], [ %22, %266 ]
-  %1399 = shl i64 %1398, 2
-  %1400 = add i64 %1399, %2
-  %1401 = inttoptr i64 %1400 to ptr
-  store i32 %27, ptr %1401, align 4
-  %1402 = icmp eq i64 %23, %9
-  br i1 %1402, label %1416, label %21
-1403:
-  %1404 = phi i64 [ %1407, %1414 ], [ 12, %1418 ]
-  %1405 = phi i64 [ %1406, %1414 ], [ %2, %1418 ]
-  %1406 = phi i64 [ %1405, %1414 ], [ %1420, %1418 ]
-  %1407 = shl nsw i64 %1404, 1
-  %1408 = srem i64 %9, %1407
-  %1409 = icmp sgt i64 %1408, 0
-  %1410 = sdiv i64 %9, %1407
-  %1411 = zext i1 %1409 to i64
-  %1412 = add nsw i64 %1410, %1411
-  %1413 = icmp sgt i64 %1412, 0
-  br i1 %1413, label %1421, label %1414
-1414:
-  %1415 = icmp slt i64 %1407, %9
-  br i1 %1415, label %1403, label %2142
-1416:
-  %1417 = icmp sgt i64 %9, 12
-  br i1 %1417, label %1418, label %2142
-1418:
-  %1419 = and i64 %8, -4
-  %1420 = add nsw i64 %1419, %2
-  br label %1403
-1421:
-  %1422 = phi i64 [ %1425, %2140 ], [ 0, %1403 ]
-  %1423 = phi i64 [ %1424, %2140 ], [ %1412, %1403 ]
-  %1424 = add nsw i64 %1423, -1
-  %1425 = add i64 %1422, %1407
-  %1426 = add nsw i64 %1422, %1404
-  %1427 = tail call i64 @llvm.smin.i64(i64 %9, i64 %1426)
-  %1428 = shl nsw i64 %1427, 2
-  %1429 = add nsw i64 %1428, %1405
-  %1430 = tail call i64 @llvm.smin.i64(i64 %9, i64 %1425)
-  %1431 = shl nsw i64 %1430, 2
-  %1432 = add nsw i64 %1431, %1405
-  %1433 = shl nsw i64 %1422, 2
-  %1434 = icmp slt i64 %1433, %1428
-  %1435 = icmp slt i64 %1428, %1431
-  %1436 = select i1 %1434, i1 true, i1 %1435
-  br i1 %1436, label %1437, label %2140
-1437:
-  %1438 = add nsw i64 %1433, %1405
-  %1439 = add nsw i64 %1433, %1406
-  br label %1440
-1440:
-  %1441 = phi i64 [ %2135, %2133 ], [ %1438, %1437 ]
-  %1442 = phi i64 [ %2134, %2133 ], [ %1429, %1437 ]
-  %1443 = phi i64 [ %2136, %2133 ], [ %1439, %1437 ]
-  %1444 = icmp eq i64 %1442, %1432
-  br i1 %1444, label %1445, label %1447
-1445:
-  %1446 = inttoptr i64 %1441 to ptr
-  br label %2124
-1447:
-  %1448 = icmp slt i64 %1441, %1429
-  %1449 = inttoptr i64 %1442 to ptr
-  br i1 %1448, label %1450, label %2129
-1450:
-  %1451 = load i32, ptr %1449, align 4
-  %1452 = zext i32 %1451 to i64
-  %1453 = inttoptr i64 %1441 to ptr
-  %1454 = load i32, ptr %1453, align 4
-  %1455 = zext i32 %1454 to i64
-  %1456 = or i64 %1455, %1452
-  %1457 = and i64 %1456, 3
-  %1458 = icmp eq i64 %1457, 0
-  br i1 %1458, label %1771, label %1459
-1459:
-  %1460 = icmp eq i32 %1451, %1454
-  br i1 %1460, label %2124, label %1461
-1461:
-  %1462 = phi i64 [ %1711, %1707 ], [ %1452, %1459 ]
-  %1463 = phi i64 [ %1710, %1707 ], [ %1455, %1459 ]
-  %1464 = and i64 %1462, 1
-  %1465 = and i64 %1464, %1463
-  %1466 = icmp eq i64 %1465, 0
-  br i1 %1466, label %1473, label %1467
-1467:
-  %1468 = shl nuw i64 %1462, 32
-  %1469 = ashr i64 %1468, 33
-  %1470 = shl nuw i64 %1463, 32
-  %1471 = ashr i64 %1470, 33
-  %1472 = sub nsw i64 %1469, %1471
-  br label %2121
-1473:
-  %1474 = icmp ne i64 %1464, 0
-  %1475 = and i64 %1462, 255
-  %1476 = icmp eq i64 %1475, 10
-  %1477 = or i1 %1474, %1476
-  %1478 = and i64 %1462, 2
-  %1479 = icmp eq i64 %1478, 0
-  %1480 = select i1 %1479, i64 4, i64 255
-  %1481 = and i64 %1480, %1462
-  %1482 = select i1 %1477, i64 1, i64 %1481
-  %1483 = and i64 %1463, 1
-  %1484 = icmp ne i64 %1483, 0
-  %1485 = and i64 %1463, 255
-  %1486 = icmp eq i64 %1485, 10
-  %1487 = or i1 %1484, %1486
-  %1488 = and i64 %1463, 2
-  %1489 = icmp eq i64 %1488, 0
-  %1490 = select i1 %1489, i64 4, i64 255
-  %1491 = and i64 %1490, %1463
-  %1492 = select i1 %1487, i64 1, i64 %1491
-  %1493 = icmp ne i64 %1482, %1492
-  %1494 = icmp eq i64 %1482, 1
-  %1495 = or i1 %1494, %1493
-  br i1 %1495, label %1496, label %1544
-1496:
-  %1497 = icmp eq i64 %1482, %1492
-  %1498 = icmp eq i64 %1482, 14
-  %1499 = or i1 %1498, %1497
-  %1500 = icmp eq i64 %1492, 14
-  %1501 = or i1 %1500, %1499
-  br i1 %1501, label %1505, label %1502
-1502:
-  %1503 = load i64, ptr %11, align 8
-  %1504 = or i64 %1503, 1
-  store i64 %1504, ptr %11, align 8
-  br label %1505
-1505:
-  br i1 %1494, label %1511, label %1506
-1506:
-  %1507 = icmp samesign ult i64 %1482, 7
-  br i1 %1507, label %1508, label %1511
-1508:
-  %1509 = getelementptr inbounds nuw i64, ptr @0, i64 %1482
-  %1510 = load i64, ptr %1509, align 8
-  br label %1511
-1511:
-  %1512 = phi i64 [ %1510, %1508 ], [ 2, %1505 ], [ 0, %1506 ]
-  %1513 = icmp eq i64 %1492, 1
-  br i1 %1513, label %1717, label %1712
-1514:
-  br i1 %1494, label %1520, label %1515
-1515:
-  %1516 = icmp samesign ult i64 %1482, 7
-  br i1 %1516, label %1517, label %1520
-1517:
-  %1518 = getelementptr inbounds nuw i64, ptr @0, i64 %1482
-  %1519 = load i64, ptr %1518, align 8
-  br label %1520
-1520:
-  %1521 = phi i64 [ %1519, %1517 ], [ 2, %1514 ], [ 0, %1515 ]
-  br i1 %1513, label %1725, label %1720
-1522:
-  br i1 %1494, label %1541, label %1544
-1523:
-  %1524 = shl nuw i64 %1462, 32
-  %1525 = ashr i64 %1524, 33
-  br label %1542
-1526:
-  %1527 = load i64, ptr %18, align 8
-  %1528 = add i64 %1527, 200
-  %1529 = inttoptr i64 %1528 to ptr
-  %1530 = load i64, ptr %1529, align 8
-  %1531 = lshr i64 %1462, 8
-  %1532 = xor i64 %1531, -1
-  %1533 = shl nsw i64 %1532, 3
-  %1534 = add i64 %1530, %1533
-  %1535 = inttoptr i64 %1534 to ptr
-  %1536 = load i64, ptr %1535, align 8
-  %1537 = add nsw i64 %1536, 40
-  %1538 = inttoptr i64 %1537 to ptr
-  %1539 = load i32, ptr %1538, align 4
-  %1540 = sext i32 %1539 to i64
-  br label %1542
-1541:
-  br i1 %1474, label %1523, label %1526
-1542:
-  %1543 = phi i64 [ %1525, %1523 ], [ %1540, %1526 ]
-  br i1 %1484, label %1728, label %1731
-1544:
-  br i1 %1479, label %1547, label %1545
-1545:
-  %1546 = sub nsw i64 %1462, %1463
-  br label %2121
-1547:
-  %1548 = icmp eq i64 %1482, 4
-  %1549 = load i64, ptr %18, align 8
-  %1550 = shl nuw nsw i64 %1462, 1
-  br i1 %1548, label %1553, label %1551
-1551:
-  %1552 = shl nuw nsw i64 %1463, 1
-  br label %1667
-1553:
-  %1554 = add i64 %1549, 4
-  %1555 = add i64 %1554, %1550
-  %1556 = inttoptr i64 %1555 to ptr
-  %1557 = load i32, ptr %1556, align 4
-  %1558 = shl nuw nsw i64 %1463, 1
-  %1559 = add i64 %1554, %1558
-  %1560 = inttoptr i64 %1559 to ptr
-  %1561 = load i32, ptr %1560, align 4
-  %1562 = icmp eq i32 %1557, %1561
-  br i1 %1562, label %1667, label %1563
-1563:
-  %1564 = add nsw i64 %1549, %1550
-  %1565 = add i64 %1564, 4
-  %1566 = inttoptr i64 %1565 to ptr
-  %1567 = load i32, ptr %1566, align 4
-  %1568 = zext i32 %1567 to i64
-  %1569 = shl nuw nsw i64 %1568, 1
-  %1570 = add nsw i64 %1569, %1549
-  %1571 = add i64 %1570, 4
-  %1572 = inttoptr i64 %1571 to ptr
-  %1573 = load i32, ptr %1572, align 4
-  %1574 = add nsw i64 %1549, %1558
-  %1575 = add i64 %1574, 4
-  %1576 = inttoptr i64 %1575 to ptr
-  %1577 = load i32, ptr %1576, align 4
-  %1578 = zext i32 %1577 to i64
-  %1579 = shl nuw nsw i64 %1578, 1
-  %1580 = add nsw i64 %1579, %1549
-  %1581 = add i64 %1580, 4
-  %1582 = inttoptr i64 %1581 to ptr
-  %1583 = load i32, ptr %1582, align 4
-  %1584 = icmp eq i32 %1583, 6
-  %1585 = icmp eq i32 %1573, 6
-  %1586 = and i1 %1585, %1584
-  br i1 %1586, label %1667, label %1587
-1587:
-  %1588 = inttoptr i64 %1580 to ptr
-  %1589 = load i32, ptr %1588, align 4
-  %1590 = icmp ult i32 %1589, 2
-  br i1 %1590, label %1625, label %1591
-1591:
-  %1592 = and i64 %1462, 5
-  %1593 = icmp eq i64 %1592, 4
-  br i1 %1593, label %1594, label %1608
-1594:
-  %1595 = inttoptr i64 %1564 to ptr
-  %1596 = load i32, ptr %1595, align 4
-  %1597 = and i32 %1596, 1
-  %1598 = icmp eq i32 %1597, 0
-  br i1 %1598, label %1608, label %1599
-1599:
-  %1600 = xor i32 %1596, %1589
-  %1601 = icmp ult i32 %1600, 2
-  br i1 %1601, label %1602, label %1625
-1602:
-  %1603 = add nsw i64 %1580, 8
-  %1604 = inttoptr i64 %1603 to ptr
-  %1605 = load i32, ptr %1604, align 4
-  %1606 = and i32 %1605, 1
-  %1607 = icmp eq i32 %1606, 0
-  br i1 %1607, label %1663, label %1625
-1608:
-  %1609 = add nsw i64 %1570, 8
-  %1610 = inttoptr i64 %1609 to ptr
-  %1611 = load i32, ptr %1610, align 4
-  %1612 = zext i32 %1611 to i64
-  %1613 = and i32 %1611, 1
-  %1614 = icmp ne i32 %1613, 0
-  %1615 = and i64 %1612, 255
-  %1616 = icmp eq i64 %1615, 10
-  %1617 = or i1 %1614, %1616
-  br i1 %1617, label %1625, label %1618
-1618:
-  %1619 = and i32 %1611, 2
-  %1620 = icmp eq i32 %1619, 0
-  %1621 = select i1 %1620, i64 4, i64 254
-  %1622 = and i64 %1621, %1612
-  %1623 = icmp ne i64 %1622, 6
-  %1624 = or i1 %1584, %1623
-  br i1 %1624, label %1625, label %1663
-1625:
-  %1626 = inttoptr i64 %1570 to ptr
-  %1627 = load i32, ptr %1626, align 4
-  %1628 = icmp ult i32 %1627, 2
-  br i1 %1628, label %1667, label %1629
-1629:
-  %1630 = and i64 %1463, 7
-  %1631 = icmp eq i64 %1630, 4
-  br i1 %1631, label %1632, label %1646
-1632:
-  %1633 = inttoptr i64 %1574 to ptr
-  %1634 = load i32, ptr %1633, align 4
-  %1635 = and i32 %1634, 1
-  %1636 = icmp eq i32 %1635, 0
-  br i1 %1636, label %1646, label %1637
-1637:
-  %1638 = xor i32 %1634, %1627
-  %1639 = icmp ult i32 %1638, 2
-  br i1 %1639, label %1640, label %1667
-1640:
-  %1641 = add nsw i64 %1570, 8
-  %1642 = inttoptr i64 %1641 to ptr
-  %1643 = load i32, ptr %1642, align 4
-  %1644 = and i32 %1643, 1
-  %1645 = icmp eq i32 %1644, 0
-  br i1 %1645, label %1663, label %1667
-1646:
-  %1647 = add nsw i64 %1580, 8
-  %1648 = inttoptr i64 %1647 to ptr
-  %1649 = load i32, ptr %1648, align 4
-  %1650 = zext i32 %1649 to i64
-  %1651 = and i32 %1649, 1
-  %1652 = icmp ne i32 %1651, 0
-  %1653 = and i64 %1650, 255
-  %1654 = icmp eq i64 %1653, 10
-  %1655 = or i1 %1652, %1654
-  br i1 %1655, label %1667, label %1656
-1656:
-  %1657 = and i32 %1649, 2
-  %1658 = icmp eq i32 %1657, 0
-  %1659 = select i1 %1658, i64 4, i64 254
-  %1660 = and i64 %1659, %1650
-  %1661 = icmp ne i64 %1660, 6
-  %1662 = or i1 %1585, %1661
-  br i1 %1662, label %1667, label %1663
-1663:
-  %1664 = load i64, ptr %11, align 8
-  %1665 = or i64 %1664, 1
-  store i64 %1665, ptr %11, align 8
-  %1666 = load i64, ptr %18, align 8
-  br label %1667
-1667:
-  %1668 = phi i64 [ %1552, %1551 ], [ %1558, %1646 ], [ %1558, %1656 ], [ %1558, %1625 ], [ %1558, %1637 ], [ %1558, %1563 ], [ %1558, %1640 ], [ %1558, %1663 ], [ %1558, %1553 ]
-  %1669 = phi i64 [ %1549, %1551 ], [ %1549, %1646 ], [ %1549, %1656 ], [ %1549, %1625 ], [ %1549, %1637 ], [ %1549, %1563 ], [ %1549, %1640 ], [ %1666, %1663 ], [ %1549, %1553 ]
-  %1670 = phi i1 [ false, %1551 ], [ true, %1646 ], [ true, %1656 ], [ true, %1625 ], [ true, %1637 ], [ true, %1563 ], [ true, %1640 ], [ true, %1663 ], [ false, %1553 ]
-  %1671 = add nsw i64 %1669, %1550
-  %1672 = inttoptr i64 %1671 to ptr
-  %1673 = load i32, ptr %1672, align 4
-  %1674 = lshr i32 %1673, 1
-  %1675 = zext nneg i32 %1674 to i64
-  %1676 = add nsw i64 %1669, %1668
-  %1677 = inttoptr i64 %1676 to ptr
-  %1678 = load i32, ptr %1677, align 4
-  %1679 = lshr i32 %1678, 1
-  %1680 = icmp eq i32 %1674, %1679
-  br i1 %1680, label %1684, label %1681
-1681:
-  %1682 = zext nneg i32 %1679 to i64
-  %1683 = sub nsw i64 %1675, %1682
-  br label %2121
-1684:
-  br i1 %1670, label %1685, label %1693
-1685:
-  %1686 = add i64 %1671, 4
-  %1687 = inttoptr i64 %1686 to ptr
-  %1688 = load i32, ptr %1687, align 4
-  %1689 = add i64 %1676, 4
-  %1690 = inttoptr i64 %1689 to ptr
-  %1691 = load i32, ptr %1690, align 4
-  %1692 = icmp eq i32 %1688, %1691
-  br i1 %1692, label %2124, label %1707
-1693:
-  %1694 = add nsw i64 %1671, 8
-  %1695 = add nsw i64 %1676, 8
-  br label %1749
-1696:
-  %1697 = sub nsw i64 %1462, %1463
-  br label %2121
-1698:
-  %1699 = shl i64 %1769, 2
-  %1700 = add i64 %1699, %1694
-  %1701 = inttoptr i64 %1700 to ptr
-  %1702 = load i32, ptr %1701, align 4
-  %1703 = add i64 %1699, %1695
-  %1704 = inttoptr i64 %1703 to ptr
-  %1705 = load i32, ptr %1704, align 4
-  %1706 = icmp eq i32 %1702, %1705
-  br i1 %1706, label %2124, label %1707
-1707:
-  %1708 = phi i32 [ %1702, %1698 ], [ %1688, %1685 ]
-  %1709 = phi i32 [ %1705, %1698 ], [ %1691, %1685 ]
-  %1710 = zext i32 %1709 to i64
-  %1711 = zext i32 %1708 to i64
-  br label %1461
-1712:
-  %1713 = icmp samesign ult i64 %1492, 7
-  br i1 %1713, label %1714, label %1717
-1714:
-  %1715 = getelementptr inbounds nuw i64, ptr @0, i64 %1492
-  %1716 = load i64, ptr %1715, align 8
-  br label %1717
-1717:
-  %1718 = phi i64 [ %1716, %1714 ], [ 2, %1511 ], [ 0, %1712 ]
-  %1719 = icmp eq i64 %1512, %1718
-  br i1 %1719, label %1522, label %1514
-1720:
-  %1721 = icmp samesign ult i64 %1492, 7
-  br i1 %1721, label %1722, label %1725
-1722:
-  %1723 = getelementptr inbounds nuw i64, ptr @1, i64 %1492
-  %1724 = load i64, ptr %1723, align 8
-  br label %1725
-1725:
-  %1726 = phi i64 [ %1724, %1722 ], [ -2, %1520 ], [ 0, %1720 ]
-  %1727 = add nsw i64 %1726, %1521
-  br label %2121
-1728:
-  %1729 = shl nuw i64 %1463, 32
-  %1730 = ashr i64 %1729, 33
-  br label %1746
-1731:
-  %1732 = load i64, ptr %18, align 8
-  %1733 = add i64 %1732, 200
-  %1734 = inttoptr i64 %1733 to ptr
-  %1735 = load i64, ptr %1734, align 8
-  %1736 = lshr i64 %1463, 8
-  %1737 = xor i64 %1736, -1
-  %1738 = shl nsw i64 %1737, 3
-  %1739 = add i64 %1735, %1738
-  %1740 = inttoptr i64 %1739 to ptr
-  %1741 = load i64, ptr %1740, align 8
-  %1742 = add nsw i64 %1741, 40
-  %1743 = inttoptr i64 %1742 to ptr
-  %1744 = load i32, ptr %1743, align 4
-  %1745 = sext i32 %1744 to i64
-  br label %1746
-1746:
-  %1747 = phi i64 [ %1730, %1728 ], [ %1745, %1731 ]
-  %1748 = sub nsw i64 %1543, %1747
-  br label %2121
-1749:
-  %1750 = phi i64 [ 0, %1693 ], [ %1766, %1765 ]
-  %1751 = shl nsw i64 %1750, 2
-  %1752 = add nsw i64 %1751, %1694
-  %1753 = add nsw i64 %1751, %1695
-  %1754 = inttoptr i64 %1752 to ptr
-  %1755 = load <8 x i32>, ptr %1754, align 4
-  %1756 = inttoptr i64 %1753 to ptr
-  %1757 = load <8 x i32>, ptr %1756, align 4
-  %1758 = icmp ne <8 x i32> %1755, %1757
-  %1759 = bitcast <8 x i1> %1758 to i8
-  %1760 = icmp eq i8 %1759, 0
-  br i1 %1760, label %1765, label %1761
-1761:
-  %1762 = tail call i8 @llvm.cttz.i8(i8 %1759, i1 true)
-  %1763 = zext nneg i8 %1762 to i64
-  %1764 = or disjoint i64 %1750, %1763
-  br label %1768
-1765:
-  %1766 = add nuw nsw i64 %1750, 8
-  %1767 = icmp samesign ult i64 %1766, %1675
-  br i1 %1767, label %1749, label %1768
-1768:
-  %1769 = phi i64 [ %1764, %1761 ], [ %1766, %1765 ]
-  %1770 = icmp slt i64 %1769, %1675
-  br i1 %1770, label %1698, label %1696
-1771:
-  %1772 = shl nuw i64 %1455, 32
-  %1773 = or disjoint i64 %1772, %1452
-  %1774 = xor i64 %1773, -7046029254386353131
-  %1775 = zext i64 %1774 to i128
-  %1776 = mul nuw i128 %1775, 15485907386658061761
-  %1777 = lshr i128 %1776, 64
-  %1778 = xor i128 %1777, %1776
-  %1779 = trunc i128 %1778 to i64
-  %1780 = and i64 %1779, 262128
-  %1781 = add nsw i64 %1780, %19
-  %1782 = add i64 %1781, 8
-  %1783 = inttoptr i64 %1782 to ptr
-  %1784 = load i64, ptr %1783, align 8
-  %1785 = inttoptr i64 %1781 to ptr
-  %1786 = load i64, ptr %1785, align 8
-  %1787 = and i64 %1784, 4294967295
-  %1788 = icmp ne i64 %1786, %1773
-  %1789 = icmp ne i64 %1787, 82
-  %1790 = or i1 %1788, %1789
-  %1791 = lshr i64 %1784, 32
-  %1792 = icmp eq i64 %1791, 0
-  %1793 = or i1 %1792, %1790
-  br i1 %1793, label %1794, label %2118
-1794:
-  %1795 = icmp eq i32 %1451, %1454
-  br i1 %1795, label %2111, label %1796
-1796:
-  %1797 = phi i64 [ %2046, %2042 ], [ %1455, %1794 ]
-  %1798 = phi i64 [ %2045, %2042 ], [ %1452, %1794 ]
-  %1799 = and i64 %1797, 1
-  %1800 = and i64 %1799, %1798
-  %1801 = icmp eq i64 %1800, 0
-  br i1 %1801, label %1808, label %1802
-1802:
-  %1803 = shl nuw i64 %1798, 32
-  %1804 = ashr i64 %1803, 33
-  %1805 = shl nuw i64 %1797, 32
-  %1806 = ashr i64 %1805, 33
-  %1807 = sub nsw i64 %1804, %1806
-  br label %2106
-1808:
-  %1809 = and i64 %1798, 1
-  %1810 = icmp ne i64 %1809, 0
-  %1811 = and i64 %1798, 255
-  %1812 = icmp eq i64 %1811, 10
-  %1813 = or i1 %1810, %1812
-  %1814 = and i64 %1798, 2
-  %1815 = icmp eq i64 %1814, 0
-  %1816 = select i1 %1815, i64 4, i64 255
-  %1817 = and i64 %1816, %1798
-  %1818 = select i1 %1813, i64 1, i64 %1817
-  %1819 = icmp ne i64 %1799, 0
-  %1820 = and i64 %1797, 255
-  %1821 = icmp eq i64 %1820, 10
-  %1822 = or i1 %1819, %1821
-  %1823 = and i64 %1797, 2
-  %1824 = icmp eq i64 %1823, 0
-  %1825 = select i1 %1824, i64 4, i64 255
-  %1826 = and i64 %1825, %1797
-  %1827 = select i1 %1822, i64 1, i64 %1826
-  %1828 = icmp ne i64 %1818, %1827
-  %1829 = icmp eq i64 %1818, 1
-  %1830 = or i1 %1828, %1829
-  br i1 %1830, label %1831, label %1879
-1831:
-  %1832 = icmp eq i64 %1818, %1827
-  %1833 = icmp eq i64 %1818, 14
-  %1834 = or i1 %1832, %1833
-  %1835 = icmp eq i64 %1827, 14
-  %1836 = or i1 %1835, %1834
-  br i1 %1836, label %1840, label %1837
-1837:
-  %1838 = load i64, ptr %11, align 8
-  %1839 = or i64 %1838, 1
-  store i64 %1839, ptr %11, align 8
-  br label %1840
-1840:
-  br i1 %1829, label %1846, label %1841
-1841:
-  %1842 = icmp samesign ult i64 %1818, 7
-  br i1 %1842, label %1843, label %1846
-1843:
-  %1844 = getelementptr inbounds nuw i64, ptr @0, i64 %1818
-  %1845 = load i64, ptr %1844, align 8
-  br label %1846
-1846:
-  %1847 = phi i64 [ %1845, %1843 ], [ 2, %1840 ], [ 0, %1841 ]
-  %1848 = icmp eq i64 %1827, 1
-  br i1 %1848, label %2052, label %2047
-1849:
-  br i1 %1829, label %1855, label %1850
-1850:
-  %1851 = icmp samesign ult i64 %1818, 7
-  br i1 %1851, label %1852, label %1855
-1852:
-  %1853 = getelementptr inbounds nuw i64, ptr @0, i64 %1818
-  %1854 = load i64, ptr %1853, align 8
-  br label %1855
-1855:
-  %1856 = phi i64 [ %1854, %1852 ], [ 2, %1849 ], [ 0, %1850 ]
-  br i1 %1848, label %2060, label %2055
-1857:
-  br i1 %1829, label %1876, label %1879
-1858:
-  %1859 = shl nuw i64 %1798, 32
-  %1860 = ashr i64 %1859, 33
-  br label %1877
-1861:
-  %1862 = load i64, ptr %18, align 8
-  %1863 = add i64 %1862, 200
-  %1864 = inttoptr i64 %1863 to ptr
-  %1865 = load i64, ptr %1864, align 8
-  %1866 = lshr i64 %1798, 8
-  %1867 = xor i64 %1866, -1
-  %1868 = shl nsw i64 %1867, 3
-  %1869 = add i64 %1865, %1868
-  %1870 = inttoptr i64 %1869 to ptr
-  %1871 = load i64, ptr %1870, align 8
-  %1872 = add nsw i64 %1871, 40
-  %1873 = inttoptr i64 %1872 to ptr
-  %1874 = load i32, ptr %1873, align 4
-  %1875 = sext i32 %1874 to i64
-  br label %1877
-1876:
-  br i1 %1810, label %1858, label %1861
-1877:
-  %1878 = phi i64 [ %1860, %1858 ], [ %1875, %1861 ]
-  br i1 %1819, label %2063, label %2066
-1879:
-  br i1 %1815, label %1882, label %1880
-1880:
-  %1881 = sub nsw i64 %1798, %1797
-  br label %2106
-1882:
-  %1883 = icmp eq i64 %1818, 4
-  %1884 = load i64, ptr %18, align 8
-  %1885 = shl nuw nsw i64 %1798, 1
-  br i1 %1883, label %1888, label %1886
-1886:
-  %1887 = shl nuw nsw i64 %1797, 1
-  br label %2002
-1888:
-  %1889 = add i64 %1884, 4
-  %1890 = add i64 %1889, %1885
-  %1891 = inttoptr i64 %1890 to ptr
-  %1892 = load i32, ptr %1891, align 4
-  %1893 = shl nuw nsw i64 %1797, 1
-  %1894 = add i64 %1889, %1893
-  %1895 = inttoptr i64 %1894 to ptr
-  %1896 = load i32, ptr %1895, align 4
-  %1897 = icmp eq i32 %1892, %1896
-  br i1 %1897, label %2002, label %1898
-1898:
-  %1899 = add nsw i64 %1884, %1885
-  %1900 = add i64 %1899, 4
-  %1901 = inttoptr i64 %1900 to ptr
-  %1902 = load i32, ptr %1901, align 4
-  %1903 = zext i32 %1902 to i64
-  %1904 = shl nuw nsw i64 %1903, 1
-  %1905 = add nsw i64 %1904, %1884
-  %1906 = add i64 %1905, 4
-  %1907 = inttoptr i64 %1906 to ptr
-  %1908 = load i32, ptr %1907, align 4
-  %1909 = add nsw i64 %1884, %1893
-  %1910 = add i64 %1909, 4
-  %1911 = inttoptr i64 %1910 to ptr
-  %1912 = load i32, ptr %1911, align 4
-  %1913 = zext i32 %1912 to i64
-  %1914 = shl nuw nsw i64 %1913, 1
-  %1915 = add nsw i64 %1914, %1884
-  %1916 = add i64 %1915, 4
-  %1917 = inttoptr i64 %1916 to ptr
-  %1918 = load i32, ptr %1917, align 4
-  %1919 = icmp eq i32 %1918, 6
-  %1920 = icmp eq i32 %1908, 6
-  %1921 = and i1 %1920, %1919
-  br i1 %1921, label %2002, label %1922
-1922:
-  %1923 = inttoptr i64 %1915 to ptr
-  %1924 = load i32, ptr %1923, align 4
-  %1925 = icmp ult i32 %1924, 2
-  br i1 %1925, label %1960, label %1926
-1926:
-  %1927 = and i64 %1798, 5
-  %1928 = icmp eq i64 %1927, 4
-  br i1 %1928, label %1929, label %1943
-1929:
-  %1930 = inttoptr i64 %1899 to ptr
-  %1931 = load i32, ptr %1930, align 4
-  %1932 = and i32 %1931, 1
-  %1933 = icmp eq i32 %1932, 0
-  br i1 %1933, label %1943, label %1934
-1934:
-  %1935 = xor i32 %1931, %1924
-  %1936 = icmp ult i32 %1935, 2
-  br i1 %1936, label %1937, label %1960
-1937:
-  %1938 = add nsw i64 %1915, 8
-  %1939 = inttoptr i64 %1938 to ptr
-  %1940 = load i32, ptr %1939, align 4
-  %1941 = and i32 %1940, 1
-  %1942 = icmp eq i32 %1941, 0
-  br i1 %1942, label %1998, label %1960
-1943:
-  %1944 = add nsw i64 %1905, 8
-  %1945 = inttoptr i64 %1944 to ptr
-  %1946 = load i32, ptr %1945, align 4
-  %1947 = zext i32 %1946 to i64
-  %1948 = and i32 %1946, 1
-  %1949 = icmp ne i32 %1948, 0
-  %1950 = and i64 %1947, 255
-  %1951 = icmp eq i64 %1950, 10
-  %1952 = or i1 %1949, %1951
-  br i1 %1952, label %1960, label %1953
-1953:
-  %1954 = and i32 %1946, 2
-  %1955 = icmp eq i32 %1954, 0
-  %1956 = select i1 %1955, i64 4, i64 254
-  %1957 = and i64 %1956, %1947
-  %1958 = icmp ne i64 %1957, 6
-  %1959 = or i1 %1919, %1958
-  br i1 %1959, label %1960, label %1998
-1960:
-  %1961 = inttoptr i64 %1905 to ptr
-  %1962 = load i32, ptr %1961, align 4
-  %1963 = icmp ult i32 %1962, 2
-  br i1 %1963, label %2002, label %1964
-1964:
-  %1965 = and i64 %1797, 7
-  %1966 = icmp eq i64 %1965, 4
-  br i1 %1966, label %1967, label %1981
-1967:
-  %1968 = inttoptr i64 %1909 to ptr
-  %1969 = load i32, ptr %1968, align 4
-  %1970 = and i32 %1969, 1
-  %1971 = icmp eq i32 %1970, 0
-  br i1 %1971, label %1981, label %1972
-1972:
-  %1973 = xor i32 %1969, %1962
-  %1974 = icmp ult i32 %1973, 2
-  br i1 %1974, label %1975, label %2002
-1975:
-  %1976 = add nsw i64 %1905, 8
-  %1977 = inttoptr i64 %1976 to ptr
-  %1978 = load i32, ptr %1977, align 4
-  %1979 = and i32 %1978, 1
-  %1980 = icmp eq i32 %1979, 0
-  br i1 %1980, label %1998, label %2002
-1981:
-  %1982 = add nsw i64 %1915, 8
-  %1983 = inttoptr i64 %1982 to ptr
-  %1984 = load i32, ptr %1983, align 4
-  %1985 = zext i32 %1984 to i64
-  %1986 = and i32 %1984, 1
-  %1987 = icmp ne i32 %1986, 0
-  %1988 = and i64 %1985, 255
-  %1989 = icmp eq i64 %1988, 10
-  %1990 = or i1 %1987, %1989
-  br i1 %1990, label %2002, label %1991
-1991:
-  %1992 = and i32 %1984, 2
-  %1993 = icmp eq i32 %1992, 0
-  %1994 = select i1 %1993, i64 4, i64 254
-  %1995 = and i64 %1994, %1985
-  %1996 = icmp ne i64 %1995, 6
-  %1997 = or i1 %1920, %1996
-  br i1 %1997, label %2002, label %1998
-1998:
-  %1999 = load i64, ptr %11, align 8
-  %2000 = or i64 %1999, 1
-  store i64 %2000, ptr %11, align 8
-  %2001 = load i64, ptr %18, align 8
-  br label %2002
-2002:
-  %2003 = phi i64 [ %1887, %1886 ], [ %1893, %1981 ], [ %1893, %1991 ], [ %1893, %1960 ], [ %1893, %1972 ], [ %1893, %1898 ], [ %1893, %1975 ], [ %1893, %1998 ], [ %1893, %1888 ]
-  %2004 = phi i64 [ %1884, %1886 ], [ %1884, %1981 ], [ %1884, %1991 ], [ %1884, %1960 ], [ %1884, %1972 ], [ %1884, %1898 ], [ %1884, %1975 ], [ %2001, %1998 ], [ %1884, %1888 ]
-  %2005 = phi i1 [ false, %1886 ], [ true, %1981 ], [ true, %1991 ], [ true, %1960 ], [ true, %1972 ], [ true, %1898 ], [ true, %1975 ], [ true, %1998 ], [ false, %1888 ]
-  %2006 = add nsw i64 %2004, %1885
-  %2007 = inttoptr i64 %2006 to ptr
-  %2008 = load i32, ptr %2007, align 4
-  %2009 = lshr i32 %2008, 1
-  %2010 = zext nneg i32 %2009 to i64
-  %2011 = add nsw i64 %2004, %2003
-  %2012 = inttoptr i64 %2011 to ptr
-  %2013 = load i32, ptr %2012, align 4
-  %2014 = lshr i32 %2013, 1
-  %2015 = icmp eq i32 %2009, %2014
-  br i1 %2015, label %2019, label %2016
-2016:
-  %2017 = zext nneg i32 %2014 to i64
-  %2018 = sub nsw i64 %2010, %2017
-  br label %2106
-2019:
-  br i1 %2005, label %2020, label %2028
-2020:
-  %2021 = add i64 %2006, 4
-  %2022 = inttoptr i64 %2021 to ptr
-  %2023 = load i32, ptr %2022, align 4
-  %2024 = add i64 %2011, 4
-  %2025 = inttoptr i64 %2024 to ptr
-  %2026 = load i32, ptr %2025, align 4
-  %2027 = icmp eq i32 %2023, %2026
-  br i1 %2027, label %2111, label %2042
-2028:
-  %2029 = add nsw i64 %2006, 8
-  %2030 = add nsw i64 %2011, 8
-  br label %2084
-2031:
-  %2032 = sub nsw i64 %1798, %1797
-  br label %2106
-2033:
-  %2034 = shl i64 %2104, 2
-  %2035 = add i64 %2034, %2029
-  %2036 = inttoptr i64 %2035 to ptr
-  %2037 = load i32, ptr %2036, align 4
-  %2038 = add i64 %2034, %2030
-  %2039 = inttoptr i64 %2038 to ptr
-  %2040 = load i32, ptr %2039, align 4
-  %2041 = icmp eq i32 %2037, %2040
-  br i1 %2041, label %2111, label %2042
-2042:
-  %2043 = phi i32 [ %2040, %2033 ], [ %2026, %2020 ]
-  %2044 = phi i32 [ %2037, %2033 ], [ %2023, %2020 ]
-  %2045 = zext i32 %2044 to i64
-  %2046 = zext i32 %2043 to i64
-  br label %1796
-2047:
-  %2048 = icmp samesign ult i64 %1827, 7
-  br i1 %2048, label %2049, label %2052
-2049:
-  %2050 = getelementptr inbounds nuw i64, ptr @0, i64 %1827
-  %2051 = load i64, ptr %2050, align 8
-  br label %2052
-2052:
-  %2053 = phi i64 [ %2051, %2049 ], [ 2, %1846 ], [ 0, %2047 ]
-  %2054 = icmp eq i64 %1847, %2053
-  br i1 %2054, label %1857, label %1849
-2055:
-  %2056 = icmp samesign ult i64 %1827, 7
-  br i1 %2056, label %2057, label %2060
-2057:
-  %2058 = getelementptr inbounds nuw i64, ptr @1, i64 %1827
-  %2059 = load i64, ptr %2058, align 8
-  br label %2060
-2060:
-  %2061 = phi i64 [ %2059, %2057 ], [ -2, %1855 ], [ 0, %2055 ]
-  %2062 = add nsw i64 %2061, %1856
-  br label %2106
-2063:
-  %2064 = shl nuw i64 %1797, 32
-  %2065 = ashr i64 %2064, 33
-  br label %2081
-2066:
-  %2067 = load i64, ptr %18, align 8
-  %2068 = add i64 %2067, 200
-  %2069 = inttoptr i64 %2068 to ptr
-  %2070 = load i64, ptr %2069, align 8
-  %2071 = lshr i64 %1797, 8
-  %2072 = xor i64 %2071, -1
-  %2073 = shl nsw i64 %2072, 3
-  %2074 = add i64 %2070, %2073
-  %2075 = inttoptr i64 %2074 to ptr
-  %2076 = load i64, ptr %2075, align 8
-  %2077 = add nsw i64 %2076, 40
-  %2078 = inttoptr i64 %2077 to ptr
-  %2079 = load i32, ptr %2078, align 4
-  %2080 = sext i32 %2079 to i64
-  br label %2081
-2081:
-  %2082 = phi i64 [ %2065, %2063 ], [ %2080, %2066 ]
-  %2083 = sub nsw i64 %1878, %2082
-  br label %2106
-2084:
-  %2085 = phi i64 [ 0, %2028 ], [ %2101, %2100 ]
-  %2086 = shl nsw i64 %2085, 2
-  %2087 = add nsw i64 %2086, %2029
-  %2088 = add nsw i64 %2086, %2030
-  %2089 = inttoptr i64 %2087 to ptr
-  %2090 = load <8 x i32>, ptr %2089, align 4
-  %2091 = inttoptr i64 %2088 to ptr
-  %2092 = load <8 x i32>, ptr %2091, align 4
-  %2093 = icmp ne <8 x i32> %2090, %2092
-  %2094 = bitcast <8 x i1> %2093 to i8
-  %2095 = icmp eq i8 %2094, 0
-  br i1 %2095, label %2100, label %2096
-2096:
-  %2097 = tail call i8 @llvm.cttz.i8(i8 %2094, i1 true)
-  %2098 = zext nneg i8 %2097 to i64
-  %2099 = or disjoint i64 %2085, %2098
-  br label %2103
-2100:
-  %2101 = add nuw nsw i64 %2085, 8
-  %2102 = icmp samesign ult i64 %2101, %2010
-  br i1 %2102, label %2084, label %2103
-2103:
-  %2104 = phi i64 [ %2099, %2096 ], [ %2101, %2100 ]
-  %2105 = icmp slt i64 %2104, %2010
-  br i1 %2105, label %2033, label %2031
-2106:
-  %2107 = phi i64 [ %1807, %1802 ], [ %2062, %2060 ], [ %2083, %2081 ], [ %1881, %1880 ], [ %2018, %2016 ], [ %2032, %2031 ]
-  %2108 = freeze i64 %2107
-  %2109 = icmp slt i64 %2108, 0
-  %2110 = select i1 %2109, i64 258, i64 2
-  br label %2111
-2111:
-  %2112 = phi i64 [ 2, %1794 ], [ %2110, %2106 ], [ 2, %2033 ], [ 2, %2020 ]
-  %2113 = load i64, ptr %11, align 8
-  %2114 = icmp eq i64 %2113, 0
-  br i1 %2114, label %2115, label %2118
-2115:
-  store i64 %1773, ptr %1785, align 8
-  %2116 = shl nuw nsw i64 %2112, 32
-  %2117 = or disjoint i64 %2116, 82
-  store i64 %2117, ptr %1783, align 8
-  br label %2118
-2118:
-  %2119 = phi i64 [ %1791, %1771 ], [ %2112, %2115 ], [ %2112, %2111 ]
-  %2120 = icmp eq i64 %2119, 258
-  br i1 %2120, label %2129, label %2124
-2121:
-  %2122 = phi i64 [ %1472, %1467 ], [ %1727, %1725 ], [ %1748, %1746 ], [ %1546, %1545 ], [ %1683, %1681 ], [ %1697, %1696 ]
-  %2123 = icmp sgt i64 %2122, -1
-  br i1 %2123, label %2124, label %2129
-2124:
-  %2125 = phi ptr [ %1446, %1445 ], [ %1453, %2118 ], [ %1453, %2121 ], [ %1453, %1459 ], [ %1453, %1698 ], [ %1453, %1685 ]
-  %2126 = load i32, ptr %2125, align 4
-  %2127 = inttoptr i64 %1443 to ptr
-  store i32 %2126, ptr %2127, align 4
-  %2128 = add nsw i64 %1441, 4
-  br label %2133
-2129:
-  %2130 = load i32, ptr %1449, align 4
-  %2131 = inttoptr i64 %1443 to ptr
-  store i32 %2130, ptr %2131, align 4
-  %2132 = add nsw i64 %1442, 4
-  br label %2133
-2133:
-  %2134 = phi i64 [ %1442, %2124 ], [ %2132, %2129 ]
-  %2135 = phi i64 [ %2128, %2124 ], [ %1441, %2129 ]
-  %2136 = add nsw i64 %1443, 4
-  %2137 = icmp slt i64 %2135, %1429
-  %2138 = icmp slt i64 %2134, %1432
-  %2139 = select i1 %2137, i1 true, i1 %2138
-  br i1 %2139, label %1440, label %2140
-2140:
-  %2141 = icmp sgt i64 %1423, 1
-  br i1 %2141, label %1421, label %1414
-2142:
-  %2143 = phi i64 [ %2, %1416 ], [ %1406, %1414 ]
+  %1345 = load i32, ptr %714, align 4
+  %1346 = inttoptr i64 %707 to ptr
+  store i32 %1345, ptr %1346, align 4
+  %1347 = add nsw i64 %708, 4
+  br label %1348
+1348:
+  %1349 = phi i64 [ %708, %1339 ], [ %1347, %1344 ]
+  %1350 = phi i64 [ %1343, %1339 ], [ %709, %1344 ]
+  %1351 = add nsw i64 %707, 4
+  %1352 = icmp slt i64 %1350, %694
+  %1353 = icmp slt i64 %1349, %697
+  %1354 = select i1 %1352, i1 true, i1 %1353
+  br i1 %1354, label %705, label %1355
+1355:
+  %1356 = icmp sgt i64 %688, 1
+  br i1 %1356, label %686, label %668
+1357:
+  %1358 = phi i64 [ %2, %681 ], [ %671, %668 ]
   store i64 %12, ptr %11, align 8
-  br label %2158
-2144:
-  %2145 = shl i64 %2159, 2
-  %2146 = add i64 %16, %2145
-  %2147 = inttoptr i64 %2146 to ptr
-  %2148 = load i32, ptr %2147, align 4
-  %2149 = icmp eq i32 %2148, %2165
-  br i1 %2149, label %2155, label %2150
-2150:
-  %2151 = phi i64 [ %2145, %2144 ], [ 0, %2158 ]
-  %2152 = add i64 %2151, %2
-  %2153 = inttoptr i64 %2152 to ptr
-  store i32 %2165, ptr %2153, align 4
-  %2154 = add nsw i64 %2159, 1
-  br label %2155
-2155:
-  %2156 = phi i64 [ %2154, %2150 ], [ %2159, %2144 ]
-  %2157 = icmp eq i64 %2161, %9
-  br i1 %2157, label %2167, label %2158
-2158:
-  %2159 = phi i64 [ 0, %2142 ], [ %2156, %2155 ]
-  %2160 = phi i64 [ 0, %2142 ], [ %2161, %2155 ]
-  %2161 = add nuw nsw i64 %2160, 1
-  %2162 = shl i64 %2160, 2
-  %2163 = add i64 %2162, %2143
-  %2164 = inttoptr i64 %2163 to ptr
-  %2165 = load i32, ptr %2164, align 4
-  %2166 = icmp eq i64 %2159, 0
-  br i1 %2166, label %2150, label %2144
-2167:
-  %2168 = shl nsw i64 %2156, 2
-  br label %2169
-2169:
-  %2170 = phi i64 [ 0, %14 ], [ %2168, %2167 ]
-  %2171 = add nsw i64 %2170, %2
-  store i64 %2171, ptr %6, align 8
+  %1359 = add i64 %2, -4
+  br label %1374
+1360:
+  %1361 = shl i64 %1375, 2
+  %1362 = add i64 %1359, %1361
+  %1363 = inttoptr i64 %1362 to ptr
+  %1364 = load i32, ptr %1363, align 4
+  %1365 = icmp eq i32 %1364, %1381
+  br i1 %1365, label %1371, label %1366
+1366:
+  %1367 = phi i64 [ %1361, %1360 ], [ 0, %1374 ]
+  %1368 = add i64 %1367, %2
+  %1369 = inttoptr i64 %1368 to ptr
+  store i32 %1381, ptr %1369, align 4
+  %1370 = add nsw i64 %1375, 1
+  br label %1371
+1371:
+  %1372 = phi i64 [ %1370, %1366 ], [ %1375, %1360 ]
+  %1373 = icmp eq i64 %1377, %9
+  br i1 %1373, label %1383, label %1374
+1374:
+  %1375 = phi i64 [ 0, %1357 ], [ %1372, %1371 ]
+  %1376 = phi i64 [ 0, %1357 ], [ %1377, %1371 ]
+  %1377 = add nuw nsw i64 %1376, 1
+  %1378 = shl i64 %1376, 2
+  %1379 = add i64 %1378, %1358
+  %1380 = inttoptr i64 %1379 to ptr
+  %1381 = load i32, ptr %1380, align 4
+  %1382 = icmp eq i64 %1375, 0
+  br i1 %1382, label %1366, label %1360
+1383:
+  %1384 = shl nsw i64 %1372, 2
+  br label %1385
+1385:
+  %1386 = phi i64 [ 0, %14 ], [ %1384, %1383 ]
+  %1387 = add nsw i64 %1386, %2
+  store i64 %1387, ptr %6, align 8
   store i64 0, ptr %4, align 8
   call fastcc void @6(ptr %4, i64 %1, i64 %2, i64 0)
-  %2172 = load i64, ptr %4, align 8
-  store i64 %2172, ptr %0, align 8
+  %1388 = load i64, ptr %4, align 8
+  store i64 %1388, ptr %0, align 8
   ret void
 }
 define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = alloca i64, align 8
   %8 = alloca i64, align 8
-  store i64 0, ptr %8, align 8
   %9 = add i64 %1, 48
   %10 = inttoptr i64 %9 to ptr
   %11 = load i64, ptr %10, align 8
@@ -7397,7 +6372,7 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %18 = load i32, ptr %17, align 4
   %19 = lshr i32 %18, 1
   %20 = icmp eq i32 %19, 0
-  br i1 %20, label %364, label %21
+  br i1 %20, label %336, label %21
 21:
   %22 = zext nneg i32 %19 to i64
   %23 = add nuw nsw i64 %14, 8
@@ -7411,1078 +6386,1023 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %31 = icmp eq i64 %4, 0
   %32 = add i64 %1, 40
   %33 = inttoptr i64 %32 to ptr
-  br label %366
+  br label %341
 34:
-  br i1 %31, label %354, label %35
+  br i1 %31, label %329, label %35
 35:
   %36 = load i64, ptr %33, align 8
-  %37 = icmp eq i64 %877, %367
-  br i1 %37, label %350, label %38
+  %37 = icmp eq i64 %827, %342
+  br i1 %37, label %38, label %39
 38:
-  %39 = phi i64 [ %248, %286 ], [ %36, %35 ]
-  %40 = phi i64 [ %290, %286 ], [ %367, %35 ]
-  %41 = phi i64 [ %289, %286 ], [ %877, %35 ]
-  %42 = and i64 %40, 1
-  %43 = and i64 %42, %41
-  %44 = icmp eq i64 %43, 0
-  br i1 %44, label %51, label %45
-45:
-  %46 = shl nuw i64 %41, 32
-  %47 = ashr i64 %46, 33
-  %48 = shl nuw i64 %40, 32
-  %49 = ashr i64 %48, 33
-  %50 = sub nsw i64 %47, %49
-  br label %351
-51:
-  %52 = and i64 %41, 1
-  %53 = icmp ne i64 %52, 0
-  %54 = and i64 %41, 255
-  %55 = icmp eq i64 %54, 10
-  %56 = or i1 %53, %55
-  %57 = and i64 %41, 2
-  %58 = icmp eq i64 %57, 0
-  %59 = select i1 %58, i64 4, i64 255
-  %60 = and i64 %59, %41
-  %61 = select i1 %56, i64 1, i64 %60
-  %62 = icmp ne i64 %42, 0
-  %63 = and i64 %40, 255
-  %64 = icmp eq i64 %63, 10
-  %65 = or i1 %62, %64
-  %66 = and i64 %40, 2
-  %67 = icmp eq i64 %66, 0
-  %68 = select i1 %67, i64 4, i64 255
-  %69 = and i64 %68, %40
-  %70 = select i1 %65, i64 1, i64 %69
-  %71 = icmp ne i64 %61, %70
-  %72 = icmp eq i64 %61, 1
-  %73 = or i1 %71, %72
-  br i1 %73, label %74, label %122
-74:
-  %75 = icmp eq i64 %61, %70
-  %76 = icmp eq i64 %61, 14
-  %77 = or i1 %75, %76
-  %78 = icmp eq i64 %70, 14
-  %79 = or i1 %78, %77
-  br i1 %79, label %82, label %80
-80:
-  %81 = or i64 %39, 1
-  store i64 %81, ptr %33, align 8
-  br label %82
-82:
-  %83 = phi i64 [ %39, %74 ], [ %81, %80 ]
-  br i1 %72, label %89, label %84
-84:
-  %85 = icmp samesign ult i64 %61, 7
-  br i1 %85, label %86, label %89
-86:
-  %87 = getelementptr inbounds nuw i64, ptr @0, i64 %61
-  %88 = load i64, ptr %87, align 8
-  br label %89
-89:
-  %90 = phi i64 [ %88, %86 ], [ 2, %82 ], [ 0, %84 ]
-  %91 = icmp eq i64 %70, 1
-  br i1 %91, label %296, label %291
-92:
-  br i1 %72, label %98, label %93
+  store i64 %36, ptr %33, align 8
+  br label %332
+39:
+  %40 = phi i64 [ %229, %257 ], [ %36, %35 ]
+  %41 = phi i64 [ %262, %257 ], [ %827, %35 ]
+  %42 = phi i64 [ %265, %257 ], [ %342, %35 ]
+  %43 = and i64 %42, 1
+  %44 = and i64 %43, %41
+  %45 = icmp eq i64 %44, 0
+  br i1 %45, label %52, label %46
+46:
+  %47 = shl nuw i64 %41, 32
+  %48 = ashr i64 %47, 33
+  %49 = shl nuw i64 %42, 32
+  %50 = ashr i64 %49, 33
+  %51 = sub nsw i64 %48, %50
+  br label %326
+52:
+  %53 = and i64 %41, 1
+  %54 = icmp ne i64 %53, 0
+  %55 = and i64 %41, 255
+  %56 = icmp eq i64 %55, 10
+  %57 = or i1 %54, %56
+  %58 = and i64 %41, 2
+  %59 = icmp eq i64 %58, 0
+  %60 = and i64 %41, 4
+  %61 = select i1 %59, i64 %60, i64 %55
+  %62 = select i1 %57, i64 1, i64 %61
+  %63 = icmp ne i64 %43, 0
+  %64 = and i64 %42, 255
+  %65 = icmp eq i64 %64, 10
+  %66 = or i1 %63, %65
+  %67 = and i64 %42, 2
+  %68 = icmp eq i64 %67, 0
+  %69 = and i64 %42, 4
+  %70 = select i1 %68, i64 %69, i64 %64
+  %71 = select i1 %66, i64 1, i64 %70
+  %72 = icmp ne i64 %62, %71
+  %73 = icmp eq i64 %62, 1
+  %74 = or i1 %72, %73
+  br i1 %74, label %75, label %123
+75:
+  %76 = icmp eq i64 %62, %71
+  %77 = icmp eq i64 %62, 14
+  %78 = or i1 %76, %77
+  %79 = icmp eq i64 %71, 14
+  %80 = or i1 %79, %78
+  br i1 %80, label %83, label %81
+81:
+  %82 = or i64 %40, 1
+  store i64 %82, ptr %33, align 8
+  br label %83
+83:
+  %84 = phi i64 [ %40, %75 ], [ %82, %81 ]
+  br i1 %73, label %90, label %85
+85:
+  %86 = icmp samesign ult i64 %62, 7
+  br i1 %86, label %87, label %90
+87:
+  %88 = getelementptr inbounds nuw i64, ptr @0, i64 %62
+  %89 = load i64, ptr %88, align 8
+  br label %90
+90:
+  %91 = phi i64 [ %89, %87 ], [ 2, %83 ], [ 0, %85 ]
+  %92 = icmp eq i64 %71, 1
+  br i1 %92, label %272, label %267
 93:
-  %94 = icmp samesign ult i64 %61, 7
-  br i1 %94, label %95, label %98
-95:
-  %96 = getelementptr inbounds nuw i64, ptr @0, i64 %61
-  %97 = load i64, ptr %96, align 8
-  br label %98
-98:
-  %99 = phi i64 [ %97, %95 ], [ 2, %92 ], [ 0, %93 ]
-  br i1 %91, label %304, label %299
-100:
-  br i1 %72, label %119, label %122
+  br i1 %73, label %99, label %94
+94:
+  %95 = icmp samesign ult i64 %62, 7
+  br i1 %95, label %96, label %99
+96:
+  %97 = getelementptr inbounds nuw i64, ptr @0, i64 %62
+  %98 = load i64, ptr %97, align 8
+  br label %99
+99:
+  %100 = phi i64 [ %98, %96 ], [ 2, %93 ], [ 0, %94 ]
+  br i1 %92, label %280, label %275
 101:
-  %102 = shl nuw i64 %41, 32
-  %103 = ashr i64 %102, 33
-  br label %120
-104:
-  %105 = load i64, ptr %13, align 8
-  %106 = add i64 %105, 200
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load i64, ptr %107, align 8
-  %109 = lshr i64 %41, 8
-  %110 = xor i64 %109, -1
-  %111 = shl nsw i64 %110, 3
-  %112 = add i64 %108, %111
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = add nsw i64 %114, 40
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i32, ptr %116, align 4
-  %118 = sext i32 %117 to i64
-  br label %120
-119:
-  br i1 %53, label %101, label %104
+  br i1 %73, label %120, label %123
+102:
+  %103 = shl nuw i64 %41, 32
+  %104 = ashr i64 %103, 33
+  br label %121
+105:
+  %106 = load i64, ptr %13, align 8
+  %107 = add i64 %106, 200
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i64, ptr %108, align 8
+  %110 = lshr i64 %41, 8
+  %111 = xor i64 %110, -1
+  %112 = shl nsw i64 %111, 3
+  %113 = add i64 %109, %112
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = add nsw i64 %115, 40
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i32, ptr %117, align 4
+  %119 = sext i32 %118 to i64
+  br label %121
 120:
-  %121 = phi i64 [ %103, %101 ], [ %118, %104 ]
-  br i1 %62, label %307, label %310
-122:
-  %123 = phi i64 [ %83, %100 ], [ %39, %51 ]
-  br i1 %58, label %126, label %124
-124:
-  %125 = sub nsw i64 %41, %40
-  br label %351
-126:
-  %127 = icmp eq i64 %61, 4
-  %128 = load i64, ptr %13, align 8
-  %129 = shl nuw nsw i64 %41, 1
-  br i1 %127, label %132, label %130
-130:
-  %131 = shl nuw nsw i64 %40, 1
-  br label %245
-132:
-  %133 = add i64 %128, 4
-  %134 = add i64 %133, %129
-  %135 = inttoptr i64 %134 to ptr
-  %136 = load i32, ptr %135, align 4
-  %137 = shl nuw nsw i64 %40, 1
-  %138 = add i64 %133, %137
-  %139 = inttoptr i64 %138 to ptr
-  %140 = load i32, ptr %139, align 4
-  %141 = icmp eq i32 %136, %140
-  br i1 %141, label %245, label %142
-142:
-  %143 = add nsw i64 %128, %129
-  %144 = add i64 %143, 4
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i32, ptr %145, align 4
-  %147 = zext i32 %146 to i64
-  %148 = shl nuw nsw i64 %147, 1
-  %149 = add nsw i64 %148, %128
-  %150 = add i64 %149, 4
-  %151 = inttoptr i64 %150 to ptr
-  %152 = load i32, ptr %151, align 4
-  %153 = add nsw i64 %128, %137
-  %154 = add i64 %153, 4
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i32, ptr %155, align 4
-  %157 = zext i32 %156 to i64
-  %158 = shl nuw nsw i64 %157, 1
-  %159 = add nsw i64 %158, %128
-  %160 = add i64 %159, 4
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load i32, ptr %161, align 4
-  %163 = icmp eq i32 %162, 6
-  %164 = icmp eq i32 %152, 6
-  %165 = and i1 %164, %163
-  br i1 %165, label %245, label %166
-166:
-  %167 = inttoptr i64 %159 to ptr
-  %168 = load i32, ptr %167, align 4
-  %169 = icmp ult i32 %168, 2
-  br i1 %169, label %204, label %170
-170:
-  %171 = and i64 %41, 5
-  %172 = icmp eq i64 %171, 4
-  br i1 %172, label %173, label %187
-173:
-  %174 = inttoptr i64 %143 to ptr
-  %175 = load i32, ptr %174, align 4
-  %176 = and i32 %175, 1
-  %177 = icmp eq i32 %176, 0
-  br i1 %177, label %187, label %178
-178:
-  %179 = xor i32 %175, %168
-  %180 = icmp ult i32 %179, 2
-  br i1 %180, label %181, label %204
-181:
-  %182 = add nsw i64 %159, 8
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i32, ptr %183, align 4
-  %185 = and i32 %184, 1
-  %186 = icmp eq i32 %185, 0
-  br i1 %186, label %242, label %204
-187:
-  %188 = add nsw i64 %149, 8
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load i32, ptr %189, align 4
-  %191 = zext i32 %190 to i64
-  %192 = and i32 %190, 1
-  %193 = icmp ne i32 %192, 0
-  %194 = and i64 %191, 255
-  %195 = icmp eq i64 %194, 10
-  %196 = or i1 %193, %195
-  br i1 %196, label %204, label %197
-197:
-  %198 = and i32 %190, 2
-  %199 = icmp eq i32 %198, 0
-  %200 = select i1 %199, i64 4, i64 254
-  %201 = and i64 %200, %191
-  %202 = icmp ne i64 %201, 6
-  %203 = or i1 %202, %163
-  br i1 %203, label %204, label %242
-204:
-  %205 = inttoptr i64 %149 to ptr
-  %206 = load i32, ptr %205, align 4
-  %207 = icmp ult i32 %206, 2
-  br i1 %207, label %245, label %208
-208:
-  %209 = and i64 %40, 7
-  %210 = icmp eq i64 %209, 4
-  br i1 %210, label %211, label %225
-211:
-  %212 = inttoptr i64 %153 to ptr
+  br i1 %54, label %102, label %105
+121:
+  %122 = phi i64 [ %104, %102 ], [ %119, %105 ]
+  br i1 %63, label %283, label %286
+123:
+  %124 = phi i64 [ %84, %101 ], [ %40, %52 ]
+  br i1 %59, label %127, label %125
+125:
+  %126 = sub nsw i64 %41, %42
+  br label %326
+127:
+  %128 = icmp eq i64 %62, 4
+  %129 = load i64, ptr %13, align 8
+  %130 = shl nuw nsw i64 %41, 1
+  br i1 %128, label %133, label %131
+131:
+  %132 = shl nuw nsw i64 %42, 1
+  br label %226
+133:
+  %134 = add i64 %129, 4
+  %135 = add i64 %134, %130
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i32, ptr %136, align 4
+  %138 = shl nuw nsw i64 %42, 1
+  %139 = add i64 %134, %138
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i32, ptr %140, align 4
+  %142 = icmp eq i32 %137, %141
+  br i1 %142, label %226, label %143
+143:
+  %144 = add nsw i64 %129, %130
+  %145 = add i64 %144, 4
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i32, ptr %146, align 4
+  %148 = zext i32 %147 to i64
+  %149 = shl nuw nsw i64 %148, 1
+  %150 = add nsw i64 %149, %129
+  %151 = add i64 %150, 4
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load i32, ptr %152, align 4
+  %154 = add nsw i64 %129, %138
+  %155 = add i64 %154, 4
+  %156 = inttoptr i64 %155 to ptr
+  %157 = load i32, ptr %156, align 4
+  %158 = zext i32 %157 to i64
+  %159 = shl nuw nsw i64 %158, 1
+  %160 = add nsw i64 %159, %129
+  %161 = add i64 %160, 4
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i32, ptr %162, align 4
+  %164 = icmp eq i32 %163, 6
+  %165 = icmp eq i32 %153, 6
+  %166 = and i1 %165, %164
+  br i1 %166, label %226, label %167
+167:
+  %168 = inttoptr i64 %160 to ptr
+  %169 = load i32, ptr %168, align 4
+  %170 = icmp ult i32 %169, 2
+  br i1 %170, label %195, label %171
+171:
+  %172 = and i64 %41, 5
+  %173 = icmp eq i64 %172, 4
+  br i1 %173, label %174, label %188
+174:
+  %175 = inttoptr i64 %144 to ptr
+  %176 = load i32, ptr %175, align 4
+  %177 = and i32 %176, 1
+  %178 = icmp eq i32 %177, 0
+  br i1 %178, label %188, label %179
+179:
+  %180 = xor i32 %176, %169
+  %181 = icmp ult i32 %180, 2
+  br i1 %181, label %182, label %195
+182:
+  %183 = add nsw i64 %160, 8
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i32, ptr %184, align 4
+  %186 = and i32 %185, 1
+  %187 = icmp eq i32 %186, 0
+  br i1 %187, label %223, label %195
+188:
+  %189 = add nsw i64 %150, 8
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i32, ptr %190, align 4
+  %192 = and i32 %191, 255
+  %193 = icmp ne i32 %192, 6
+  %194 = or i1 %193, %164
+  br i1 %194, label %195, label %223
+195:
+  %196 = inttoptr i64 %150 to ptr
+  %197 = load i32, ptr %196, align 4
+  %198 = icmp ult i32 %197, 2
+  br i1 %198, label %226, label %199
+199:
+  %200 = and i64 %42, 7
+  %201 = icmp eq i64 %200, 4
+  br i1 %201, label %202, label %216
+202:
+  %203 = inttoptr i64 %154 to ptr
+  %204 = load i32, ptr %203, align 4
+  %205 = and i32 %204, 1
+  %206 = icmp eq i32 %205, 0
+  br i1 %206, label %216, label %207
+207:
+  %208 = xor i32 %204, %197
+  %209 = icmp ult i32 %208, 2
+  br i1 %209, label %210, label %226
+210:
+  %211 = add nsw i64 %150, 8
+  %212 = inttoptr i64 %211 to ptr
   %213 = load i32, ptr %212, align 4
   %214 = and i32 %213, 1
   %215 = icmp eq i32 %214, 0
-  br i1 %215, label %225, label %216
+  br i1 %215, label %223, label %226
 216:
-  %217 = xor i32 %213, %206
-  %218 = icmp ult i32 %217, 2
-  br i1 %218, label %219, label %245
-219:
-  %220 = add nsw i64 %149, 8
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load i32, ptr %221, align 4
-  %223 = and i32 %222, 1
-  %224 = icmp eq i32 %223, 0
-  br i1 %224, label %242, label %245
-225:
-  %226 = add nsw i64 %159, 8
-  %227 = inttoptr i64 %226 to ptr
-  %228 = load i32, ptr %227, align 4
-  %229 = zext i32 %228 to i64
-  %230 = and i32 %228, 1
-  %231 = icmp ne i32 %230, 0
-  %232 = and i64 %229, 255
-  %233 = icmp eq i64 %232, 10
-  %234 = or i1 %231, %233
-  br i1 %234, label %245, label %235
-235:
-  %236 = and i32 %228, 2
-  %237 = icmp eq i32 %236, 0
-  %238 = select i1 %237, i64 4, i64 254
-  %239 = and i64 %238, %229
-  %240 = icmp eq i64 %239, 6
-  br i1 %240, label %241, label %245
+  %217 = add nsw i64 %160, 8
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i32, ptr %218, align 4
+  %220 = and i32 %219, 255
+  %221 = icmp eq i32 %220, 6
+  br i1 %221, label %222, label %226
+222:
+  br i1 %165, label %226, label %223
+223:
+  %224 = or i64 %124, 1
+  store i64 %224, ptr %33, align 8
+  %225 = load i64, ptr %13, align 8
+  br label %226
+226:
+  %227 = phi i64 [ %132, %131 ], [ %138, %216 ], [ %138, %195 ], [ %138, %207 ], [ %138, %143 ], [ %138, %222 ], [ %138, %223 ], [ %138, %133 ], [ %138, %210 ]
+  %228 = phi i64 [ %129, %131 ], [ %129, %216 ], [ %129, %195 ], [ %129, %207 ], [ %129, %143 ], [ %129, %222 ], [ %225, %223 ], [ %129, %133 ], [ %129, %210 ]
+  %229 = phi i64 [ %124, %131 ], [ %124, %216 ], [ %124, %195 ], [ %124, %207 ], [ %124, %143 ], [ %124, %222 ], [ %224, %223 ], [ %124, %133 ], [ %124, %210 ]
+  %230 = phi i1 [ false, %131 ], [ true, %216 ], [ true, %195 ], [ true, %207 ], [ true, %143 ], [ true, %222 ], [ true, %223 ], [ false, %133 ], [ true, %210 ]
+  %231 = add nsw i64 %228, %130
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load i32, ptr %232, align 4
+  %234 = lshr i32 %233, 1
+  %235 = zext nneg i32 %234 to i64
+  %236 = add nsw i64 %228, %227
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i32, ptr %237, align 4
+  %239 = lshr i32 %238, 1
+  %240 = icmp eq i32 %234, %239
+  br i1 %240, label %244, label %241
 241:
-  br i1 %164, label %245, label %242
-242:
-  %243 = or i64 %123, 1
-  store i64 %243, ptr %33, align 8
-  %244 = load i64, ptr %13, align 8
-  br label %245
+  %242 = zext nneg i32 %239 to i64
+  %243 = sub nsw i64 %235, %242
+  br label %326
+244:
+  br i1 %230, label %245, label %248
 245:
-  %246 = phi i64 [ %131, %130 ], [ %137, %225 ], [ %137, %235 ], [ %137, %204 ], [ %137, %216 ], [ %137, %142 ], [ %137, %241 ], [ %137, %242 ], [ %137, %132 ], [ %137, %219 ]
-  %247 = phi i64 [ %128, %130 ], [ %128, %225 ], [ %128, %235 ], [ %128, %204 ], [ %128, %216 ], [ %128, %142 ], [ %128, %241 ], [ %244, %242 ], [ %128, %132 ], [ %128, %219 ]
-  %248 = phi i64 [ %123, %130 ], [ %123, %225 ], [ %123, %235 ], [ %123, %204 ], [ %123, %216 ], [ %123, %142 ], [ %123, %241 ], [ %243, %242 ], [ %123, %132 ], [ %123, %219 ]
-  %249 = phi i1 [ false, %130 ], [ true, %225 ], [ true, %235 ], [ true, %204 ], [ true, %216 ], [ true, %142 ], [ true, %241 ], [ true, %242 ], [ false, %132 ], [ true, %219 ]
-  %250 = add nsw i64 %247, %129
-  %251 = inttoptr i64 %250 to ptr
-  %252 = load i32, ptr %251, align 4
-  %253 = lshr i32 %252, 1
-  %254 = zext nneg i32 %253 to i64
-  %255 = add nsw i64 %247, %246
-  %256 = inttoptr i64 %255 to ptr
-  %257 = load i32, ptr %256, align 4
-  %258 = lshr i32 %257, 1
-  %259 = icmp eq i32 %253, %258
-  br i1 %259, label %263, label %260
-260:
-  %261 = zext nneg i32 %258 to i64
-  %262 = sub nsw i64 %254, %261
-  br label %351
-263:
-  br i1 %249, label %264, label %272
-264:
-  %265 = add i64 %250, 4
-  %266 = inttoptr i64 %265 to ptr
-  %267 = load i32, ptr %266, align 4
-  %268 = add i64 %255, 4
-  %269 = inttoptr i64 %268 to ptr
-  %270 = load i32, ptr %269, align 4
-  %271 = icmp eq i32 %267, %270
-  br i1 %271, label %350, label %286
-272:
-  %273 = add nsw i64 %250, 8
-  %274 = add nsw i64 %255, 8
-  br label %328
-275:
-  %276 = sub nsw i64 %41, %40
-  br label %351
-277:
-  %278 = shl i64 %348, 2
-  %279 = add i64 %278, %273
-  %280 = inttoptr i64 %279 to ptr
-  %281 = load i32, ptr %280, align 4
-  %282 = add i64 %278, %274
-  %283 = inttoptr i64 %282 to ptr
-  %284 = load i32, ptr %283, align 4
-  %285 = icmp eq i32 %281, %284
-  br i1 %285, label %350, label %286
-286:
-  %287 = phi i32 [ %284, %277 ], [ %270, %264 ]
-  %288 = phi i32 [ %281, %277 ], [ %267, %264 ]
-  %289 = zext i32 %288 to i64
-  %290 = zext i32 %287 to i64
-  br label %38
-291:
-  %292 = icmp samesign ult i64 %70, 7
-  br i1 %292, label %293, label %296
-293:
-  %294 = getelementptr inbounds nuw i64, ptr @0, i64 %70
-  %295 = load i64, ptr %294, align 8
-  br label %296
-296:
-  %297 = phi i64 [ %295, %293 ], [ 2, %89 ], [ 0, %291 ]
-  %298 = icmp eq i64 %90, %297
-  br i1 %298, label %100, label %92
-299:
-  %300 = icmp samesign ult i64 %70, 7
-  br i1 %300, label %301, label %304
-301:
-  %302 = getelementptr inbounds nuw i64, ptr @1, i64 %70
-  %303 = load i64, ptr %302, align 8
+  %246 = add i64 %231, 4
+  %247 = add i64 %236, 4
+  br label %257
+248:
+  %249 = add nsw i64 %231, 8
+  %250 = add nsw i64 %236, 8
   br label %304
+251:
+  %252 = sub nsw i64 %41, %42
+  br label %326
+253:
+  %254 = shl i64 %324, 2
+  %255 = add i64 %254, %249
+  %256 = add i64 %254, %250
+  br label %257
+257:
+  %258 = phi i64 [ %247, %245 ], [ %256, %253 ]
+  %259 = phi i64 [ %246, %245 ], [ %255, %253 ]
+  %260 = inttoptr i64 %259 to ptr
+  %261 = load i32, ptr %260, align 4
+  %262 = zext i32 %261 to i64
+  %263 = inttoptr i64 %258 to ptr
+  %264 = load i32, ptr %263, align 4
+  %265 = zext i32 %264 to i64
+  %266 = icmp eq i32 %261, %264
+  br i1 %266, label %38, label %39
+267:
+  %268 = icmp samesign ult i64 %71, 7
+  br i1 %268, label %269, label %272
+269:
+  %270 = getelementptr inbounds nuw i64, ptr @0, i64 %71
+  %271 = load i64, ptr %270, align 8
+  br label %272
+272:
+  %273 = phi i64 [ %271, %269 ], [ 2, %90 ], [ 0, %267 ]
+  %274 = icmp eq i64 %91, %273
+  br i1 %274, label %101, label %93
+275:
+  %276 = icmp samesign ult i64 %71, 7
+  br i1 %276, label %277, label %280
+277:
+  %278 = getelementptr inbounds nuw i64, ptr @1, i64 %71
+  %279 = load i64, ptr %278, align 8
+  br label %280
+280:
+  %281 = phi i64 [ %279, %277 ], [ -2, %99 ], [ 0, %275 ]
+  %282 = add nsw i64 %281, %100
+  br label %326
+283:
+  %284 = shl nuw i64 %42, 32
+  %285 = ashr i64 %284, 33
+  br label %301
+286:
+  %287 = load i64, ptr %13, align 8
+  %288 = add i64 %287, 200
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load i64, ptr %289, align 8
+  %291 = lshr i64 %42, 8
+  %292 = xor i64 %291, -1
+  %293 = shl nsw i64 %292, 3
+  %294 = add i64 %290, %293
+  %295 = inttoptr i64 %294 to ptr
+  %296 = load i64, ptr %295, align 8
+  %297 = add nsw i64 %296, 40
+  %298 = inttoptr i64 %297 to ptr
+  %299 = load i32, ptr %298, align 4
+  %300 = sext i32 %299 to i64
+  br label %301
+301:
+  %302 = phi i64 [ %285, %283 ], [ %300, %286 ]
+  %303 = sub nsw i64 %122, %302
+  br label %326
 304:
-  %305 = phi i64 [ %303, %301 ], [ -2, %98 ], [ 0, %299 ]
-  %306 = add nsw i64 %305, %99
-  br label %351
-307:
-  %308 = shl nuw i64 %40, 32
-  %309 = ashr i64 %308, 33
-  br label %325
-310:
-  %311 = load i64, ptr %13, align 8
-  %312 = add i64 %311, 200
-  %313 = inttoptr i64 %312 to ptr
-  %314 = load i64, ptr %313, align 8
-  %315 = lshr i64 %40, 8
-  %316 = xor i64 %315, -1
-  %317 = shl nsw i64 %316, 3
-  %318 = add i64 %314, %317
-  %319 = inttoptr i64 %318 to ptr
-  %320 = load i64, ptr %319, align 8
-  %321 = add nsw i64 %320, 40
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i32, ptr %322, align 4
-  %324 = sext i32 %323 to i64
-  br label %325
-325:
-  %326 = phi i64 [ %309, %307 ], [ %324, %310 ]
-  %327 = sub nsw i64 %121, %326
-  br label %351
-328:
-  %329 = phi i64 [ 0, %272 ], [ %345, %344 ]
-  %330 = shl nsw i64 %329, 2
-  %331 = add nsw i64 %330, %273
-  %332 = add nsw i64 %330, %274
-  %333 = inttoptr i64 %331 to ptr
-  %334 = load <8 x i32>, ptr %333, align 4
-  %335 = inttoptr i64 %332 to ptr
-  %336 = load <8 x i32>, ptr %335, align 4
-  %337 = icmp ne <8 x i32> %334, %336
-  %338 = bitcast <8 x i1> %337 to i8
-  %339 = icmp eq i8 %338, 0
-  br i1 %339, label %344, label %340
-340:
-  %341 = tail call i8 @llvm.cttz.i8(i8 %338, i1 true)
-  %342 = zext nneg i8 %341 to i64
-  %343 = or disjoint i64 %329, %342
-  br label %347
-344:
-  %345 = add nuw nsw i64 %329, 8
-  %346 = icmp samesign ult i64 %345, %254
-  br i1 %346, label %328, label %347
-347:
-  %348 = phi i64 [ %343, %340 ], [ %345, %344 ]
-  %349 = icmp slt i64 %348, %254
-  br i1 %349, label %277, label %275
-350:
+  %305 = phi i64 [ 0, %248 ], [ %321, %320 ]
+  %306 = shl nsw i64 %305, 2
+  %307 = add nsw i64 %306, %249
+  %308 = add nsw i64 %306, %250
+  %309 = inttoptr i64 %307 to ptr
+  %310 = load <8 x i32>, ptr %309, align 4
+  %311 = inttoptr i64 %308 to ptr
+  %312 = load <8 x i32>, ptr %311, align 4
+  %313 = icmp ne <8 x i32> %310, %312
+  %314 = bitcast <8 x i1> %313 to i8
+  %315 = icmp eq i8 %314, 0
+  br i1 %315, label %320, label %316
+316:
+  %317 = tail call i8 @llvm.cttz.i8(i8 %314, i1 true)
+  %318 = zext nneg i8 %317 to i64
+  %319 = or disjoint i64 %305, %318
+  br label %323
+320:
+  %321 = add nuw nsw i64 %305, 8
+  %322 = icmp samesign ult i64 %321, %235
+  br i1 %322, label %304, label %323
+323:
+  %324 = phi i64 [ %319, %316 ], [ %321, %320 ]
+  %325 = icmp slt i64 %324, %235
+  br i1 %325, label %253, label %251
+326:
+  %327 = phi i64 [ %51, %46 ], [ %282, %280 ], [ %303, %301 ], [ %126, %125 ], [ %243, %241 ], [ %252, %251 ]
   store i64 %36, ptr %33, align 8
-  br label %357
-351:
-  %352 = phi i64 [ %50, %45 ], [ %306, %304 ], [ %327, %325 ], [ %125, %124 ], [ %262, %260 ], [ %276, %275 ]
-  store i64 %36, ptr %33, align 8
-  %353 = icmp sgt i64 %352, -1
-  br i1 %353, label %357, label %356
-354:
-  %355 = icmp samesign ult i64 %877, %367
-  br i1 %355, label %356, label %357
-356:
+  %328 = icmp sgt i64 %327, -1
+  br i1 %328, label %332, label %331
+329:
+  %330 = icmp samesign ult i64 %827, %342
+  br i1 %330, label %331, label %332
+331:
   store i64 %11, ptr %10, align 8
-  br label %879
-357:
-  %358 = icmp eq i64 %877, %367
-  br i1 %358, label %359, label %361
-359:
-  %360 = load i64, ptr %10, align 8
-  br label %879
-361:
-  %362 = phi i64 [ %881, %894 ], [ %367, %357 ]
-  %363 = icmp eq i64 %369, %22
-  br i1 %363, label %364, label %366
-364:
+  br label %829
+332:
+  %333 = icmp eq i64 %827, %342
+  br i1 %333, label %334, label %338
+334:
+  %335 = load i64, ptr %10, align 8
+  br label %829
+336:
   store i64 0, ptr %8, align 8
   call fastcc void @8(ptr %8, i64 %1, i64 %11)
-  %365 = load i64, ptr %8, align 8
-  store i64 %365, ptr %0, align 8
+  %337 = load i64, ptr %8, align 8
+  store i64 %337, ptr %0, align 8
   ret void
-366:
-  %367 = phi i64 [ 0, %21 ], [ %362, %361 ]
-  %368 = phi i64 [ 0, %21 ], [ %369, %361 ]
-  %369 = add nuw nsw i64 %368, 1
-  %370 = load i64, ptr %13, align 8
-  %371 = shl i64 %368, 2
-  %372 = add nuw nsw i64 %23, %371
-  %373 = add i64 %372, %370
-  %374 = inttoptr i64 %373 to ptr
-  %375 = load i32, ptr %374, align 4
-  %376 = zext i32 %375 to i64
-  %377 = xor i64 %376, -7046029254386353131
-  %378 = zext i64 %377 to i128
-  %379 = mul nuw i128 %378, %25
-  %380 = lshr i128 %379, 64
-  %381 = xor i128 %380, %379
-  %382 = trunc i128 %381 to i64
-  %383 = add i64 %370, 472
-  %384 = inttoptr i64 %383 to ptr
-  %385 = load i64, ptr %384, align 8
-  %386 = add nsw i64 %385, -16
-  %387 = and i64 %386, %382
-  %388 = add nsw i64 %387, %26
-  %389 = inttoptr i64 %388 to ptr
-  %390 = load i64, ptr %389, align 8
-  %391 = or disjoint i64 %27, %376
-  %392 = icmp eq i64 %390, %391
-  br i1 %392, label %393, label %397
-393:
-  %394 = add i64 %388, 8
-  %395 = inttoptr i64 %394 to ptr
-  %396 = load i64, ptr %395, align 8
-  br label %875
-397:
-  store i64 0, ptr %7, align 8
-  %398 = load i64, ptr %10, align 8
-  %399 = add nsw i64 %370, %28
-  %400 = inttoptr i64 %399 to ptr
-  %401 = load i32, ptr %400, align 4
-  %402 = lshr i32 %401, 1
-  %403 = icmp eq i32 %402, 0
-  br i1 %403, label %758, label %404
-404:
-  %405 = zext nneg i32 %402 to i64
-  %406 = and i64 %376, 3
-  %407 = icmp eq i64 %406, 0
-  %408 = and i32 %375, 1
-  %409 = icmp ne i32 %408, 0
-  %410 = and i64 %376, 254
-  %411 = icmp samesign ult i64 %410, 6
-  %412 = select i1 %409, i1 true, i1 %411
-  %413 = insertelement <8 x i32> poison, i32 %375, i64 0
-  %414 = shufflevector <8 x i32> %413, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %772
-415:
-  br i1 %31, label %741, label %416
-416:
-  %417 = load i64, ptr %33, align 8
-  %418 = icmp eq i64 %857, %773
-  br i1 %418, label %737, label %419
-419:
-  %420 = phi i64 [ %632, %670 ], [ %417, %416 ]
-  %421 = phi i64 [ %674, %670 ], [ %857, %416 ]
-  %422 = phi i64 [ %673, %670 ], [ %773, %416 ]
-  %423 = and i64 %421, 1
-  %424 = and i64 %423, %422
-  %425 = icmp eq i64 %424, 0
-  br i1 %425, label %432, label %426
-426:
-  %427 = shl i64 %421, 32
-  %428 = ashr i64 %427, 33
-  %429 = shl i64 %422, 32
-  %430 = ashr i64 %429, 33
-  %431 = sub nsw i64 %428, %430
-  br label %738
-432:
-  %433 = icmp ne i64 %423, 0
-  %434 = and i64 %421, 255
-  %435 = icmp eq i64 %434, 10
-  %436 = or i1 %433, %435
-  %437 = and i64 %421, 2
-  %438 = icmp eq i64 %437, 0
-  %439 = select i1 %438, i64 4, i64 255
-  %440 = and i64 %439, %421
-  %441 = select i1 %436, i64 1, i64 %440
-  %442 = and i64 %422, 1
-  %443 = icmp ne i64 %442, 0
-  %444 = and i64 %422, 255
-  %445 = icmp eq i64 %444, 10
-  %446 = or i1 %443, %445
-  %447 = and i64 %422, 2
-  %448 = icmp eq i64 %447, 0
-  %449 = select i1 %448, i64 4, i64 255
-  %450 = and i64 %449, %422
-  %451 = select i1 %446, i64 1, i64 %450
-  %452 = icmp ne i64 %441, %451
-  %453 = icmp eq i64 %441, 1
-  %454 = or i1 %453, %452
-  br i1 %454, label %455, label %506
-455:
-  %456 = icmp eq i64 %441, %451
-  %457 = icmp eq i64 %441, 14
-  %458 = or i1 %457, %456
-  %459 = icmp eq i64 %451, 14
-  %460 = or i1 %459, %458
-  br i1 %460, label %463, label %461
-461:
-  %462 = or i64 %420, 1
-  store i64 %462, ptr %33, align 8
-  br label %463
-463:
-  %464 = phi i64 [ %420, %455 ], [ %462, %461 ]
-  br i1 %453, label %470, label %465
-465:
-  %466 = icmp samesign ult i64 %441, 7
-  br i1 %466, label %467, label %470
-467:
-  %468 = getelementptr inbounds nuw i64, ptr @0, i64 %441
-  %469 = load i64, ptr %468, align 8
-  br label %470
-470:
-  %471 = phi i64 [ %469, %467 ], [ 2, %463 ], [ 0, %465 ]
-  %472 = icmp eq i64 %451, 1
-  br i1 %472, label %680, label %675
-473:
-  br i1 %453, label %479, label %474
-474:
-  %475 = icmp samesign ult i64 %441, 7
-  br i1 %475, label %476, label %479
-476:
-  %477 = getelementptr inbounds nuw i64, ptr @0, i64 %441
-  %478 = load i64, ptr %477, align 8
-  br label %479
-479:
-  %480 = phi i64 [ %478, %476 ], [ 2, %473 ], [ 0, %474 ]
-  br i1 %472, label %688, label %683
-481:
-  br i1 %453, label %503, label %506
-482:
-  %483 = shl i64 %421, 32
-  %484 = ashr i64 %483, 33
-  br label %504
-485:
-  %486 = ashr i64 %421, 32
-  %487 = icmp eq i64 %486, 0
-  br i1 %487, label %488, label %504
-488:
-  %489 = load i64, ptr %13, align 8
-  %490 = add i64 %489, 200
-  %491 = inttoptr i64 %490 to ptr
-  %492 = load i64, ptr %491, align 8
-  %493 = lshr i64 %421, 8
-  %494 = xor i64 %493, -1
-  %495 = shl nsw i64 %494, 3
-  %496 = add i64 %492, %495
-  %497 = inttoptr i64 %496 to ptr
-  %498 = load i64, ptr %497, align 8
-  %499 = add nsw i64 %498, 40
-  %500 = inttoptr i64 %499 to ptr
-  %501 = load i32, ptr %500, align 4
-  %502 = sext i32 %501 to i64
-  br label %504
-503:
-  br i1 %433, label %482, label %485
-504:
-  %505 = phi i64 [ %484, %482 ], [ %502, %488 ], [ %486, %485 ]
-  br i1 %443, label %691, label %694
-506:
-  %507 = phi i64 [ %464, %481 ], [ %420, %432 ]
-  br i1 %438, label %510, label %508
-508:
-  %509 = sub nsw i64 %421, %422
-  br label %738
-510:
-  %511 = icmp eq i64 %441, 4
-  %512 = load i64, ptr %13, align 8
-  %513 = shl nsw i64 %421, 1
-  br i1 %511, label %516, label %514
-514:
-  %515 = shl nsw i64 %422, 1
-  br label %629
-516:
-  %517 = add i64 %512, 4
-  %518 = add i64 %517, %513
-  %519 = inttoptr i64 %518 to ptr
-  %520 = load i32, ptr %519, align 4
-  %521 = shl nsw i64 %422, 1
-  %522 = add i64 %517, %521
-  %523 = inttoptr i64 %522 to ptr
-  %524 = load i32, ptr %523, align 4
-  %525 = icmp eq i32 %520, %524
-  br i1 %525, label %629, label %526
-526:
-  %527 = add nsw i64 %512, %513
-  %528 = add i64 %527, 4
-  %529 = inttoptr i64 %528 to ptr
-  %530 = load i32, ptr %529, align 4
-  %531 = zext i32 %530 to i64
-  %532 = shl nuw nsw i64 %531, 1
-  %533 = add nsw i64 %532, %512
-  %534 = add i64 %533, 4
-  %535 = inttoptr i64 %534 to ptr
-  %536 = load i32, ptr %535, align 4
-  %537 = add nsw i64 %512, %521
-  %538 = add i64 %537, 4
-  %539 = inttoptr i64 %538 to ptr
-  %540 = load i32, ptr %539, align 4
-  %541 = zext i32 %540 to i64
-  %542 = shl nuw nsw i64 %541, 1
-  %543 = add nsw i64 %542, %512
-  %544 = add i64 %543, 4
-  %545 = inttoptr i64 %544 to ptr
-  %546 = load i32, ptr %545, align 4
-  %547 = icmp eq i32 %546, 6
-  %548 = icmp eq i32 %536, 6
-  %549 = and i1 %548, %547
-  br i1 %549, label %629, label %550
-550:
-  %551 = inttoptr i64 %543 to ptr
-  %552 = load i32, ptr %551, align 4
-  %553 = icmp ult i32 %552, 2
-  br i1 %553, label %588, label %554
-554:
-  %555 = and i64 %421, 5
-  %556 = icmp eq i64 %555, 4
-  br i1 %556, label %557, label %571
-557:
-  %558 = inttoptr i64 %527 to ptr
-  %559 = load i32, ptr %558, align 4
-  %560 = and i32 %559, 1
-  %561 = icmp eq i32 %560, 0
-  br i1 %561, label %571, label %562
-562:
-  %563 = xor i32 %559, %552
-  %564 = icmp ult i32 %563, 2
-  br i1 %564, label %565, label %588
-565:
-  %566 = add nsw i64 %543, 8
-  %567 = inttoptr i64 %566 to ptr
-  %568 = load i32, ptr %567, align 4
-  %569 = and i32 %568, 1
-  %570 = icmp eq i32 %569, 0
-  br i1 %570, label %626, label %588
-571:
-  %572 = add nsw i64 %533, 8
-  %573 = inttoptr i64 %572 to ptr
-  %574 = load i32, ptr %573, align 4
-  %575 = zext i32 %574 to i64
-  %576 = and i32 %574, 1
-  %577 = icmp ne i32 %576, 0
-  %578 = and i64 %575, 255
-  %579 = icmp eq i64 %578, 10
-  %580 = or i1 %577, %579
-  br i1 %580, label %588, label %581
-581:
-  %582 = and i32 %574, 2
-  %583 = icmp eq i32 %582, 0
-  %584 = select i1 %583, i64 4, i64 254
-  %585 = and i64 %584, %575
-  %586 = icmp ne i64 %585, 6
-  %587 = or i1 %586, %547
-  br i1 %587, label %588, label %626
-588:
-  %589 = inttoptr i64 %533 to ptr
-  %590 = load i32, ptr %589, align 4
-  %591 = icmp ult i32 %590, 2
-  br i1 %591, label %629, label %592
-592:
-  %593 = and i64 %422, 7
-  %594 = icmp eq i64 %593, 4
-  br i1 %594, label %595, label %609
-595:
-  %596 = inttoptr i64 %537 to ptr
-  %597 = load i32, ptr %596, align 4
-  %598 = and i32 %597, 1
-  %599 = icmp eq i32 %598, 0
-  br i1 %599, label %609, label %600
-600:
-  %601 = xor i32 %597, %590
-  %602 = icmp ult i32 %601, 2
-  br i1 %602, label %603, label %629
-603:
-  %604 = add nsw i64 %533, 8
-  %605 = inttoptr i64 %604 to ptr
-  %606 = load i32, ptr %605, align 4
-  %607 = and i32 %606, 1
-  %608 = icmp eq i32 %607, 0
-  br i1 %608, label %626, label %629
-609:
-  %610 = add nsw i64 %543, 8
-  %611 = inttoptr i64 %610 to ptr
-  %612 = load i32, ptr %611, align 4
-  %613 = zext i32 %612 to i64
-  %614 = and i32 %612, 1
-  %615 = icmp ne i32 %614, 0
-  %616 = and i64 %613, 255
-  %617 = icmp eq i64 %616, 10
-  %618 = or i1 %615, %617
-  br i1 %618, label %629, label %619
-619:
-  %620 = and i32 %612, 2
-  %621 = icmp eq i32 %620, 0
-  %622 = select i1 %621, i64 4, i64 254
-  %623 = and i64 %622, %613
-  %624 = icmp eq i64 %623, 6
-  br i1 %624, label %625, label %629
-625:
-  br i1 %548, label %629, label %626
-626:
-  %627 = or i64 %507, 1
-  store i64 %627, ptr %33, align 8
-  %628 = load i64, ptr %13, align 8
-  br label %629
-629:
-  %630 = phi i64 [ %515, %514 ], [ %521, %609 ], [ %521, %619 ], [ %521, %588 ], [ %521, %600 ], [ %521, %526 ], [ %521, %625 ], [ %521, %626 ], [ %521, %516 ], [ %521, %603 ]
-  %631 = phi i64 [ %512, %514 ], [ %512, %609 ], [ %512, %619 ], [ %512, %588 ], [ %512, %600 ], [ %512, %526 ], [ %512, %625 ], [ %628, %626 ], [ %512, %516 ], [ %512, %603 ]
-  %632 = phi i64 [ %507, %514 ], [ %507, %609 ], [ %507, %619 ], [ %507, %588 ], [ %507, %600 ], [ %507, %526 ], [ %507, %625 ], [ %627, %626 ], [ %507, %516 ], [ %507, %603 ]
-  %633 = phi i1 [ false, %514 ], [ true, %609 ], [ true, %619 ], [ true, %588 ], [ true, %600 ], [ true, %526 ], [ true, %625 ], [ true, %626 ], [ false, %516 ], [ true, %603 ]
-  %634 = add nsw i64 %631, %513
-  %635 = inttoptr i64 %634 to ptr
-  %636 = load i32, ptr %635, align 4
-  %637 = lshr i32 %636, 1
-  %638 = zext nneg i32 %637 to i64
-  %639 = add nsw i64 %631, %630
-  %640 = inttoptr i64 %639 to ptr
-  %641 = load i32, ptr %640, align 4
-  %642 = lshr i32 %641, 1
-  %643 = icmp eq i32 %637, %642
-  br i1 %643, label %647, label %644
-644:
-  %645 = zext nneg i32 %642 to i64
-  %646 = sub nsw i64 %638, %645
-  br label %738
-647:
-  br i1 %633, label %648, label %656
-648:
-  %649 = add i64 %634, 4
-  %650 = inttoptr i64 %649 to ptr
-  %651 = load i32, ptr %650, align 4
-  %652 = add i64 %639, 4
-  %653 = inttoptr i64 %652 to ptr
-  %654 = load i32, ptr %653, align 4
-  %655 = icmp eq i32 %651, %654
-  br i1 %655, label %737, label %670
-656:
-  %657 = add nsw i64 %634, 8
-  %658 = add nsw i64 %639, 8
-  br label %715
-659:
-  %660 = sub nsw i64 %421, %422
-  br label %738
-661:
-  %662 = shl i64 %735, 2
-  %663 = add i64 %662, %657
-  %664 = inttoptr i64 %663 to ptr
-  %665 = load i32, ptr %664, align 4
-  %666 = add i64 %662, %658
-  %667 = inttoptr i64 %666 to ptr
-  %668 = load i32, ptr %667, align 4
-  %669 = icmp eq i32 %665, %668
-  br i1 %669, label %737, label %670
-670:
-  %671 = phi i32 [ %665, %661 ], [ %651, %648 ]
-  %672 = phi i32 [ %668, %661 ], [ %654, %648 ]
-  %673 = zext i32 %672 to i64
-  %674 = zext i32 %671 to i64
-  br label %419
-675:
-  %676 = icmp samesign ult i64 %451, 7
-  br i1 %676, label %677, label %680
-677:
-  %678 = getelementptr inbounds nuw i64, ptr @0, i64 %451
-  %679 = load i64, ptr %678, align 8
-  br label %680
-680:
-  %681 = phi i64 [ %679, %677 ], [ 2, %470 ], [ 0, %675 ]
-  %682 = icmp eq i64 %471, %681
-  br i1 %682, label %481, label %473
-683:
-  %684 = icmp samesign ult i64 %451, 7
-  br i1 %684, label %685, label %688
-685:
-  %686 = getelementptr inbounds nuw i64, ptr @1, i64 %451
-  %687 = load i64, ptr %686, align 8
+338:
+  %339 = phi i64 [ %342, %332 ], [ %831, %844 ]
+  %340 = icmp eq i64 %344, %22
+  br i1 %340, label %336, label %341
+341:
+  %342 = phi i64 [ 0, %21 ], [ %339, %338 ]
+  %343 = phi i64 [ 0, %21 ], [ %344, %338 ]
+  %344 = add nuw nsw i64 %343, 1
+  %345 = load i64, ptr %13, align 8
+  %346 = shl i64 %343, 2
+  %347 = add nuw nsw i64 %23, %346
+  %348 = add i64 %347, %345
+  %349 = inttoptr i64 %348 to ptr
+  %350 = load i32, ptr %349, align 4
+  %351 = zext i32 %350 to i64
+  %352 = xor i64 %351, -7046029254386353131
+  %353 = zext i64 %352 to i128
+  %354 = mul nuw i128 %353, %25
+  %355 = lshr i128 %354, 64
+  %356 = xor i128 %355, %354
+  %357 = trunc i128 %356 to i64
+  %358 = add i64 %345, 472
+  %359 = inttoptr i64 %358 to ptr
+  %360 = load i64, ptr %359, align 8
+  %361 = add nsw i64 %360, -16
+  %362 = and i64 %361, %357
+  %363 = add nsw i64 %362, %26
+  %364 = inttoptr i64 %363 to ptr
+  %365 = load i64, ptr %364, align 8
+  %366 = or disjoint i64 %27, %351
+  %367 = icmp eq i64 %365, %366
+  br i1 %367, label %368, label %372
+368:
+  %369 = add i64 %363, 8
+  %370 = inttoptr i64 %369 to ptr
+  %371 = load i64, ptr %370, align 8
+  br label %825
+372:
+  %373 = load i64, ptr %10, align 8
+  %374 = add nsw i64 %345, %28
+  %375 = inttoptr i64 %374 to ptr
+  %376 = load i32, ptr %375, align 4
+  %377 = lshr i32 %376, 1
+  %378 = icmp eq i32 %377, 0
+  br i1 %378, label %706, label %379
+379:
+  %380 = zext nneg i32 %377 to i64
+  %381 = and i64 %351, 3
+  %382 = icmp eq i64 %381, 0
+  %383 = and i32 %350, 1
+  %384 = icmp ne i32 %383, 0
+  %385 = and i64 %351, 254
+  %386 = icmp samesign ult i64 %385, 6
+  %387 = select i1 %384, i1 true, i1 %386
+  %388 = insertelement <8 x i32> poison, i32 %350, i64 0
+  %389 = shufflevector <8 x i32> %388, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %722
+390:
+  br i1 %31, label %691, label %391
+391:
+  %392 = load i64, ptr %33, align 8
+  %393 = icmp eq i64 %807, %723
+  br i1 %393, label %394, label %395
+394:
+  store i64 %392, ptr %33, align 8
+  br label %694
+395:
+  %396 = phi i64 [ %588, %616 ], [ %392, %391 ]
+  %397 = phi i64 [ %621, %616 ], [ %723, %391 ]
+  %398 = phi i64 [ %624, %616 ], [ %807, %391 ]
+  %399 = and i64 %398, 1
+  %400 = and i64 %399, %397
+  %401 = icmp eq i64 %400, 0
+  br i1 %401, label %408, label %402
+402:
+  %403 = shl i64 %398, 32
+  %404 = ashr i64 %403, 33
+  %405 = shl i64 %397, 32
+  %406 = ashr i64 %405, 33
+  %407 = sub nsw i64 %404, %406
   br label %688
+408:
+  %409 = icmp ne i64 %399, 0
+  %410 = and i64 %398, 255
+  %411 = icmp eq i64 %410, 10
+  %412 = or i1 %409, %411
+  %413 = and i64 %398, 2
+  %414 = icmp eq i64 %413, 0
+  %415 = and i64 %398, 4
+  %416 = select i1 %414, i64 %415, i64 %410
+  %417 = select i1 %412, i64 1, i64 %416
+  %418 = and i64 %397, 1
+  %419 = icmp ne i64 %418, 0
+  %420 = and i64 %397, 255
+  %421 = icmp eq i64 %420, 10
+  %422 = or i1 %419, %421
+  %423 = and i64 %397, 2
+  %424 = icmp eq i64 %423, 0
+  %425 = and i64 %397, 4
+  %426 = select i1 %424, i64 %425, i64 %420
+  %427 = select i1 %422, i64 1, i64 %426
+  %428 = icmp ne i64 %417, %427
+  %429 = icmp eq i64 %417, 1
+  %430 = or i1 %429, %428
+  br i1 %430, label %431, label %482
+431:
+  %432 = icmp eq i64 %417, %427
+  %433 = icmp eq i64 %417, 14
+  %434 = or i1 %433, %432
+  %435 = icmp eq i64 %427, 14
+  %436 = or i1 %435, %434
+  br i1 %436, label %439, label %437
+437:
+  %438 = or i64 %396, 1
+  store i64 %438, ptr %33, align 8
+  br label %439
+439:
+  %440 = phi i64 [ %396, %431 ], [ %438, %437 ]
+  br i1 %429, label %446, label %441
+441:
+  %442 = icmp samesign ult i64 %417, 7
+  br i1 %442, label %443, label %446
+443:
+  %444 = getelementptr inbounds nuw i64, ptr @0, i64 %417
+  %445 = load i64, ptr %444, align 8
+  br label %446
+446:
+  %447 = phi i64 [ %445, %443 ], [ 2, %439 ], [ 0, %441 ]
+  %448 = icmp eq i64 %427, 1
+  br i1 %448, label %631, label %626
+449:
+  br i1 %429, label %455, label %450
+450:
+  %451 = icmp samesign ult i64 %417, 7
+  br i1 %451, label %452, label %455
+452:
+  %453 = getelementptr inbounds nuw i64, ptr @0, i64 %417
+  %454 = load i64, ptr %453, align 8
+  br label %455
+455:
+  %456 = phi i64 [ %454, %452 ], [ 2, %449 ], [ 0, %450 ]
+  br i1 %448, label %639, label %634
+457:
+  br i1 %429, label %479, label %482
+458:
+  %459 = shl i64 %398, 32
+  %460 = ashr i64 %459, 33
+  br label %480
+461:
+  %462 = ashr i64 %398, 32
+  %463 = icmp eq i64 %462, 0
+  br i1 %463, label %464, label %480
+464:
+  %465 = load i64, ptr %13, align 8
+  %466 = add i64 %465, 200
+  %467 = inttoptr i64 %466 to ptr
+  %468 = load i64, ptr %467, align 8
+  %469 = lshr i64 %398, 8
+  %470 = xor i64 %469, -1
+  %471 = shl nsw i64 %470, 3
+  %472 = add i64 %468, %471
+  %473 = inttoptr i64 %472 to ptr
+  %474 = load i64, ptr %473, align 8
+  %475 = add nsw i64 %474, 40
+  %476 = inttoptr i64 %475 to ptr
+  %477 = load i32, ptr %476, align 4
+  %478 = sext i32 %477 to i64
+  br label %480
+479:
+  br i1 %409, label %458, label %461
+480:
+  %481 = phi i64 [ %460, %458 ], [ %478, %464 ], [ %462, %461 ]
+  br i1 %419, label %642, label %645
+482:
+  %483 = phi i64 [ %440, %457 ], [ %396, %408 ]
+  br i1 %414, label %486, label %484
+484:
+  %485 = sub nsw i64 %398, %397
+  br label %688
+486:
+  %487 = icmp eq i64 %417, 4
+  %488 = load i64, ptr %13, align 8
+  %489 = shl nsw i64 %398, 1
+  br i1 %487, label %492, label %490
+490:
+  %491 = shl nsw i64 %397, 1
+  br label %585
+492:
+  %493 = add i64 %488, 4
+  %494 = add i64 %493, %489
+  %495 = inttoptr i64 %494 to ptr
+  %496 = load i32, ptr %495, align 4
+  %497 = shl nsw i64 %397, 1
+  %498 = add i64 %493, %497
+  %499 = inttoptr i64 %498 to ptr
+  %500 = load i32, ptr %499, align 4
+  %501 = icmp eq i32 %496, %500
+  br i1 %501, label %585, label %502
+502:
+  %503 = add nsw i64 %488, %489
+  %504 = add i64 %503, 4
+  %505 = inttoptr i64 %504 to ptr
+  %506 = load i32, ptr %505, align 4
+  %507 = zext i32 %506 to i64
+  %508 = shl nuw nsw i64 %507, 1
+  %509 = add nsw i64 %508, %488
+  %510 = add i64 %509, 4
+  %511 = inttoptr i64 %510 to ptr
+  %512 = load i32, ptr %511, align 4
+  %513 = add nsw i64 %488, %497
+  %514 = add i64 %513, 4
+  %515 = inttoptr i64 %514 to ptr
+  %516 = load i32, ptr %515, align 4
+  %517 = zext i32 %516 to i64
+  %518 = shl nuw nsw i64 %517, 1
+  %519 = add nsw i64 %518, %488
+  %520 = add i64 %519, 4
+  %521 = inttoptr i64 %520 to ptr
+  %522 = load i32, ptr %521, align 4
+  %523 = icmp eq i32 %522, 6
+  %524 = icmp eq i32 %512, 6
+  %525 = and i1 %524, %523
+  br i1 %525, label %585, label %526
+526:
+  %527 = inttoptr i64 %519 to ptr
+  %528 = load i32, ptr %527, align 4
+  %529 = icmp ult i32 %528, 2
+  br i1 %529, label %554, label %530
+530:
+  %531 = and i64 %398, 5
+  %532 = icmp eq i64 %531, 4
+  br i1 %532, label %533, label %547
+533:
+  %534 = inttoptr i64 %503 to ptr
+  %535 = load i32, ptr %534, align 4
+  %536 = and i32 %535, 1
+  %537 = icmp eq i32 %536, 0
+  br i1 %537, label %547, label %538
+538:
+  %539 = xor i32 %535, %528
+  %540 = icmp ult i32 %539, 2
+  br i1 %540, label %541, label %554
+541:
+  %542 = add nsw i64 %519, 8
+  %543 = inttoptr i64 %542 to ptr
+  %544 = load i32, ptr %543, align 4
+  %545 = and i32 %544, 1
+  %546 = icmp eq i32 %545, 0
+  br i1 %546, label %582, label %554
+547:
+  %548 = add nsw i64 %509, 8
+  %549 = inttoptr i64 %548 to ptr
+  %550 = load i32, ptr %549, align 4
+  %551 = and i32 %550, 255
+  %552 = icmp ne i32 %551, 6
+  %553 = or i1 %552, %523
+  br i1 %553, label %554, label %582
+554:
+  %555 = inttoptr i64 %509 to ptr
+  %556 = load i32, ptr %555, align 4
+  %557 = icmp ult i32 %556, 2
+  br i1 %557, label %585, label %558
+558:
+  %559 = and i64 %397, 7
+  %560 = icmp eq i64 %559, 4
+  br i1 %560, label %561, label %575
+561:
+  %562 = inttoptr i64 %513 to ptr
+  %563 = load i32, ptr %562, align 4
+  %564 = and i32 %563, 1
+  %565 = icmp eq i32 %564, 0
+  br i1 %565, label %575, label %566
+566:
+  %567 = xor i32 %563, %556
+  %568 = icmp ult i32 %567, 2
+  br i1 %568, label %569, label %585
+569:
+  %570 = add nsw i64 %509, 8
+  %571 = inttoptr i64 %570 to ptr
+  %572 = load i32, ptr %571, align 4
+  %573 = and i32 %572, 1
+  %574 = icmp eq i32 %573, 0
+  br i1 %574, label %582, label %585
+575:
+  %576 = add nsw i64 %519, 8
+  %577 = inttoptr i64 %576 to ptr
+  %578 = load i32, ptr %577, align 4
+  %579 = and i32 %578, 255
+  %580 = icmp eq i32 %579, 6
+  br i1 %580, label %581, label %585
+581:
+  br i1 %524, label %585, label %582
+582:
+  %583 = or i64 %483, 1
+  store i64 %583, ptr %33, align 8
+  %584 = load i64, ptr %13, align 8
+  br label %585
+585:
+  %586 = phi i64 [ %491, %490 ], [ %497, %575 ], [ %497, %554 ], [ %497, %566 ], [ %497, %502 ], [ %497, %581 ], [ %497, %582 ], [ %497, %492 ], [ %497, %569 ]
+  %587 = phi i64 [ %488, %490 ], [ %488, %575 ], [ %488, %554 ], [ %488, %566 ], [ %488, %502 ], [ %488, %581 ], [ %584, %582 ], [ %488, %492 ], [ %488, %569 ]
+  %588 = phi i64 [ %483, %490 ], [ %483, %575 ], [ %483, %554 ], [ %483, %566 ], [ %483, %502 ], [ %483, %581 ], [ %583, %582 ], [ %483, %492 ], [ %483, %569 ]
+  %589 = phi i1 [ false, %490 ], [ true, %575 ], [ true, %554 ], [ true, %566 ], [ true, %502 ], [ true, %581 ], [ true, %582 ], [ false, %492 ], [ true, %569 ]
+  %590 = add nsw i64 %587, %489
+  %591 = inttoptr i64 %590 to ptr
+  %592 = load i32, ptr %591, align 4
+  %593 = lshr i32 %592, 1
+  %594 = zext nneg i32 %593 to i64
+  %595 = add nsw i64 %587, %586
+  %596 = inttoptr i64 %595 to ptr
+  %597 = load i32, ptr %596, align 4
+  %598 = lshr i32 %597, 1
+  %599 = icmp eq i32 %593, %598
+  br i1 %599, label %603, label %600
+600:
+  %601 = zext nneg i32 %598 to i64
+  %602 = sub nsw i64 %594, %601
+  br label %688
+603:
+  br i1 %589, label %604, label %607
+604:
+  %605 = add i64 %590, 4
+  %606 = add i64 %595, 4
+  br label %616
+607:
+  %608 = add nsw i64 %590, 8
+  %609 = add nsw i64 %595, 8
+  br label %666
+610:
+  %611 = sub nsw i64 %398, %397
+  br label %688
+612:
+  %613 = shl i64 %686, 2
+  %614 = add i64 %613, %608
+  %615 = add i64 %613, %609
+  br label %616
+616:
+  %617 = phi i64 [ %605, %604 ], [ %614, %612 ]
+  %618 = phi i64 [ %606, %604 ], [ %615, %612 ]
+  %619 = inttoptr i64 %618 to ptr
+  %620 = load i32, ptr %619, align 4
+  %621 = zext i32 %620 to i64
+  %622 = inttoptr i64 %617 to ptr
+  %623 = load i32, ptr %622, align 4
+  %624 = zext i32 %623 to i64
+  %625 = icmp eq i32 %623, %620
+  br i1 %625, label %394, label %395
+626:
+  %627 = icmp samesign ult i64 %427, 7
+  br i1 %627, label %628, label %631
+628:
+  %629 = getelementptr inbounds nuw i64, ptr @0, i64 %427
+  %630 = load i64, ptr %629, align 8
+  br label %631
+631:
+  %632 = phi i64 [ %630, %628 ], [ 2, %446 ], [ 0, %626 ]
+  %633 = icmp eq i64 %447, %632
+  br i1 %633, label %457, label %449
+634:
+  %635 = icmp samesign ult i64 %427, 7
+  br i1 %635, label %636, label %639
+636:
+  %637 = getelementptr inbounds nuw i64, ptr @1, i64 %427
+  %638 = load i64, ptr %637, align 8
+  br label %639
+639:
+  %640 = phi i64 [ %638, %636 ], [ -2, %455 ], [ 0, %634 ]
+  %641 = add nsw i64 %640, %456
+  br label %688
+642:
+  %643 = shl i64 %397, 32
+  %644 = ashr i64 %643, 33
+  br label %663
+645:
+  %646 = ashr i64 %397, 32
+  %647 = icmp eq i64 %646, 0
+  br i1 %647, label %648, label %663
+648:
+  %649 = load i64, ptr %13, align 8
+  %650 = add i64 %649, 200
+  %651 = inttoptr i64 %650 to ptr
+  %652 = load i64, ptr %651, align 8
+  %653 = lshr i64 %397, 8
+  %654 = xor i64 %653, -1
+  %655 = shl nsw i64 %654, 3
+  %656 = add i64 %652, %655
+  %657 = inttoptr i64 %656 to ptr
+  %658 = load i64, ptr %657, align 8
+  %659 = add nsw i64 %658, 40
+  %660 = inttoptr i64 %659 to ptr
+  %661 = load i32, ptr %660, align 4
+  %662 = sext i32 %661 to i64
+  br label %663
+663:
+  %664 = phi i64 [ %644, %642 ], [ %662, %648 ], [ %646, %645 ]
+  %665 = sub nsw i64 %481, %664
+  br label %688
+666:
+  %667 = phi i64 [ 0, %607 ], [ %683, %682 ]
+  %668 = shl nsw i64 %667, 2
+  %669 = add nsw i64 %668, %608
+  %670 = add nsw i64 %668, %609
+  %671 = inttoptr i64 %669 to ptr
+  %672 = load <8 x i32>, ptr %671, align 4
+  %673 = inttoptr i64 %670 to ptr
+  %674 = load <8 x i32>, ptr %673, align 4
+  %675 = icmp ne <8 x i32> %672, %674
+  %676 = bitcast <8 x i1> %675 to i8
+  %677 = icmp eq i8 %676, 0
+  br i1 %677, label %682, label %678
+678:
+  %679 = tail call i8 @llvm.cttz.i8(i8 %676, i1 true)
+  %680 = zext nneg i8 %679 to i64
+  %681 = or disjoint i64 %667, %680
+  br label %685
+682:
+  %683 = add nuw nsw i64 %667, 8
+  %684 = icmp samesign ult i64 %683, %594
+  br i1 %684, label %666, label %685
+685:
+  %686 = phi i64 [ %681, %678 ], [ %683, %682 ]
+  %687 = icmp slt i64 %686, %594
+  br i1 %687, label %612, label %610
 688:
-  %689 = phi i64 [ %687, %685 ], [ -2, %479 ], [ 0, %683 ]
-  %690 = add nsw i64 %689, %480
-  br label %738
+  %689 = phi i64 [ %407, %402 ], [ %641, %639 ], [ %665, %663 ], [ %485, %484 ], [ %602, %600 ], [ %611, %610 ]
+  store i64 %392, ptr %33, align 8
+  %690 = icmp sgt i64 %689, -1
+  br i1 %690, label %694, label %693
 691:
-  %692 = shl i64 %422, 32
-  %693 = ashr i64 %692, 33
-  br label %712
+  %692 = icmp slt i64 %807, %723
+  br i1 %692, label %693, label %694
+693:
+  store i64 %373, ptr %10, align 8
+  br label %694
 694:
-  %695 = ashr i64 %422, 32
-  %696 = icmp eq i64 %695, 0
-  br i1 %696, label %697, label %712
+  %695 = phi i64 [ %807, %693 ], [ %723, %691 ], [ %723, %688 ], [ %723, %394 ]
+  %696 = icmp eq i64 %807, %695
+  br i1 %696, label %697, label %720
 697:
-  %698 = load i64, ptr %13, align 8
-  %699 = add i64 %698, 200
-  %700 = inttoptr i64 %699 to ptr
-  %701 = load i64, ptr %700, align 8
-  %702 = lshr i64 %422, 8
-  %703 = xor i64 %702, -1
-  %704 = shl nsw i64 %703, 3
-  %705 = add i64 %701, %704
-  %706 = inttoptr i64 %705 to ptr
-  %707 = load i64, ptr %706, align 8
-  %708 = add nsw i64 %707, 40
-  %709 = inttoptr i64 %708 to ptr
-  %710 = load i32, ptr %709, align 4
-  %711 = sext i32 %710 to i64
-  br label %712
-712:
-  %713 = phi i64 [ %693, %691 ], [ %711, %697 ], [ %695, %694 ]
-  %714 = sub nsw i64 %505, %713
-  br label %738
-715:
-  %716 = phi i64 [ 0, %656 ], [ %732, %731 ]
-  %717 = shl nsw i64 %716, 2
-  %718 = add nsw i64 %717, %657
-  %719 = add nsw i64 %717, %658
-  %720 = inttoptr i64 %718 to ptr
-  %721 = load <8 x i32>, ptr %720, align 4
-  %722 = inttoptr i64 %719 to ptr
-  %723 = load <8 x i32>, ptr %722, align 4
-  %724 = icmp ne <8 x i32> %721, %723
-  %725 = bitcast <8 x i1> %724 to i8
-  %726 = icmp eq i8 %725, 0
-  br i1 %726, label %731, label %727
-727:
-  %728 = tail call i8 @llvm.cttz.i8(i8 %725, i1 true)
-  %729 = zext nneg i8 %728 to i64
-  %730 = or disjoint i64 %716, %729
-  br label %734
-731:
-  %732 = add nuw nsw i64 %716, 8
-  %733 = icmp samesign ult i64 %732, %638
-  br i1 %733, label %715, label %734
-734:
-  %735 = phi i64 [ %730, %727 ], [ %732, %731 ]
-  %736 = icmp slt i64 %735, %638
-  br i1 %736, label %661, label %659
-737:
-  store i64 %417, ptr %33, align 8
-  br label %744
-738:
-  %739 = phi i64 [ %431, %426 ], [ %690, %688 ], [ %714, %712 ], [ %509, %508 ], [ %646, %644 ], [ %660, %659 ]
-  store i64 %417, ptr %33, align 8
-  %740 = icmp sgt i64 %739, -1
-  br i1 %740, label %744, label %743
-741:
-  %742 = icmp slt i64 %857, %773
-  br i1 %742, label %743, label %744
-743:
-  store i64 %398, ptr %10, align 8
-  br label %744
-744:
-  %745 = phi i64 [ %857, %743 ], [ %773, %741 ], [ %773, %738 ], [ %773, %737 ]
-  %746 = icmp eq i64 %857, %745
-  br i1 %746, label %747, label %751
-747:
-  %748 = load i64, ptr %10, align 8
-  %749 = inttoptr i64 %748 to ptr
-  store i32 %781, ptr %749, align 4
-  %750 = add nsw i64 %748, 4
-  store i64 %750, ptr %10, align 8
-  br label %751
-751:
-  %752 = icmp eq i64 %775, %405
-  br i1 %752, label %753, label %772
-753:
-  %754 = load i64, ptr %10, align 8
-  %755 = load i64, ptr %13, align 8
-  %756 = add nsw i64 %755, %28
-  %757 = inttoptr i64 %756 to ptr
-  br label %758
-758:
-  %759 = phi ptr [ %757, %753 ], [ %400, %397 ]
-  %760 = phi i64 [ %754, %753 ], [ %398, %397 ]
-  %761 = phi i64 [ %745, %753 ], [ 0, %397 ]
-  %762 = sub nsw i64 %760, %398
-  %763 = load i32, ptr %759, align 4
-  %764 = lshr i32 %763, 1
-  %765 = zext nneg i32 %764 to i64
-  %766 = shl nuw nsw i64 %765, 2
-  %767 = icmp eq i64 %762, %766
-  br i1 %767, label %768, label %769
-768:
-  store i64 %398, ptr %10, align 8
-  br label %859
-769:
+  %698 = load i64, ptr %10, align 8
+  %699 = inttoptr i64 %698 to ptr
+  store i32 %731, ptr %699, align 4
+  %700 = add nsw i64 %698, 4
+  store i64 %700, ptr %10, align 8
+  br label %720
+701:
+  %702 = load i64, ptr %10, align 8
+  %703 = load i64, ptr %13, align 8
+  %704 = add nsw i64 %703, %28
+  %705 = inttoptr i64 %704 to ptr
+  br label %706
+706:
+  %707 = phi ptr [ %705, %701 ], [ %375, %372 ]
+  %708 = phi i64 [ %702, %701 ], [ %373, %372 ]
+  %709 = phi i64 [ %695, %701 ], [ 0, %372 ]
+  %710 = sub nsw i64 %708, %373
+  %711 = load i32, ptr %707, align 4
+  %712 = lshr i32 %711, 1
+  %713 = zext nneg i32 %712 to i64
+  %714 = shl nuw nsw i64 %713, 2
+  %715 = icmp eq i64 %710, %714
+  br i1 %715, label %716, label %717
+716:
+  store i64 %373, ptr %10, align 8
+  br label %809
+717:
   store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %398, i64 0)
-  %770 = load i64, ptr %7, align 8
-  %771 = shl i64 %770, 32
-  br label %859
-772:
-  %773 = phi i64 [ 0, %404 ], [ %745, %751 ]
-  %774 = phi i64 [ 0, %404 ], [ %775, %751 ]
-  %775 = add nuw nsw i64 %774, 1
-  %776 = load i64, ptr %13, align 8
-  %777 = shl i64 %774, 2
-  %778 = add i64 %29, %777
-  %779 = add i64 %778, %776
+  call fastcc void @6(ptr %7, i64 %1, i64 %373, i64 0)
+  %718 = load i64, ptr %7, align 8
+  %719 = shl i64 %718, 32
+  br label %809
+720:
+  %721 = icmp eq i64 %725, %380
+  br i1 %721, label %701, label %722
+722:
+  %723 = phi i64 [ 0, %379 ], [ %695, %720 ]
+  %724 = phi i64 [ 0, %379 ], [ %725, %720 ]
+  %725 = add nuw nsw i64 %724, 1
+  %726 = load i64, ptr %13, align 8
+  %727 = shl i64 %724, 2
+  %728 = add i64 %29, %727
+  %729 = add i64 %728, %726
+  %730 = inttoptr i64 %729 to ptr
+  %731 = load i32, ptr %730, align 4
+  %732 = zext i32 %731 to i64
+  %733 = add i64 %726, 376
+  %734 = inttoptr i64 %733 to ptr
+  %735 = load i64, ptr %734, align 8
+  %736 = icmp eq i64 %735, %732
+  br i1 %736, label %806, label %737
+737:
+  br i1 %382, label %760, label %738
+738:
+  br i1 %387, label %806, label %739
+739:
+  %740 = shl nuw nsw i64 %732, 1
+  %741 = add nsw i64 %740, %726
+  %742 = add i64 %741, 4
+  %743 = inttoptr i64 %742 to ptr
+  %744 = load i32, ptr %743, align 4
+  %745 = zext i32 %744 to i64
+  %746 = shl nuw nsw i64 %745, 1
+  %747 = add nsw i64 %746, %726
+  %748 = add nsw i64 %747, 8
+  %749 = inttoptr i64 %747 to ptr
+  %750 = load i32, ptr %749, align 4
+  %751 = lshr i32 %750, 1
+  %752 = zext nneg i32 %751 to i64
+  br label %782
+753:
+  %754 = add nsw i64 %741, 8
+  %755 = shl i64 %799, 2
+  %756 = add i64 %754, %755
+  %757 = inttoptr i64 %756 to ptr
+  %758 = load i32, ptr %757, align 4
+  %759 = zext i32 %758 to i64
+  br label %801
+760:
+  %761 = xor i64 %732, -2960836687051489901
+  %762 = zext i64 %761 to i128
+  %763 = mul nuw i128 %762, %353
+  %764 = lshr i128 %763, 64
+  %765 = xor i128 %764, %763
+  %766 = trunc i128 %765 to i64
+  %767 = add i64 %726, 464
+  %768 = inttoptr i64 %767 to ptr
+  %769 = load i64, ptr %768, align 8
+  %770 = add nsw i64 %769, -16
+  %771 = and i64 %770, %766
+  %772 = add nsw i64 %30, %771
+  %773 = inttoptr i64 %772 to ptr
+  %774 = load i64, ptr %773, align 8
+  %775 = shl nuw i64 %732, 32
+  %776 = or disjoint i64 %775, %351
+  %777 = icmp eq i64 %774, %776
+  br i1 %777, label %778, label %804
+778:
+  %779 = add i64 %772, 8
   %780 = inttoptr i64 %779 to ptr
-  %781 = load i32, ptr %780, align 4
-  %782 = zext i32 %781 to i64
+  %781 = load i64, ptr %780, align 8
+  br label %801
+782:
+  %783 = phi i64 [ 0, %739 ], [ %796, %795 ]
+  %784 = shl nsw i64 %783, 2
+  %785 = add nsw i64 %748, %784
+  %786 = inttoptr i64 %785 to ptr
+  %787 = load <8 x i32>, ptr %786, align 4
+  %788 = icmp eq <8 x i32> %787, %389
+  %789 = bitcast <8 x i1> %788 to i8
+  %790 = icmp eq i8 %789, 0
+  br i1 %790, label %795, label %791
+791:
+  %792 = tail call i8 @llvm.cttz.i8(i8 %789, i1 true)
+  %793 = zext nneg i8 %792 to i64
+  %794 = or disjoint i64 %783, %793
+  br label %798
+795:
+  %796 = add nuw nsw i64 %783, 8
+  %797 = icmp samesign ult i64 %796, %752
+  br i1 %797, label %782, label %798
+798:
+  %799 = phi i64 [ %794, %791 ], [ %796, %795 ]
+  %800 = icmp slt i64 %799, %752
+  br i1 %800, label %753, label %801
+801:
+  %802 = phi i64 [ %781, %778 ], [ %351, %798 ], [ %759, %753 ]
+  %803 = icmp eq i64 %802, 0
+  br i1 %803, label %804, label %806
+804:
   store i64 0, ptr %6, align 8
-  %783 = add i64 %776, 376
-  %784 = inttoptr i64 %783 to ptr
-  %785 = load i64, ptr %784, align 8
-  %786 = icmp eq i64 %785, %782
-  br i1 %786, label %856, label %787
-787:
-  br i1 %407, label %810, label %788
-788:
-  br i1 %412, label %856, label %789
-789:
-  %790 = shl nuw nsw i64 %782, 1
-  %791 = add nsw i64 %790, %776
-  %792 = add i64 %791, 4
-  %793 = inttoptr i64 %792 to ptr
-  %794 = load i32, ptr %793, align 4
-  %795 = zext i32 %794 to i64
-  %796 = shl nuw nsw i64 %795, 1
-  %797 = add nsw i64 %796, %776
-  %798 = add nsw i64 %797, 8
-  %799 = inttoptr i64 %797 to ptr
-  %800 = load i32, ptr %799, align 4
-  %801 = lshr i32 %800, 1
-  %802 = zext nneg i32 %801 to i64
-  br label %832
-803:
-  %804 = add nsw i64 %791, 8
-  %805 = shl i64 %849, 2
-  %806 = add i64 %804, %805
-  %807 = inttoptr i64 %806 to ptr
-  %808 = load i32, ptr %807, align 4
-  %809 = zext i32 %808 to i64
-  br label %851
-810:
-  %811 = xor i64 %782, -2960836687051489901
-  %812 = zext i64 %811 to i128
-  %813 = mul nuw i128 %812, %378
-  %814 = lshr i128 %813, 64
-  %815 = xor i128 %814, %813
-  %816 = trunc i128 %815 to i64
-  %817 = add i64 %776, 464
-  %818 = inttoptr i64 %817 to ptr
-  %819 = load i64, ptr %818, align 8
-  %820 = add nsw i64 %819, -16
-  %821 = and i64 %820, %816
-  %822 = add nsw i64 %30, %821
-  %823 = inttoptr i64 %822 to ptr
-  %824 = load i64, ptr %823, align 8
-  %825 = shl nuw i64 %782, 32
-  %826 = or disjoint i64 %825, %376
-  %827 = icmp eq i64 %824, %826
-  br i1 %827, label %828, label %854
-828:
-  %829 = add i64 %822, 8
-  %830 = inttoptr i64 %829 to ptr
-  %831 = load i64, ptr %830, align 8
-  br label %851
-832:
-  %833 = phi i64 [ 0, %789 ], [ %846, %845 ]
-  %834 = shl nsw i64 %833, 2
-  %835 = add nsw i64 %798, %834
-  %836 = inttoptr i64 %835 to ptr
-  %837 = load <8 x i32>, ptr %836, align 4
-  %838 = icmp eq <8 x i32> %837, %414
-  %839 = bitcast <8 x i1> %838 to i8
-  %840 = icmp eq i8 %839, 0
-  br i1 %840, label %845, label %841
-841:
-  %842 = tail call i8 @llvm.cttz.i8(i8 %839, i1 true)
-  %843 = zext nneg i8 %842 to i64
-  %844 = or disjoint i64 %833, %843
-  br label %848
-845:
-  %846 = add nuw nsw i64 %833, 8
-  %847 = icmp samesign ult i64 %846, %802
-  br i1 %847, label %832, label %848
-848:
-  %849 = phi i64 [ %844, %841 ], [ %846, %845 ]
-  %850 = icmp slt i64 %849, %802
-  br i1 %850, label %803, label %851
-851:
-  %852 = phi i64 [ %376, %848 ], [ %831, %828 ], [ %809, %803 ]
-  %853 = icmp eq i64 %852, 0
-  br i1 %853, label %854, label %856
-854:
-  call fastcc void @10(ptr %6, i64 %1, i64 %376, i64 %782)
-  %855 = load i64, ptr %6, align 8
-  br label %856
-856:
-  %857 = phi i64 [ %376, %772 ], [ %852, %851 ], [ %855, %854 ], [ %376, %788 ]
-  %858 = icmp eq i64 %774, 0
-  br i1 %858, label %743, label %415
-859:
-  %860 = phi i64 [ %771, %769 ], [ %27, %768 ]
-  %861 = or i64 %860, %761
-  %862 = load i64, ptr %33, align 8
-  %863 = icmp eq i64 %862, 0
-  br i1 %863, label %864, label %875
-864:
-  %865 = load i64, ptr %13, align 8
-  %866 = add i64 %865, 472
-  %867 = inttoptr i64 %866 to ptr
-  %868 = load i64, ptr %867, align 8
-  %869 = add nsw i64 %868, -16
-  %870 = and i64 %869, %382
-  %871 = add nsw i64 %870, %26
-  %872 = inttoptr i64 %871 to ptr
-  store i64 %391, ptr %872, align 8
-  %873 = add i64 %871, 8
-  %874 = inttoptr i64 %873 to ptr
-  store i64 %861, ptr %874, align 8
-  br label %875
-875:
-  %876 = phi i64 [ %396, %393 ], [ %861, %864 ], [ %861, %859 ]
-  %877 = and i64 %876, 4294967295
-  %878 = icmp eq i64 %368, 0
-  br i1 %878, label %356, label %34
-879:
-  %880 = phi i64 [ %11, %356 ], [ %360, %359 ]
-  %881 = phi i64 [ %877, %356 ], [ %367, %359 ]
-  %882 = load i64, ptr %13, align 8
-  %883 = lshr i64 %876, 31
-  %884 = and i64 %883, 8589934590
-  %885 = add nsw i64 %882, %884
-  %886 = add nsw i64 %885, 8
-  %887 = inttoptr i64 %885 to ptr
-  %888 = load i32, ptr %887, align 4
-  %889 = lshr i32 %888, 1
-  %890 = zext nneg i32 %889 to i64
-  %891 = add nuw nsw i64 %890, 7
-  %892 = lshr i64 %891, 3
-  %893 = icmp eq i64 %892, 0
-  br i1 %893, label %894, label %897
-894:
-  %895 = shl nuw nsw i64 %890, 2
-  %896 = add nsw i64 %895, %880
-  store i64 %896, ptr %10, align 8
-  br label %361
-897:
-  %898 = phi i64 [ %900, %897 ], [ %892, %879 ]
-  %899 = phi i64 [ %901, %897 ], [ 0, %879 ]
-  %900 = add nsw i64 %898, -1
-  %901 = add nuw nsw i64 %899, 8
-  %902 = shl nsw i64 %899, 2
-  %903 = add nsw i64 %886, %902
-  %904 = add nsw i64 %902, %880
-  %905 = inttoptr i64 %903 to ptr
-  %906 = load <8 x i32>, ptr %905, align 4
-  %907 = inttoptr i64 %904 to ptr
-  store <8 x i32> %906, ptr %907, align 4
-  %908 = icmp samesign ugt i64 %898, 1
-  br i1 %908, label %897, label %894
+  call fastcc void @10(ptr %6, i64 %1, i64 %351, i64 %732)
+  %805 = load i64, ptr %6, align 8
+  br label %806
+806:
+  %807 = phi i64 [ %351, %722 ], [ %802, %801 ], [ %805, %804 ], [ %351, %738 ]
+  %808 = icmp eq i64 %724, 0
+  br i1 %808, label %693, label %390
+809:
+  %810 = phi i64 [ %719, %717 ], [ %27, %716 ]
+  %811 = or i64 %810, %709
+  %812 = load i64, ptr %33, align 8
+  %813 = icmp eq i64 %812, 0
+  br i1 %813, label %814, label %825
+814:
+  %815 = load i64, ptr %13, align 8
+  %816 = add i64 %815, 472
+  %817 = inttoptr i64 %816 to ptr
+  %818 = load i64, ptr %817, align 8
+  %819 = add nsw i64 %818, -16
+  %820 = and i64 %819, %357
+  %821 = add nsw i64 %820, %26
+  %822 = inttoptr i64 %821 to ptr
+  store i64 %366, ptr %822, align 8
+  %823 = add i64 %821, 8
+  %824 = inttoptr i64 %823 to ptr
+  store i64 %811, ptr %824, align 8
+  br label %825
+825:
+  %826 = phi i64 [ %371, %368 ], [ %811, %814 ], [ %811, %809 ]
+  %827 = and i64 %826, 4294967295
+  %828 = icmp eq i64 %343, 0
+  br i1 %828, label %331, label %34
+829:
+  %830 = phi i64 [ %11, %331 ], [ %335, %334 ]
+  %831 = phi i64 [ %827, %331 ], [ %342, %334 ]
+  %832 = load i64, ptr %13, align 8
+  %833 = lshr i64 %826, 31
+  %834 = and i64 %833, 8589934590
+  %835 = add nsw i64 %832, %834
+  %836 = add nsw i64 %835, 8
+  %837 = inttoptr i64 %835 to ptr
+  %838 = load i32, ptr %837, align 4
+  %839 = lshr i32 %838, 1
+  %840 = zext nneg i32 %839 to i64
+  %841 = add nuw nsw i64 %840, 7
+  %842 = lshr i64 %841, 3
+  %843 = icmp eq i64 %842, 0
+  br i1 %843, label %844, label %847
+844:
+  %845 = shl nuw nsw i64 %840, 2
+  %846 = add nsw i64 %845, %830
+  store i64 %846, ptr %10, align 8
+  br label %338
+847:
+  %848 = phi i64 [ %850, %847 ], [ %842, %829 ]
+  %849 = phi i64 [ %851, %847 ], [ 0, %829 ]
+  %850 = add nsw i64 %848, -1
+  %851 = add nuw nsw i64 %849, 8
+  %852 = shl nsw i64 %849, 2
+  %853 = add nsw i64 %836, %852
+  %854 = add nsw i64 %852, %830
+  %855 = inttoptr i64 %853 to ptr
+  %856 = load <8 x i32>, ptr %855, align 4
+  %857 = inttoptr i64 %854 to ptr
+  store <8 x i32> %856, ptr %857, align 4
+  %858 = icmp samesign ugt i64 %848, 1
+  br i1 %858, label %847, label %844
 }
 define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -8834,7 +7754,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %288 = icmp eq i64 %287, 0
   br i1 %288, label %71, label %42
 289:
-  %290 = phi i64 [ %286, %109 ], [ %92, %89 ], [ %70, %64 ]
+  %290 = phi i64 [ %92, %89 ], [ %286, %109 ], [ %70, %64 ]
   %291 = icmp eq i64 %290, 0
   br i1 %291, label %112, label %115
 292:
@@ -8920,7 +7840,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %364 = icmp slt i64 %363, %311
   br i1 %364, label %314, label %365
 365:
-  %366 = phi i64 [ %149, %362 ], [ %345, %342 ], [ %320, %314 ]
+  %366 = phi i64 [ %345, %342 ], [ %149, %362 ], [ %320, %314 ]
   %367 = icmp eq i64 %366, 0
   br i1 %367, label %152, label %368
 368:
@@ -9032,7 +7952,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %462 = icmp slt i64 %461, %413
   br i1 %462, label %416, label %463
 463:
-  %464 = phi i64 [ %392, %460 ], [ %443, %440 ], [ %422, %416 ]
+  %464 = phi i64 [ %443, %440 ], [ %392, %460 ], [ %422, %416 ]
   %465 = icmp eq i64 %464, 0
   br i1 %465, label %154, label %466
 466:
@@ -9046,7 +7966,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %474 = icmp eq i64 %468, %473
   br i1 %474, label %160, label %157
 475:
-  %476 = phi i64 [ %165, %235 ], [ %218, %215 ], [ %196, %190 ]
+  %476 = phi i64 [ %218, %215 ], [ %165, %235 ], [ %196, %190 ]
   %477 = icmp eq i64 %476, 0
   br i1 %477, label %238, label %240
 478:
@@ -9107,13 +8027,13 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %30 = tail call i8 @llvm.cttz.i8(i8 %27, i1 true)
   %31 = zext nneg i8 %30 to i64
   %32 = or disjoint i64 %21, %31
-  br label %743
+  br label %693
 33:
   %34 = add nuw nsw i64 %21, 8
   %35 = icmp samesign ult i64 %34, %14
-  br i1 %35, label %20, label %743
+  br i1 %35, label %20, label %693
 36:
-  %37 = phi i64 [ %746, %743 ], [ -1, %742 ], [ %731, %735 ]
+  %37 = phi i64 [ -1, %692 ], [ %696, %693 ], [ %681, %685 ]
   store i64 %37, ptr %0, align 8
   ret void
 38:
@@ -9124,8 +8044,8 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %43 = add nsw i64 %1, 35652096
   br label %44
 44:
-  %45 = phi i64 [ 0, %38 ], [ %731, %727 ]
-  %46 = phi i64 [ %14, %38 ], [ %730, %727 ]
+  %45 = phi i64 [ %14, %38 ], [ %680, %677 ]
+  %46 = phi i64 [ 0, %38 ], [ %681, %677 ]
   %47 = add nsw i64 %46, %45
   %48 = ashr i64 %47, 1
   %49 = shl i64 %48, 2
@@ -9136,43 +8056,43 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %54 = or i64 %3, %53
   %55 = and i64 %54, 3
   %56 = icmp eq i64 %55, 0
-  br i1 %56, label %375, label %57
+  br i1 %56, label %350, label %57
 57:
   %58 = icmp eq i64 %3, %53
-  br i1 %58, label %372, label %59
+  br i1 %58, label %347, label %59
 59:
-  %60 = phi i64 [ %309, %305 ], [ %53, %57 ]
-  %61 = phi i64 [ %308, %305 ], [ %3, %57 ]
-  %62 = and i64 %60, 1
-  %63 = and i64 %62, %61
+  %60 = phi i64 [ %280, %275 ], [ %3, %57 ]
+  %61 = phi i64 [ %283, %275 ], [ %53, %57 ]
+  %62 = and i64 %61, 1
+  %63 = and i64 %62, %60
   %64 = icmp eq i64 %63, 0
   br i1 %64, label %71, label %65
 65:
-  %66 = shl nuw i64 %60, 32
+  %66 = shl nuw i64 %61, 32
   %67 = ashr i64 %66, 33
-  %68 = shl i64 %61, 32
+  %68 = shl i64 %60, 32
   %69 = ashr i64 %68, 33
   %70 = sub nsw i64 %67, %69
-  br label %372
+  br label %347
 71:
   %72 = icmp ne i64 %62, 0
-  %73 = and i64 %60, 255
+  %73 = and i64 %61, 255
   %74 = icmp eq i64 %73, 10
   %75 = or i1 %72, %74
-  %76 = and i64 %60, 2
+  %76 = and i64 %61, 2
   %77 = icmp eq i64 %76, 0
-  %78 = select i1 %77, i64 4, i64 255
-  %79 = and i64 %78, %60
+  %78 = and i64 %61, 4
+  %79 = select i1 %77, i64 %78, i64 %73
   %80 = select i1 %75, i64 1, i64 %79
-  %81 = and i64 %61, 1
+  %81 = and i64 %60, 1
   %82 = icmp ne i64 %81, 0
-  %83 = and i64 %61, 255
+  %83 = and i64 %60, 255
   %84 = icmp eq i64 %83, 10
   %85 = or i1 %82, %84
-  %86 = and i64 %61, 2
+  %86 = and i64 %60, 2
   %87 = icmp eq i64 %86, 0
-  %88 = select i1 %87, i64 4, i64 255
-  %89 = and i64 %88, %61
+  %88 = and i64 %60, 4
+  %89 = select i1 %87, i64 %88, i64 %83
   %90 = select i1 %85, i64 1, i64 %89
   %91 = icmp ne i64 %80, %90
   %92 = icmp eq i64 %80, 1
@@ -9202,7 +8122,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 109:
   %110 = phi i64 [ %108, %106 ], [ 2, %103 ], [ 0, %104 ]
   %111 = icmp eq i64 %90, 1
-  br i1 %111, label %315, label %310
+  br i1 %111, label %290, label %285
 112:
   br i1 %92, label %118, label %113
 113:
@@ -9214,11 +8134,11 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br label %118
 118:
   %119 = phi i64 [ %117, %115 ], [ 2, %112 ], [ 0, %113 ]
-  br i1 %111, label %323, label %318
+  br i1 %111, label %298, label %293
 120:
   br i1 %92, label %139, label %142
 121:
-  %122 = shl nuw i64 %60, 32
+  %122 = shl nuw i64 %61, 32
   %123 = ashr i64 %122, 33
   br label %140
 124:
@@ -9226,7 +8146,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %126 = add i64 %125, 200
   %127 = inttoptr i64 %126 to ptr
   %128 = load i64, ptr %127, align 8
-  %129 = lshr i64 %60, 8
+  %129 = lshr i64 %61, 8
   %130 = xor i64 %129, -1
   %131 = shl nsw i64 %130, 3
   %132 = add i64 %128, %131
@@ -9241,31 +8161,31 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %72, label %121, label %124
 140:
   %141 = phi i64 [ %123, %121 ], [ %138, %124 ]
-  br i1 %82, label %326, label %329
+  br i1 %82, label %301, label %304
 142:
   br i1 %77, label %145, label %143
 143:
-  %144 = sub nsw i64 %60, %61
-  br label %372
+  %144 = sub nsw i64 %61, %60
+  br label %347
 145:
   %146 = icmp eq i64 %80, 4
   %147 = load i64, ptr %6, align 8
-  %148 = shl nuw nsw i64 %60, 1
+  %148 = shl nuw nsw i64 %61, 1
   br i1 %146, label %151, label %149
 149:
-  %150 = shl nsw i64 %61, 1
-  br label %265
+  %150 = shl nsw i64 %60, 1
+  br label %245
 151:
   %152 = add i64 %147, 4
   %153 = add i64 %152, %148
   %154 = inttoptr i64 %153 to ptr
   %155 = load i32, ptr %154, align 4
-  %156 = shl nsw i64 %61, 1
+  %156 = shl nsw i64 %60, 1
   %157 = add i64 %152, %156
   %158 = inttoptr i64 %157 to ptr
   %159 = load i32, ptr %158, align 4
   %160 = icmp eq i32 %155, %159
-  br i1 %160, label %265, label %161
+  br i1 %160, label %245, label %161
 161:
   %162 = add nsw i64 %147, %148
   %163 = add i64 %162, 4
@@ -9290,14 +8210,14 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %182 = icmp eq i32 %181, 6
   %183 = icmp eq i32 %171, 6
   %184 = and i1 %183, %182
-  br i1 %184, label %265, label %185
+  br i1 %184, label %245, label %185
 185:
   %186 = inttoptr i64 %178 to ptr
   %187 = load i32, ptr %186, align 4
   %188 = icmp ult i32 %187, 2
-  br i1 %188, label %223, label %189
+  br i1 %188, label %213, label %189
 189:
-  %190 = and i64 %60, 5
+  %190 = and i64 %61, 5
   %191 = icmp eq i64 %190, 4
   br i1 %191, label %192, label %206
 192:
@@ -9309,665 +8229,611 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 197:
   %198 = xor i32 %194, %187
   %199 = icmp ult i32 %198, 2
-  br i1 %199, label %200, label %223
+  br i1 %199, label %200, label %213
 200:
   %201 = add nsw i64 %178, 8
   %202 = inttoptr i64 %201 to ptr
   %203 = load i32, ptr %202, align 4
   %204 = and i32 %203, 1
   %205 = icmp eq i32 %204, 0
-  br i1 %205, label %261, label %223
+  br i1 %205, label %241, label %213
 206:
   %207 = add nsw i64 %168, 8
   %208 = inttoptr i64 %207 to ptr
   %209 = load i32, ptr %208, align 4
-  %210 = zext i32 %209 to i64
-  %211 = and i32 %209, 1
-  %212 = icmp ne i32 %211, 0
-  %213 = and i64 %210, 255
-  %214 = icmp eq i64 %213, 10
-  %215 = or i1 %212, %214
-  br i1 %215, label %223, label %216
-216:
-  %217 = and i32 %209, 2
-  %218 = icmp eq i32 %217, 0
-  %219 = select i1 %218, i64 4, i64 254
-  %220 = and i64 %219, %210
-  %221 = icmp ne i64 %220, 6
-  %222 = or i1 %182, %221
-  br i1 %222, label %223, label %261
-223:
-  %224 = inttoptr i64 %168 to ptr
-  %225 = load i32, ptr %224, align 4
-  %226 = icmp ult i32 %225, 2
-  br i1 %226, label %265, label %227
-227:
-  %228 = and i64 %61, 7
-  %229 = icmp eq i64 %228, 4
-  br i1 %229, label %230, label %244
-230:
-  %231 = inttoptr i64 %172 to ptr
-  %232 = load i32, ptr %231, align 4
-  %233 = and i32 %232, 1
-  %234 = icmp eq i32 %233, 0
-  br i1 %234, label %244, label %235
-235:
-  %236 = xor i32 %232, %225
-  %237 = icmp ult i32 %236, 2
-  br i1 %237, label %238, label %265
-238:
-  %239 = add nsw i64 %168, 8
-  %240 = inttoptr i64 %239 to ptr
-  %241 = load i32, ptr %240, align 4
-  %242 = and i32 %241, 1
-  %243 = icmp eq i32 %242, 0
-  br i1 %243, label %261, label %265
-244:
-  %245 = add nsw i64 %178, 8
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load i32, ptr %246, align 4
-  %248 = zext i32 %247 to i64
-  %249 = and i32 %247, 1
-  %250 = icmp ne i32 %249, 0
-  %251 = and i64 %248, 255
-  %252 = icmp eq i64 %251, 10
-  %253 = or i1 %250, %252
-  br i1 %253, label %265, label %254
-254:
-  %255 = and i32 %247, 2
-  %256 = icmp eq i32 %255, 0
-  %257 = select i1 %256, i64 4, i64 254
-  %258 = and i64 %257, %248
-  %259 = icmp ne i64 %258, 6
-  %260 = or i1 %183, %259
-  br i1 %260, label %265, label %261
-261:
-  %262 = load i64, ptr %40, align 8
-  %263 = or i64 %262, 1
-  store i64 %263, ptr %40, align 8
-  %264 = load i64, ptr %6, align 8
-  br label %265
-265:
-  %266 = phi i64 [ %150, %149 ], [ %156, %244 ], [ %156, %254 ], [ %156, %223 ], [ %156, %235 ], [ %156, %161 ], [ %156, %238 ], [ %156, %261 ], [ %156, %151 ]
-  %267 = phi i64 [ %147, %149 ], [ %147, %244 ], [ %147, %254 ], [ %147, %223 ], [ %147, %235 ], [ %147, %161 ], [ %147, %238 ], [ %264, %261 ], [ %147, %151 ]
-  %268 = phi i1 [ false, %149 ], [ true, %244 ], [ true, %254 ], [ true, %223 ], [ true, %235 ], [ true, %161 ], [ true, %238 ], [ true, %261 ], [ false, %151 ]
-  %269 = add nsw i64 %267, %148
-  %270 = inttoptr i64 %269 to ptr
-  %271 = load i32, ptr %270, align 4
-  %272 = lshr i32 %271, 1
-  %273 = zext nneg i32 %272 to i64
-  %274 = add nsw i64 %267, %266
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i32, ptr %275, align 4
-  %277 = lshr i32 %276, 1
-  %278 = icmp eq i32 %272, %277
-  br i1 %278, label %282, label %279
-279:
-  %280 = zext nneg i32 %277 to i64
-  %281 = sub nsw i64 %273, %280
-  br label %372
-282:
-  br i1 %268, label %283, label %291
-283:
-  %284 = add i64 %269, 4
-  %285 = inttoptr i64 %284 to ptr
-  %286 = load i32, ptr %285, align 4
-  %287 = add i64 %274, 4
-  %288 = inttoptr i64 %287 to ptr
-  %289 = load i32, ptr %288, align 4
-  %290 = icmp eq i32 %286, %289
-  br i1 %290, label %372, label %305
-291:
-  %292 = add nsw i64 %269, 8
-  %293 = add nsw i64 %274, 8
-  br label %350
-294:
-  %295 = sub nsw i64 %60, %61
-  br label %372
-296:
-  %297 = shl i64 %370, 2
-  %298 = add i64 %297, %292
-  %299 = inttoptr i64 %298 to ptr
-  %300 = load i32, ptr %299, align 4
-  %301 = add i64 %297, %293
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load i32, ptr %302, align 4
-  %304 = icmp eq i32 %300, %303
-  br i1 %304, label %372, label %305
-305:
-  %306 = phi i32 [ %300, %296 ], [ %286, %283 ]
-  %307 = phi i32 [ %303, %296 ], [ %289, %283 ]
-  %308 = zext i32 %307 to i64
-  %309 = zext i32 %306 to i64
-  br label %59
-310:
-  %311 = icmp samesign ult i64 %90, 7
-  br i1 %311, label %312, label %315
-312:
-  %313 = getelementptr inbounds nuw i64, ptr @0, i64 %90
-  %314 = load i64, ptr %313, align 8
-  br label %315
-315:
-  %316 = phi i64 [ %314, %312 ], [ 2, %109 ], [ 0, %310 ]
-  %317 = icmp eq i64 %110, %316
-  br i1 %317, label %120, label %112
-318:
-  %319 = icmp samesign ult i64 %90, 7
-  br i1 %319, label %320, label %323
-320:
-  %321 = getelementptr inbounds nuw i64, ptr @1, i64 %90
-  %322 = load i64, ptr %321, align 8
-  br label %323
-323:
-  %324 = phi i64 [ %322, %320 ], [ -2, %118 ], [ 0, %318 ]
-  %325 = add nsw i64 %324, %119
-  br label %372
-326:
-  %327 = shl i64 %61, 32
-  %328 = ashr i64 %327, 33
+  %210 = and i32 %209, 255
+  %211 = icmp ne i32 %210, 6
+  %212 = or i1 %182, %211
+  br i1 %212, label %213, label %241
+213:
+  %214 = inttoptr i64 %168 to ptr
+  %215 = load i32, ptr %214, align 4
+  %216 = icmp ult i32 %215, 2
+  br i1 %216, label %245, label %217
+217:
+  %218 = and i64 %60, 7
+  %219 = icmp eq i64 %218, 4
+  br i1 %219, label %220, label %234
+220:
+  %221 = inttoptr i64 %172 to ptr
+  %222 = load i32, ptr %221, align 4
+  %223 = and i32 %222, 1
+  %224 = icmp eq i32 %223, 0
+  br i1 %224, label %234, label %225
+225:
+  %226 = xor i32 %222, %215
+  %227 = icmp ult i32 %226, 2
+  br i1 %227, label %228, label %245
+228:
+  %229 = add nsw i64 %168, 8
+  %230 = inttoptr i64 %229 to ptr
+  %231 = load i32, ptr %230, align 4
+  %232 = and i32 %231, 1
+  %233 = icmp eq i32 %232, 0
+  br i1 %233, label %241, label %245
+234:
+  %235 = add nsw i64 %178, 8
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load i32, ptr %236, align 4
+  %238 = and i32 %237, 255
+  %239 = icmp ne i32 %238, 6
+  %240 = or i1 %183, %239
+  br i1 %240, label %245, label %241
+241:
+  %242 = load i64, ptr %40, align 8
+  %243 = or i64 %242, 1
+  store i64 %243, ptr %40, align 8
+  %244 = load i64, ptr %6, align 8
+  br label %245
+245:
+  %246 = phi i64 [ %150, %149 ], [ %156, %234 ], [ %156, %213 ], [ %156, %225 ], [ %156, %161 ], [ %156, %228 ], [ %156, %241 ], [ %156, %151 ]
+  %247 = phi i64 [ %147, %149 ], [ %147, %234 ], [ %147, %213 ], [ %147, %225 ], [ %147, %161 ], [ %147, %228 ], [ %244, %241 ], [ %147, %151 ]
+  %248 = phi i1 [ false, %149 ], [ true, %234 ], [ true, %213 ], [ true, %225 ], [ true, %161 ], [ true, %228 ], [ true, %241 ], [ false, %151 ]
+  %249 = add nsw i64 %247, %148
+  %250 = inttoptr i64 %249 to ptr
+  %251 = load i32, ptr %250, align 4
+  %252 = lshr i32 %251, 1
+  %253 = zext nneg i32 %252 to i64
+  %254 = add nsw i64 %247, %246
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i32, ptr %255, align 4
+  %257 = lshr i32 %256, 1
+  %258 = icmp eq i32 %252, %257
+  br i1 %258, label %262, label %259
+259:
+  %260 = zext nneg i32 %257 to i64
+  %261 = sub nsw i64 %253, %260
   br label %347
-329:
-  %330 = ashr i64 %61, 32
-  %331 = icmp eq i64 %330, 0
-  br i1 %331, label %332, label %347
-332:
-  %333 = load i64, ptr %6, align 8
-  %334 = add i64 %333, 200
-  %335 = inttoptr i64 %334 to ptr
-  %336 = load i64, ptr %335, align 8
-  %337 = lshr i64 %61, 8
-  %338 = xor i64 %337, -1
-  %339 = shl nsw i64 %338, 3
-  %340 = add i64 %336, %339
-  %341 = inttoptr i64 %340 to ptr
-  %342 = load i64, ptr %341, align 8
-  %343 = add nsw i64 %342, 40
-  %344 = inttoptr i64 %343 to ptr
-  %345 = load i32, ptr %344, align 4
-  %346 = sext i32 %345 to i64
+262:
+  br i1 %248, label %263, label %266
+263:
+  %264 = add i64 %249, 4
+  %265 = add i64 %254, 4
+  br label %275
+266:
+  %267 = add nsw i64 %249, 8
+  %268 = add nsw i64 %254, 8
+  br label %325
+269:
+  %270 = sub nsw i64 %61, %60
   br label %347
+271:
+  %272 = shl i64 %345, 2
+  %273 = add i64 %272, %267
+  %274 = add i64 %272, %268
+  br label %275
+275:
+  %276 = phi i64 [ %264, %263 ], [ %273, %271 ]
+  %277 = phi i64 [ %265, %263 ], [ %274, %271 ]
+  %278 = inttoptr i64 %277 to ptr
+  %279 = load i32, ptr %278, align 4
+  %280 = zext i32 %279 to i64
+  %281 = inttoptr i64 %276 to ptr
+  %282 = load i32, ptr %281, align 4
+  %283 = zext i32 %282 to i64
+  %284 = icmp eq i32 %282, %279
+  br i1 %284, label %347, label %59
+285:
+  %286 = icmp samesign ult i64 %90, 7
+  br i1 %286, label %287, label %290
+287:
+  %288 = getelementptr inbounds nuw i64, ptr @0, i64 %90
+  %289 = load i64, ptr %288, align 8
+  br label %290
+290:
+  %291 = phi i64 [ %289, %287 ], [ 2, %109 ], [ 0, %285 ]
+  %292 = icmp eq i64 %110, %291
+  br i1 %292, label %120, label %112
+293:
+  %294 = icmp samesign ult i64 %90, 7
+  br i1 %294, label %295, label %298
+295:
+  %296 = getelementptr inbounds nuw i64, ptr @1, i64 %90
+  %297 = load i64, ptr %296, align 8
+  br label %298
+298:
+  %299 = phi i64 [ %297, %295 ], [ -2, %118 ], [ 0, %293 ]
+  %300 = add nsw i64 %299, %119
+  br label %347
+301:
+  %302 = shl i64 %60, 32
+  %303 = ashr i64 %302, 33
+  br label %322
+304:
+  %305 = ashr i64 %60, 32
+  %306 = icmp eq i64 %305, 0
+  br i1 %306, label %307, label %322
+307:
+  %308 = load i64, ptr %6, align 8
+  %309 = add i64 %308, 200
+  %310 = inttoptr i64 %309 to ptr
+  %311 = load i64, ptr %310, align 8
+  %312 = lshr i64 %60, 8
+  %313 = xor i64 %312, -1
+  %314 = shl nsw i64 %313, 3
+  %315 = add i64 %311, %314
+  %316 = inttoptr i64 %315 to ptr
+  %317 = load i64, ptr %316, align 8
+  %318 = add nsw i64 %317, 40
+  %319 = inttoptr i64 %318 to ptr
+  %320 = load i32, ptr %319, align 4
+  %321 = sext i32 %320 to i64
+  br label %322
+322:
+  %323 = phi i64 [ %303, %301 ], [ %321, %307 ], [ %305, %304 ]
+  %324 = sub nsw i64 %141, %323
+  br label %347
+325:
+  %326 = phi i64 [ 0, %266 ], [ %342, %341 ]
+  %327 = shl nsw i64 %326, 2
+  %328 = add nsw i64 %327, %267
+  %329 = add nsw i64 %327, %268
+  %330 = inttoptr i64 %328 to ptr
+  %331 = load <8 x i32>, ptr %330, align 4
+  %332 = inttoptr i64 %329 to ptr
+  %333 = load <8 x i32>, ptr %332, align 4
+  %334 = icmp ne <8 x i32> %331, %333
+  %335 = bitcast <8 x i1> %334 to i8
+  %336 = icmp eq i8 %335, 0
+  br i1 %336, label %341, label %337
+337:
+  %338 = tail call i8 @llvm.cttz.i8(i8 %335, i1 true)
+  %339 = zext nneg i8 %338 to i64
+  %340 = or disjoint i64 %326, %339
+  br label %344
+341:
+  %342 = add nuw nsw i64 %326, 8
+  %343 = icmp samesign ult i64 %342, %253
+  br i1 %343, label %325, label %344
+344:
+  %345 = phi i64 [ %340, %337 ], [ %342, %341 ]
+  %346 = icmp slt i64 %345, %253
+  br i1 %346, label %271, label %269
 347:
-  %348 = phi i64 [ %328, %326 ], [ %346, %332 ], [ %330, %329 ]
-  %349 = sub nsw i64 %141, %348
-  br label %372
+  %348 = phi i64 [ %70, %65 ], [ %300, %298 ], [ %324, %322 ], [ %144, %143 ], [ %261, %259 ], [ %270, %269 ], [ 0, %57 ], [ 0, %275 ]
+  %349 = icmp sgt i64 %348, -1
+  br label %677
 350:
-  %351 = phi i64 [ 0, %291 ], [ %367, %366 ]
-  %352 = shl nsw i64 %351, 2
-  %353 = add nsw i64 %352, %292
-  %354 = add nsw i64 %352, %293
-  %355 = inttoptr i64 %353 to ptr
-  %356 = load <8 x i32>, ptr %355, align 4
-  %357 = inttoptr i64 %354 to ptr
-  %358 = load <8 x i32>, ptr %357, align 4
-  %359 = icmp ne <8 x i32> %356, %358
-  %360 = bitcast <8 x i1> %359 to i8
-  %361 = icmp eq i8 %360, 0
-  br i1 %361, label %366, label %362
-362:
-  %363 = tail call i8 @llvm.cttz.i8(i8 %360, i1 true)
-  %364 = zext nneg i8 %363 to i64
-  %365 = or disjoint i64 %351, %364
-  br label %369
-366:
-  %367 = add nuw nsw i64 %351, 8
-  %368 = icmp samesign ult i64 %367, %273
-  br i1 %368, label %350, label %369
-369:
-  %370 = phi i64 [ %365, %362 ], [ %367, %366 ]
-  %371 = icmp slt i64 %370, %273
-  br i1 %371, label %296, label %294
+  %351 = or disjoint i64 %42, %53
+  %352 = xor i64 %351, -7046029254386353131
+  %353 = zext i64 %352 to i128
+  %354 = mul nuw i128 %353, 15485907386658061761
+  %355 = lshr i128 %354, 64
+  %356 = xor i128 %355, %354
+  %357 = trunc i128 %356 to i64
+  %358 = and i64 %357, 262128
+  %359 = add nsw i64 %43, %358
+  %360 = add i64 %359, 8
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i64, ptr %361, align 8
+  %363 = inttoptr i64 %359 to ptr
+  %364 = load i64, ptr %363, align 8
+  %365 = and i64 %362, 4294967295
+  %366 = icmp ne i64 %364, %351
+  %367 = icmp ne i64 %365, 82
+  %368 = or i1 %366, %367
+  %369 = lshr i64 %362, 32
+  %370 = icmp eq i64 %369, 0
+  %371 = or i1 %370, %368
+  br i1 %371, label %372, label %674
 372:
-  %373 = phi i64 [ %70, %65 ], [ %325, %323 ], [ %349, %347 ], [ %144, %143 ], [ %281, %279 ], [ %295, %294 ], [ 0, %57 ], [ 0, %296 ], [ 0, %283 ]
-  %374 = icmp sgt i64 %373, -1
-  br label %727
-375:
-  %376 = or disjoint i64 %42, %53
-  %377 = xor i64 %376, -7046029254386353131
-  %378 = zext i64 %377 to i128
-  %379 = mul nuw i128 %378, 15485907386658061761
-  %380 = lshr i128 %379, 64
-  %381 = xor i128 %380, %379
-  %382 = trunc i128 %381 to i64
-  %383 = and i64 %382, 262128
-  %384 = add nsw i64 %43, %383
-  %385 = add i64 %384, 8
-  %386 = inttoptr i64 %385 to ptr
-  %387 = load i64, ptr %386, align 8
-  %388 = inttoptr i64 %384 to ptr
-  %389 = load i64, ptr %388, align 8
-  %390 = and i64 %387, 4294967295
-  %391 = icmp ne i64 %389, %376
-  %392 = icmp ne i64 %390, 82
-  %393 = or i1 %391, %392
-  %394 = lshr i64 %387, 32
-  %395 = icmp eq i64 %394, 0
-  %396 = or i1 %395, %393
-  br i1 %396, label %397, label %724
-397:
-  %398 = icmp eq i64 %3, %53
-  br i1 %398, label %717, label %399
-399:
-  %400 = phi i64 [ %649, %645 ], [ %3, %397 ]
-  %401 = phi i64 [ %648, %645 ], [ %53, %397 ]
-  %402 = and i64 %400, 1
-  %403 = and i64 %402, %401
-  %404 = icmp eq i64 %403, 0
-  br i1 %404, label %411, label %405
-405:
-  %406 = shl nuw i64 %401, 32
-  %407 = ashr i64 %406, 33
-  %408 = shl i64 %400, 32
-  %409 = ashr i64 %408, 33
-  %410 = sub nsw i64 %407, %409
-  br label %712
-411:
-  %412 = and i64 %401, 1
-  %413 = icmp ne i64 %412, 0
-  %414 = and i64 %401, 255
-  %415 = icmp eq i64 %414, 10
-  %416 = or i1 %413, %415
-  %417 = and i64 %401, 2
-  %418 = icmp eq i64 %417, 0
-  %419 = select i1 %418, i64 4, i64 255
-  %420 = and i64 %419, %401
-  %421 = select i1 %416, i64 1, i64 %420
-  %422 = icmp ne i64 %402, 0
-  %423 = and i64 %400, 255
-  %424 = icmp eq i64 %423, 10
-  %425 = or i1 %422, %424
-  %426 = and i64 %400, 2
-  %427 = icmp eq i64 %426, 0
-  %428 = select i1 %427, i64 4, i64 255
-  %429 = and i64 %428, %400
-  %430 = select i1 %425, i64 1, i64 %429
-  %431 = icmp ne i64 %421, %430
-  %432 = icmp eq i64 %421, 1
-  %433 = or i1 %431, %432
-  br i1 %433, label %434, label %482
-434:
-  %435 = icmp eq i64 %421, %430
-  %436 = icmp eq i64 %421, 14
-  %437 = or i1 %435, %436
-  %438 = icmp eq i64 %430, 14
-  %439 = or i1 %438, %437
-  br i1 %439, label %443, label %440
-440:
-  %441 = load i64, ptr %40, align 8
-  %442 = or i64 %441, 1
-  store i64 %442, ptr %40, align 8
-  br label %443
-443:
-  br i1 %432, label %449, label %444
-444:
-  %445 = icmp samesign ult i64 %421, 7
-  br i1 %445, label %446, label %449
-446:
-  %447 = getelementptr inbounds nuw i64, ptr @0, i64 %421
-  %448 = load i64, ptr %447, align 8
-  br label %449
-449:
-  %450 = phi i64 [ %448, %446 ], [ 2, %443 ], [ 0, %444 ]
-  %451 = icmp eq i64 %430, 1
-  br i1 %451, label %655, label %650
-452:
-  br i1 %432, label %458, label %453
-453:
-  %454 = icmp samesign ult i64 %421, 7
-  br i1 %454, label %455, label %458
+  %373 = icmp eq i64 %3, %53
+  br i1 %373, label %667, label %374
+374:
+  %375 = phi i64 [ %595, %590 ], [ %53, %372 ]
+  %376 = phi i64 [ %598, %590 ], [ %3, %372 ]
+  %377 = and i64 %376, 1
+  %378 = and i64 %377, %375
+  %379 = icmp eq i64 %378, 0
+  br i1 %379, label %386, label %380
+380:
+  %381 = shl nuw i64 %375, 32
+  %382 = ashr i64 %381, 33
+  %383 = shl i64 %376, 32
+  %384 = ashr i64 %383, 33
+  %385 = sub nsw i64 %382, %384
+  br label %662
+386:
+  %387 = and i64 %375, 1
+  %388 = icmp ne i64 %387, 0
+  %389 = and i64 %375, 255
+  %390 = icmp eq i64 %389, 10
+  %391 = or i1 %388, %390
+  %392 = and i64 %375, 2
+  %393 = icmp eq i64 %392, 0
+  %394 = and i64 %375, 4
+  %395 = select i1 %393, i64 %394, i64 %389
+  %396 = select i1 %391, i64 1, i64 %395
+  %397 = icmp ne i64 %377, 0
+  %398 = and i64 %376, 255
+  %399 = icmp eq i64 %398, 10
+  %400 = or i1 %397, %399
+  %401 = and i64 %376, 2
+  %402 = icmp eq i64 %401, 0
+  %403 = and i64 %376, 4
+  %404 = select i1 %402, i64 %403, i64 %398
+  %405 = select i1 %400, i64 1, i64 %404
+  %406 = icmp ne i64 %396, %405
+  %407 = icmp eq i64 %396, 1
+  %408 = or i1 %407, %406
+  br i1 %408, label %409, label %457
+409:
+  %410 = icmp eq i64 %396, %405
+  %411 = icmp eq i64 %396, 14
+  %412 = or i1 %411, %410
+  %413 = icmp eq i64 %405, 14
+  %414 = or i1 %413, %412
+  br i1 %414, label %418, label %415
+415:
+  %416 = load i64, ptr %40, align 8
+  %417 = or i64 %416, 1
+  store i64 %417, ptr %40, align 8
+  br label %418
+418:
+  br i1 %407, label %424, label %419
+419:
+  %420 = icmp samesign ult i64 %396, 7
+  br i1 %420, label %421, label %424
+421:
+  %422 = getelementptr inbounds nuw i64, ptr @0, i64 %396
+  %423 = load i64, ptr %422, align 8
+  br label %424
+424:
+  %425 = phi i64 [ %423, %421 ], [ 2, %418 ], [ 0, %419 ]
+  %426 = icmp eq i64 %405, 1
+  br i1 %426, label %605, label %600
+427:
+  br i1 %407, label %433, label %428
+428:
+  %429 = icmp samesign ult i64 %396, 7
+  br i1 %429, label %430, label %433
+430:
+  %431 = getelementptr inbounds nuw i64, ptr @0, i64 %396
+  %432 = load i64, ptr %431, align 8
+  br label %433
+433:
+  %434 = phi i64 [ %432, %430 ], [ 2, %427 ], [ 0, %428 ]
+  br i1 %426, label %613, label %608
+435:
+  br i1 %407, label %454, label %457
+436:
+  %437 = shl nuw i64 %375, 32
+  %438 = ashr i64 %437, 33
+  br label %455
+439:
+  %440 = load i64, ptr %6, align 8
+  %441 = add i64 %440, 200
+  %442 = inttoptr i64 %441 to ptr
+  %443 = load i64, ptr %442, align 8
+  %444 = lshr i64 %375, 8
+  %445 = xor i64 %444, -1
+  %446 = shl nsw i64 %445, 3
+  %447 = add i64 %443, %446
+  %448 = inttoptr i64 %447 to ptr
+  %449 = load i64, ptr %448, align 8
+  %450 = add nsw i64 %449, 40
+  %451 = inttoptr i64 %450 to ptr
+  %452 = load i32, ptr %451, align 4
+  %453 = sext i32 %452 to i64
+  br label %455
+454:
+  br i1 %388, label %436, label %439
 455:
-  %456 = getelementptr inbounds nuw i64, ptr @0, i64 %421
-  %457 = load i64, ptr %456, align 8
-  br label %458
+  %456 = phi i64 [ %438, %436 ], [ %453, %439 ]
+  br i1 %397, label %616, label %619
+457:
+  br i1 %393, label %460, label %458
 458:
-  %459 = phi i64 [ %457, %455 ], [ 2, %452 ], [ 0, %453 ]
-  br i1 %451, label %663, label %658
+  %459 = sub nsw i64 %375, %376
+  br label %662
 460:
-  br i1 %432, label %479, label %482
-461:
-  %462 = shl nuw i64 %401, 32
-  %463 = ashr i64 %462, 33
-  br label %480
+  %461 = icmp eq i64 %396, 4
+  %462 = load i64, ptr %6, align 8
+  %463 = shl nuw nsw i64 %375, 1
+  br i1 %461, label %466, label %464
 464:
-  %465 = load i64, ptr %6, align 8
-  %466 = add i64 %465, 200
-  %467 = inttoptr i64 %466 to ptr
-  %468 = load i64, ptr %467, align 8
-  %469 = lshr i64 %401, 8
-  %470 = xor i64 %469, -1
-  %471 = shl nsw i64 %470, 3
-  %472 = add i64 %468, %471
+  %465 = shl nsw i64 %376, 1
+  br label %560
+466:
+  %467 = add i64 %462, 4
+  %468 = add i64 %467, %463
+  %469 = inttoptr i64 %468 to ptr
+  %470 = load i32, ptr %469, align 4
+  %471 = shl nsw i64 %376, 1
+  %472 = add i64 %467, %471
   %473 = inttoptr i64 %472 to ptr
-  %474 = load i64, ptr %473, align 8
-  %475 = add nsw i64 %474, 40
-  %476 = inttoptr i64 %475 to ptr
-  %477 = load i32, ptr %476, align 4
-  %478 = sext i32 %477 to i64
-  br label %480
-479:
-  br i1 %413, label %461, label %464
-480:
-  %481 = phi i64 [ %463, %461 ], [ %478, %464 ]
-  br i1 %422, label %666, label %669
-482:
-  br i1 %418, label %485, label %483
-483:
-  %484 = sub nsw i64 %401, %400
-  br label %712
-485:
-  %486 = icmp eq i64 %421, 4
-  %487 = load i64, ptr %6, align 8
-  %488 = shl nuw nsw i64 %401, 1
-  br i1 %486, label %491, label %489
-489:
-  %490 = shl nsw i64 %400, 1
-  br label %605
-491:
-  %492 = add i64 %487, 4
-  %493 = add i64 %492, %488
-  %494 = inttoptr i64 %493 to ptr
-  %495 = load i32, ptr %494, align 4
-  %496 = shl nsw i64 %400, 1
-  %497 = add i64 %492, %496
-  %498 = inttoptr i64 %497 to ptr
-  %499 = load i32, ptr %498, align 4
-  %500 = icmp eq i32 %495, %499
-  br i1 %500, label %605, label %501
-501:
-  %502 = add nsw i64 %487, %488
-  %503 = add i64 %502, 4
-  %504 = inttoptr i64 %503 to ptr
-  %505 = load i32, ptr %504, align 4
-  %506 = zext i32 %505 to i64
-  %507 = shl nuw nsw i64 %506, 1
-  %508 = add nsw i64 %507, %487
-  %509 = add i64 %508, 4
-  %510 = inttoptr i64 %509 to ptr
-  %511 = load i32, ptr %510, align 4
-  %512 = add nsw i64 %487, %496
-  %513 = add i64 %512, 4
-  %514 = inttoptr i64 %513 to ptr
-  %515 = load i32, ptr %514, align 4
-  %516 = zext i32 %515 to i64
-  %517 = shl nuw nsw i64 %516, 1
-  %518 = add nsw i64 %517, %487
-  %519 = add i64 %518, 4
-  %520 = inttoptr i64 %519 to ptr
-  %521 = load i32, ptr %520, align 4
-  %522 = icmp eq i32 %521, 6
-  %523 = icmp eq i32 %511, 6
-  %524 = and i1 %523, %522
-  br i1 %524, label %605, label %525
-525:
-  %526 = inttoptr i64 %518 to ptr
-  %527 = load i32, ptr %526, align 4
-  %528 = icmp ult i32 %527, 2
-  br i1 %528, label %563, label %529
-529:
-  %530 = and i64 %401, 5
-  %531 = icmp eq i64 %530, 4
-  br i1 %531, label %532, label %546
+  %474 = load i32, ptr %473, align 4
+  %475 = icmp eq i32 %470, %474
+  br i1 %475, label %560, label %476
+476:
+  %477 = add nsw i64 %462, %463
+  %478 = add i64 %477, 4
+  %479 = inttoptr i64 %478 to ptr
+  %480 = load i32, ptr %479, align 4
+  %481 = zext i32 %480 to i64
+  %482 = shl nuw nsw i64 %481, 1
+  %483 = add nsw i64 %482, %462
+  %484 = add i64 %483, 4
+  %485 = inttoptr i64 %484 to ptr
+  %486 = load i32, ptr %485, align 4
+  %487 = add nsw i64 %462, %471
+  %488 = add i64 %487, 4
+  %489 = inttoptr i64 %488 to ptr
+  %490 = load i32, ptr %489, align 4
+  %491 = zext i32 %490 to i64
+  %492 = shl nuw nsw i64 %491, 1
+  %493 = add nsw i64 %492, %462
+  %494 = add i64 %493, 4
+  %495 = inttoptr i64 %494 to ptr
+  %496 = load i32, ptr %495, align 4
+  %497 = icmp eq i32 %496, 6
+  %498 = icmp eq i32 %486, 6
+  %499 = and i1 %498, %497
+  br i1 %499, label %560, label %500
+500:
+  %501 = inttoptr i64 %493 to ptr
+  %502 = load i32, ptr %501, align 4
+  %503 = icmp ult i32 %502, 2
+  br i1 %503, label %528, label %504
+504:
+  %505 = and i64 %375, 5
+  %506 = icmp eq i64 %505, 4
+  br i1 %506, label %507, label %521
+507:
+  %508 = inttoptr i64 %477 to ptr
+  %509 = load i32, ptr %508, align 4
+  %510 = and i32 %509, 1
+  %511 = icmp eq i32 %510, 0
+  br i1 %511, label %521, label %512
+512:
+  %513 = xor i32 %509, %502
+  %514 = icmp ult i32 %513, 2
+  br i1 %514, label %515, label %528
+515:
+  %516 = add nsw i64 %493, 8
+  %517 = inttoptr i64 %516 to ptr
+  %518 = load i32, ptr %517, align 4
+  %519 = and i32 %518, 1
+  %520 = icmp eq i32 %519, 0
+  br i1 %520, label %556, label %528
+521:
+  %522 = add nsw i64 %483, 8
+  %523 = inttoptr i64 %522 to ptr
+  %524 = load i32, ptr %523, align 4
+  %525 = and i32 %524, 255
+  %526 = icmp ne i32 %525, 6
+  %527 = or i1 %497, %526
+  br i1 %527, label %528, label %556
+528:
+  %529 = inttoptr i64 %483 to ptr
+  %530 = load i32, ptr %529, align 4
+  %531 = icmp ult i32 %530, 2
+  br i1 %531, label %560, label %532
 532:
-  %533 = inttoptr i64 %502 to ptr
-  %534 = load i32, ptr %533, align 4
-  %535 = and i32 %534, 1
-  %536 = icmp eq i32 %535, 0
-  br i1 %536, label %546, label %537
-537:
-  %538 = xor i32 %534, %527
-  %539 = icmp ult i32 %538, 2
-  br i1 %539, label %540, label %563
+  %533 = and i64 %376, 7
+  %534 = icmp eq i64 %533, 4
+  br i1 %534, label %535, label %549
+535:
+  %536 = inttoptr i64 %487 to ptr
+  %537 = load i32, ptr %536, align 4
+  %538 = and i32 %537, 1
+  %539 = icmp eq i32 %538, 0
+  br i1 %539, label %549, label %540
 540:
-  %541 = add nsw i64 %518, 8
-  %542 = inttoptr i64 %541 to ptr
-  %543 = load i32, ptr %542, align 4
-  %544 = and i32 %543, 1
-  %545 = icmp eq i32 %544, 0
-  br i1 %545, label %601, label %563
-546:
-  %547 = add nsw i64 %508, 8
-  %548 = inttoptr i64 %547 to ptr
-  %549 = load i32, ptr %548, align 4
-  %550 = zext i32 %549 to i64
-  %551 = and i32 %549, 1
-  %552 = icmp ne i32 %551, 0
-  %553 = and i64 %550, 255
-  %554 = icmp eq i64 %553, 10
-  %555 = or i1 %552, %554
-  br i1 %555, label %563, label %556
+  %541 = xor i32 %537, %530
+  %542 = icmp ult i32 %541, 2
+  br i1 %542, label %543, label %560
+543:
+  %544 = add nsw i64 %483, 8
+  %545 = inttoptr i64 %544 to ptr
+  %546 = load i32, ptr %545, align 4
+  %547 = and i32 %546, 1
+  %548 = icmp eq i32 %547, 0
+  br i1 %548, label %556, label %560
+549:
+  %550 = add nsw i64 %493, 8
+  %551 = inttoptr i64 %550 to ptr
+  %552 = load i32, ptr %551, align 4
+  %553 = and i32 %552, 255
+  %554 = icmp ne i32 %553, 6
+  %555 = or i1 %498, %554
+  br i1 %555, label %560, label %556
 556:
-  %557 = and i32 %549, 2
-  %558 = icmp eq i32 %557, 0
-  %559 = select i1 %558, i64 4, i64 254
-  %560 = and i64 %559, %550
-  %561 = icmp ne i64 %560, 6
-  %562 = or i1 %522, %561
-  br i1 %562, label %563, label %601
-563:
-  %564 = inttoptr i64 %508 to ptr
-  %565 = load i32, ptr %564, align 4
-  %566 = icmp ult i32 %565, 2
-  br i1 %566, label %605, label %567
-567:
-  %568 = and i64 %400, 7
-  %569 = icmp eq i64 %568, 4
-  br i1 %569, label %570, label %584
-570:
-  %571 = inttoptr i64 %512 to ptr
-  %572 = load i32, ptr %571, align 4
-  %573 = and i32 %572, 1
-  %574 = icmp eq i32 %573, 0
-  br i1 %574, label %584, label %575
-575:
-  %576 = xor i32 %572, %565
-  %577 = icmp ult i32 %576, 2
-  br i1 %577, label %578, label %605
+  %557 = load i64, ptr %40, align 8
+  %558 = or i64 %557, 1
+  store i64 %558, ptr %40, align 8
+  %559 = load i64, ptr %6, align 8
+  br label %560
+560:
+  %561 = phi i64 [ %465, %464 ], [ %471, %549 ], [ %471, %528 ], [ %471, %540 ], [ %471, %476 ], [ %471, %543 ], [ %471, %556 ], [ %471, %466 ]
+  %562 = phi i64 [ %462, %464 ], [ %462, %549 ], [ %462, %528 ], [ %462, %540 ], [ %462, %476 ], [ %462, %543 ], [ %559, %556 ], [ %462, %466 ]
+  %563 = phi i1 [ false, %464 ], [ true, %549 ], [ true, %528 ], [ true, %540 ], [ true, %476 ], [ true, %543 ], [ true, %556 ], [ false, %466 ]
+  %564 = add nsw i64 %562, %463
+  %565 = inttoptr i64 %564 to ptr
+  %566 = load i32, ptr %565, align 4
+  %567 = lshr i32 %566, 1
+  %568 = zext nneg i32 %567 to i64
+  %569 = add nsw i64 %562, %561
+  %570 = inttoptr i64 %569 to ptr
+  %571 = load i32, ptr %570, align 4
+  %572 = lshr i32 %571, 1
+  %573 = icmp eq i32 %567, %572
+  br i1 %573, label %577, label %574
+574:
+  %575 = zext nneg i32 %572 to i64
+  %576 = sub nsw i64 %568, %575
+  br label %662
+577:
+  br i1 %563, label %578, label %581
 578:
-  %579 = add nsw i64 %508, 8
-  %580 = inttoptr i64 %579 to ptr
-  %581 = load i32, ptr %580, align 4
-  %582 = and i32 %581, 1
-  %583 = icmp eq i32 %582, 0
-  br i1 %583, label %601, label %605
+  %579 = add i64 %564, 4
+  %580 = add i64 %569, 4
+  br label %590
+581:
+  %582 = add nsw i64 %564, 8
+  %583 = add nsw i64 %569, 8
+  br label %640
 584:
-  %585 = add nsw i64 %518, 8
-  %586 = inttoptr i64 %585 to ptr
-  %587 = load i32, ptr %586, align 4
-  %588 = zext i32 %587 to i64
-  %589 = and i32 %587, 1
-  %590 = icmp ne i32 %589, 0
-  %591 = and i64 %588, 255
-  %592 = icmp eq i64 %591, 10
-  %593 = or i1 %590, %592
-  br i1 %593, label %605, label %594
-594:
-  %595 = and i32 %587, 2
-  %596 = icmp eq i32 %595, 0
-  %597 = select i1 %596, i64 4, i64 254
-  %598 = and i64 %597, %588
-  %599 = icmp ne i64 %598, 6
-  %600 = or i1 %523, %599
-  br i1 %600, label %605, label %601
-601:
-  %602 = load i64, ptr %40, align 8
-  %603 = or i64 %602, 1
-  store i64 %603, ptr %40, align 8
-  %604 = load i64, ptr %6, align 8
+  %585 = sub nsw i64 %375, %376
+  br label %662
+586:
+  %587 = shl i64 %660, 2
+  %588 = add i64 %587, %582
+  %589 = add i64 %587, %583
+  br label %590
+590:
+  %591 = phi i64 [ %580, %578 ], [ %589, %586 ]
+  %592 = phi i64 [ %579, %578 ], [ %588, %586 ]
+  %593 = inttoptr i64 %592 to ptr
+  %594 = load i32, ptr %593, align 4
+  %595 = zext i32 %594 to i64
+  %596 = inttoptr i64 %591 to ptr
+  %597 = load i32, ptr %596, align 4
+  %598 = zext i32 %597 to i64
+  %599 = icmp eq i32 %594, %597
+  br i1 %599, label %667, label %374
+600:
+  %601 = icmp samesign ult i64 %405, 7
+  br i1 %601, label %602, label %605
+602:
+  %603 = getelementptr inbounds nuw i64, ptr @0, i64 %405
+  %604 = load i64, ptr %603, align 8
   br label %605
 605:
-  %606 = phi i64 [ %490, %489 ], [ %496, %584 ], [ %496, %594 ], [ %496, %563 ], [ %496, %575 ], [ %496, %501 ], [ %496, %578 ], [ %496, %601 ], [ %496, %491 ]
-  %607 = phi i64 [ %487, %489 ], [ %487, %584 ], [ %487, %594 ], [ %487, %563 ], [ %487, %575 ], [ %487, %501 ], [ %487, %578 ], [ %604, %601 ], [ %487, %491 ]
-  %608 = phi i1 [ false, %489 ], [ true, %584 ], [ true, %594 ], [ true, %563 ], [ true, %575 ], [ true, %501 ], [ true, %578 ], [ true, %601 ], [ false, %491 ]
-  %609 = add nsw i64 %607, %488
-  %610 = inttoptr i64 %609 to ptr
-  %611 = load i32, ptr %610, align 4
-  %612 = lshr i32 %611, 1
-  %613 = zext nneg i32 %612 to i64
-  %614 = add nsw i64 %607, %606
-  %615 = inttoptr i64 %614 to ptr
-  %616 = load i32, ptr %615, align 4
-  %617 = lshr i32 %616, 1
-  %618 = icmp eq i32 %612, %617
-  br i1 %618, label %622, label %619
+  %606 = phi i64 [ %604, %602 ], [ 2, %424 ], [ 0, %600 ]
+  %607 = icmp eq i64 %425, %606
+  br i1 %607, label %435, label %427
+608:
+  %609 = icmp samesign ult i64 %405, 7
+  br i1 %609, label %610, label %613
+610:
+  %611 = getelementptr inbounds nuw i64, ptr @1, i64 %405
+  %612 = load i64, ptr %611, align 8
+  br label %613
+613:
+  %614 = phi i64 [ %612, %610 ], [ -2, %433 ], [ 0, %608 ]
+  %615 = add nsw i64 %614, %434
+  br label %662
+616:
+  %617 = shl i64 %376, 32
+  %618 = ashr i64 %617, 33
+  br label %637
 619:
-  %620 = zext nneg i32 %617 to i64
-  %621 = sub nsw i64 %613, %620
-  br label %712
+  %620 = ashr i64 %376, 32
+  %621 = icmp eq i64 %620, 0
+  br i1 %621, label %622, label %637
 622:
-  br i1 %608, label %623, label %631
-623:
-  %624 = add i64 %609, 4
+  %623 = load i64, ptr %6, align 8
+  %624 = add i64 %623, 200
   %625 = inttoptr i64 %624 to ptr
-  %626 = load i32, ptr %625, align 4
-  %627 = add i64 %614, 4
-  %628 = inttoptr i64 %627 to ptr
-  %629 = load i32, ptr %628, align 4
-  %630 = icmp eq i32 %626, %629
-  br i1 %630, label %717, label %645
-631:
-  %632 = add nsw i64 %609, 8
-  %633 = add nsw i64 %614, 8
-  br label %690
-634:
-  %635 = sub nsw i64 %401, %400
-  br label %712
-636:
-  %637 = shl i64 %710, 2
-  %638 = add i64 %637, %632
-  %639 = inttoptr i64 %638 to ptr
-  %640 = load i32, ptr %639, align 4
-  %641 = add i64 %637, %633
-  %642 = inttoptr i64 %641 to ptr
-  %643 = load i32, ptr %642, align 4
-  %644 = icmp eq i32 %640, %643
-  br i1 %644, label %717, label %645
-645:
-  %646 = phi i32 [ %643, %636 ], [ %629, %623 ]
-  %647 = phi i32 [ %640, %636 ], [ %626, %623 ]
-  %648 = zext i32 %647 to i64
-  %649 = zext i32 %646 to i64
-  br label %399
-650:
-  %651 = icmp samesign ult i64 %430, 7
-  br i1 %651, label %652, label %655
+  %626 = load i64, ptr %625, align 8
+  %627 = lshr i64 %376, 8
+  %628 = xor i64 %627, -1
+  %629 = shl nsw i64 %628, 3
+  %630 = add i64 %626, %629
+  %631 = inttoptr i64 %630 to ptr
+  %632 = load i64, ptr %631, align 8
+  %633 = add nsw i64 %632, 40
+  %634 = inttoptr i64 %633 to ptr
+  %635 = load i32, ptr %634, align 4
+  %636 = sext i32 %635 to i64
+  br label %637
+637:
+  %638 = phi i64 [ %618, %616 ], [ %636, %622 ], [ %620, %619 ]
+  %639 = sub nsw i64 %456, %638
+  br label %662
+640:
+  %641 = phi i64 [ 0, %581 ], [ %657, %656 ]
+  %642 = shl nsw i64 %641, 2
+  %643 = add nsw i64 %642, %582
+  %644 = add nsw i64 %642, %583
+  %645 = inttoptr i64 %643 to ptr
+  %646 = load <8 x i32>, ptr %645, align 4
+  %647 = inttoptr i64 %644 to ptr
+  %648 = load <8 x i32>, ptr %647, align 4
+  %649 = icmp ne <8 x i32> %646, %648
+  %650 = bitcast <8 x i1> %649 to i8
+  %651 = icmp eq i8 %650, 0
+  br i1 %651, label %656, label %652
 652:
-  %653 = getelementptr inbounds nuw i64, ptr @0, i64 %430
-  %654 = load i64, ptr %653, align 8
-  br label %655
-655:
-  %656 = phi i64 [ %654, %652 ], [ 2, %449 ], [ 0, %650 ]
-  %657 = icmp eq i64 %450, %656
-  br i1 %657, label %460, label %452
-658:
-  %659 = icmp samesign ult i64 %430, 7
-  br i1 %659, label %660, label %663
-660:
-  %661 = getelementptr inbounds nuw i64, ptr @1, i64 %430
-  %662 = load i64, ptr %661, align 8
-  br label %663
-663:
-  %664 = phi i64 [ %662, %660 ], [ -2, %458 ], [ 0, %658 ]
-  %665 = add nsw i64 %664, %459
-  br label %712
-666:
-  %667 = shl i64 %400, 32
-  %668 = ashr i64 %667, 33
-  br label %687
-669:
-  %670 = ashr i64 %400, 32
-  %671 = icmp eq i64 %670, 0
-  br i1 %671, label %672, label %687
-672:
-  %673 = load i64, ptr %6, align 8
-  %674 = add i64 %673, 200
-  %675 = inttoptr i64 %674 to ptr
-  %676 = load i64, ptr %675, align 8
-  %677 = lshr i64 %400, 8
-  %678 = xor i64 %677, -1
-  %679 = shl nsw i64 %678, 3
-  %680 = add i64 %676, %679
-  %681 = inttoptr i64 %680 to ptr
-  %682 = load i64, ptr %681, align 8
-  %683 = add nsw i64 %682, 40
-  %684 = inttoptr i64 %683 to ptr
-  %685 = load i32, ptr %684, align 4
-  %686 = sext i32 %685 to i64
-  br label %687
-687:
-  %688 = phi i64 [ %668, %666 ], [ %686, %672 ], [ %670, %669 ]
-  %689 = sub nsw i64 %481, %688
-  br label %712
-690:
-  %691 = phi i64 [ 0, %631 ], [ %707, %706 ]
-  %692 = shl nsw i64 %691, 2
-  %693 = add nsw i64 %692, %632
-  %694 = add nsw i64 %692, %633
-  %695 = inttoptr i64 %693 to ptr
-  %696 = load <8 x i32>, ptr %695, align 4
-  %697 = inttoptr i64 %694 to ptr
-  %698 = load <8 x i32>, ptr %697, align 4
-  %699 = icmp ne <8 x i32> %696, %698
-  %700 = bitcast <8 x i1> %699 to i8
-  %701 = icmp eq i8 %700, 0
-  br i1 %701, label %706, label %702
-702:
-  %703 = tail call i8 @llvm.cttz.i8(i8 %700, i1 true)
-  %704 = zext nneg i8 %703 to i64
-  %705 = or disjoint i64 %691, %704
-  br label %709
-706:
-  %707 = add nuw nsw i64 %691, 8
-  %708 = icmp samesign ult i64 %707, %613
-  br i1 %708, label %690, label %709
-709:
-  %710 = phi i64 [ %705, %702 ], [ %707, %706 ]
-  %711 = icmp slt i64 %710, %613
-  br i1 %711, label %636, label %634
-712:
-  %713 = phi i64 [ %410, %405 ], [ %665, %663 ], [ %689, %687 ], [ %484, %483 ], [ %621, %619 ], [ %635, %634 ]
-  %714 = freeze i64 %713
-  %715 = icmp slt i64 %714, 0
-  %716 = select i1 %715, i64 258, i64 2
-  br label %717
-717:
-  %718 = phi i64 [ 2, %397 ], [ %716, %712 ], [ 2, %636 ], [ 2, %623 ]
-  %719 = load i64, ptr %40, align 8
-  %720 = icmp eq i64 %719, 0
-  br i1 %720, label %721, label %724
-721:
-  store i64 %376, ptr %388, align 8
-  %722 = shl nuw nsw i64 %718, 32
-  %723 = or disjoint i64 %722, 82
-  store i64 %723, ptr %386, align 8
-  br label %724
-724:
-  %725 = phi i64 [ %394, %375 ], [ %718, %721 ], [ %718, %717 ]
-  %726 = icmp ne i64 %725, 258
-  br label %727
-727:
-  %728 = phi i1 [ %726, %724 ], [ %374, %372 ]
-  %729 = add nsw i64 %48, 1
-  %730 = select i1 %728, i64 %48, i64 %46
-  %731 = select i1 %728, i64 %45, i64 %729
-  %732 = icmp slt i64 %731, %730
-  br i1 %732, label %44, label %733
-733:
+  %653 = tail call i8 @llvm.cttz.i8(i8 %650, i1 true)
+  %654 = zext nneg i8 %653 to i64
+  %655 = or disjoint i64 %641, %654
+  br label %659
+656:
+  %657 = add nuw nsw i64 %641, 8
+  %658 = icmp samesign ult i64 %657, %568
+  br i1 %658, label %640, label %659
+659:
+  %660 = phi i64 [ %655, %652 ], [ %657, %656 ]
+  %661 = icmp slt i64 %660, %568
+  br i1 %661, label %586, label %584
+662:
+  %663 = phi i64 [ %385, %380 ], [ %615, %613 ], [ %639, %637 ], [ %459, %458 ], [ %576, %574 ], [ %585, %584 ]
+  %664 = freeze i64 %663
+  %665 = icmp slt i64 %664, 0
+  %666 = select i1 %665, i64 258, i64 2
+  br label %667
+667:
+  %668 = phi i64 [ %666, %662 ], [ 2, %372 ], [ 2, %590 ]
+  %669 = load i64, ptr %40, align 8
+  %670 = icmp eq i64 %669, 0
+  br i1 %670, label %671, label %674
+671:
+  store i64 %351, ptr %363, align 8
+  %672 = shl nuw nsw i64 %668, 32
+  %673 = or disjoint i64 %672, 82
+  store i64 %673, ptr %361, align 8
+  br label %674
+674:
+  %675 = phi i64 [ %369, %350 ], [ %668, %671 ], [ %668, %667 ]
+  %676 = icmp ne i64 %675, 258
+  br label %677
+677:
+  %678 = phi i1 [ %676, %674 ], [ %349, %347 ]
+  %679 = add nsw i64 %48, 1
+  %680 = select i1 %678, i64 %48, i64 %45
+  %681 = select i1 %678, i64 %46, i64 %679
+  %682 = icmp slt i64 %681, %680
+  br i1 %682, label %44, label %683
+683:
   store i64 %41, ptr %40, align 8
-  %734 = icmp slt i64 %731, %14
-  br i1 %734, label %735, label %742
-735:
-  %736 = shl i64 %731, 2
-  %737 = add i64 %736, %10
-  %738 = inttoptr i64 %737 to ptr
-  %739 = load i32, ptr %738, align 4
-  %740 = zext i32 %739 to i64
-  %741 = icmp eq i64 %3, %740
-  br i1 %741, label %36, label %742
-742:
+  %684 = icmp slt i64 %681, %14
+  br i1 %684, label %685, label %692
+685:
+  %686 = shl i64 %681, 2
+  %687 = add i64 %686, %10
+  %688 = inttoptr i64 %687 to ptr
+  %689 = load i32, ptr %688, align 4
+  %690 = zext i32 %689 to i64
+  %691 = icmp eq i64 %3, %690
+  br i1 %691, label %36, label %692
+692:
   br label %36
-743:
-  %744 = phi i64 [ %32, %29 ], [ %34, %33 ]
-  %745 = icmp slt i64 %744, %14
-  %746 = select i1 %745, i64 %744, i64 -1
+693:
+  %694 = phi i64 [ %32, %29 ], [ %34, %33 ]
+  %695 = icmp slt i64 %694, %14
+  %696 = select i1 %695, i64 %694, i64 -1
   br label %36
 }
 define i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {

@@ -1,488 +1,441 @@
-; made from 7bcf63bf04617725f37216881490cf6b184bfc85e3db188007371abca6adfba9
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from a003d44af564d25a2df0008d2f4d1ed24f2d776cec77b0d56d186af0f4858084
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @components(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, ptr %11, i64 %12, ptr %13, i64 %14, ptr writeonly %15, i64 %16, ptr %17, i64 %18, ptr %19, i64 %20, ptr %21, i64 %22, ptr %23, i64 %24, i64 %25, ptr readonly %26, i64 %27) nounwind {
   %29 = trunc i64 %25 to i32
   %30 = icmp sgt i64 %27, 0
-  br i1 %30, label %347, label %31
+  br i1 %30, label %317, label %31
 31:
   store i64 0, ptr %15, align 8
-  br label %438
+  br label %396
 32:
   store i64 0, ptr %15, align 8
   %33 = icmp eq i64 %8, 0
   %34 = icmp eq i64 %8, 1
   %35 = icmp eq i64 %5, 0
   %36 = icmp ult i64 %8, 2
-  %37 = icmp ne i64 %8, -1
-  br label %359
-38:
-  store i32 %368, ptr %19, align 4
-  %39 = trunc i64 %361 to i32
-  store i32 %39, ptr %21, align 4
-  br i1 %33, label %389, label %377
-40:
-  %41 = phi i64 [ %338, %335 ], [ %329, %328 ]
-  %42 = phi i64 [ %336, %335 ], [ %330, %328 ]
-  %43 = phi i64 [ %337, %335 ], [ %333, %328 ]
-  %44 = add nsw i64 %41, -1
-  %45 = icmp slt i64 %41, 1
-  %46 = select i1 %45, i64 %20, i64 0
-  %47 = getelementptr i32, ptr %19, i64 %44
-  %48 = getelementptr i32, ptr %47, i64 %46
-  %49 = load i32, ptr %48, align 4
-  %50 = sext i32 %49 to i64
-  %51 = select i1 %45, i64 %24, i64 0
-  %52 = getelementptr i64, ptr %23, i64 %44
-  %53 = getelementptr i64, ptr %52, i64 %51
-  %54 = load i64, ptr %53, align 8
-  br i1 %34, label %56, label %55
-55:
-  br i1 %33, label %62, label %396
-56:
-  %57 = phi i64 [ 0, %40 ], [ %406, %396 ]
-  %58 = phi i64 [ %50, %40 ], [ %404, %396 ]
-  %59 = freeze i64 %58
-  %60 = icmp slt i64 %59, -1
-  %61 = select i1 %60, i64 %1, i64 0
-  br label %62
-62:
-  %63 = phi i64 [ 0, %55 ], [ %59, %56 ]
-  %64 = phi i64 [ 0, %55 ], [ %57, %56 ]
-  %65 = phi i64 [ 0, %55 ], [ %61, %56 ]
-  %66 = getelementptr i64, ptr %0, i64 %63
-  %67 = getelementptr i8, ptr %66, i64 8
-  %68 = getelementptr i64, ptr %67, i64 %65
-  %69 = load i64, ptr %68, align 8
-  %70 = icmp slt i32 %49, 0
-  %71 = select i1 %70, i64 %12, i64 0
-  %72 = getelementptr i32, ptr %11, i64 %71
-  %73 = getelementptr i32, ptr %72, i64 %50
-  %74 = load i32, ptr %73, align 4
-  %75 = icmp slt i64 %54, %69
-  br i1 %75, label %76, label %129
-76:
-  %77 = sext i32 %74 to i64
-  %78 = getelementptr i32, ptr %6, i64 %64
-  %79 = icmp slt i64 %64, 0
-  %80 = select i1 %79, i64 %8, i64 0
-  %81 = getelementptr i32, ptr %78, i64 %80
-  br label %82
-82:
-  %83 = phi i64 [ %123, %121 ], [ %54, %76 ]
-  %84 = phi i64 [ %122, %121 ], [ %77, %76 ]
-  %85 = icmp slt i64 %83, 0
-  %86 = select i1 %85, i64 %3, i64 0
-  %87 = getelementptr i32, ptr %2, i64 %83
-  %88 = getelementptr i32, ptr %87, i64 %86
-  %89 = load i32, ptr %88, align 4
-  %90 = sext i32 %89 to i64
-  %91 = icmp slt i32 %89, 0
-  %92 = select i1 %34, i1 true, i1 %91
-  br i1 %92, label %407, label %93
-93:
-  %94 = mul nsw i64 %8, %90
-  %95 = select i1 %85, i64 %5, i64 0
-  %96 = getelementptr i32, ptr %4, i64 %83
-  %97 = getelementptr i32, ptr %96, i64 %95
-  %98 = load i32, ptr %97, align 4
-  %99 = sext i32 %98 to i64
-  %100 = icmp slt i32 %98, 0
-  %101 = select i1 %100, i64 %7, i64 0
-  %102 = add i64 %101, %99
-  %103 = mul i64 %102, %8
-  %104 = getelementptr i32, ptr %81, i64 %103
-  %105 = load i32, ptr %104, align 4
-  %106 = sext i32 %105 to i64
-  %107 = add nsw i64 %94, %106
-  br label %407
-108:
-  %109 = getelementptr i32, ptr %11, i64 %408
-  %110 = load i32, ptr %109, align 4
-  %111 = and i32 %110, 2147483647
-  %112 = zext nneg i32 %111 to i64
-  %113 = getelementptr i32, ptr %9, i64 %408
-  %114 = load i32, ptr %113, align 4
-  %115 = icmp eq i32 %114, %29
-  %116 = select i1 %115, i64 0, i64 2147483647
-  %117 = or i64 %116, %112
-  %118 = icmp eq i64 %117, 0
-  br i1 %118, label %125, label %119
-119:
-  %120 = tail call i64 @llvm.smin.i64(i64 %117, i64 %84)
-  br label %121
+  br label %329
+37:
+  store i32 %338, ptr %19, align 4
+  %38 = trunc i64 %331 to i32
+  store i32 %38, ptr %21, align 4
+  br i1 %33, label %359, label %347
+39:
+  %40 = phi i64 [ %365, %359 ], [ %307, %302 ]
+  %41 = phi i64 [ 1, %359 ], [ %308, %302 ]
+  %42 = phi i64 [ %330, %359 ], [ %306, %302 ]
+  %43 = phi i64 [ %332, %359 ], [ %305, %302 ]
+  %44 = phi i64 [ %333, %359 ], [ %304, %302 ]
+  %45 = phi i64 [ %334, %359 ], [ %303, %302 ]
+  %46 = add nsw i64 %41, -1
+  %47 = icmp slt i64 %41, 1
+  %48 = select i1 %47, i64 %20, i64 0
+  %49 = getelementptr i32, ptr %19, i64 %46
+  %50 = getelementptr i32, ptr %49, i64 %48
+  %51 = load i32, ptr %50, align 4
+  %52 = sext i32 %51 to i64
+  %53 = select i1 %47, i64 %24, i64 0
+  %54 = getelementptr i64, ptr %23, i64 %46
+  %55 = getelementptr i64, ptr %54, i64 %53
+  %56 = load i64, ptr %55, align 8
+  br i1 %34, label %58, label %57
+57:
+  br i1 %33, label %64, label %366
+58:
+  %59 = phi i64 [ 0, %39 ], [ %376, %366 ]
+  %60 = phi i64 [ %52, %39 ], [ %374, %366 ]
+  %61 = freeze i64 %60
+  %62 = icmp slt i64 %61, -1
+  %63 = select i1 %62, i64 %1, i64 0
+  br label %64
+64:
+  %65 = phi i64 [ 0, %57 ], [ %61, %58 ]
+  %66 = phi i64 [ 0, %57 ], [ %59, %58 ]
+  %67 = phi i64 [ 0, %57 ], [ %63, %58 ]
+  %68 = getelementptr i64, ptr %0, i64 %65
+  %69 = getelementptr i8, ptr %68, i64 8
+  %70 = getelementptr i64, ptr %69, i64 %67
+  %71 = load i64, ptr %70, align 8
+  %72 = icmp slt i32 %51, 0
+  %73 = select i1 %72, i64 %12, i64 0
+  %74 = getelementptr i32, ptr %11, i64 %73
+  %75 = getelementptr i32, ptr %74, i64 %52
+  %76 = load i32, ptr %75, align 4
+  %77 = icmp slt i64 %56, %71
+  br i1 %77, label %78, label %165
+78:
+  %79 = sext i32 %76 to i64
+  %80 = getelementptr i32, ptr %6, i64 %66
+  %81 = icmp slt i64 %66, 0
+  %82 = select i1 %81, i64 %8, i64 0
+  %83 = getelementptr i32, ptr %80, i64 %82
+  br label %84
+84:
+  %85 = phi i64 [ %79, %78 ], [ %124, %123 ]
+  %86 = phi i64 [ %56, %78 ], [ %125, %123 ]
+  %87 = icmp slt i64 %86, 0
+  %88 = select i1 %87, i64 %3, i64 0
+  %89 = getelementptr i32, ptr %2, i64 %86
+  %90 = getelementptr i32, ptr %89, i64 %88
+  %91 = load i32, ptr %90, align 4
+  %92 = sext i32 %91 to i64
+  %93 = icmp slt i32 %91, 0
+  %94 = select i1 %34, i1 true, i1 %93
+  br i1 %94, label %377, label %95
+95:
+  %96 = mul nsw i64 %8, %92
+  %97 = select i1 %87, i64 %5, i64 0
+  %98 = getelementptr i32, ptr %4, i64 %86
+  %99 = getelementptr i32, ptr %98, i64 %97
+  %100 = load i32, ptr %99, align 4
+  %101 = sext i32 %100 to i64
+  %102 = icmp slt i32 %100, 0
+  %103 = select i1 %102, i64 %7, i64 0
+  %104 = add i64 %103, %101
+  %105 = mul i64 %104, %8
+  %106 = getelementptr i32, ptr %83, i64 %105
+  %107 = load i32, ptr %106, align 4
+  %108 = sext i32 %107 to i64
+  %109 = add nsw i64 %96, %108
+  br label %377
+110:
+  %111 = getelementptr i32, ptr %11, i64 %378
+  %112 = load i32, ptr %111, align 4
+  %113 = and i32 %112, 2147483647
+  %114 = zext nneg i32 %113 to i64
+  %115 = getelementptr i32, ptr %9, i64 %378
+  %116 = load i32, ptr %115, align 4
+  %117 = icmp eq i32 %116, %29
+  %118 = select i1 %117, i64 0, i64 2147483647
+  %119 = or i64 %118, %114
+  %120 = icmp eq i64 %119, 0
+  br i1 %120, label %127, label %121
 121:
-  %122 = phi i64 [ %120, %119 ], [ %84, %407 ]
-  %123 = add i64 %83, 1
-  %124 = icmp eq i64 %123, %69
-  br i1 %124, label %125, label %82
-125:
-  %126 = phi i64 [ %69, %121 ], [ %83, %108 ]
-  %127 = phi i64 [ %122, %121 ], [ %84, %108 ]
-  %128 = trunc nsw i64 %127 to i32
-  br label %129
-129:
-  %130 = phi i64 [ %54, %62 ], [ %126, %125 ]
-  %131 = phi i32 [ %74, %62 ], [ %128, %125 ]
-  %132 = phi i64 [ %50, %62 ], [ %408, %125 ]
-  store i32 %131, ptr %73, align 4
-  %133 = icmp slt i64 %130, %69
-  br i1 %133, label %134, label %167
-134:
-  %135 = getelementptr i64, ptr %52, i64 %51
-  store i64 %130, ptr %135, align 8
-  %136 = icmp slt i64 %41, 0
-  %137 = select i1 %136, i64 %20, i64 0
-  %138 = getelementptr i32, ptr %19, i64 %41
-  %139 = getelementptr i32, ptr %138, i64 %137
-  %140 = trunc i64 %132 to i32
-  store i32 %140, ptr %139, align 4
-  %141 = select i1 %136, i64 %22, i64 0
-  %142 = getelementptr i32, ptr %21, i64 %41
-  %143 = getelementptr i32, ptr %142, i64 %141
-  %144 = trunc i64 %43 to i32
-  store i32 %144, ptr %143, align 4
-  %145 = select i1 %34, i64 %132, i64 0
-  br i1 %36, label %146, label %410
-146:
-  %147 = phi i64 [ %145, %134 ], [ %421, %413 ]
-  %148 = freeze i64 %147
-  %149 = icmp slt i64 %148, 0
-  %150 = select i1 %149, i64 %1, i64 0
-  %151 = icmp slt i64 %132, 0
-  %152 = select i1 %151, i64 %12, i64 0
-  br label %153
-153:
-  %154 = phi i64 [ %12, %410 ], [ %152, %146 ]
-  %155 = phi i64 [ 0, %410 ], [ %148, %146 ]
-  %156 = phi i64 [ 0, %410 ], [ %150, %146 ]
-  %157 = getelementptr i64, ptr %0, i64 %155
-  %158 = getelementptr i64, ptr %157, i64 %156
-  %159 = load i64, ptr %158, align 8
-  %160 = select i1 %136, i64 %24, i64 0
-  %161 = getelementptr i64, ptr %23, i64 %41
-  %162 = getelementptr i64, ptr %161, i64 %160
-  store i64 %159, ptr %162, align 8
-  %163 = getelementptr i32, ptr %11, i64 %132
-  %164 = getelementptr i32, ptr %163, i64 %154
-  store i32 %144, ptr %164, align 4
-  %165 = add nsw i64 %43, 1
-  %166 = add nsw i64 %41, 1
-  br label %335
-167:
-  %168 = select i1 %45, i64 %22, i64 0
-  %169 = getelementptr i32, ptr %21, i64 %44
-  %170 = getelementptr i32, ptr %169, i64 %168
-  %171 = load i32, ptr %170, align 4
-  %172 = icmp eq i32 %171, %131
-  br i1 %172, label %179, label %173
-173:
-  %174 = icmp slt i64 %42, 0
-  %175 = select i1 %174, i64 %18, i64 0
-  %176 = getelementptr i32, ptr %17, i64 %42
-  %177 = getelementptr i32, ptr %176, i64 %175
-  store i32 %49, ptr %177, align 4
-  %178 = add nsw i64 %42, 1
-  br label %335
-179:
-  %180 = icmp slt i64 %332, 0
-  %181 = select i1 %180, i64 %14, i64 0
-  %182 = getelementptr i32, ptr %13, i64 %332
-  %183 = getelementptr i32, ptr %182, i64 %181
-  store i32 %49, ptr %183, align 4
-  %184 = add nsw i64 %332, 1
-  %185 = icmp eq i64 %42, 0
-  br i1 %185, label %229, label %186
-186:
-  %187 = icmp sgt i64 %42, 0
-  %188 = select i1 %187, i64 0, i64 %18
-  %189 = getelementptr i32, ptr %17, i64 %42
-  %190 = getelementptr i8, ptr %189, i64 -4
-  %191 = getelementptr i32, ptr %190, i64 %188
-  %192 = load i32, ptr %191, align 4
-  %193 = sext i32 %192 to i64
-  %194 = icmp slt i32 %192, 0
-  %195 = select i1 %194, i64 %12, i64 0
-  %196 = getelementptr i32, ptr %11, i64 %195
-  %197 = getelementptr i32, ptr %196, i64 %193
-  %198 = load i32, ptr %197, align 4
-  %199 = icmp slt i32 %198, %131
-  br i1 %199, label %229, label %200
-200:
-  %201 = phi i64 [ %203, %215 ], [ %42, %186 ]
-  %202 = phi i64 [ %213, %215 ], [ %184, %186 ]
-  %203 = add nsw i64 %201, -1
-  %204 = icmp sgt i64 %201, 0
-  %205 = select i1 %204, i64 0, i64 %18
-  %206 = getelementptr i32, ptr %17, i64 %203
-  %207 = getelementptr i32, ptr %206, i64 %205
-  %208 = load i32, ptr %207, align 4
-  %209 = icmp slt i64 %202, 0
-  %210 = select i1 %209, i64 %14, i64 0
-  %211 = getelementptr i32, ptr %13, i64 %202
-  %212 = getelementptr i32, ptr %211, i64 %210
-  store i32 %208, ptr %212, align 4
-  %213 = add nsw i64 %202, 1
-  %214 = icmp eq i64 %203, 0
-  br i1 %214, label %229, label %215
-215:
-  %216 = icmp slt i64 %201, 2
-  %217 = select i1 %216, i64 %18, i64 0
-  %218 = getelementptr i32, ptr %17, i64 %201
-  %219 = getelementptr i8, ptr %218, i64 -8
-  %220 = getelementptr i32, ptr %219, i64 %217
-  %221 = load i32, ptr %220, align 4
-  %222 = sext i32 %221 to i64
-  %223 = icmp slt i32 %221, 0
-  %224 = select i1 %223, i64 %12, i64 0
-  %225 = getelementptr i32, ptr %11, i64 %224
-  %226 = getelementptr i32, ptr %225, i64 %222
-  %227 = load i32, ptr %226, align 4
-  %228 = icmp slt i32 %227, %131
-  br i1 %228, label %229, label %200
-229:
-  %230 = phi i64 [ %42, %186 ], [ 0, %179 ], [ %203, %215 ], [ 0, %200 ]
-  %231 = phi i64 [ %184, %186 ], [ %184, %179 ], [ %213, %200 ], [ %213, %215 ]
-  %232 = sub i64 %231, %332
-  %233 = icmp slt i64 %232, 1
-  br i1 %233, label %234, label %237
-234:
-  %235 = sub nsw i64 %43, %232
-  %236 = add nsw i64 %334, -1
-  br label %314
-237:
-  %238 = trunc i64 %334 to i32
-  br label %422
-239:
-  %240 = sub nsw i64 %43, %232
-  %241 = add nsw i64 %334, -1
-  %242 = icmp eq i64 %232, 1
-  br i1 %242, label %243, label %314
-243:
-  br i1 %35, label %322, label %244
-244:
-  br i1 %33, label %278, label %260
-245:
-  %246 = mul nsw i64 %8, %305
-  %247 = select i1 %300, i64 %5, i64 0
-  %248 = getelementptr i32, ptr %4, i64 %297
-  %249 = getelementptr i32, ptr %248, i64 %247
-  %250 = load i32, ptr %249, align 4
-  %251 = sext i32 %250 to i64
-  %252 = icmp slt i32 %250, 0
-  %253 = select i1 %252, i64 %7, i64 0
-  %254 = add i64 %253, %251
-  %255 = mul i64 %254, %8
-  %256 = getelementptr i32, ptr %293, i64 %255
-  %257 = load i32, ptr %256, align 4
-  %258 = sext i32 %257 to i64
-  %259 = add nsw i64 %246, %258
-  br label %308
-260:
-  %261 = sdiv i64 %50, %8
-  %262 = srem i64 %50, %8
-  %263 = xor i64 %262, %8
-  %264 = icmp slt i64 %263, 0
-  %265 = icmp ne i64 %262, 0
-  %266 = and i1 %265, %264
-  %267 = sext i1 %266 to i64
-  %268 = add nsw i64 %261, %267
-  %269 = freeze i64 %268
-  %270 = select i1 %266, i64 %8, i64 0
-  %271 = add i64 %270, %262
-  %272 = icmp slt i64 %269, 0
-  %273 = select i1 %272, i64 %1, i64 0
-  %274 = getelementptr i64, ptr %0, i64 %269
-  %275 = getelementptr i64, ptr %274, i64 %273
-  %276 = icmp slt i64 %269, -1
-  %277 = select i1 %276, i64 %1, i64 0
-  br label %278
-278:
-  %279 = phi ptr [ %275, %260 ], [ %0, %244 ]
-  %280 = phi ptr [ %274, %260 ], [ %0, %244 ]
-  %281 = phi i64 [ %271, %260 ], [ 0, %244 ]
-  %282 = phi i64 [ %277, %260 ], [ 0, %244 ]
-  %283 = load i64, ptr %279, align 8
-  %284 = getelementptr i8, ptr %280, i64 8
-  %285 = getelementptr i64, ptr %284, i64 %282
-  %286 = load i64, ptr %285, align 8
-  %287 = sub i64 %286, %283
-  %288 = icmp slt i64 %287, 1
-  br i1 %288, label %322, label %289
-289:
-  %290 = getelementptr i32, ptr %6, i64 %281
-  %291 = icmp slt i64 %281, 0
-  %292 = select i1 %291, i64 %8, i64 0
-  %293 = getelementptr i32, ptr %290, i64 %292
+  %122 = tail call i64 @llvm.smin.i64(i64 %119, i64 %85)
+  br label %123
+123:
+  %124 = phi i64 [ %122, %121 ], [ %85, %377 ]
+  %125 = add i64 %86, 1
+  %126 = icmp eq i64 %125, %71
+  br i1 %126, label %163, label %84
+127:
+  %128 = getelementptr i32, ptr %11, i64 %378
+  %129 = trunc nsw i64 %85 to i32
+  store i32 %129, ptr %75, align 4
+  store i64 %86, ptr %55, align 8
+  %130 = icmp slt i64 %41, 0
+  %131 = select i1 %130, i64 %20, i64 0
+  %132 = getelementptr i32, ptr %19, i64 %41
+  %133 = getelementptr i32, ptr %132, i64 %131
+  %134 = trunc i64 %378 to i32
+  store i32 %134, ptr %133, align 4
+  %135 = select i1 %130, i64 %22, i64 0
+  %136 = getelementptr i32, ptr %21, i64 %41
+  %137 = getelementptr i32, ptr %136, i64 %135
+  %138 = trunc i64 %40 to i32
+  store i32 %138, ptr %137, align 4
+  %139 = select i1 %34, i64 %378, i64 0
+  br i1 %36, label %152, label %140
+140:
+  %141 = sdiv i64 %378, %8
+  %142 = srem i64 %378, %8
+  %143 = xor i64 %142, %8
+  %144 = icmp slt i64 %143, 0
+  %145 = icmp ne i64 %142, 0
+  %146 = and i1 %145, %144
+  %147 = sext i1 %146 to i64
+  %148 = add nsw i64 %141, %147
+  %149 = freeze i64 %148
+  %150 = icmp slt i64 %149, 0
+  %151 = select i1 %150, i64 %1, i64 0
+  br label %152
+152:
+  %153 = phi i64 [ %139, %127 ], [ %149, %140 ]
+  %154 = phi i64 [ 0, %127 ], [ %151, %140 ]
+  %155 = getelementptr i64, ptr %0, i64 %153
+  %156 = getelementptr i64, ptr %155, i64 %154
+  %157 = load i64, ptr %156, align 8
+  %158 = select i1 %130, i64 %24, i64 0
+  %159 = getelementptr i64, ptr %23, i64 %41
+  %160 = getelementptr i64, ptr %159, i64 %158
+  store i64 %157, ptr %160, align 8
+  store i32 %138, ptr %128, align 4
+  %161 = add nsw i64 %40, 1
+  %162 = add nsw i64 %41, 1
+  br label %302
+163:
+  %164 = trunc nsw i64 %124 to i32
+  br label %165
+165:
+  %166 = phi i32 [ %76, %64 ], [ %164, %163 ]
+  store i32 %166, ptr %75, align 4
+  %167 = select i1 %47, i64 %22, i64 0
+  %168 = getelementptr i32, ptr %21, i64 %46
+  %169 = getelementptr i32, ptr %168, i64 %167
+  %170 = load i32, ptr %169, align 4
+  %171 = icmp eq i32 %170, %166
+  br i1 %171, label %178, label %172
+172:
+  %173 = icmp slt i64 %45, 0
+  %174 = select i1 %173, i64 %18, i64 0
+  %175 = getelementptr i32, ptr %17, i64 %45
+  %176 = getelementptr i32, ptr %175, i64 %174
+  store i32 %51, ptr %176, align 4
+  %177 = add nsw i64 %45, 1
+  br label %302
+178:
+  %179 = icmp slt i64 %43, 0
+  %180 = select i1 %179, i64 %14, i64 0
+  %181 = getelementptr i32, ptr %13, i64 %43
+  %182 = getelementptr i32, ptr %181, i64 %180
+  store i32 %51, ptr %182, align 4
+  %183 = add nsw i64 %43, 1
+  %184 = icmp eq i64 %45, 0
+  br i1 %184, label %209, label %185
+185:
+  %186 = phi i64 [ %207, %202 ], [ %183, %178 ]
+  %187 = phi i64 [ %186, %202 ], [ %43, %178 ]
+  %188 = phi i64 [ %189, %202 ], [ %45, %178 ]
+  %189 = add nsw i64 %188, -1
+  %190 = icmp sgt i64 %188, 0
+  %191 = select i1 %190, i64 0, i64 %18
+  %192 = getelementptr i32, ptr %17, i64 %189
+  %193 = getelementptr i32, ptr %192, i64 %191
+  %194 = load i32, ptr %193, align 4
+  %195 = sext i32 %194 to i64
+  %196 = icmp slt i32 %194, 0
+  %197 = select i1 %196, i64 %12, i64 0
+  %198 = getelementptr i32, ptr %11, i64 %197
+  %199 = getelementptr i32, ptr %198, i64 %195
+  %200 = load i32, ptr %199, align 4
+  %201 = icmp slt i32 %200, %166
+  br i1 %201, label %209, label %202
+202:
+  %203 = icmp slt i64 %187, -1
+  %204 = select i1 %203, i64 %14, i64 0
+  %205 = getelementptr i32, ptr %13, i64 %186
+  %206 = getelementptr i32, ptr %205, i64 %204
+  store i32 %194, ptr %206, align 4
+  %207 = add nsw i64 %186, 1
+  %208 = icmp eq i64 %189, 0
+  br i1 %208, label %209, label %185
+209:
+  %210 = phi i64 [ 0, %178 ], [ 0, %202 ], [ %188, %185 ]
+  %211 = phi i64 [ %183, %178 ], [ %207, %202 ], [ %186, %185 ]
+  %212 = sub i64 %211, %43
+  %213 = icmp slt i64 %212, 1
+  br i1 %213, label %214, label %217
+214:
+  %215 = sub nsw i64 %40, %212
+  %216 = add nsw i64 %42, -1
   br label %294
+217:
+  %218 = trunc i64 %42 to i32
+  br label %380
+219:
+  %220 = sub nsw i64 %40, %212
+  %221 = add nsw i64 %42, -1
+  %222 = icmp eq i64 %212, 1
+  br i1 %222, label %223, label %294
+223:
+  br i1 %35, label %302, label %224
+224:
+  br i1 %33, label %258, label %240
+225:
+  %226 = mul nsw i64 %8, %285
+  %227 = select i1 %280, i64 %5, i64 0
+  %228 = getelementptr i32, ptr %4, i64 %277
+  %229 = getelementptr i32, ptr %228, i64 %227
+  %230 = load i32, ptr %229, align 4
+  %231 = sext i32 %230 to i64
+  %232 = icmp slt i32 %230, 0
+  %233 = select i1 %232, i64 %7, i64 0
+  %234 = add i64 %233, %231
+  %235 = mul i64 %234, %8
+  %236 = getelementptr i32, ptr %273, i64 %235
+  %237 = load i32, ptr %236, align 4
+  %238 = sext i32 %237 to i64
+  %239 = add nsw i64 %226, %238
+  br label %288
+240:
+  %241 = sdiv i64 %52, %8
+  %242 = srem i64 %52, %8
+  %243 = xor i64 %242, %8
+  %244 = icmp slt i64 %243, 0
+  %245 = icmp ne i64 %242, 0
+  %246 = and i1 %245, %244
+  %247 = sext i1 %246 to i64
+  %248 = add nsw i64 %241, %247
+  %249 = freeze i64 %248
+  %250 = select i1 %246, i64 %8, i64 0
+  %251 = add i64 %250, %242
+  %252 = icmp slt i64 %249, 0
+  %253 = select i1 %252, i64 %1, i64 0
+  %254 = getelementptr i64, ptr %0, i64 %249
+  %255 = getelementptr i64, ptr %254, i64 %253
+  %256 = icmp slt i64 %249, -1
+  %257 = select i1 %256, i64 %1, i64 0
+  br label %258
+258:
+  %259 = phi ptr [ %255, %240 ], [ %0, %224 ]
+  %260 = phi ptr [ %254, %240 ], [ %0, %224 ]
+  %261 = phi i64 [ %251, %240 ], [ 0, %224 ]
+  %262 = phi i64 [ %257, %240 ], [ 0, %224 ]
+  %263 = load i64, ptr %259, align 8
+  %264 = getelementptr i8, ptr %260, i64 8
+  %265 = getelementptr i64, ptr %264, i64 %262
+  %266 = load i64, ptr %265, align 8
+  %267 = sub i64 %266, %263
+  %268 = icmp slt i64 %267, 1
+  br i1 %268, label %302, label %269
+269:
+  %270 = getelementptr i32, ptr %6, i64 %261
+  %271 = icmp slt i64 %261, 0
+  %272 = select i1 %271, i64 %8, i64 0
+  %273 = getelementptr i32, ptr %270, i64 %272
+  br label %274
+274:
+  %275 = phi i1 [ false, %269 ], [ %291, %288 ]
+  %276 = phi i64 [ %267, %269 ], [ %278, %288 ]
+  %277 = phi i64 [ %263, %269 ], [ %279, %288 ]
+  %278 = add nsw i64 %276, -1
+  %279 = add i64 %277, 1
+  %280 = icmp slt i64 %277, 0
+  %281 = select i1 %280, i64 %3, i64 0
+  %282 = getelementptr i32, ptr %2, i64 %277
+  %283 = getelementptr i32, ptr %282, i64 %281
+  %284 = load i32, ptr %283, align 4
+  %285 = sext i32 %284 to i64
+  %286 = icmp slt i32 %284, 0
+  %287 = select i1 %34, i1 true, i1 %286
+  br i1 %287, label %288, label %225
+288:
+  %289 = phi i64 [ %239, %225 ], [ %285, %274 ]
+  %290 = icmp eq i64 %289, %52
+  %291 = or i1 %275, %290
+  %292 = icmp samesign ugt i64 %276, 1
+  br i1 %292, label %274, label %293
+293:
+  br i1 %291, label %294, label %302
 294:
-  %295 = phi i1 [ false, %289 ], [ %311, %308 ]
-  %296 = phi i64 [ %287, %289 ], [ %298, %308 ]
-  %297 = phi i64 [ %283, %289 ], [ %299, %308 ]
-  %298 = add nsw i64 %296, -1
-  %299 = add i64 %297, 1
-  %300 = icmp slt i64 %297, 0
-  %301 = select i1 %300, i64 %3, i64 0
-  %302 = getelementptr i32, ptr %2, i64 %297
-  %303 = getelementptr i32, ptr %302, i64 %301
-  %304 = load i32, ptr %303, align 4
-  %305 = sext i32 %304 to i64
-  %306 = icmp slt i32 %304, 0
-  %307 = select i1 %34, i1 true, i1 %306
-  br i1 %307, label %308, label %245
-308:
-  %309 = phi i64 [ %259, %245 ], [ %305, %294 ]
-  %310 = icmp eq i64 %309, %50
-  %311 = or i1 %295, %310
-  %312 = icmp samesign ugt i64 %296, 1
-  br i1 %312, label %294, label %313
-313:
-  br i1 %311, label %314, label %322
-314:
-  %315 = phi i64 [ %236, %234 ], [ %241, %313 ], [ %241, %239 ]
-  %316 = phi i64 [ %235, %234 ], [ %240, %313 ], [ %240, %239 ]
-  %317 = add nsw i64 %331, 1
-  %318 = icmp slt i64 %331, -1
-  %319 = select i1 %318, i64 %16, i64 0
-  %320 = getelementptr i64, ptr %15, i64 %317
-  %321 = getelementptr i64, ptr %320, i64 %319
-  store i64 %231, ptr %321, align 8
-  br label %322
-322:
-  %323 = phi i64 [ %315, %314 ], [ %241, %313 ], [ %241, %243 ], [ %241, %278 ]
-  %324 = phi i64 [ %316, %314 ], [ %240, %313 ], [ %240, %243 ], [ %240, %278 ]
-  %325 = phi i64 [ %317, %314 ], [ %331, %313 ], [ %331, %243 ], [ %331, %278 ]
-  %326 = phi i64 [ %231, %314 ], [ %332, %313 ], [ %332, %243 ], [ %332, %278 ]
-  %327 = icmp eq i64 %44, 0
-  br i1 %327, label %340, label %328
-328:
-  %329 = phi i64 [ 1, %389 ], [ %44, %322 ]
-  %330 = phi i64 [ %364, %389 ], [ %230, %322 ]
-  %331 = phi i64 [ %363, %389 ], [ %325, %322 ]
-  %332 = phi i64 [ %362, %389 ], [ %326, %322 ]
-  %333 = phi i64 [ %395, %389 ], [ %324, %322 ]
-  %334 = phi i64 [ %360, %389 ], [ %323, %322 ]
-  br label %40
-335:
-  %336 = phi i64 [ %42, %153 ], [ %178, %173 ]
-  %337 = phi i64 [ %165, %153 ], [ %43, %173 ]
-  %338 = phi i64 [ %166, %153 ], [ %44, %173 ]
-  %339 = icmp eq i64 %338, 0
-  br i1 %339, label %340, label %40
-340:
-  %341 = phi i64 [ %364, %359 ], [ %336, %335 ], [ %230, %322 ]
-  %342 = phi i64 [ %363, %359 ], [ %331, %335 ], [ %325, %322 ]
-  %343 = phi i64 [ %362, %359 ], [ %332, %335 ], [ %326, %322 ]
-  %344 = phi i64 [ %361, %359 ], [ %337, %335 ], [ %324, %322 ]
-  %345 = phi i64 [ %360, %359 ], [ %334, %335 ], [ %323, %322 ]
-  %346 = icmp eq i64 %369, %27
-  br i1 %346, label %438, label %359
+  %295 = phi i64 [ %216, %214 ], [ %221, %293 ], [ %221, %219 ]
+  %296 = phi i64 [ %215, %214 ], [ %220, %293 ], [ %220, %219 ]
+  %297 = add nsw i64 %44, 1
+  %298 = icmp slt i64 %44, -1
+  %299 = select i1 %298, i64 %16, i64 0
+  %300 = getelementptr i64, ptr %15, i64 %297
+  %301 = getelementptr i64, ptr %300, i64 %299
+  store i64 %211, ptr %301, align 8
+  br label %302
+302:
+  %303 = phi i64 [ %45, %152 ], [ %177, %172 ], [ %210, %294 ], [ %210, %293 ], [ %210, %223 ], [ %210, %258 ]
+  %304 = phi i64 [ %44, %152 ], [ %44, %172 ], [ %297, %294 ], [ %44, %293 ], [ %44, %223 ], [ %44, %258 ]
+  %305 = phi i64 [ %43, %152 ], [ %43, %172 ], [ %211, %294 ], [ %43, %293 ], [ %43, %223 ], [ %43, %258 ]
+  %306 = phi i64 [ %42, %152 ], [ %42, %172 ], [ %295, %294 ], [ %221, %293 ], [ %221, %223 ], [ %221, %258 ]
+  %307 = phi i64 [ %161, %152 ], [ %40, %172 ], [ %296, %294 ], [ %220, %293 ], [ %220, %223 ], [ %220, %258 ]
+  %308 = phi i64 [ %162, %152 ], [ %46, %172 ], [ %46, %294 ], [ %46, %293 ], [ %46, %223 ], [ %46, %258 ]
+  %309 = icmp eq i64 %308, 0
+  br i1 %309, label %310, label %39
+310:
+  %311 = phi i64 [ %334, %329 ], [ %303, %302 ]
+  %312 = phi i64 [ %333, %329 ], [ %304, %302 ]
+  %313 = phi i64 [ %332, %329 ], [ %305, %302 ]
+  %314 = phi i64 [ %331, %329 ], [ %307, %302 ]
+  %315 = phi i64 [ %330, %329 ], [ %306, %302 ]
+  %316 = icmp eq i64 %339, %27
+  br i1 %316, label %396, label %329
+317:
+  %318 = phi i64 [ %322, %317 ], [ 0, %28 ]
+  %319 = shl i64 %318, 2
+  %320 = getelementptr i8, ptr %26, i64 %319
+  %321 = load i32, ptr %320, align 4
+  %322 = add nuw nsw i64 %318, 1
+  %323 = sext i32 %321 to i64
+  %324 = icmp slt i32 %321, 0
+  %325 = select i1 %324, i64 %12, i64 0
+  %326 = getelementptr i32, ptr %11, i64 %323
+  %327 = getelementptr i32, ptr %326, i64 %325
+  store i32 0, ptr %327, align 4
+  %328 = icmp eq i64 %322, %27
+  br i1 %328, label %32, label %317
+329:
+  %330 = phi i64 [ %10, %32 ], [ %315, %310 ]
+  %331 = phi i64 [ 1, %32 ], [ %314, %310 ]
+  %332 = phi i64 [ 0, %32 ], [ %313, %310 ]
+  %333 = phi i64 [ 0, %32 ], [ %312, %310 ]
+  %334 = phi i64 [ 0, %32 ], [ %311, %310 ]
+  %335 = phi i64 [ 0, %32 ], [ %339, %310 ]
+  %336 = shl i64 %335, 2
+  %337 = getelementptr i8, ptr %26, i64 %336
+  %338 = load i32, ptr %337, align 4
+  %339 = add nuw nsw i64 %335, 1
+  %340 = sext i32 %338 to i64
+  %341 = icmp slt i32 %338, 0
+  %342 = select i1 %341, i64 %12, i64 0
+  %343 = getelementptr i32, ptr %11, i64 %342
+  %344 = getelementptr i32, ptr %343, i64 %340
+  %345 = load i32, ptr %344, align 4
+  %346 = icmp eq i32 %345, 0
+  br i1 %346, label %37, label %310
 347:
-  %348 = phi i64 [ %352, %347 ], [ 0, %28 ]
-  %349 = shl i64 %348, 2
-  %350 = getelementptr i8, ptr %26, i64 %349
-  %351 = load i32, ptr %350, align 4
-  %352 = add nuw nsw i64 %348, 1
-  %353 = sext i32 %351 to i64
-  %354 = icmp slt i32 %351, 0
-  %355 = select i1 %354, i64 %12, i64 0
-  %356 = getelementptr i32, ptr %11, i64 %353
-  %357 = getelementptr i32, ptr %356, i64 %355
-  store i32 0, ptr %357, align 4
-  %358 = icmp eq i64 %352, %27
-  br i1 %358, label %32, label %347
+  %348 = sdiv i64 %340, %8
+  %349 = srem i64 %340, %8
+  %350 = xor i64 %349, %8
+  %351 = icmp slt i64 %350, 0
+  %352 = icmp ne i64 %349, 0
+  %353 = and i1 %352, %351
+  %354 = sext i1 %353 to i64
+  %355 = add nsw i64 %348, %354
+  %356 = freeze i64 %355
+  %357 = icmp slt i64 %356, 0
+  %358 = select i1 %357, i64 %1, i64 0
+  br label %359
 359:
-  %360 = phi i64 [ %10, %32 ], [ %345, %340 ]
-  %361 = phi i64 [ 1, %32 ], [ %344, %340 ]
-  %362 = phi i64 [ 0, %32 ], [ %343, %340 ]
-  %363 = phi i64 [ 0, %32 ], [ %342, %340 ]
-  %364 = phi i64 [ 0, %32 ], [ %341, %340 ]
-  %365 = phi i64 [ 0, %32 ], [ %369, %340 ]
-  %366 = shl i64 %365, 2
-  %367 = getelementptr i8, ptr %26, i64 %366
-  %368 = load i32, ptr %367, align 4
-  %369 = add nuw nsw i64 %365, 1
-  %370 = sext i32 %368 to i64
-  %371 = icmp slt i32 %368, 0
-  %372 = select i1 %371, i64 %12, i64 0
-  %373 = getelementptr i32, ptr %11, i64 %372
-  %374 = getelementptr i32, ptr %373, i64 %370
-  %375 = load i32, ptr %374, align 4
-  %376 = icmp eq i32 %375, 0
-  br i1 %376, label %38, label %340
+  %360 = phi i64 [ 0, %37 ], [ %356, %347 ]
+  %361 = phi i64 [ 0, %37 ], [ %358, %347 ]
+  %362 = getelementptr i64, ptr %0, i64 %360
+  %363 = getelementptr i64, ptr %362, i64 %361
+  %364 = load i64, ptr %363, align 8
+  store i64 %364, ptr %23, align 8
+  store i32 %38, ptr %344, align 4
+  %365 = add nsw i64 %331, 1
+  br label %39
+366:
+  %367 = sdiv i64 %52, %8
+  %368 = srem i64 %52, %8
+  %369 = xor i64 %368, %8
+  %370 = icmp slt i64 %369, 0
+  %371 = icmp ne i64 %368, 0
+  %372 = and i1 %371, %370
+  %373 = sext i1 %372 to i64
+  %374 = add nsw i64 %367, %373
+  %375 = select i1 %372, i64 %8, i64 0
+  %376 = add i64 %375, %368
+  br label %58
 377:
-  %378 = sdiv i64 %370, %8
-  %379 = srem i64 %370, %8
-  %380 = xor i64 %379, %8
-  %381 = icmp slt i64 %380, 0
-  %382 = icmp ne i64 %379, 0
-  %383 = and i1 %382, %381
-  %384 = sext i1 %383 to i64
-  %385 = add nsw i64 %378, %384
-  %386 = freeze i64 %385
-  %387 = icmp slt i64 %386, 0
-  %388 = select i1 %387, i64 %1, i64 0
-  br label %389
-389:
-  %390 = phi i64 [ 0, %38 ], [ %386, %377 ]
-  %391 = phi i64 [ 0, %38 ], [ %388, %377 ]
-  %392 = getelementptr i64, ptr %0, i64 %390
-  %393 = getelementptr i64, ptr %392, i64 %391
-  %394 = load i64, ptr %393, align 8
-  store i64 %394, ptr %23, align 8
-  store i32 %39, ptr %374, align 4
-  %395 = add nsw i64 %361, 1
-  br label %328
+  %378 = phi i64 [ %109, %95 ], [ %92, %84 ]
+  %379 = icmp sgt i64 %378, -1
+  br i1 %379, label %110, label %123
+380:
+  %381 = phi i64 [ %212, %217 ], [ %383, %380 ]
+  %382 = phi i64 [ %43, %217 ], [ %384, %380 ]
+  %383 = add nsw i64 %381, -1
+  %384 = add i64 %382, 1
+  %385 = icmp slt i64 %382, 0
+  %386 = select i1 %385, i64 %14, i64 0
+  %387 = getelementptr i32, ptr %13, i64 %382
+  %388 = getelementptr i32, ptr %387, i64 %386
+  %389 = load i32, ptr %388, align 4
+  %390 = sext i32 %389 to i64
+  %391 = icmp slt i32 %389, 0
+  %392 = select i1 %391, i64 %12, i64 0
+  %393 = getelementptr i32, ptr %11, i64 %392
+  %394 = getelementptr i32, ptr %393, i64 %390
+  store i32 %218, ptr %394, align 4
+  %395 = icmp samesign ugt i64 %381, 1
+  br i1 %395, label %380, label %219
 396:
-  %397 = sdiv i64 %50, %8
-  %398 = srem i64 %50, %8
-  %399 = xor i64 %398, %8
-  %400 = icmp slt i64 %399, 0
-  %401 = icmp ne i64 %398, 0
-  %402 = and i1 %401, %400
-  %403 = sext i1 %402 to i64
-  %404 = add nsw i64 %397, %403
-  %405 = select i1 %402, i64 %8, i64 0
-  %406 = add i64 %405, %398
-  br label %56
-407:
-  %408 = phi i64 [ %107, %93 ], [ %90, %82 ]
-  %409 = icmp sgt i64 %408, -1
-  br i1 %409, label %108, label %121
-410:
-  %411 = icmp ne i64 %132, -9223372036854775808
-  %412 = or i1 %37, %411
-  br i1 %412, label %413, label %153
-413:
-  %414 = sdiv i64 %132, %8
-  %415 = srem i64 %132, %8
-  %416 = xor i64 %415, %8
-  %417 = icmp slt i64 %416, 0
-  %418 = icmp ne i64 %415, 0
-  %419 = and i1 %418, %417
-  %420 = sext i1 %419 to i64
-  %421 = add nsw i64 %414, %420
-  br label %146
-422:
-  %423 = phi i64 [ %232, %237 ], [ %425, %422 ]
-  %424 = phi i64 [ %332, %237 ], [ %426, %422 ]
-  %425 = add nsw i64 %423, -1
-  %426 = add i64 %424, 1
-  %427 = icmp slt i64 %424, 0
-  %428 = select i1 %427, i64 %14, i64 0
-  %429 = getelementptr i32, ptr %13, i64 %424
-  %430 = getelementptr i32, ptr %429, i64 %428
-  %431 = load i32, ptr %430, align 4
-  %432 = sext i32 %431 to i64
-  %433 = icmp slt i32 %431, 0
-  %434 = select i1 %433, i64 %12, i64 0
-  %435 = getelementptr i32, ptr %11, i64 %434
-  %436 = getelementptr i32, ptr %435, i64 %432
-  store i32 %238, ptr %436, align 4
-  %437 = icmp samesign ugt i64 %423, 1
-  br i1 %437, label %422, label %239
-438:
-  %439 = phi i64 [ 0, %31 ], [ %342, %340 ]
-  ret i64 %439
+  %397 = phi i64 [ 0, %31 ], [ %312, %310 ]
+  ret i64 %397
 }
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1, ptr readonly %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %1, i64 64
@@ -493,23 +446,23 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %10 = add nsw i64 %9, %6
   %11 = getelementptr i8, ptr %2, i64 8
   %12 = load i64, ptr %11, align 8
-  %13 = icmp sgt i64 %7, 3
-  br i1 %13, label %14, label %25
+  %13 = icmp slt i64 %7, 4
+  br i1 %13, label %25, label %14
 14:
-  %15 = phi i64 [ %22, %14 ], [ 0, %4 ]
-  %16 = shl nsw i64 %15, 3
-  %17 = add nsw i64 %16, %10
-  %18 = add nsw i64 %16, %12
-  %19 = inttoptr i64 %17 to ptr
-  %20 = load <4 x i64>, ptr %19, align 8
-  %21 = inttoptr i64 %18 to ptr
-  store <4 x i64> %20, ptr %21, align 8
-  %22 = add nuw nsw i64 %15, 4
-  %23 = add nuw nsw i64 %15, 8
+  %15 = phi i64 [ %23, %14 ], [ 4, %4 ]
+  %16 = phi i64 [ %15, %14 ], [ 0, %4 ]
+  %17 = shl nsw i64 %16, 3
+  %18 = add nsw i64 %17, %10
+  %19 = add nsw i64 %17, %12
+  %20 = inttoptr i64 %18 to ptr
+  %21 = load <4 x i64>, ptr %20, align 8
+  %22 = inttoptr i64 %19 to ptr
+  store <4 x i64> %21, ptr %22, align 8
+  %23 = add nuw nsw i64 %15, 4
   %24 = icmp sgt i64 %23, %7
   br i1 %24, label %25, label %14
 25:
-  %26 = phi i64 [ 0, %4 ], [ %22, %14 ]
+  %26 = phi i64 [ 0, %4 ], [ %15, %14 ]
   %27 = and i64 %7, 2
   %28 = icmp eq i64 %27, 0
   br i1 %28, label %37, label %29
@@ -521,13 +474,13 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %34 = load <2 x i64>, ptr %33, align 8
   %35 = inttoptr i64 %32 to ptr
   store <2 x i64> %34, ptr %35, align 8
-  %36 = add nsw i64 %26, 2
+  %36 = or disjoint i64 %26, 2
   br label %37
 37:
   %38 = phi i64 [ %36, %29 ], [ %26, %25 ]
   %39 = and i64 %7, 1
   %40 = icmp eq i64 %39, 0
-  br i1 %40, label %301, label %41
+  br i1 %40, label %302, label %41
 41:
   %42 = shl i64 %38, 3
   %43 = add i64 %42, %10
@@ -536,7 +489,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %46 = add i64 %42, %12
   %47 = inttoptr i64 %46 to ptr
   store i64 %45, ptr %47, align 8
-  br label %301
+  br label %302
 48:
   %49 = load i64, ptr %1, align 8
   %50 = getelementptr i8, ptr %2, i64 136
@@ -546,10 +499,10 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %54 = load i64, ptr %11, align 8
   %55 = getelementptr i8, ptr %2, i64 128
   %56 = load i64, ptr %55, align 8
-  %57 = inttoptr i64 %318 to ptr
+  %57 = inttoptr i64 %319 to ptr
   %58 = tail call i64 %57(i64 %54, i64 %51, i64 %56)
-  %59 = icmp slt i64 %316, 1
-  br i1 %59, label %300, label %60
+  %59 = icmp slt i64 %317, 1
+  br i1 %59, label %301, label %60
 60:
   %61 = getelementptr i8, ptr %2, i64 48
   %62 = icmp sgt i64 %49, 3
@@ -579,273 +532,274 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %86 = inttoptr i64 %85 to ptr
   %87 = add i64 %74, %78
   %88 = inttoptr i64 %87 to ptr
-  br label %286
-89:
-  br i1 %68, label %90, label %123
+  %89 = icmp slt i64 %49, 4
+  br label %287
 90:
-  %91 = phi i64 [ %121, %90 ], [ 0, %89 ]
-  %92 = phi i64 [ %120, %90 ], [ 0, %89 ]
-  %93 = shl nsw i64 %91, 3
-  %94 = add nsw i64 %93, %292
-  %95 = add nsw i64 %93, %293
-  %96 = inttoptr i64 %94 to ptr
-  %97 = load <4 x i64>, ptr %96, align 8
-  %98 = add i64 %94, 32
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load <4 x i64>, ptr %99, align 8
-  %101 = add i64 %94, 64
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load <4 x i64>, ptr %102, align 8
-  %104 = inttoptr i64 %95 to ptr
-  %105 = load <4 x i64>, ptr %104, align 8
-  %106 = add i64 %95, 32
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load <4 x i64>, ptr %107, align 8
-  %109 = add i64 %95, 64
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load <4 x i64>, ptr %110, align 8
-  %112 = icmp ne <4 x i64> %97, %105
-  %113 = icmp ne <4 x i64> %100, %108
-  %114 = or <4 x i1> %112, %113
-  %115 = icmp ne <4 x i64> %103, %111
-  %116 = or <4 x i1> %114, %115
-  %117 = bitcast <4 x i1> %116 to i4
-  %118 = icmp ne i4 %117, 0
-  %119 = zext i1 %118 to i64
-  %120 = or i64 %92, %119
-  %121 = add nuw nsw i64 %91, 12
-  %122 = icmp slt i64 %121, %67
-  br i1 %122, label %90, label %123
-123:
-  %124 = phi i64 [ 0, %89 ], [ %120, %90 ]
-  %125 = add nsw i64 %292, %69
+  br i1 %68, label %91, label %124
+91:
+  %92 = phi i64 [ %121, %91 ], [ 0, %90 ]
+  %93 = phi i64 [ %122, %91 ], [ 0, %90 ]
+  %94 = shl nsw i64 %93, 3
+  %95 = add nsw i64 %94, %293
+  %96 = add nsw i64 %94, %294
+  %97 = inttoptr i64 %95 to ptr
+  %98 = load <4 x i64>, ptr %97, align 8
+  %99 = add i64 %95, 32
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load <4 x i64>, ptr %100, align 8
+  %102 = add i64 %95, 64
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load <4 x i64>, ptr %103, align 8
+  %105 = inttoptr i64 %96 to ptr
+  %106 = load <4 x i64>, ptr %105, align 8
+  %107 = add i64 %96, 32
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load <4 x i64>, ptr %108, align 8
+  %110 = add i64 %96, 64
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load <4 x i64>, ptr %111, align 8
+  %113 = icmp ne <4 x i64> %98, %106
+  %114 = icmp ne <4 x i64> %101, %109
+  %115 = or <4 x i1> %113, %114
+  %116 = icmp ne <4 x i64> %104, %112
+  %117 = or <4 x i1> %115, %116
+  %118 = bitcast <4 x i1> %117 to i4
+  %119 = icmp ne i4 %118, 0
+  %120 = zext i1 %119 to i64
+  %121 = or i64 %92, %120
+  %122 = add nuw nsw i64 %93, 12
+  %123 = icmp slt i64 %122, %67
+  br i1 %123, label %91, label %124
+124:
+  %125 = phi i64 [ 0, %90 ], [ %121, %91 ]
   %126 = add nsw i64 %293, %69
-  %127 = inttoptr i64 %125 to ptr
-  %128 = load <4 x i64>, ptr %127, align 8
-  %129 = add i64 %125, %73
-  %130 = inttoptr i64 %129 to ptr
-  %131 = load <4 x i64>, ptr %130, align 8
-  %132 = add i64 %125, %74
-  %133 = inttoptr i64 %132 to ptr
-  %134 = load <4 x i64>, ptr %133, align 8
-  %135 = inttoptr i64 %126 to ptr
-  %136 = load <4 x i64>, ptr %135, align 8
-  %137 = add i64 %126, %73
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load <4 x i64>, ptr %138, align 8
-  %140 = add i64 %126, %74
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load <4 x i64>, ptr %141, align 8
-  %143 = icmp ne <4 x i64> %128, %136
-  %144 = icmp ne <4 x i64> %131, %139
-  %145 = or <4 x i1> %143, %144
-  %146 = icmp ne <4 x i64> %134, %142
-  %147 = or <4 x i1> %145, %146
-  %148 = bitcast <4 x i1> %147 to i4
-  %149 = icmp ne i4 %148, 0
-  %150 = zext i1 %149 to i64
-  %151 = or i64 %124, %150
-  br label %294
-152:
-  br i1 %64, label %161, label %153
+  %127 = add nsw i64 %294, %69
+  %128 = inttoptr i64 %126 to ptr
+  %129 = load <4 x i64>, ptr %128, align 8
+  %130 = add i64 %126, %73
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load <4 x i64>, ptr %131, align 8
+  %133 = add i64 %126, %74
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load <4 x i64>, ptr %134, align 8
+  %136 = inttoptr i64 %127 to ptr
+  %137 = load <4 x i64>, ptr %136, align 8
+  %138 = add i64 %127, %73
+  %139 = inttoptr i64 %138 to ptr
+  %140 = load <4 x i64>, ptr %139, align 8
+  %141 = add i64 %127, %74
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load <4 x i64>, ptr %142, align 8
+  %144 = icmp ne <4 x i64> %129, %137
+  %145 = icmp ne <4 x i64> %132, %140
+  %146 = or <4 x i1> %144, %145
+  %147 = icmp ne <4 x i64> %135, %143
+  %148 = or <4 x i1> %146, %147
+  %149 = bitcast <4 x i1> %148 to i4
+  %150 = icmp ne i4 %149, 0
+  %151 = zext i1 %150 to i64
+  %152 = or i64 %125, %151
+  br label %295
 153:
-  %154 = inttoptr i64 %292 to ptr
-  %155 = load <2 x i64>, ptr %154, align 8
-  %156 = inttoptr i64 %293 to ptr
-  %157 = load <2 x i64>, ptr %156, align 8
-  %158 = icmp ne <2 x i64> %155, %157
-  %159 = bitcast <2 x i1> %158 to i2
-  %160 = zext i2 %159 to i64
-  br label %161
-161:
-  %162 = phi i64 [ 16, %153 ], [ 0, %152 ]
-  %163 = phi i64 [ %160, %153 ], [ 0, %152 ]
-  br i1 %66, label %294, label %164
-164:
-  %165 = add i64 %162, %292
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i64, ptr %166, align 8
-  %168 = add i64 %162, %293
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = icmp ne i64 %167, %170
-  %172 = zext i1 %171 to i64
-  %173 = or i64 %163, %172
-  br label %294
-174:
-  %175 = load i64, ptr %317, align 8
-  %176 = load i64, ptr %55, align 8
-  %177 = inttoptr i64 %175 to ptr
-  %178 = tail call i64 %177(i64 %292, i64 %53, i64 %176)
-  br i1 %62, label %179, label %230
-179:
-  br i1 %68, label %180, label %213
+  br i1 %64, label %162, label %154
+154:
+  %155 = inttoptr i64 %293 to ptr
+  %156 = load <2 x i64>, ptr %155, align 8
+  %157 = inttoptr i64 %294 to ptr
+  %158 = load <2 x i64>, ptr %157, align 8
+  %159 = icmp ne <2 x i64> %156, %158
+  %160 = bitcast <2 x i1> %159 to i2
+  %161 = zext i2 %160 to i64
+  br label %162
+162:
+  %163 = phi i64 [ 16, %154 ], [ 0, %153 ]
+  %164 = phi i64 [ %161, %154 ], [ 0, %153 ]
+  br i1 %66, label %295, label %165
+165:
+  %166 = add i64 %163, %293
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = add i64 %163, %294
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load i64, ptr %170, align 8
+  %172 = icmp ne i64 %168, %171
+  %173 = zext i1 %172 to i64
+  %174 = or i64 %164, %173
+  br label %295
+175:
+  %176 = load i64, ptr %318, align 8
+  %177 = load i64, ptr %55, align 8
+  %178 = inttoptr i64 %176 to ptr
+  %179 = tail call i64 %178(i64 %293, i64 %53, i64 %177)
+  br i1 %62, label %180, label %231
 180:
-  %181 = phi i64 [ %211, %180 ], [ 0, %179 ]
-  %182 = phi i64 [ %210, %180 ], [ 0, %179 ]
-  %183 = shl nsw i64 %181, 3
-  %184 = add nsw i64 %183, %53
-  %185 = add nsw i64 %183, %51
-  %186 = inttoptr i64 %184 to ptr
-  %187 = load <4 x i64>, ptr %186, align 8
-  %188 = add i64 %184, 32
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load <4 x i64>, ptr %189, align 8
-  %191 = add i64 %184, 64
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load <4 x i64>, ptr %192, align 8
-  %194 = inttoptr i64 %185 to ptr
-  %195 = load <4 x i64>, ptr %194, align 8
-  %196 = add i64 %185, 32
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load <4 x i64>, ptr %197, align 8
-  %199 = add i64 %185, 64
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load <4 x i64>, ptr %200, align 8
-  %202 = icmp ne <4 x i64> %187, %195
-  %203 = icmp ne <4 x i64> %190, %198
-  %204 = or <4 x i1> %202, %203
-  %205 = icmp ne <4 x i64> %193, %201
-  %206 = or <4 x i1> %204, %205
-  %207 = bitcast <4 x i1> %206 to i4
-  %208 = icmp ne i4 %207, 0
-  %209 = zext i1 %208 to i64
-  %210 = or i64 %182, %209
-  %211 = add nuw nsw i64 %181, 12
-  %212 = icmp slt i64 %211, %67
-  br i1 %212, label %180, label %213
-213:
-  %214 = phi i64 [ 0, %179 ], [ %210, %180 ]
-  %215 = load <4 x i64>, ptr %79, align 8
-  %216 = load <4 x i64>, ptr %81, align 8
-  %217 = load <4 x i64>, ptr %83, align 8
-  %218 = load <4 x i64>, ptr %84, align 8
-  %219 = load <4 x i64>, ptr %86, align 8
-  %220 = load <4 x i64>, ptr %88, align 8
-  %221 = icmp ne <4 x i64> %215, %218
+  br i1 %68, label %181, label %214
+181:
+  %182 = phi i64 [ %211, %181 ], [ 0, %180 ]
+  %183 = phi i64 [ %212, %181 ], [ 0, %180 ]
+  %184 = shl nsw i64 %183, 3
+  %185 = add nsw i64 %184, %53
+  %186 = add nsw i64 %184, %51
+  %187 = inttoptr i64 %185 to ptr
+  %188 = load <4 x i64>, ptr %187, align 8
+  %189 = add i64 %185, 32
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load <4 x i64>, ptr %190, align 8
+  %192 = add i64 %185, 64
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load <4 x i64>, ptr %193, align 8
+  %195 = inttoptr i64 %186 to ptr
+  %196 = load <4 x i64>, ptr %195, align 8
+  %197 = add i64 %186, 32
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load <4 x i64>, ptr %198, align 8
+  %200 = add i64 %186, 64
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load <4 x i64>, ptr %201, align 8
+  %203 = icmp ne <4 x i64> %188, %196
+  %204 = icmp ne <4 x i64> %191, %199
+  %205 = or <4 x i1> %203, %204
+  %206 = icmp ne <4 x i64> %194, %202
+  %207 = or <4 x i1> %205, %206
+  %208 = bitcast <4 x i1> %207 to i4
+  %209 = icmp ne i4 %208, 0
+  %210 = zext i1 %209 to i64
+  %211 = or i64 %182, %210
+  %212 = add nuw nsw i64 %183, 12
+  %213 = icmp slt i64 %212, %67
+  br i1 %213, label %181, label %214
+214:
+  %215 = phi i64 [ 0, %180 ], [ %211, %181 ]
+  %216 = load <4 x i64>, ptr %79, align 8
+  %217 = load <4 x i64>, ptr %81, align 8
+  %218 = load <4 x i64>, ptr %83, align 8
+  %219 = load <4 x i64>, ptr %84, align 8
+  %220 = load <4 x i64>, ptr %86, align 8
+  %221 = load <4 x i64>, ptr %88, align 8
   %222 = icmp ne <4 x i64> %216, %219
-  %223 = or <4 x i1> %221, %222
-  %224 = icmp ne <4 x i64> %217, %220
-  %225 = or <4 x i1> %223, %224
-  %226 = bitcast <4 x i1> %225 to i4
-  %227 = icmp ne i4 %226, 0
-  %228 = zext i1 %227 to i64
-  %229 = or i64 %214, %228
-  br label %297
-230:
-  br i1 %64, label %237, label %231
+  %223 = icmp ne <4 x i64> %217, %220
+  %224 = or <4 x i1> %222, %223
+  %225 = icmp ne <4 x i64> %218, %221
+  %226 = or <4 x i1> %224, %225
+  %227 = bitcast <4 x i1> %226 to i4
+  %228 = icmp ne i4 %227, 0
+  %229 = zext i1 %228 to i64
+  %230 = or i64 %215, %229
+  br label %298
 231:
-  %232 = load <2 x i64>, ptr %75, align 8
-  %233 = load <2 x i64>, ptr %76, align 8
-  %234 = icmp ne <2 x i64> %232, %233
-  %235 = bitcast <2 x i1> %234 to i2
-  %236 = zext i2 %235 to i64
-  br label %237
-237:
-  %238 = phi i64 [ 16, %231 ], [ 0, %230 ]
-  %239 = phi i64 [ %236, %231 ], [ 0, %230 ]
-  br i1 %66, label %297, label %240
-240:
-  %241 = add i64 %238, %53
-  %242 = inttoptr i64 %241 to ptr
-  %243 = load i64, ptr %242, align 8
-  %244 = add i64 %238, %51
-  %245 = inttoptr i64 %244 to ptr
-  %246 = load i64, ptr %245, align 8
-  %247 = icmp ne i64 %243, %246
-  %248 = zext i1 %247 to i64
-  %249 = or i64 %239, %248
-  br label %297
-250:
-  %251 = load i64, ptr %11, align 8
-  br label %252
-252:
-  %253 = phi i64 [ %251, %250 ], [ %53, %297 ]
-  br i1 %62, label %254, label %265
-254:
-  %255 = phi i64 [ %262, %254 ], [ 0, %252 ]
-  %256 = shl nsw i64 %255, 3
-  %257 = add nsw i64 %256, %253
-  %258 = add nsw i64 %256, %292
-  %259 = inttoptr i64 %257 to ptr
-  %260 = load <4 x i64>, ptr %259, align 8
-  %261 = inttoptr i64 %258 to ptr
-  store <4 x i64> %260, ptr %261, align 8
-  %262 = add nuw nsw i64 %255, 4
-  %263 = add nuw nsw i64 %255, 8
-  %264 = icmp sgt i64 %263, %49
-  br i1 %264, label %265, label %254
-265:
-  %266 = phi i64 [ 0, %252 ], [ %262, %254 ]
-  br i1 %64, label %275, label %267
-267:
-  %268 = shl nsw i64 %266, 3
-  %269 = add nsw i64 %268, %253
-  %270 = add nsw i64 %268, %292
-  %271 = inttoptr i64 %269 to ptr
-  %272 = load <2 x i64>, ptr %271, align 8
-  %273 = inttoptr i64 %270 to ptr
-  store <2 x i64> %272, ptr %273, align 8
-  %274 = add nsw i64 %266, 2
-  br label %275
-275:
-  %276 = phi i64 [ %274, %267 ], [ %266, %265 ]
-  br i1 %66, label %284, label %277
-277:
-  %278 = shl i64 %276, 3
-  %279 = add i64 %278, %253
-  %280 = inttoptr i64 %279 to ptr
-  %281 = load i64, ptr %280, align 8
-  %282 = add i64 %278, %292
-  %283 = inttoptr i64 %282 to ptr
-  store i64 %281, ptr %283, align 8
-  br label %284
-284:
-  %285 = icmp eq i64 %288, %316
-  br i1 %285, label %300, label %286
-286:
-  %287 = phi i64 [ 0, %60 ], [ %288, %284 ]
-  %288 = add nuw nsw i64 %287, 1
-  %289 = load i64, ptr %61, align 8
-  %290 = shl i64 %287, 3
-  %291 = mul i64 %290, %289
-  %292 = add nsw i64 %291, %307
-  %293 = load i64, ptr %11, align 8
-  br i1 %62, label %89, label %152
-294:
-  %295 = phi i64 [ %151, %123 ], [ %173, %164 ], [ %163, %161 ]
-  %296 = icmp eq i64 %295, 0
-  br i1 %296, label %284, label %174
-297:
-  %298 = phi i64 [ %229, %213 ], [ %249, %240 ], [ %239, %237 ]
-  %299 = icmp eq i64 %298, 0
-  br i1 %299, label %250, label %252
-300:
-  store i64 %316, ptr %0, align 8
-  ret void
+  br i1 %64, label %238, label %232
+232:
+  %233 = load <2 x i64>, ptr %75, align 8
+  %234 = load <2 x i64>, ptr %76, align 8
+  %235 = icmp ne <2 x i64> %233, %234
+  %236 = bitcast <2 x i1> %235 to i2
+  %237 = zext i2 %236 to i64
+  br label %238
+238:
+  %239 = phi i64 [ 16, %232 ], [ 0, %231 ]
+  %240 = phi i64 [ %237, %232 ], [ 0, %231 ]
+  br i1 %66, label %298, label %241
+241:
+  %242 = add i64 %239, %53
+  %243 = inttoptr i64 %242 to ptr
+  %244 = load i64, ptr %243, align 8
+  %245 = add i64 %239, %51
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load i64, ptr %246, align 8
+  %248 = icmp ne i64 %244, %247
+  %249 = zext i1 %248 to i64
+  %250 = or i64 %240, %249
+  br label %298
+251:
+  %252 = load i64, ptr %11, align 8
+  br label %253
+253:
+  %254 = phi i64 [ %252, %251 ], [ %53, %298 ]
+  br i1 %89, label %266, label %255
+255:
+  %256 = phi i64 [ %264, %255 ], [ 4, %253 ]
+  %257 = phi i64 [ %256, %255 ], [ 0, %253 ]
+  %258 = shl nsw i64 %257, 3
+  %259 = add nsw i64 %258, %254
+  %260 = add nsw i64 %258, %293
+  %261 = inttoptr i64 %259 to ptr
+  %262 = load <4 x i64>, ptr %261, align 8
+  %263 = inttoptr i64 %260 to ptr
+  store <4 x i64> %262, ptr %263, align 8
+  %264 = add nuw nsw i64 %256, 4
+  %265 = icmp sgt i64 %264, %49
+  br i1 %265, label %266, label %255
+266:
+  %267 = phi i64 [ 0, %253 ], [ %256, %255 ]
+  br i1 %64, label %276, label %268
+268:
+  %269 = shl nsw i64 %267, 3
+  %270 = add nsw i64 %269, %254
+  %271 = add nsw i64 %269, %293
+  %272 = inttoptr i64 %270 to ptr
+  %273 = load <2 x i64>, ptr %272, align 8
+  %274 = inttoptr i64 %271 to ptr
+  store <2 x i64> %273, ptr %274, align 8
+  %275 = or disjoint i64 %267, 2
+  br label %276
+276:
+  %277 = phi i64 [ %275, %268 ], [ %267, %266 ]
+  br i1 %66, label %285, label %278
+278:
+  %279 = shl i64 %277, 3
+  %280 = add i64 %279, %254
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load i64, ptr %281, align 8
+  %283 = add i64 %279, %293
+  %284 = inttoptr i64 %283 to ptr
+  store i64 %282, ptr %284, align 8
+  br label %285
+285:
+  %286 = icmp eq i64 %289, %317
+  br i1 %286, label %301, label %287
+287:
+  %288 = phi i64 [ 0, %60 ], [ %289, %285 ]
+  %289 = add nuw nsw i64 %288, 1
+  %290 = load i64, ptr %61, align 8
+  %291 = shl i64 %288, 3
+  %292 = mul i64 %291, %290
+  %293 = add nsw i64 %292, %308
+  %294 = load i64, ptr %11, align 8
+  br i1 %62, label %90, label %153
+295:
+  %296 = phi i64 [ %152, %124 ], [ %174, %165 ], [ %164, %162 ]
+  %297 = icmp eq i64 %296, 0
+  br i1 %297, label %285, label %175
+298:
+  %299 = phi i64 [ %230, %214 ], [ %250, %241 ], [ %240, %238 ]
+  %300 = icmp eq i64 %299, 0
+  br i1 %300, label %251, label %253
 301:
-  %302 = getelementptr i8, ptr %2, i64 40
-  %303 = load i64, ptr %302, align 8
-  %304 = add i64 %303, 8
-  %305 = inttoptr i64 %304 to ptr
-  store i64 0, ptr %305, align 8
-  %306 = getelementptr i8, ptr %2, i64 16
-  %307 = load i64, ptr %306, align 8
-  %308 = getelementptr i8, ptr %2, i64 24
-  %309 = load i64, ptr %308, align 8
-  %310 = load i64, ptr %2, align 8
-  %311 = load i64, ptr %11, align 8
-  %312 = getelementptr i8, ptr %2, i64 32
-  %313 = load i64, ptr %312, align 8
-  %314 = load i64, ptr %302, align 8
-  %315 = inttoptr i64 %310 to ptr
-  %316 = tail call i64 %315(i64 %311, i64 %307, i64 %309, i64 %313, i64 %314)
-  %317 = getelementptr i8, ptr %2, i64 120
-  %318 = load i64, ptr %317, align 8
-  %319 = icmp eq i64 %318, 0
-  %320 = icmp sgt i64 %316, %309
-  %321 = select i1 %319, i1 true, i1 %320
-  br i1 %321, label %300, label %48
+  store i64 %317, ptr %0, align 8
+  ret void
+302:
+  %303 = getelementptr i8, ptr %2, i64 40
+  %304 = load i64, ptr %303, align 8
+  %305 = add i64 %304, 8
+  %306 = inttoptr i64 %305 to ptr
+  store i64 0, ptr %306, align 8
+  %307 = getelementptr i8, ptr %2, i64 16
+  %308 = load i64, ptr %307, align 8
+  %309 = getelementptr i8, ptr %2, i64 24
+  %310 = load i64, ptr %309, align 8
+  %311 = load i64, ptr %2, align 8
+  %312 = load i64, ptr %11, align 8
+  %313 = getelementptr i8, ptr %2, i64 32
+  %314 = load i64, ptr %313, align 8
+  %315 = load i64, ptr %303, align 8
+  %316 = inttoptr i64 %311 to ptr
+  %317 = tail call i64 %316(i64 %312, i64 %308, i64 %310, i64 %314, i64 %315)
+  %318 = getelementptr i8, ptr %2, i64 120
+  %319 = load i64, ptr %318, align 8
+  %320 = icmp eq i64 %319, 0
+  %321 = icmp sgt i64 %317, %310
+  %322 = select i1 %320, i1 true, i1 %321
+  br i1 %322, label %301, label %48
 }
 define i64 @mark_fair(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr %9, i64 %10, ptr readonly %11, i64 %12, ptr readonly %13, i64 %14, ptr readonly %15, i64 %16, ptr readonly %17, i64 %18, ptr readonly %19, i64 %20, ptr readonly %21, i64 %22, i64 %23, ptr readonly %24, i64 %25, i64 %26, ptr %27, i64 %28, i64 %29, ptr readonly %30, i64 %31, i64 %32, ptr readonly %33, i64 %34, i64 %35, i64 %36, ptr %37, i64 %38, i64 %39, ptr %40, i64 %41, i64 %42, ptr %43, i64 %44, ptr %45, i64 %46, i64 %47, ptr %48, i64 %49, i64 %50, i64 %51, ptr writeonly %52, i64 %53, ptr %54, i64 %55) nounwind {
   %57 = alloca i64, align 8
@@ -854,7 +808,7 @@ define i64 @mark_fair(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr read
   %60 = load i64, ptr %54, align 8
   %61 = sub i64 %50, %60
   %62 = icmp slt i64 %61, 1
-  br i1 %62, label %1567, label %63
+  br i1 %62, label %1491, label %63
 63:
   %64 = getelementptr i8, ptr %54, i64 40
   %65 = icmp sgt i64 %39, 1
@@ -894,20 +848,20 @@ define i64 @mark_fair(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr read
   %99 = getelementptr i8, ptr %54, i64 64
   %100 = getelementptr i8, ptr %54, i64 48
   %101 = getelementptr i8, ptr %54, i64 32
-  br label %1469
+  br label %1393
 102:
-  br i1 %1525, label %103, label %1467
+  br i1 %1449, label %103, label %1391
 103:
   %104 = load i64, ptr %64, align 8
   %105 = add nsw i64 %104, 1
   store i64 %105, ptr %64, align 8
-  br i1 %65, label %106, label %592
+  br i1 %65, label %106, label %559
 106:
-  br i1 %66, label %401, label %402
+  br i1 %66, label %372, label %373
 107:
-  br i1 %79, label %108, label %432
+  br i1 %79, label %108, label %403
 108:
-  %109 = load i32, ptr %1492, align 4
+  %109 = load i32, ptr %1416, align 4
   %110 = sext i32 %109 to i64
   %111 = icmp slt i32 %109, 0
   %112 = select i1 %111, i64 %38, i64 0
@@ -915,1724 +869,1648 @@ define i64 @mark_fair(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr read
   %114 = mul i64 %113, %39
   %115 = getelementptr i8, ptr %81, i64 %114
   store i8 1, ptr %115, align 1
-  %116 = load i32, ptr %1492, align 4
+  %116 = load i32, ptr %1416, align 4
   store i32 %116, ptr %43, align 4
-  %117 = icmp sgt i64 %398, 16
-  %118 = icmp slt i64 %398, 1
-  %119 = icmp slt i64 %398, 2
-  br label %120
+  %117 = icmp sgt i64 %369, 16
+  %118 = icmp slt i64 %369, 1
+  %119 = icmp slt i64 %369, 2
+  br label %125
 120:
-  %121 = phi i64 [ %28, %108 ], [ %364, %363 ]
-  %122 = phi i64 [ 0, %108 ], [ %127, %363 ]
-  %123 = phi i64 [ 1, %108 ], [ %365, %363 ]
-  %124 = getelementptr i32, ptr %43, i64 %122
-  %125 = load i32, ptr %124, align 4
-  %126 = sext i32 %125 to i64
-  %127 = add nuw nsw i64 %122, 1
-  br i1 %82, label %467, label %445
-128:
-  %129 = getelementptr i32, ptr %9, i64 %534
+  %121 = phi i64 [ %128, %438 ], [ %364, %363 ]
+  %122 = phi i64 [ %126, %438 ], [ %365, %363 ]
+  %123 = icmp slt i64 %132, %122
+  br i1 %123, label %125, label %124
+124:
+  br i1 %85, label %559, label %537
+125:
+  %126 = phi i64 [ 1, %108 ], [ %122, %120 ]
+  %127 = phi i64 [ 0, %108 ], [ %132, %120 ]
+  %128 = phi i64 [ %28, %108 ], [ %121, %120 ]
+  %129 = getelementptr i32, ptr %43, i64 %127
   %130 = load i32, ptr %129, align 4
-  %131 = load i32, ptr %482, align 4
-  %132 = icmp eq i32 %130, %131
-  br i1 %132, label %133, label %392
+  %131 = sext i32 %130 to i64
+  %132 = add nuw nsw i64 %127, 1
+  br i1 %82, label %438, label %416
 133:
-  %134 = getelementptr i32, ptr %11, i64 %534
+  %134 = getelementptr i32, ptr %9, i64 %505
   %135 = load i32, ptr %134, align 4
-  %136 = load i32, ptr %484, align 4
+  %136 = load i32, ptr %453, align 4
   %137 = icmp eq i32 %135, %136
-  br i1 %137, label %138, label %392
+  br i1 %137, label %138, label %363
 138:
-  %139 = select i1 %498, i64 %5, i64 0
-  %140 = getelementptr i32, ptr %4, i64 %493
-  %141 = getelementptr i32, ptr %140, i64 %139
-  %142 = load i32, ptr %141, align 4
-  %143 = mul i64 %534, %39
-  %144 = getelementptr i8, ptr %37, i64 %143
-  %145 = getelementptr i8, ptr %144, i64 %80
-  %146 = load i8, ptr %145, align 1
-  %147 = icmp eq i8 %146, 0
-  br i1 %147, label %148, label %163
-148:
-  br i1 %79, label %156, label %149
-149:
-  %150 = sext i32 %142 to i64
-  %151 = icmp slt i32 %142, 0
-  %152 = select i1 %151, i64 %31, i64 0
-  %153 = add i64 %152, %150
-  %154 = mul i64 %153, %32
-  %155 = getelementptr i32, ptr %30, i64 %154
-  br label %536
-156:
-  store i8 1, ptr %145, align 1
-  %157 = icmp slt i64 %490, 0
-  %158 = select i1 %157, i64 %44, i64 0
-  %159 = getelementptr i32, ptr %43, i64 %490
-  %160 = getelementptr i32, ptr %159, i64 %158
-  %161 = trunc i64 %534 to i32
-  store i32 %161, ptr %160, align 4
-  %162 = add nsw i64 %490, 1
-  br label %392
-163:
-  %164 = icmp sgt i64 %491, %36
-  br i1 %164, label %165, label %392
-165:
-  br i1 %79, label %173, label %166
-166:
-  %167 = sext i32 %142 to i64
-  %168 = icmp slt i32 %142, 0
-  %169 = select i1 %168, i64 %31, i64 0
-  %170 = add i64 %169, %167
-  %171 = mul i64 %170, %32
-  %172 = getelementptr i32, ptr %30, i64 %171
-  br label %549
-173:
-  br i1 %117, label %174, label %175
-174:
-  br label %245
-175:
-  br i1 %118, label %176, label %187
-176:
-  %177 = phi i64 [ 0, %175 ], [ %196, %187 ]
-  %178 = mul i64 %177, -7046029254386353131
-  %179 = lshr i64 %178, 40
-  %180 = and i64 %179, %84
-  %181 = mul i64 %180, %42
-  %182 = getelementptr i64, ptr %40, i64 %181
-  %183 = load i64, ptr %182, align 8
-  %184 = icmp eq i64 %183, %105
-  br i1 %184, label %198, label %185
-185:
-  store i64 %105, ptr %182, align 8
-  %186 = getelementptr i8, ptr %182, i64 8
-  store i64 %177, ptr %186, align 8
-  br label %202
-187:
-  %188 = phi i64 [ %196, %187 ], [ 0, %175 ]
-  %189 = phi i64 [ %193, %187 ], [ 0, %175 ]
-  %190 = shl i64 %189, 2
-  %191 = getelementptr i8, ptr %400, i64 %190
-  %192 = load i32, ptr %191, align 4
-  %193 = add nuw nsw i64 %189, 1
-  %194 = sext i32 %192 to i64
-  %195 = shl i64 %188, 4
-  %196 = or i64 %195, %194
-  %197 = icmp eq i64 %398, %193
-  br i1 %197, label %176, label %187
-198:
-  %199 = getelementptr i8, ptr %182, i64 8
-  %200 = load i64, ptr %199, align 8
-  %201 = icmp eq i64 %200, %177
-  store i64 %177, ptr %199, align 8
-  br i1 %201, label %392, label %202
-202:
-  br i1 %118, label %252, label %174
+  %139 = getelementptr i32, ptr %11, i64 %505
+  %140 = load i32, ptr %139, align 4
+  %141 = load i32, ptr %455, align 4
+  %142 = icmp eq i32 %140, %141
+  br i1 %142, label %143, label %363
+143:
+  %144 = select i1 %469, i64 %5, i64 0
+  %145 = getelementptr i32, ptr %4, i64 %464
+  %146 = getelementptr i32, ptr %145, i64 %144
+  %147 = load i32, ptr %146, align 4
+  %148 = mul i64 %505, %39
+  %149 = getelementptr i8, ptr %37, i64 %148
+  %150 = getelementptr i8, ptr %149, i64 %80
+  %151 = load i8, ptr %150, align 1
+  %152 = icmp eq i8 %151, 0
+  br i1 %152, label %153, label %168
+153:
+  br i1 %79, label %161, label %154
+154:
+  %155 = sext i32 %147 to i64
+  %156 = icmp slt i32 %147, 0
+  %157 = select i1 %156, i64 %31, i64 0
+  %158 = add i64 %157, %155
+  %159 = mul i64 %158, %32
+  %160 = getelementptr i32, ptr %30, i64 %159
+  br label %507
+161:
+  store i8 1, ptr %150, align 1
+  %162 = icmp slt i64 %461, 0
+  %163 = select i1 %162, i64 %44, i64 0
+  %164 = getelementptr i32, ptr %43, i64 %461
+  %165 = getelementptr i32, ptr %164, i64 %163
+  %166 = trunc i64 %505 to i32
+  store i32 %166, ptr %165, align 4
+  %167 = add nsw i64 %461, 1
+  br label %363
+168:
+  %169 = icmp sgt i64 %462, %36
+  br i1 %169, label %170, label %363
+170:
+  br i1 %79, label %178, label %171
+171:
+  %172 = sext i32 %147 to i64
+  %173 = icmp slt i32 %147, 0
+  %174 = select i1 %173, i64 %31, i64 0
+  %175 = add i64 %174, %172
+  %176 = mul i64 %175, %32
+  %177 = getelementptr i32, ptr %30, i64 %176
+  br label %520
+178:
+  br i1 %117, label %179, label %180
+179:
+  br label %235
+180:
+  br i1 %118, label %181, label %192
+181:
+  %182 = phi i64 [ 0, %180 ], [ %201, %192 ]
+  %183 = mul i64 %182, -7046029254386353131
+  %184 = lshr i64 %183, 40
+  %185 = and i64 %184, %84
+  %186 = mul i64 %185, %42
+  %187 = getelementptr i64, ptr %40, i64 %186
+  %188 = load i64, ptr %187, align 8
+  %189 = icmp eq i64 %188, %105
+  br i1 %189, label %203, label %190
+190:
+  store i64 %105, ptr %187, align 8
+  %191 = getelementptr i8, ptr %187, i64 8
+  store i64 %182, ptr %191, align 8
+  br label %207
+192:
+  %193 = phi i64 [ %201, %192 ], [ 0, %180 ]
+  %194 = phi i64 [ %198, %192 ], [ 0, %180 ]
+  %195 = shl i64 %194, 2
+  %196 = getelementptr i8, ptr %371, i64 %195
+  %197 = load i32, ptr %196, align 4
+  %198 = add nuw nsw i64 %194, 1
+  %199 = sext i32 %197 to i64
+  %200 = shl i64 %193, 4
+  %201 = or i64 %200, %199
+  %202 = icmp eq i64 %369, %198
+  br i1 %202, label %181, label %192
 203:
-  br i1 %119, label %252, label %204
-204:
-  %205 = phi i64 [ %243, %242 ], [ 0, %203 ]
-  %206 = phi i64 [ %207, %242 ], [ 1, %203 ]
-  %207 = add nuw i64 %206, 1
-  %208 = getelementptr i32, ptr %72, i64 %206
-  %209 = getelementptr i8, ptr %208, i64 -4
-  %210 = load i32, ptr %209, align 4
-  %211 = load i32, ptr %208, align 4
-  %212 = icmp sgt i32 %210, %211
-  br i1 %212, label %213, label %242
-213:
-  %214 = phi i64 [ %232, %234 ], [ %205, %204 ]
-  %215 = phi i64 [ %221, %234 ], [ %206, %204 ]
-  %216 = icmp slt i64 %215, 0
-  %217 = select i1 %216, i64 %47, i64 0
-  %218 = getelementptr i32, ptr %72, i64 %215
-  %219 = getelementptr i32, ptr %218, i64 %217
-  %220 = load i32, ptr %219, align 4
-  %221 = add nsw i64 %215, -1
-  %222 = icmp sgt i64 %215, 0
-  %223 = select i1 %222, i64 0, i64 %47
-  %224 = getelementptr i32, ptr %72, i64 %221
-  %225 = getelementptr i32, ptr %224, i64 %223
-  %226 = load i32, ptr %225, align 4
-  store i32 %220, ptr %225, align 4
-  store i32 %226, ptr %219, align 4
-  %227 = icmp slt i64 %214, 0
-  %228 = select i1 %227, i64 %47, i64 0
-  %229 = getelementptr i32, ptr %74, i64 %214
-  %230 = getelementptr i32, ptr %229, i64 %228
-  %231 = trunc i64 %221 to i32
-  store i32 %231, ptr %230, align 4
-  %232 = add nsw i64 %214, 1
-  %233 = icmp eq i64 %221, 0
-  br i1 %233, label %242, label %234
-234:
-  %235 = icmp slt i64 %215, 2
-  %236 = select i1 %235, i64 %47, i64 0
-  %237 = getelementptr i8, ptr %218, i64 -8
-  %238 = getelementptr i32, ptr %237, i64 %236
+  %204 = getelementptr i8, ptr %187, i64 8
+  %205 = load i64, ptr %204, align 8
+  %206 = icmp eq i64 %205, %182
+  store i64 %182, ptr %204, align 8
+  br i1 %206, label %363, label %207
+207:
+  br i1 %118, label %246, label %179
+208:
+  br i1 %119, label %246, label %242
+209:
+  %210 = phi i64 [ %212, %224 ], [ %244, %242 ]
+  %211 = phi i64 [ %230, %224 ], [ %243, %242 ]
+  %212 = add nsw i64 %210, -1
+  %213 = icmp sgt i64 %210, 0
+  %214 = select i1 %213, i64 0, i64 %47
+  %215 = getelementptr i32, ptr %72, i64 %212
+  %216 = getelementptr i32, ptr %215, i64 %214
+  %217 = load i32, ptr %216, align 4
+  %218 = icmp slt i64 %210, 0
+  %219 = select i1 %218, i64 %47, i64 0
+  %220 = getelementptr i32, ptr %72, i64 %210
+  %221 = getelementptr i32, ptr %220, i64 %219
+  %222 = load i32, ptr %221, align 4
+  %223 = icmp sgt i32 %217, %222
+  br i1 %223, label %224, label %232
+224:
+  store i32 %222, ptr %216, align 4
+  store i32 %217, ptr %221, align 4
+  %225 = icmp slt i64 %211, 0
+  %226 = select i1 %225, i64 %47, i64 0
+  %227 = getelementptr i32, ptr %74, i64 %211
+  %228 = getelementptr i32, ptr %227, i64 %226
+  %229 = trunc i64 %212 to i32
+  store i32 %229, ptr %228, align 4
+  %230 = add nsw i64 %211, 1
+  %231 = icmp eq i64 %212, 0
+  br i1 %231, label %232, label %209
+232:
+  %233 = phi i64 [ %230, %224 ], [ %211, %209 ]
+  %234 = icmp eq i64 %245, %370
+  br i1 %234, label %246, label %242
+235:
+  %236 = phi i64 [ %237, %235 ], [ 0, %179 ]
+  %237 = add nuw nsw i64 %236, 1
+  %238 = getelementptr i32, ptr %371, i64 %236
   %239 = load i32, ptr %238, align 4
-  %240 = load i32, ptr %225, align 4
-  %241 = icmp sgt i32 %239, %240
-  br i1 %241, label %213, label %242
+  %240 = getelementptr i32, ptr %72, i64 %236
+  store i32 %239, ptr %240, align 4
+  %241 = icmp eq i64 %369, %237
+  br i1 %241, label %208, label %235
 242:
-  %243 = phi i64 [ %205, %204 ], [ %232, %213 ], [ %232, %234 ]
-  %244 = icmp eq i64 %207, %399
-  br i1 %244, label %252, label %204
-245:
-  %246 = phi i64 [ %247, %245 ], [ 0, %174 ]
-  %247 = add nuw nsw i64 %246, 1
-  %248 = getelementptr i32, ptr %400, i64 %246
-  %249 = load i32, ptr %248, align 4
-  %250 = getelementptr i32, ptr %72, i64 %246
-  store i32 %249, ptr %250, align 4
-  %251 = icmp eq i64 %398, %247
-  br i1 %251, label %203, label %245
-252:
-  %253 = phi i64 [ 0, %203 ], [ 0, %202 ], [ %243, %242 ]
-  br i1 %75, label %254, label %360
-254:
-  %255 = icmp slt i64 %253, 1
-  br label %293
-256:
-  %257 = phi i64 [ %271, %256 ], [ %295, %293 ]
-  %258 = icmp slt i64 %257, 0
-  %259 = select i1 %258, i64 %28, i64 0
-  %260 = add i64 %259, %257
-  %261 = mul i64 %260, %29
-  %262 = getelementptr i64, ptr %27, i64 %261
-  %263 = getelementptr i8, ptr %262, i64 8
-  %264 = load i64, ptr %263, align 8
-  %265 = icmp slt i64 %264, 0
-  %266 = select i1 %265, i64 %28, i64 0
-  %267 = add i64 %266, %264
-  %268 = mul i64 %267, %29
-  %269 = getelementptr i64, ptr %27, i64 %268
-  %270 = getelementptr i8, ptr %269, i64 8
-  %271 = load i64, ptr %270, align 8
-  store i64 %271, ptr %263, align 8
-  %272 = icmp slt i64 %271, 0
-  %273 = select i1 %272, i64 %28, i64 0
-  %274 = add i64 %273, %271
-  %275 = mul i64 %274, %29
-  %276 = getelementptr i64, ptr %27, i64 %275
-  %277 = getelementptr i8, ptr %276, i64 8
-  %278 = load i64, ptr %277, align 8
-  %279 = icmp eq i64 %278, %271
-  br i1 %279, label %302, label %256
-280:
-  %281 = tail call i64 @llvm.smin.i64(i64 %358, i64 %303)
-  %282 = tail call i64 @llvm.smax.i64(i64 %358, i64 %303)
-  %283 = icmp slt i64 %282, 0
-  %284 = select i1 %283, i64 %28, i64 0
-  %285 = add i64 %284, %282
-  %286 = mul i64 %285, %29
-  %287 = getelementptr i64, ptr %27, i64 %286
-  %288 = getelementptr i8, ptr %287, i64 8
-  store i64 %281, ptr %288, align 8
-  %289 = add nsw i64 %294, 1
-  br label %290
+  %243 = phi i64 [ %233, %232 ], [ 0, %208 ]
+  %244 = phi i64 [ %245, %232 ], [ 1, %208 ]
+  %245 = add nuw i64 %244, 1
+  br label %209
+246:
+  %247 = phi i64 [ 0, %208 ], [ 0, %207 ], [ %233, %232 ]
+  br i1 %75, label %248, label %342
+248:
+  %249 = icmp slt i64 %247, 1
+  br label %281
+250:
+  %251 = phi i64 [ %266, %250 ], [ %288, %281 ]
+  %252 = phi ptr [ %265, %250 ], [ %287, %281 ]
+  %253 = icmp slt i64 %251, 0
+  %254 = select i1 %253, i64 %28, i64 0
+  %255 = add i64 %254, %251
+  %256 = mul i64 %255, %29
+  %257 = getelementptr i64, ptr %27, i64 %256
+  %258 = getelementptr i8, ptr %257, i64 8
+  %259 = load i64, ptr %258, align 8
+  store i64 %259, ptr %252, align 8
+  %260 = icmp slt i64 %259, 0
+  %261 = select i1 %260, i64 %28, i64 0
+  %262 = add i64 %261, %259
+  %263 = mul i64 %262, %29
+  %264 = getelementptr i64, ptr %27, i64 %263
+  %265 = getelementptr i8, ptr %264, i64 8
+  %266 = load i64, ptr %265, align 8
+  %267 = icmp eq i64 %266, %259
+  br i1 %267, label %290, label %250
+268:
+  %269 = tail call i64 @llvm.smin.i64(i64 %340, i64 %291)
+  %270 = tail call i64 @llvm.smax.i64(i64 %340, i64 %291)
+  %271 = icmp slt i64 %270, 0
+  %272 = select i1 %271, i64 %28, i64 0
+  %273 = add i64 %272, %270
+  %274 = mul i64 %273, %29
+  %275 = getelementptr i64, ptr %27, i64 %274
+  %276 = getelementptr i8, ptr %275, i64 8
+  store i64 %269, ptr %276, align 8
+  %277 = add nsw i64 %282, 1
+  br label %278
+278:
+  %279 = phi i64 [ %277, %268 ], [ %282, %339 ]
+  %280 = icmp eq i64 %284, %28
+  br i1 %280, label %342, label %281
+281:
+  %282 = phi i64 [ 0, %248 ], [ %279, %278 ]
+  %283 = phi i64 [ 0, %248 ], [ %284, %278 ]
+  %284 = add nuw nsw i64 %283, 1
+  %285 = mul i64 %283, %29
+  %286 = getelementptr i64, ptr %27, i64 %285
+  %287 = getelementptr i8, ptr %286, i64 8
+  %288 = load i64, ptr %287, align 8
+  %289 = icmp eq i64 %288, %283
+  br i1 %289, label %290, label %250
 290:
-  %291 = phi i64 [ %289, %280 ], [ %294, %357 ]
-  %292 = icmp eq i64 %296, %28
-  br i1 %292, label %360, label %293
-293:
-  %294 = phi i64 [ 0, %254 ], [ %291, %290 ]
-  %295 = phi i64 [ 0, %254 ], [ %296, %290 ]
-  %296 = add nuw nsw i64 %295, 1
-  %297 = mul i64 %295, %29
+  %291 = phi i64 [ %283, %281 ], [ %259, %250 ]
+  br i1 %249, label %292, label %302
+292:
+  %293 = phi i64 [ %283, %290 ], [ %319, %302 ]
+  %294 = icmp slt i64 %293, 0
+  %295 = select i1 %294, i64 %28, i64 0
+  %296 = add i64 %295, %293
+  %297 = mul i64 %296, %29
   %298 = getelementptr i64, ptr %27, i64 %297
   %299 = getelementptr i8, ptr %298, i64 8
   %300 = load i64, ptr %299, align 8
-  %301 = icmp eq i64 %300, %295
-  br i1 %301, label %302, label %256
+  %301 = icmp eq i64 %300, %293
+  br i1 %301, label %339, label %321
 302:
-  %303 = phi i64 [ %295, %293 ], [ %271, %256 ]
-  br i1 %255, label %323, label %304
-304:
-  %305 = phi i64 [ %321, %304 ], [ %295, %302 ]
-  %306 = phi i64 [ %307, %304 ], [ 0, %302 ]
-  %307 = add nuw nsw i64 %306, 1
-  %308 = getelementptr i32, ptr %74, i64 %306
-  %309 = load i32, ptr %308, align 4
-  %310 = sext i32 %309 to i64
-  %311 = icmp slt i64 %305, 0
-  %312 = select i1 %311, i64 %34, i64 0
-  %313 = add i64 %312, %305
-  %314 = icmp slt i32 %309, 0
-  %315 = select i1 %314, i64 %35, i64 0
-  %316 = mul i64 %313, %35
-  %317 = getelementptr i32, ptr %33, i64 %316
-  %318 = getelementptr i32, ptr %317, i64 %315
-  %319 = getelementptr i32, ptr %318, i64 %310
-  %320 = load i32, ptr %319, align 4
-  %321 = sext i32 %320 to i64
-  %322 = icmp eq i64 %253, %307
-  br i1 %322, label %323, label %304
-323:
-  %324 = phi i64 [ %295, %302 ], [ %321, %304 ]
-  %325 = icmp slt i64 %324, 0
-  %326 = select i1 %325, i64 %28, i64 0
-  %327 = add i64 %326, %324
-  %328 = mul i64 %327, %29
-  %329 = getelementptr i64, ptr %27, i64 %328
-  %330 = getelementptr i8, ptr %329, i64 8
-  %331 = load i64, ptr %330, align 8
-  %332 = icmp eq i64 %331, %324
-  br i1 %332, label %357, label %333
-333:
-  %334 = phi i64 [ %348, %333 ], [ %324, %323 ]
-  %335 = icmp slt i64 %334, 0
-  %336 = select i1 %335, i64 %28, i64 0
-  %337 = add i64 %336, %334
-  %338 = mul i64 %337, %29
-  %339 = getelementptr i64, ptr %27, i64 %338
-  %340 = getelementptr i8, ptr %339, i64 8
-  %341 = load i64, ptr %340, align 8
-  %342 = icmp slt i64 %341, 0
-  %343 = select i1 %342, i64 %28, i64 0
-  %344 = add i64 %343, %341
-  %345 = mul i64 %344, %29
-  %346 = getelementptr i64, ptr %27, i64 %345
-  %347 = getelementptr i8, ptr %346, i64 8
-  %348 = load i64, ptr %347, align 8
-  store i64 %348, ptr %340, align 8
-  %349 = icmp slt i64 %348, 0
-  %350 = select i1 %349, i64 %28, i64 0
-  %351 = add i64 %350, %348
-  %352 = mul i64 %351, %29
-  %353 = getelementptr i64, ptr %27, i64 %352
-  %354 = getelementptr i8, ptr %353, i64 8
-  %355 = load i64, ptr %354, align 8
-  %356 = icmp eq i64 %355, %348
-  br i1 %356, label %357, label %333
-357:
-  %358 = phi i64 [ %324, %323 ], [ %348, %333 ]
-  %359 = icmp eq i64 %303, %358
-  br i1 %359, label %290, label %280
-360:
-  %361 = phi i64 [ 0, %252 ], [ %291, %290 ]
-  %362 = sub nsw i64 %491, %361
-  br label %392
+  %303 = phi i64 [ %319, %302 ], [ %283, %290 ]
+  %304 = phi i64 [ %305, %302 ], [ 0, %290 ]
+  %305 = add nuw nsw i64 %304, 1
+  %306 = getelementptr i32, ptr %74, i64 %304
+  %307 = load i32, ptr %306, align 4
+  %308 = sext i32 %307 to i64
+  %309 = icmp slt i64 %303, 0
+  %310 = select i1 %309, i64 %34, i64 0
+  %311 = add i64 %310, %303
+  %312 = icmp slt i32 %307, 0
+  %313 = select i1 %312, i64 %35, i64 0
+  %314 = mul i64 %311, %35
+  %315 = getelementptr i32, ptr %33, i64 %314
+  %316 = getelementptr i32, ptr %315, i64 %313
+  %317 = getelementptr i32, ptr %316, i64 %308
+  %318 = load i32, ptr %317, align 4
+  %319 = sext i32 %318 to i64
+  %320 = icmp eq i64 %247, %305
+  br i1 %320, label %292, label %302
+321:
+  %322 = phi i64 [ %337, %321 ], [ %300, %292 ]
+  %323 = phi ptr [ %336, %321 ], [ %299, %292 ]
+  %324 = icmp slt i64 %322, 0
+  %325 = select i1 %324, i64 %28, i64 0
+  %326 = add i64 %325, %322
+  %327 = mul i64 %326, %29
+  %328 = getelementptr i64, ptr %27, i64 %327
+  %329 = getelementptr i8, ptr %328, i64 8
+  %330 = load i64, ptr %329, align 8
+  store i64 %330, ptr %323, align 8
+  %331 = icmp slt i64 %330, 0
+  %332 = select i1 %331, i64 %28, i64 0
+  %333 = add i64 %332, %330
+  %334 = mul i64 %333, %29
+  %335 = getelementptr i64, ptr %27, i64 %334
+  %336 = getelementptr i8, ptr %335, i64 8
+  %337 = load i64, ptr %336, align 8
+  %338 = icmp eq i64 %337, %330
+  br i1 %338, label %339, label %321
+339:
+  %340 = phi i64 [ %293, %292 ], [ %330, %321 ]
+  %341 = icmp eq i64 %291, %340
+  br i1 %341, label %278, label %268
+342:
+  %343 = phi i64 [ 0, %246 ], [ %279, %278 ]
+  %344 = sub nsw i64 %462, %343
+  br label %363
+345:
+  %346 = phi i64 [ %361, %345 ], [ %550, %544 ]
+  %347 = phi ptr [ %360, %345 ], [ %549, %544 ]
+  %348 = icmp slt i64 %346, 0
+  %349 = select i1 %348, i64 %28, i64 0
+  %350 = add i64 %349, %346
+  %351 = mul i64 %350, %29
+  %352 = getelementptr i64, ptr %27, i64 %351
+  %353 = getelementptr i8, ptr %352, i64 8
+  %354 = load i64, ptr %353, align 8
+  store i64 %354, ptr %347, align 8
+  %355 = icmp slt i64 %354, 0
+  %356 = select i1 %355, i64 %28, i64 0
+  %357 = add i64 %356, %354
+  %358 = mul i64 %357, %29
+  %359 = getelementptr i64, ptr %27, i64 %358
+  %360 = getelementptr i8, ptr %359, i64 8
+  %361 = load i64, ptr %360, align 8
+  %362 = icmp eq i64 %361, %354
+  br i1 %362, label %552, label %345
 363:
-  %364 = phi i64 [ %121, %467 ], [ %393, %392 ]
-  %365 = phi i64 [ %123, %467 ], [ %394, %392 ]
-  %366 = icmp slt i64 %127, %365
-  br i1 %366, label %120, label %367
+  %364 = phi i64 [ %462, %161 ], [ %462, %168 ], [ %344, %342 ], [ %462, %133 ], [ %462, %138 ], [ %462, %504 ], [ %462, %203 ]
+  %365 = phi i64 [ %167, %161 ], [ %461, %168 ], [ %461, %342 ], [ %461, %133 ], [ %461, %138 ], [ %461, %504 ], [ %461, %203 ]
+  %366 = icmp sgt i64 %463, 1
+  br i1 %366, label %460, label %120
 367:
-  br i1 %85, label %592, label %566
-368:
-  %369 = phi i64 [ %383, %368 ], [ %574, %573 ]
-  %370 = icmp slt i64 %369, 0
-  %371 = select i1 %370, i64 %28, i64 0
-  %372 = add i64 %371, %369
-  %373 = mul i64 %372, %29
-  %374 = getelementptr i64, ptr %27, i64 %373
-  %375 = getelementptr i8, ptr %374, i64 8
-  %376 = load i64, ptr %375, align 8
-  %377 = icmp slt i64 %376, 0
-  %378 = select i1 %377, i64 %28, i64 0
-  %379 = add i64 %378, %376
-  %380 = mul i64 %379, %29
-  %381 = getelementptr i64, ptr %27, i64 %380
-  %382 = getelementptr i8, ptr %381, i64 8
-  %383 = load i64, ptr %382, align 8
-  store i64 %383, ptr %375, align 8
-  %384 = icmp slt i64 %383, 0
-  %385 = select i1 %384, i64 %28, i64 0
-  %386 = add i64 %385, %383
-  %387 = mul i64 %386, %29
-  %388 = getelementptr i64, ptr %27, i64 %387
-  %389 = getelementptr i8, ptr %388, i64 8
-  %390 = load i64, ptr %389, align 8
-  %391 = icmp eq i64 %390, %383
-  br i1 %391, label %581, label %368
-392:
-  %393 = phi i64 [ %491, %156 ], [ %491, %128 ], [ %491, %533 ], [ %491, %133 ], [ %491, %198 ], [ %362, %360 ], [ %491, %163 ]
-  %394 = phi i64 [ %162, %156 ], [ %490, %128 ], [ %490, %533 ], [ %490, %133 ], [ %490, %198 ], [ %490, %360 ], [ %490, %163 ]
-  %395 = icmp sgt i64 %492, 1
-  br i1 %395, label %489, label %363
-396:
-  %397 = phi i64 [ %47, %407 ], [ %406, %405 ]
-  %398 = sub i64 %397, %403
-  %399 = tail call i64 @llvm.smax.i64(i64 %398, i64 0)
-  %400 = getelementptr i32, ptr %45, i64 %403
-  br i1 %75, label %408, label %418
-401:
-  br label %402
-402:
-  %403 = phi i64 [ %47, %401 ], [ 0, %106 ]
-  br i1 %70, label %404, label %405
-404:
-  br label %405
-405:
-  %406 = phi i64 [ 0, %404 ], [ %69, %402 ]
-  br i1 %71, label %396, label %407
-407:
-  br label %396
-408:
-  %409 = phi i64 [ %410, %408 ], [ 0, %396 ]
-  %410 = add nuw nsw i64 %409, 1
-  %411 = mul i64 %409, %29
-  %412 = getelementptr i64, ptr %27, i64 %411
-  store i64 %105, ptr %412, align 8
-  %413 = getelementptr i8, ptr %412, i64 8
-  store i64 %409, ptr %413, align 8
-  %414 = getelementptr i8, ptr %412, i64 16
-  store i64 -1, ptr %414, align 8
-  %415 = getelementptr i8, ptr %412, i64 24
-  store i64 1, ptr %415, align 8
-  %416 = getelementptr i8, ptr %412, i64 40
-  %417 = icmp eq i64 %28, %410
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %416, i8 0, i64 16, i1 false)
-  br i1 %417, label %418, label %408
-418:
-  br label %419
-419:
-  %420 = phi i64 [ %424, %419 ], [ 0, %418 ]
-  %421 = shl i64 %420, 2
-  %422 = getelementptr i8, ptr %1492, i64 %421
-  %423 = load i32, ptr %422, align 4
-  %424 = add nuw nsw i64 %420, 1
-  %425 = sext i32 %423 to i64
-  %426 = icmp slt i32 %423, 0
-  %427 = select i1 %426, i64 %38, i64 0
-  %428 = add i64 %427, %425
-  %429 = mul i64 %428, %39
-  %430 = getelementptr i8, ptr %78, i64 %429
-  store i8 0, ptr %430, align 1
-  %431 = icmp eq i64 %1490, %424
-  br i1 %431, label %107, label %419
-432:
-  %433 = phi i64 [ %434, %432 ], [ 0, %107 ]
-  %434 = add nuw nsw i64 %433, 1
-  %435 = load i32, ptr %1492, align 4
-  %436 = sext i32 %435 to i64
-  %437 = icmp slt i32 %435, 0
-  %438 = select i1 %437, i64 %38, i64 0
-  %439 = add i64 %438, %436
-  %440 = mul i64 %439, %39
-  %441 = getelementptr i8, ptr %37, i64 %440
-  %442 = getelementptr i8, ptr %441, i64 %433
-  %443 = trunc i64 %433 to i8
-  store i8 %443, ptr %442, align 1
-  %444 = icmp eq i64 %32, %434
-  br i1 %444, label %108, label %432
-445:
-  %446 = sdiv i64 %126, %8
-  %447 = srem i64 %126, %8
-  %448 = xor i64 %447, %8
-  %449 = icmp slt i64 %448, 0
-  %450 = icmp ne i64 %447, 0
-  %451 = and i1 %450, %449
-  %452 = sext i1 %451 to i64
-  %453 = add nsw i64 %446, %452
-  %454 = freeze i64 %453
-  %455 = icmp slt i64 %454, 0
-  %456 = select i1 %455, i64 %1, i64 0
-  %457 = getelementptr i64, ptr %0, i64 %454
-  %458 = getelementptr i64, ptr %457, i64 %456
-  %459 = icmp sgt i64 %448, -1
-  %460 = icmp eq i64 %447, 0
-  %461 = or i1 %460, %459
-  %462 = zext i1 %461 to i64
-  %463 = add nsw i64 %446, %462
-  %464 = freeze i64 %463
-  %465 = icmp slt i64 %464, 0
-  %466 = select i1 %465, i64 %1, i64 0
-  br label %467
+  %368 = phi i64 [ %47, %378 ], [ %377, %376 ]
+  %369 = sub i64 %368, %374
+  %370 = tail call i64 @llvm.smax.i64(i64 %369, i64 0)
+  %371 = getelementptr i32, ptr %45, i64 %374
+  br i1 %75, label %379, label %389
+372:
+  br label %373
+373:
+  %374 = phi i64 [ %47, %372 ], [ 0, %106 ]
+  br i1 %70, label %375, label %376
+375:
+  br label %376
+376:
+  %377 = phi i64 [ 0, %375 ], [ %69, %373 ]
+  br i1 %71, label %367, label %378
+378:
+  br label %367
+379:
+  %380 = phi i64 [ %381, %379 ], [ 0, %367 ]
+  %381 = add nuw nsw i64 %380, 1
+  %382 = mul i64 %380, %29
+  %383 = getelementptr i64, ptr %27, i64 %382
+  store i64 %105, ptr %383, align 8
+  %384 = getelementptr i8, ptr %383, i64 8
+  store i64 %380, ptr %384, align 8
+  %385 = getelementptr i8, ptr %383, i64 16
+  store i64 -1, ptr %385, align 8
+  %386 = getelementptr i8, ptr %383, i64 24
+  store i64 1, ptr %386, align 8
+  %387 = getelementptr i8, ptr %383, i64 40
+  %388 = icmp eq i64 %28, %381
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %387, i8 0, i64 16, i1 false)
+  br i1 %388, label %389, label %379
+389:
+  br label %390
+390:
+  %391 = phi i64 [ %395, %390 ], [ 0, %389 ]
+  %392 = shl i64 %391, 2
+  %393 = getelementptr i8, ptr %1416, i64 %392
+  %394 = load i32, ptr %393, align 4
+  %395 = add nuw nsw i64 %391, 1
+  %396 = sext i32 %394 to i64
+  %397 = icmp slt i32 %394, 0
+  %398 = select i1 %397, i64 %38, i64 0
+  %399 = add i64 %398, %396
+  %400 = mul i64 %399, %39
+  %401 = getelementptr i8, ptr %78, i64 %400
+  store i8 0, ptr %401, align 1
+  %402 = icmp eq i64 %1414, %395
+  br i1 %402, label %107, label %390
+403:
+  %404 = phi i64 [ %405, %403 ], [ 0, %107 ]
+  %405 = add nuw nsw i64 %404, 1
+  %406 = load i32, ptr %1416, align 4
+  %407 = sext i32 %406 to i64
+  %408 = icmp slt i32 %406, 0
+  %409 = select i1 %408, i64 %38, i64 0
+  %410 = add i64 %409, %407
+  %411 = mul i64 %410, %39
+  %412 = getelementptr i8, ptr %37, i64 %411
+  %413 = getelementptr i8, ptr %412, i64 %404
+  %414 = trunc i64 %404 to i8
+  store i8 %414, ptr %413, align 1
+  %415 = icmp eq i64 %32, %405
+  br i1 %415, label %108, label %403
+416:
+  %417 = sdiv i64 %131, %8
+  %418 = srem i64 %131, %8
+  %419 = xor i64 %418, %8
+  %420 = icmp slt i64 %419, 0
+  %421 = icmp ne i64 %418, 0
+  %422 = and i1 %421, %420
+  %423 = sext i1 %422 to i64
+  %424 = add nsw i64 %417, %423
+  %425 = freeze i64 %424
+  %426 = icmp slt i64 %425, 0
+  %427 = select i1 %426, i64 %1, i64 0
+  %428 = getelementptr i64, ptr %0, i64 %425
+  %429 = getelementptr i64, ptr %428, i64 %427
+  %430 = icmp sgt i64 %419, -1
+  %431 = icmp eq i64 %418, 0
+  %432 = or i1 %431, %430
+  %433 = zext i1 %432 to i64
+  %434 = add nsw i64 %417, %433
+  %435 = freeze i64 %434
+  %436 = icmp slt i64 %435, 0
+  %437 = select i1 %436, i64 %1, i64 0
+  br label %438
+438:
+  %439 = phi i64 [ %435, %416 ], [ 1, %125 ]
+  %440 = phi ptr [ %429, %416 ], [ %0, %125 ]
+  %441 = phi i64 [ %437, %416 ], [ 0, %125 ]
+  %442 = load i64, ptr %440, align 8
+  %443 = getelementptr i64, ptr %0, i64 %439
+  %444 = getelementptr i64, ptr %443, i64 %441
+  %445 = load i64, ptr %444, align 8
+  %446 = sub i64 %445, %442
+  %447 = icmp slt i64 %446, 1
+  br i1 %447, label %120, label %448
+448:
+  %449 = getelementptr i32, ptr %11, i64 %131
+  %450 = getelementptr i32, ptr %9, i64 %131
+  %451 = icmp slt i32 %130, 0
+  %452 = select i1 %451, i64 %10, i64 0
+  %453 = getelementptr i32, ptr %450, i64 %452
+  %454 = select i1 %451, i64 %12, i64 0
+  %455 = getelementptr i32, ptr %449, i64 %454
+  %456 = select i1 %451, i64 %38, i64 0
+  %457 = add i64 %456, %131
+  %458 = mul i64 %457, %39
+  %459 = getelementptr i8, ptr %37, i64 %458
+  br label %460
+460:
+  %461 = phi i64 [ %126, %448 ], [ %365, %363 ]
+  %462 = phi i64 [ %128, %448 ], [ %364, %363 ]
+  %463 = phi i64 [ %446, %448 ], [ %465, %363 ]
+  %464 = phi i64 [ %442, %448 ], [ %466, %363 ]
+  %465 = add nsw i64 %463, -1
+  %466 = add i64 %464, 1
+  br i1 %82, label %467, label %496
 467:
-  %468 = phi i64 [ %464, %445 ], [ 1, %120 ]
-  %469 = phi ptr [ %458, %445 ], [ %0, %120 ]
-  %470 = phi i64 [ %466, %445 ], [ 0, %120 ]
-  %471 = load i64, ptr %469, align 8
-  %472 = getelementptr i64, ptr %0, i64 %468
-  %473 = getelementptr i64, ptr %472, i64 %470
-  %474 = load i64, ptr %473, align 8
-  %475 = sub i64 %474, %471
-  %476 = icmp slt i64 %475, 1
-  br i1 %476, label %363, label %477
+  %468 = phi i64 [ %503, %496 ], [ 0, %460 ]
+  %469 = icmp slt i64 %464, 0
+  %470 = select i1 %469, i64 %3, i64 0
+  %471 = getelementptr i32, ptr %2, i64 %464
+  %472 = getelementptr i32, ptr %471, i64 %470
+  %473 = load i32, ptr %472, align 4
+  %474 = sext i32 %473 to i64
+  %475 = icmp slt i32 %473, 0
+  %476 = select i1 %83, i1 true, i1 %475
+  br i1 %476, label %504, label %477
 477:
-  %478 = getelementptr i32, ptr %11, i64 %126
-  %479 = getelementptr i32, ptr %9, i64 %126
-  %480 = icmp slt i32 %125, 0
-  %481 = select i1 %480, i64 %10, i64 0
-  %482 = getelementptr i32, ptr %479, i64 %481
-  %483 = select i1 %480, i64 %12, i64 0
-  %484 = getelementptr i32, ptr %478, i64 %483
-  %485 = select i1 %480, i64 %38, i64 0
-  %486 = add i64 %485, %126
-  %487 = mul i64 %486, %39
-  %488 = getelementptr i8, ptr %37, i64 %487
-  br label %489
-489:
-  %490 = phi i64 [ %123, %477 ], [ %394, %392 ]
-  %491 = phi i64 [ %121, %477 ], [ %393, %392 ]
-  %492 = phi i64 [ %475, %477 ], [ %494, %392 ]
-  %493 = phi i64 [ %471, %477 ], [ %495, %392 ]
-  %494 = add nsw i64 %492, -1
-  %495 = add i64 %493, 1
-  br i1 %82, label %496, label %525
+  %478 = mul nsw i64 %8, %474
+  %479 = select i1 %469, i64 %5, i64 0
+  %480 = getelementptr i32, ptr %4, i64 %464
+  %481 = getelementptr i32, ptr %480, i64 %479
+  %482 = load i32, ptr %481, align 4
+  %483 = sext i32 %482 to i64
+  %484 = icmp slt i32 %482, 0
+  %485 = select i1 %484, i64 %7, i64 0
+  %486 = add i64 %485, %483
+  %487 = icmp slt i64 %468, 0
+  %488 = select i1 %487, i64 %8, i64 0
+  %489 = mul i64 %486, %8
+  %490 = getelementptr i32, ptr %6, i64 %489
+  %491 = getelementptr i32, ptr %490, i64 %468
+  %492 = getelementptr i32, ptr %491, i64 %488
+  %493 = load i32, ptr %492, align 4
+  %494 = sext i32 %493 to i64
+  %495 = add nsw i64 %478, %494
+  br label %504
 496:
-  %497 = phi i64 [ %532, %525 ], [ 0, %489 ]
-  %498 = icmp slt i64 %493, 0
-  %499 = select i1 %498, i64 %3, i64 0
-  %500 = getelementptr i32, ptr %2, i64 %493
-  %501 = getelementptr i32, ptr %500, i64 %499
-  %502 = load i32, ptr %501, align 4
-  %503 = sext i32 %502 to i64
-  %504 = icmp slt i32 %502, 0
-  %505 = select i1 %83, i1 true, i1 %504
-  br i1 %505, label %533, label %506
-506:
-  %507 = mul nsw i64 %8, %503
-  %508 = select i1 %498, i64 %5, i64 0
-  %509 = getelementptr i32, ptr %4, i64 %493
-  %510 = getelementptr i32, ptr %509, i64 %508
-  %511 = load i32, ptr %510, align 4
-  %512 = sext i32 %511 to i64
-  %513 = icmp slt i32 %511, 0
-  %514 = select i1 %513, i64 %7, i64 0
-  %515 = add i64 %514, %512
-  %516 = icmp slt i64 %497, 0
-  %517 = select i1 %516, i64 %8, i64 0
-  %518 = mul i64 %515, %8
-  %519 = getelementptr i32, ptr %6, i64 %518
-  %520 = getelementptr i32, ptr %519, i64 %497
-  %521 = getelementptr i32, ptr %520, i64 %517
-  %522 = load i32, ptr %521, align 4
-  %523 = sext i32 %522 to i64
-  %524 = add nsw i64 %507, %523
-  br label %533
-525:
-  %526 = srem i64 %126, %8
-  %527 = xor i64 %526, %8
-  %528 = icmp slt i64 %527, 0
-  %529 = icmp ne i64 %526, 0
-  %530 = and i1 %529, %528
-  %531 = select i1 %530, i64 %8, i64 0
-  %532 = add i64 %531, %526
-  br label %496
-533:
-  %534 = phi i64 [ %524, %506 ], [ %503, %496 ]
-  %535 = icmp slt i64 %534, 0
-  br i1 %535, label %392, label %128
-536:
-  %537 = phi i64 [ 0, %149 ], [ %538, %536 ]
-  %538 = add nuw nsw i64 %537, 1
-  %539 = getelementptr i8, ptr %488, i64 %537
-  %540 = load i8, ptr %539, align 1
-  %541 = getelementptr i32, ptr %155, i64 %537
-  %542 = load i32, ptr %541, align 4
-  %543 = sext i32 %542 to i64
-  %544 = icmp slt i32 %542, 0
-  %545 = select i1 %544, i64 %39, i64 0
-  %546 = getelementptr i8, ptr %144, i64 %545
-  %547 = getelementptr i8, ptr %546, i64 %543
-  store i8 %540, ptr %547, align 1
-  %548 = icmp eq i64 %32, %538
-  br i1 %548, label %156, label %536
-549:
-  %550 = phi i64 [ 0, %166 ], [ %551, %549 ]
-  %551 = add nuw nsw i64 %550, 1
-  %552 = getelementptr i32, ptr %172, i64 %550
-  %553 = load i32, ptr %552, align 4
-  %554 = sext i32 %553 to i64
-  %555 = icmp slt i32 %553, 0
-  %556 = select i1 %555, i64 %39, i64 0
-  %557 = getelementptr i8, ptr %144, i64 %556
-  %558 = getelementptr i8, ptr %557, i64 %554
-  %559 = load i8, ptr %558, align 1
-  %560 = getelementptr i8, ptr %488, i64 %550
-  %561 = load i8, ptr %560, align 1
-  %562 = zext i8 %561 to i64
-  %563 = getelementptr i32, ptr %400, i64 %562
-  %564 = zext i8 %559 to i32
-  store i32 %564, ptr %563, align 4
-  %565 = icmp eq i64 %32, %551
-  br i1 %565, label %173, label %549
-566:
-  %567 = phi i64 [ %568, %566 ], [ 0, %367 ]
-  %568 = add nuw nsw i64 %567, 1
-  %569 = mul i64 %567, %29
-  %570 = getelementptr i64, ptr %27, i64 %569
-  %571 = getelementptr i8, ptr %570, i64 24
-  store i64 0, ptr %571, align 8
-  %572 = icmp eq i64 %28, %568
-  br i1 %572, label %573, label %566
-573:
-  %574 = phi i64 [ %575, %581 ], [ 0, %566 ]
-  %575 = add nuw nsw i64 %574, 1
-  %576 = mul i64 %574, %29
-  %577 = getelementptr i64, ptr %27, i64 %576
-  %578 = getelementptr i8, ptr %577, i64 8
-  %579 = load i64, ptr %578, align 8
-  %580 = icmp eq i64 %579, %574
-  br i1 %580, label %581, label %368
-581:
-  %582 = phi i64 [ %574, %573 ], [ %383, %368 ]
-  %583 = icmp slt i64 %582, 0
-  %584 = select i1 %583, i64 %28, i64 0
-  %585 = add i64 %584, %582
-  %586 = mul i64 %585, %29
-  %587 = getelementptr i64, ptr %27, i64 %586
-  %588 = getelementptr i8, ptr %587, i64 24
-  %589 = load i64, ptr %588, align 8
-  %590 = add nsw i64 %589, 1
-  store i64 %590, ptr %588, align 8
-  %591 = icmp eq i64 %28, %575
-  br i1 %591, label %592, label %573
-592:
-  %593 = load i64, ptr %17, align 8
-  %594 = load i64, ptr %64, align 8
+  %497 = srem i64 %131, %8
+  %498 = xor i64 %497, %8
+  %499 = icmp slt i64 %498, 0
+  %500 = icmp ne i64 %497, 0
+  %501 = and i1 %500, %499
+  %502 = select i1 %501, i64 %8, i64 0
+  %503 = add i64 %502, %497
+  br label %467
+504:
+  %505 = phi i64 [ %495, %477 ], [ %474, %467 ]
+  %506 = icmp slt i64 %505, 0
+  br i1 %506, label %363, label %133
+507:
+  %508 = phi i64 [ 0, %154 ], [ %509, %507 ]
+  %509 = add nuw nsw i64 %508, 1
+  %510 = getelementptr i8, ptr %459, i64 %508
+  %511 = load i8, ptr %510, align 1
+  %512 = getelementptr i32, ptr %160, i64 %508
+  %513 = load i32, ptr %512, align 4
+  %514 = sext i32 %513 to i64
+  %515 = icmp slt i32 %513, 0
+  %516 = select i1 %515, i64 %39, i64 0
+  %517 = getelementptr i8, ptr %149, i64 %516
+  %518 = getelementptr i8, ptr %517, i64 %514
+  store i8 %511, ptr %518, align 1
+  %519 = icmp eq i64 %32, %509
+  br i1 %519, label %161, label %507
+520:
+  %521 = phi i64 [ 0, %171 ], [ %522, %520 ]
+  %522 = add nuw nsw i64 %521, 1
+  %523 = getelementptr i32, ptr %177, i64 %521
+  %524 = load i32, ptr %523, align 4
+  %525 = sext i32 %524 to i64
+  %526 = icmp slt i32 %524, 0
+  %527 = select i1 %526, i64 %39, i64 0
+  %528 = getelementptr i8, ptr %149, i64 %527
+  %529 = getelementptr i8, ptr %528, i64 %525
+  %530 = load i8, ptr %529, align 1
+  %531 = getelementptr i8, ptr %459, i64 %521
+  %532 = load i8, ptr %531, align 1
+  %533 = zext i8 %532 to i64
+  %534 = getelementptr i32, ptr %371, i64 %533
+  %535 = zext i8 %530 to i32
+  store i32 %535, ptr %534, align 4
+  %536 = icmp eq i64 %32, %522
+  br i1 %536, label %178, label %520
+537:
+  %538 = phi i64 [ %539, %537 ], [ 0, %124 ]
+  %539 = add nuw nsw i64 %538, 1
+  %540 = mul i64 %538, %29
+  %541 = getelementptr i64, ptr %27, i64 %540
+  %542 = getelementptr i8, ptr %541, i64 24
+  store i64 0, ptr %542, align 8
+  %543 = icmp eq i64 %28, %539
+  br i1 %543, label %544, label %537
+544:
+  %545 = phi i64 [ %546, %552 ], [ 0, %537 ]
+  %546 = add nuw nsw i64 %545, 1
+  %547 = mul i64 %545, %29
+  %548 = getelementptr i64, ptr %27, i64 %547
+  %549 = getelementptr i8, ptr %548, i64 8
+  %550 = load i64, ptr %549, align 8
+  %551 = icmp eq i64 %550, %545
+  br i1 %551, label %552, label %345
+552:
+  %553 = phi i64 [ %547, %544 ], [ %358, %345 ]
+  %554 = getelementptr i64, ptr %27, i64 %553
+  %555 = getelementptr i8, ptr %554, i64 24
+  %556 = load i64, ptr %555, align 8
+  %557 = add nsw i64 %556, 1
+  store i64 %557, ptr %555, align 8
+  %558 = icmp eq i64 %28, %546
+  br i1 %558, label %559, label %544
+559:
+  %560 = load i64, ptr %17, align 8
+  %561 = load i64, ptr %64, align 8
   store i64 0, ptr %86, align 8
-  %595 = icmp sgt i64 %593, 3
-  %596 = and i64 %593, 2
-  %597 = icmp eq i64 %596, 0
-  %598 = and i64 %593, 1
-  %599 = icmp eq i64 %598, 0
-  %600 = tail call i64 @llvm.usub.sat.i64(i64 %593, i64 12)
-  %601 = icmp sgt i64 %600, 0
-  %602 = shl nsw i64 %600, 3
-  %603 = sub nsw i64 %593, %600
-  %604 = add nsw i64 %603, -4
-  %605 = shl i64 %604, 2
-  %606 = and i64 %605, -8
-  %607 = shl i64 %604, 3
-  br label %608
-608:
-  %609 = phi i64 [ 0, %592 ], [ %614, %969 ]
-  %610 = phi i64 [ 0, %592 ], [ %970, %969 ]
-  %611 = phi i64 [ 0, %592 ], [ %680, %969 ]
-  %612 = icmp eq i64 %609, %1491
-  br i1 %612, label %1090, label %613
-613:
-  %614 = add nuw i64 %609, 1
-  %615 = getelementptr i32, ptr %1492, i64 %609
-  %616 = load i32, ptr %615, align 4
-  %617 = sext i32 %616 to i64
-  br i1 %82, label %977, label %984
-618:
+  %562 = icmp sgt i64 %560, 3
+  %563 = and i64 %560, 2
+  %564 = icmp eq i64 %563, 0
+  %565 = and i64 %560, 1
+  %566 = icmp eq i64 %565, 0
+  %567 = tail call i64 @llvm.usub.sat.i64(i64 %560, i64 12)
+  %568 = icmp sgt i64 %567, 0
+  %569 = shl nsw i64 %567, 3
+  %570 = sub nsw i64 %560, %567
+  %571 = add nsw i64 %570, -4
+  %572 = shl i64 %571, 2
+  %573 = and i64 %572, -8
+  %574 = shl i64 %571, 3
+  br label %575
+575:
+  %576 = phi i64 [ 0, %559 ], [ %581, %912 ]
+  %577 = phi i64 [ 0, %559 ], [ %913, %912 ]
+  %578 = phi i64 [ 0, %559 ], [ %636, %912 ]
+  %579 = icmp eq i64 %576, %1415
+  br i1 %579, label %1035, label %580
+580:
+  %581 = add nuw i64 %576, 1
+  %582 = getelementptr i32, ptr %1416, i64 %576
+  %583 = load i32, ptr %582, align 4
+  %584 = sext i32 %583 to i64
+  br i1 %82, label %923, label %930
+585:
   store i64 0, ptr %58, align 8
-  call fastcc void @0(ptr %58, ptr nonnull readonly %17, ptr readonly %19, i64 %978)
-  %619 = load i64, ptr %58, align 8
-  %620 = load i64, ptr %88, align 8
-  %621 = icmp sgt i64 %619, %620
-  br i1 %621, label %1528, label %622
-622:
-  br i1 %65, label %623, label %679
+  call fastcc void @0(ptr %58, ptr nonnull readonly %17, ptr readonly %19, i64 %924)
+  %586 = load i64, ptr %58, align 8
+  %587 = load i64, ptr %88, align 8
+  %588 = icmp sgt i64 %586, %587
+  br i1 %588, label %1452, label %589
+589:
+  br i1 %65, label %590, label %635
+590:
+  %591 = icmp slt i32 %583, 0
+  %592 = select i1 %591, i64 %38, i64 0
+  %593 = add i64 %592, %584
+  %594 = mul i64 %593, %39
+  %595 = getelementptr i8, ptr %37, i64 %594
+  br label %623
+596:
+  br i1 %90, label %635, label %631
+597:
+  %598 = phi i64 [ %600, %612 ], [ %633, %631 ]
+  %599 = phi i64 [ %618, %612 ], [ %632, %631 ]
+  %600 = add nsw i64 %598, -1
+  %601 = icmp sgt i64 %598, 0
+  %602 = select i1 %601, i64 0, i64 %47
+  %603 = getelementptr i32, ptr %72, i64 %600
+  %604 = getelementptr i32, ptr %603, i64 %602
+  %605 = load i32, ptr %604, align 4
+  %606 = icmp slt i64 %598, 0
+  %607 = select i1 %606, i64 %47, i64 0
+  %608 = getelementptr i32, ptr %72, i64 %598
+  %609 = getelementptr i32, ptr %608, i64 %607
+  %610 = load i32, ptr %609, align 4
+  %611 = icmp sgt i32 %605, %610
+  br i1 %611, label %612, label %620
+612:
+  store i32 %610, ptr %604, align 4
+  store i32 %605, ptr %609, align 4
+  %613 = icmp slt i64 %599, 0
+  %614 = select i1 %613, i64 %47, i64 0
+  %615 = getelementptr i32, ptr %74, i64 %599
+  %616 = getelementptr i32, ptr %615, i64 %614
+  %617 = trunc i64 %600 to i32
+  store i32 %617, ptr %616, align 4
+  %618 = add nsw i64 %599, 1
+  %619 = icmp eq i64 %600, 0
+  br i1 %619, label %620, label %597
+620:
+  %621 = phi i64 [ %618, %612 ], [ %599, %597 ]
+  %622 = icmp eq i64 %634, %89
+  br i1 %622, label %635, label %631
 623:
-  %624 = icmp slt i32 %616, 0
-  %625 = select i1 %624, i64 %38, i64 0
-  %626 = add i64 %625, %617
-  %627 = mul i64 %626, %39
-  %628 = getelementptr i8, ptr %37, i64 %627
-  br label %671
-629:
-  br i1 %90, label %679, label %630
-630:
-  %631 = phi i64 [ %669, %668 ], [ 0, %629 ]
-  %632 = phi i64 [ %633, %668 ], [ 1, %629 ]
-  %633 = add nuw i64 %632, 1
-  %634 = getelementptr i32, ptr %72, i64 %632
-  %635 = getelementptr i8, ptr %634, i64 -4
-  %636 = load i32, ptr %635, align 4
-  %637 = load i32, ptr %634, align 4
-  %638 = icmp sgt i32 %636, %637
-  br i1 %638, label %639, label %668
-639:
-  %640 = phi i64 [ %658, %660 ], [ %631, %630 ]
-  %641 = phi i64 [ %647, %660 ], [ %632, %630 ]
-  %642 = icmp slt i64 %641, 0
-  %643 = select i1 %642, i64 %47, i64 0
-  %644 = getelementptr i32, ptr %72, i64 %641
-  %645 = getelementptr i32, ptr %644, i64 %643
-  %646 = load i32, ptr %645, align 4
-  %647 = add nsw i64 %641, -1
-  %648 = icmp sgt i64 %641, 0
-  %649 = select i1 %648, i64 0, i64 %47
-  %650 = getelementptr i32, ptr %72, i64 %647
-  %651 = getelementptr i32, ptr %650, i64 %649
-  %652 = load i32, ptr %651, align 4
-  store i32 %646, ptr %651, align 4
-  store i32 %652, ptr %645, align 4
-  %653 = icmp slt i64 %640, 0
-  %654 = select i1 %653, i64 %47, i64 0
-  %655 = getelementptr i32, ptr %74, i64 %640
-  %656 = getelementptr i32, ptr %655, i64 %654
-  %657 = trunc i64 %647 to i32
-  store i32 %657, ptr %656, align 4
-  %658 = add nsw i64 %640, 1
-  %659 = icmp eq i64 %647, 0
-  br i1 %659, label %668, label %660
-660:
-  %661 = icmp slt i64 %641, 2
-  %662 = select i1 %661, i64 %47, i64 0
-  %663 = getelementptr i8, ptr %644, i64 -8
-  %664 = getelementptr i32, ptr %663, i64 %662
-  %665 = load i32, ptr %664, align 4
-  %666 = load i32, ptr %651, align 4
-  %667 = icmp sgt i32 %665, %666
-  br i1 %667, label %639, label %668
-668:
-  %669 = phi i64 [ %631, %630 ], [ %658, %639 ], [ %658, %660 ]
-  %670 = icmp eq i64 %633, %89
-  br i1 %670, label %679, label %630
-671:
-  %672 = phi i64 [ %673, %671 ], [ 0, %623 ]
-  %673 = add nuw nsw i64 %672, 1
-  %674 = getelementptr i8, ptr %628, i64 %672
-  %675 = load i8, ptr %674, align 1
-  %676 = getelementptr i32, ptr %72, i64 %672
-  %677 = zext i8 %675 to i32
-  store i32 %677, ptr %676, align 4
-  %678 = icmp eq i64 %89, %673
-  br i1 %678, label %629, label %671
-679:
-  %680 = phi i64 [ %611, %622 ], [ 0, %629 ], [ %669, %668 ]
-  %681 = load i64, ptr %91, align 8
-  %682 = shl nsw i64 %681, 3
-  %683 = icmp eq i64 %681, 0
-  br i1 %683, label %1527, label %995
-684:
-  br i1 %601, label %685, label %718
-685:
-  %686 = phi i64 [ %715, %685 ], [ 0, %684 ]
-  %687 = phi i64 [ %716, %685 ], [ 0, %684 ]
-  %688 = shl nsw i64 %687, 3
-  %689 = add nsw i64 %688, %1025
-  %690 = add nsw i64 %688, %1028
-  %691 = inttoptr i64 %689 to ptr
-  %692 = load <4 x i64>, ptr %691, align 8
-  %693 = add i64 %689, 32
-  %694 = inttoptr i64 %693 to ptr
-  %695 = load <4 x i64>, ptr %694, align 8
-  %696 = add i64 %689, 64
-  %697 = inttoptr i64 %696 to ptr
-  %698 = load <4 x i64>, ptr %697, align 8
-  %699 = inttoptr i64 %690 to ptr
-  %700 = load <4 x i64>, ptr %699, align 8
-  %701 = add i64 %690, 32
-  %702 = inttoptr i64 %701 to ptr
-  %703 = load <4 x i64>, ptr %702, align 8
-  %704 = add i64 %690, 64
-  %705 = inttoptr i64 %704 to ptr
-  %706 = load <4 x i64>, ptr %705, align 8
-  %707 = icmp ne <4 x i64> %692, %700
-  %708 = icmp ne <4 x i64> %695, %703
-  %709 = or <4 x i1> %707, %708
-  %710 = icmp ne <4 x i64> %698, %706
-  %711 = or <4 x i1> %709, %710
-  %712 = bitcast <4 x i1> %711 to i4
-  %713 = icmp ne i4 %712, 0
-  %714 = zext i1 %713 to i64
-  %715 = or i64 %686, %714
-  %716 = add nuw nsw i64 %687, 12
-  %717 = icmp slt i64 %716, %600
-  br i1 %717, label %685, label %718
-718:
-  %719 = phi i64 [ 0, %684 ], [ %715, %685 ]
-  %720 = add nsw i64 %1025, %602
-  %721 = add nsw i64 %1028, %602
-  %722 = inttoptr i64 %720 to ptr
-  %723 = load <4 x i64>, ptr %722, align 8
-  %724 = add i64 %720, %606
-  %725 = inttoptr i64 %724 to ptr
-  %726 = load <4 x i64>, ptr %725, align 8
-  %727 = add i64 %720, %607
-  %728 = inttoptr i64 %727 to ptr
-  %729 = load <4 x i64>, ptr %728, align 8
-  %730 = inttoptr i64 %721 to ptr
-  %731 = load <4 x i64>, ptr %730, align 8
-  %732 = add i64 %721, %606
-  %733 = inttoptr i64 %732 to ptr
-  %734 = load <4 x i64>, ptr %733, align 8
-  %735 = add i64 %721, %607
-  %736 = inttoptr i64 %735 to ptr
-  %737 = load <4 x i64>, ptr %736, align 8
-  %738 = icmp ne <4 x i64> %723, %731
-  %739 = icmp ne <4 x i64> %726, %734
-  %740 = or <4 x i1> %738, %739
-  %741 = icmp ne <4 x i64> %729, %737
-  %742 = or <4 x i1> %740, %741
-  %743 = bitcast <4 x i1> %742 to i4
-  %744 = icmp ne i4 %743, 0
-  %745 = zext i1 %744 to i64
-  %746 = or i64 %719, %745
-  br label %1029
+  %624 = phi i64 [ %625, %623 ], [ 0, %590 ]
+  %625 = add nuw nsw i64 %624, 1
+  %626 = getelementptr i8, ptr %595, i64 %624
+  %627 = load i8, ptr %626, align 1
+  %628 = getelementptr i32, ptr %72, i64 %624
+  %629 = zext i8 %627 to i32
+  store i32 %629, ptr %628, align 4
+  %630 = icmp eq i64 %89, %625
+  br i1 %630, label %596, label %623
+631:
+  %632 = phi i64 [ %621, %620 ], [ 0, %596 ]
+  %633 = phi i64 [ %634, %620 ], [ 1, %596 ]
+  %634 = add nuw i64 %633, 1
+  br label %597
+635:
+  %636 = phi i64 [ %578, %589 ], [ 0, %596 ], [ %621, %620 ]
+  %637 = load i64, ptr %91, align 8
+  %638 = shl nsw i64 %637, 3
+  %639 = icmp eq i64 %637, 0
+  br i1 %639, label %1451, label %941
+640:
+  br i1 %568, label %641, label %674
+641:
+  %642 = phi i64 [ %672, %641 ], [ 0, %640 ]
+  %643 = phi i64 [ %671, %641 ], [ 0, %640 ]
+  %644 = shl nsw i64 %642, 3
+  %645 = add nsw i64 %644, %971
+  %646 = add nsw i64 %644, %974
+  %647 = inttoptr i64 %645 to ptr
+  %648 = load <4 x i64>, ptr %647, align 8
+  %649 = add i64 %645, 32
+  %650 = inttoptr i64 %649 to ptr
+  %651 = load <4 x i64>, ptr %650, align 8
+  %652 = add i64 %645, 64
+  %653 = inttoptr i64 %652 to ptr
+  %654 = load <4 x i64>, ptr %653, align 8
+  %655 = inttoptr i64 %646 to ptr
+  %656 = load <4 x i64>, ptr %655, align 8
+  %657 = add i64 %646, 32
+  %658 = inttoptr i64 %657 to ptr
+  %659 = load <4 x i64>, ptr %658, align 8
+  %660 = add i64 %646, 64
+  %661 = inttoptr i64 %660 to ptr
+  %662 = load <4 x i64>, ptr %661, align 8
+  %663 = icmp ne <4 x i64> %648, %656
+  %664 = icmp ne <4 x i64> %651, %659
+  %665 = or <4 x i1> %663, %664
+  %666 = icmp ne <4 x i64> %654, %662
+  %667 = or <4 x i1> %665, %666
+  %668 = bitcast <4 x i1> %667 to i4
+  %669 = icmp ne i4 %668, 0
+  %670 = zext i1 %669 to i64
+  %671 = or i64 %643, %670
+  %672 = add nuw nsw i64 %642, 12
+  %673 = icmp slt i64 %672, %567
+  br i1 %673, label %641, label %674
+674:
+  %675 = phi i64 [ 0, %640 ], [ %671, %641 ]
+  %676 = add nsw i64 %971, %569
+  %677 = add nsw i64 %974, %569
+  %678 = inttoptr i64 %676 to ptr
+  %679 = load <4 x i64>, ptr %678, align 8
+  %680 = add i64 %676, %573
+  %681 = inttoptr i64 %680 to ptr
+  %682 = load <4 x i64>, ptr %681, align 8
+  %683 = add i64 %676, %574
+  %684 = inttoptr i64 %683 to ptr
+  %685 = load <4 x i64>, ptr %684, align 8
+  %686 = inttoptr i64 %677 to ptr
+  %687 = load <4 x i64>, ptr %686, align 8
+  %688 = add i64 %677, %573
+  %689 = inttoptr i64 %688 to ptr
+  %690 = load <4 x i64>, ptr %689, align 8
+  %691 = add i64 %677, %574
+  %692 = inttoptr i64 %691 to ptr
+  %693 = load <4 x i64>, ptr %692, align 8
+  %694 = icmp ne <4 x i64> %679, %687
+  %695 = icmp ne <4 x i64> %682, %690
+  %696 = or <4 x i1> %694, %695
+  %697 = icmp ne <4 x i64> %685, %693
+  %698 = or <4 x i1> %696, %697
+  %699 = bitcast <4 x i1> %698 to i4
+  %700 = icmp ne i4 %699, 0
+  %701 = zext i1 %700 to i64
+  %702 = or i64 %675, %701
+  br label %975
+703:
+  br i1 %564, label %712, label %704
+704:
+  %705 = inttoptr i64 %971 to ptr
+  %706 = load <2 x i64>, ptr %705, align 8
+  %707 = inttoptr i64 %974 to ptr
+  %708 = load <2 x i64>, ptr %707, align 8
+  %709 = icmp ne <2 x i64> %706, %708
+  %710 = bitcast <2 x i1> %709 to i2
+  %711 = zext i2 %710 to i64
+  br label %712
+712:
+  %713 = phi i64 [ %711, %704 ], [ 0, %703 ]
+  %714 = phi i64 [ 16, %704 ], [ 0, %703 ]
+  br i1 %566, label %975, label %715
+715:
+  %716 = add i64 %714, %971
+  %717 = inttoptr i64 %716 to ptr
+  %718 = load i64, ptr %717, align 8
+  %719 = add i64 %714, %974
+  %720 = inttoptr i64 %719 to ptr
+  %721 = load i64, ptr %720, align 8
+  %722 = icmp ne i64 %718, %721
+  %723 = zext i1 %722 to i64
+  %724 = or i64 %713, %723
+  br label %975
+725:
+  %726 = add nsw i64 %969, 1
+  %727 = load i64, ptr %94, align 8
+  %728 = shl i64 %727, 3
+  %729 = add i64 %728, %971
+  %730 = inttoptr i64 %729 to ptr
+  %731 = load i64, ptr %730, align 8
+  %732 = icmp eq i64 %731, 0
+  br i1 %732, label %917, label %733
+733:
+  %734 = load i64, ptr %95, align 8
+  br i1 %96, label %740, label %767
+735:
+  %736 = and i64 %779, %97
+  %737 = freeze i64 %736
+  %738 = icmp slt i64 %737, 0
+  %739 = select i1 %738, i64 %25, i64 0
+  br label %740
+740:
+  %741 = phi i64 [ 0, %733 ], [ %737, %735 ]
+  %742 = phi i64 [ 0, %733 ], [ %739, %735 ]
+  %743 = getelementptr i64, ptr %24, i64 %741
+  %744 = getelementptr i64, ptr %743, i64 %742
+  %745 = load i64, ptr %744, align 8
+  %746 = icmp eq i64 %745, 0
+  br i1 %746, label %795, label %756
 747:
-  br i1 %597, label %756, label %748
-748:
-  %749 = inttoptr i64 %1025 to ptr
-  %750 = load <2 x i64>, ptr %749, align 8
-  %751 = inttoptr i64 %1028 to ptr
-  %752 = load <2 x i64>, ptr %751, align 8
-  %753 = icmp ne <2 x i64> %750, %752
-  %754 = bitcast <2 x i1> %753 to i2
-  %755 = zext i2 %754 to i64
-  br label %756
+  %748 = add nsw i64 %758, 1
+  %749 = and i64 %748, %97
+  %750 = icmp slt i64 %749, 0
+  %751 = select i1 %750, i64 %25, i64 0
+  %752 = getelementptr i64, ptr %24, i64 %749
+  %753 = getelementptr i64, ptr %752, i64 %751
+  %754 = load i64, ptr %753, align 8
+  %755 = icmp eq i64 %754, 0
+  br i1 %755, label %795, label %756
 756:
-  %757 = phi i64 [ %755, %748 ], [ 0, %747 ]
-  %758 = phi i64 [ 16, %748 ], [ 0, %747 ]
-  br i1 %599, label %1029, label %759
-759:
-  %760 = add i64 %758, %1025
-  %761 = inttoptr i64 %760 to ptr
-  %762 = load i64, ptr %761, align 8
-  %763 = add i64 %758, %1028
-  %764 = inttoptr i64 %763 to ptr
-  %765 = load i64, ptr %764, align 8
-  %766 = icmp ne i64 %762, %765
-  %767 = zext i1 %766 to i64
-  %768 = or i64 %757, %767
-  br label %1029
-769:
-  %770 = add nsw i64 %1023, 1
-  %771 = load i64, ptr %94, align 8
+  %757 = phi i64 [ %754, %747 ], [ %745, %740 ]
+  %758 = phi i64 [ %749, %747 ], [ %741, %740 ]
+  %759 = add nsw i64 %757, -1
+  br i1 %96, label %795, label %760
+760:
+  %761 = icmp sgt i64 %757, 0
+  %762 = select i1 %761, i64 0, i64 %22
+  %763 = add i64 %762, %759
+  %764 = mul i64 %763, %23
+  %765 = getelementptr i64, ptr %21, i64 %764
+  br label %781
+766:
+  br i1 %793, label %795, label %747
+767:
+  %768 = phi i64 [ %779, %767 ], [ 0, %733 ]
+  %769 = phi i64 [ %770, %767 ], [ 0, %733 ]
+  %770 = add nuw nsw i64 %769, 1
+  %771 = add i64 %769, %734
   %772 = shl i64 %771, 3
-  %773 = add i64 %772, %1025
+  %773 = add i64 %772, %971
   %774 = inttoptr i64 %773 to ptr
   %775 = load i64, ptr %774, align 8
-  %776 = icmp eq i64 %775, 0
-  br i1 %776, label %974, label %777
-777:
-  %778 = load i64, ptr %95, align 8
-  br i1 %96, label %784, label %815
-779:
-  %780 = and i64 %827, %97
-  %781 = freeze i64 %780
-  %782 = icmp slt i64 %781, 0
-  %783 = select i1 %782, i64 %25, i64 0
-  br label %784
-784:
-  %785 = phi i64 [ 0, %777 ], [ %781, %779 ]
-  %786 = phi i64 [ 0, %777 ], [ %783, %779 ]
-  %787 = getelementptr i64, ptr %24, i64 %785
-  %788 = getelementptr i64, ptr %787, i64 %786
-  %789 = load i64, ptr %788, align 8
-  %790 = icmp eq i64 %789, 0
-  br i1 %790, label %843, label %791
-791:
-  %792 = phi i64 [ %808, %806 ], [ %785, %784 ]
-  %793 = icmp slt i64 %792, 0
-  %794 = select i1 %793, i64 %25, i64 0
-  %795 = getelementptr i64, ptr %24, i64 %792
-  %796 = getelementptr i64, ptr %795, i64 %794
-  %797 = load i64, ptr %796, align 8
-  %798 = add nsw i64 %797, -1
-  br i1 %96, label %843, label %799
-799:
-  %800 = icmp sgt i64 %797, 0
-  %801 = select i1 %800, i64 0, i64 %22
-  %802 = add i64 %801, %798
-  %803 = mul i64 %802, %23
-  %804 = getelementptr i64, ptr %21, i64 %803
-  br label %829
-805:
-  br i1 %841, label %843, label %806
+  %776 = xor i64 %775, %768
+  %777 = mul i64 %776, -7046029254386353131
+  %778 = lshr i64 %777, 29
+  %779 = xor i64 %778, %777
+  %780 = icmp eq i64 %23, %770
+  br i1 %780, label %735, label %767
+781:
+  %782 = phi i1 [ true, %760 ], [ %793, %781 ]
+  %783 = phi i64 [ 0, %760 ], [ %784, %781 ]
+  %784 = add nuw nsw i64 %783, 1
+  %785 = getelementptr i64, ptr %765, i64 %783
+  %786 = load i64, ptr %785, align 8
+  %787 = add i64 %783, %734
+  %788 = shl i64 %787, 3
+  %789 = add i64 %788, %971
+  %790 = inttoptr i64 %789 to ptr
+  %791 = load i64, ptr %790, align 8
+  %792 = icmp eq i64 %786, %791
+  %793 = and i1 %782, %792
+  %794 = icmp eq i64 %23, %784
+  br i1 %794, label %766, label %781
+795:
+  %796 = phi i64 [ -1, %740 ], [ -1, %747 ], [ %759, %766 ], [ %759, %756 ]
+  br i1 %959, label %997, label %978
+797:
+  store i64 %561, ptr %1003, align 8
+  %798 = getelementptr i8, ptr %1003, i64 8
+  store i64 %998, ptr %798, align 8
+  %799 = getelementptr i8, ptr %1003, i64 16
+  store i64 -1, ptr %799, align 8
+  %800 = getelementptr i8, ptr %1003, i64 24
+  store i64 1, ptr %800, align 8
+  %801 = getelementptr i8, ptr %1003, i64 40
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %801, i8 0, i64 16, i1 false)
+  br label %1006
+802:
+  %803 = getelementptr i8, ptr %1003, i64 8
+  %804 = load i64, ptr %803, align 8
+  %805 = icmp eq i64 %804, %998
+  br i1 %805, label %1006, label %806
 806:
-  %807 = add nsw i64 %792, 1
-  %808 = and i64 %807, %97
-  %809 = icmp slt i64 %808, 0
-  %810 = select i1 %809, i64 %25, i64 0
-  %811 = getelementptr i64, ptr %24, i64 %808
-  %812 = getelementptr i64, ptr %811, i64 %810
-  %813 = load i64, ptr %812, align 8
-  %814 = icmp eq i64 %813, 0
-  br i1 %814, label %843, label %791
-815:
-  %816 = phi i64 [ %827, %815 ], [ 0, %777 ]
-  %817 = phi i64 [ %818, %815 ], [ 0, %777 ]
-  %818 = add nuw nsw i64 %817, 1
-  %819 = add i64 %817, %778
-  %820 = shl i64 %819, 3
-  %821 = add i64 %820, %1025
-  %822 = inttoptr i64 %821 to ptr
-  %823 = load i64, ptr %822, align 8
-  %824 = xor i64 %823, %816
-  %825 = mul i64 %824, -7046029254386353131
-  %826 = lshr i64 %825, 29
-  %827 = xor i64 %826, %825
-  %828 = icmp eq i64 %23, %818
-  br i1 %828, label %779, label %815
-829:
-  %830 = phi i1 [ true, %799 ], [ %841, %829 ]
-  %831 = phi i64 [ 0, %799 ], [ %832, %829 ]
-  %832 = add nuw nsw i64 %831, 1
-  %833 = getelementptr i64, ptr %804, i64 %831
-  %834 = load i64, ptr %833, align 8
-  %835 = add i64 %831, %778
-  %836 = shl i64 %835, 3
-  %837 = add i64 %836, %1025
-  %838 = inttoptr i64 %837 to ptr
-  %839 = load i64, ptr %838, align 8
-  %840 = icmp eq i64 %834, %839
-  %841 = and i1 %830, %840
-  %842 = icmp eq i64 %23, %832
-  br i1 %842, label %805, label %829
-843:
-  %844 = phi i64 [ -1, %784 ], [ -1, %806 ], [ %798, %791 ], [ %798, %805 ]
-  br i1 %1013, label %1051, label %1032
-845:
-  store i64 %594, ptr %1057, align 8
-  %846 = getelementptr i8, ptr %1057, i64 8
-  store i64 %1052, ptr %846, align 8
-  %847 = getelementptr i8, ptr %1057, i64 16
-  store i64 -1, ptr %847, align 8
-  %848 = getelementptr i8, ptr %1057, i64 24
-  store i64 1, ptr %848, align 8
-  %849 = getelementptr i8, ptr %1057, i64 40
-  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(16) %849, i8 0, i64 16, i1 false)
-  br label %1060
+  %807 = phi i64 [ %822, %806 ], [ %804, %802 ]
+  %808 = phi ptr [ %821, %806 ], [ %803, %802 ]
+  %809 = icmp slt i64 %807, 0
+  %810 = select i1 %809, i64 %28, i64 0
+  %811 = add i64 %810, %807
+  %812 = mul i64 %811, %29
+  %813 = getelementptr i64, ptr %27, i64 %812
+  %814 = getelementptr i8, ptr %813, i64 8
+  %815 = load i64, ptr %814, align 8
+  store i64 %815, ptr %808, align 8
+  %816 = icmp slt i64 %815, 0
+  %817 = select i1 %816, i64 %28, i64 0
+  %818 = add i64 %817, %815
+  %819 = mul i64 %818, %29
+  %820 = getelementptr i64, ptr %27, i64 %819
+  %821 = getelementptr i8, ptr %820, i64 8
+  %822 = load i64, ptr %821, align 8
+  %823 = icmp eq i64 %822, %815
+  br i1 %823, label %1006, label %806
+824:
+  %825 = icmp eq i64 %731, 1
+  %826 = getelementptr i8, ptr %1008, i64 40
+  %827 = load i64, ptr %826, align 8
+  br i1 %825, label %828, label %833
+828:
+  %829 = getelementptr i8, ptr %1008, i64 24
+  %830 = load i64, ptr %829, align 8
+  %831 = mul nsw i64 %830, %576
+  %832 = icmp slt i64 %827, %831
+  br i1 %832, label %917, label %833
+833:
+  %834 = icmp eq i64 %827, 0
+  br i1 %834, label %835, label %846
+835:
+  %836 = getelementptr i8, ptr %1008, i64 32
+  store i64 %731, ptr %836, align 8
+  %837 = load i64, ptr %86, align 8
+  %838 = icmp slt i64 %837, 0
+  %839 = select i1 %838, i64 %28, i64 0
+  %840 = add i64 %839, %837
+  %841 = mul i64 %840, %29
+  %842 = getelementptr i64, ptr %27, i64 %841
+  %843 = getelementptr i8, ptr %842, i64 56
+  store i64 %1007, ptr %843, align 8
+  %844 = load i64, ptr %86, align 8
+  %845 = add nsw i64 %844, 1
+  store i64 %845, ptr %86, align 8
+  br label %846
+846:
+  %847 = getelementptr i8, ptr %1003, i64 16
+  %848 = load i64, ptr %847, align 8
+  %849 = icmp eq i64 %848, %584
+  br i1 %849, label %853, label %850
 850:
-  %851 = getelementptr i8, ptr %1057, i64 8
-  %852 = load i64, ptr %851, align 8
-  %853 = icmp eq i64 %852, %1052
-  br i1 %853, label %1060, label %854
-854:
-  %855 = phi i64 [ %869, %854 ], [ %1052, %850 ]
-  %856 = icmp slt i64 %855, 0
-  %857 = select i1 %856, i64 %28, i64 0
-  %858 = add i64 %857, %855
-  %859 = mul i64 %858, %29
-  %860 = getelementptr i64, ptr %27, i64 %859
-  %861 = getelementptr i8, ptr %860, i64 8
-  %862 = load i64, ptr %861, align 8
-  %863 = icmp slt i64 %862, 0
-  %864 = select i1 %863, i64 %28, i64 0
-  %865 = add i64 %864, %862
-  %866 = mul i64 %865, %29
-  %867 = getelementptr i64, ptr %27, i64 %866
-  %868 = getelementptr i8, ptr %867, i64 8
-  %869 = load i64, ptr %868, align 8
-  store i64 %869, ptr %861, align 8
-  %870 = icmp slt i64 %869, 0
-  %871 = select i1 %870, i64 %28, i64 0
-  %872 = add i64 %871, %869
-  %873 = mul i64 %872, %29
-  %874 = getelementptr i64, ptr %27, i64 %873
-  %875 = getelementptr i8, ptr %874, i64 8
-  %876 = load i64, ptr %875, align 8
-  %877 = icmp eq i64 %876, %869
-  br i1 %877, label %1060, label %854
-878:
-  %879 = icmp eq i64 %775, 1
-  %880 = getelementptr i8, ptr %1063, i64 40
-  %881 = load i64, ptr %880, align 8
-  br i1 %879, label %882, label %887
+  store i64 %584, ptr %847, align 8
+  %851 = load i64, ptr %826, align 8
+  %852 = add nsw i64 %851, 1
+  store i64 %852, ptr %826, align 8
+  br label %853
+853:
+  %854 = icmp slt i64 %969, -1
+  %855 = select i1 %854, i64 %3, i64 0
+  %856 = getelementptr i32, ptr %2, i64 %726
+  %857 = getelementptr i32, ptr %856, i64 %855
+  %858 = load i32, ptr %857, align 4
+  %859 = sext i32 %858 to i64
+  %860 = icmp slt i32 %858, 0
+  %861 = select i1 %83, i1 true, i1 %860
+  br i1 %861, label %1012, label %862
+862:
+  %863 = mul nsw i64 %8, %859
+  %864 = select i1 %854, i64 %5, i64 0
+  %865 = getelementptr i32, ptr %4, i64 %726
+  %866 = getelementptr i32, ptr %865, i64 %864
+  %867 = load i32, ptr %866, align 4
+  %868 = sext i32 %867 to i64
+  %869 = icmp slt i32 %867, 0
+  %870 = select i1 %869, i64 %7, i64 0
+  %871 = add i64 %870, %868
+  %872 = mul i64 %871, %8
+  %873 = getelementptr i32, ptr %962, i64 %872
+  %874 = load i32, ptr %873, align 4
+  %875 = sext i32 %874 to i64
+  %876 = add nsw i64 %863, %875
+  br label %1012
+877:
+  %878 = getelementptr i32, ptr %9, i64 %1013
+  %879 = load i32, ptr %878, align 4
+  %880 = load i32, ptr %965, align 4
+  %881 = icmp eq i32 %879, %880
+  br i1 %881, label %882, label %888
 882:
-  %883 = getelementptr i8, ptr %1063, i64 24
-  %884 = load i64, ptr %883, align 8
-  %885 = mul nsw i64 %884, %609
-  %886 = icmp slt i64 %881, %885
-  br i1 %886, label %974, label %887
-887:
-  %888 = icmp eq i64 %881, 0
-  br i1 %888, label %889, label %900
-889:
-  %890 = getelementptr i8, ptr %1063, i64 32
-  store i64 %775, ptr %890, align 8
-  %891 = load i64, ptr %86, align 8
-  %892 = icmp slt i64 %891, 0
-  %893 = select i1 %892, i64 %28, i64 0
-  %894 = add i64 %893, %891
-  %895 = mul i64 %894, %29
-  %896 = getelementptr i64, ptr %27, i64 %895
-  %897 = getelementptr i8, ptr %896, i64 56
-  store i64 %1062, ptr %897, align 8
-  %898 = load i64, ptr %86, align 8
-  %899 = add nsw i64 %898, 1
-  store i64 %899, ptr %86, align 8
-  br label %900
+  %883 = getelementptr i32, ptr %11, i64 %1013
+  %884 = load i32, ptr %883, align 4
+  %885 = load i32, ptr %967, align 4
+  %886 = icmp eq i32 %884, %885
+  %887 = zext i1 %886 to i64
+  br label %888
+888:
+  %889 = phi i64 [ %887, %882 ], [ 0, %877 ], [ 0, %1012 ]
+  store i64 %889, ptr %1009, align 8
+  br label %917
+890:
+  %891 = icmp eq i64 %576, 0
+  br i1 %891, label %892, label %894
+892:
+  %893 = load i64, ptr %86, align 8
+  br label %894
+894:
+  %895 = phi i64 [ %893, %892 ], [ %577, %890 ]
+  %896 = icmp slt i64 %895, 1
+  br i1 %896, label %912, label %897
+897:
+  %898 = select i1 %891, i64 56, i64 64
+  %899 = getelementptr i8, ptr %27, i64 %898
+  br label %1015
 900:
-  %901 = getelementptr i8, ptr %1057, i64 16
+  %901 = getelementptr i8, ptr %1026, i64 48
   %902 = load i64, ptr %901, align 8
-  %903 = icmp eq i64 %902, %617
-  br i1 %903, label %907, label %904
+  %903 = icmp eq i64 %902, 0
+  br i1 %903, label %904, label %920
 904:
-  store i64 %617, ptr %901, align 8
-  %905 = load i64, ptr %880, align 8
-  %906 = add nsw i64 %905, 1
-  store i64 %906, ptr %880, align 8
-  br label %907
-907:
-  %908 = icmp slt i64 %1023, -1
-  %909 = select i1 %908, i64 %3, i64 0
-  %910 = getelementptr i32, ptr %2, i64 %770
-  %911 = getelementptr i32, ptr %910, i64 %909
-  %912 = load i32, ptr %911, align 4
-  %913 = sext i32 %912 to i64
-  %914 = icmp slt i32 %912, 0
-  %915 = select i1 %83, i1 true, i1 %914
-  br i1 %915, label %1067, label %916
+  %905 = icmp slt i64 %1016, 0
+  %906 = select i1 %905, i64 %28, i64 0
+  %907 = add i64 %906, %1016
+  %908 = mul i64 %907, %29
+  %909 = getelementptr i64, ptr %27, i64 %908
+  %910 = getelementptr i8, ptr %909, i64 64
+  store i64 %1021, ptr %910, align 8
+  %911 = add nsw i64 %1016, 1
+  br label %920
+912:
+  %913 = phi i64 [ 0, %894 ], [ %921, %920 ]
+  %914 = icmp ne i64 %913, 0
+  %915 = select i1 %914, i1 true, i1 %98
+  br i1 %915, label %575, label %916
 916:
-  %917 = mul nsw i64 %8, %913
-  %918 = select i1 %908, i64 %5, i64 0
-  %919 = getelementptr i32, ptr %4, i64 %770
-  %920 = getelementptr i32, ptr %919, i64 %918
-  %921 = load i32, ptr %920, align 4
-  %922 = sext i32 %921 to i64
-  %923 = icmp slt i32 %921, 0
-  %924 = select i1 %923, i64 %7, i64 0
-  %925 = add i64 %924, %922
-  %926 = mul i64 %925, %8
-  %927 = getelementptr i32, ptr %1016, i64 %926
-  %928 = load i32, ptr %927, align 4
-  %929 = sext i32 %928 to i64
-  %930 = add nsw i64 %917, %929
-  br label %1067
-931:
-  %932 = getelementptr i32, ptr %9, i64 %1068
-  %933 = load i32, ptr %932, align 4
-  %934 = load i32, ptr %1019, align 4
-  %935 = icmp eq i32 %933, %934
-  br i1 %935, label %936, label %942
-936:
-  %937 = getelementptr i32, ptr %11, i64 %1068
-  %938 = load i32, ptr %937, align 4
-  %939 = load i32, ptr %1021, align 4
-  %940 = icmp eq i32 %938, %939
-  %941 = zext i1 %940 to i64
-  br label %942
-942:
-  %943 = phi i64 [ %941, %936 ], [ 0, %931 ], [ 0, %1067 ]
-  store i64 %943, ptr %1064, align 8
-  br label %974
-944:
-  %945 = icmp eq i64 %609, 0
-  br i1 %945, label %946, label %948
-946:
-  %947 = load i64, ptr %86, align 8
-  br label %948
-948:
-  %949 = phi i64 [ %947, %946 ], [ %610, %944 ]
-  %950 = icmp slt i64 %949, 1
-  br i1 %950, label %969, label %951
-951:
-  %952 = select i1 %945, i64 56, i64 64
-  %953 = getelementptr i8, ptr %27, i64 %952
-  br label %1070
-954:
-  %955 = getelementptr i8, ptr %1081, i64 48
-  %956 = load i64, ptr %955, align 8
-  %957 = icmp eq i64 %956, 0
-  br i1 %957, label %958, label %966
-958:
-  %959 = icmp slt i64 %1071, 0
-  %960 = select i1 %959, i64 %28, i64 0
-  %961 = add i64 %960, %1071
-  %962 = mul i64 %961, %29
-  %963 = getelementptr i64, ptr %27, i64 %962
-  %964 = getelementptr i8, ptr %963, i64 64
-  store i64 %1076, ptr %964, align 8
-  %965 = add nsw i64 %1071, 1
-  br label %966
-966:
-  %967 = phi i64 [ %1071, %954 ], [ %965, %958 ], [ %1071, %1070 ]
-  %968 = icmp eq i64 %1073, %949
-  br i1 %968, label %969, label %1070
-969:
-  %970 = phi i64 [ 0, %948 ], [ %967, %966 ]
-  %971 = icmp ne i64 %970, 0
-  %972 = select i1 %971, i1 true, i1 %98
-  br i1 %972, label %608, label %973
-973:
   store i64 0, ptr %99, align 8
-  br label %1092
-974:
-  %975 = phi i64 [ %770, %769 ], [ %770, %942 ], [ %1023, %1029 ], [ %770, %1060 ], [ %770, %882 ]
-  %976 = icmp sgt i64 %1024, 1
-  br i1 %976, label %1022, label %944
-977:
-  %978 = phi i64 [ %992, %984 ], [ 0, %613 ]
-  %979 = phi i64 [ %994, %984 ], [ 0, %613 ]
-  %980 = load i64, ptr %87, align 8
-  %981 = inttoptr i64 %980 to ptr
-  %982 = load i64, ptr %981, align 8
-  %983 = icmp eq i64 %982, 0
-  br i1 %983, label %618, label %1088
-984:
-  %985 = sdiv i64 %617, %8
-  %986 = srem i64 %617, %8
-  %987 = xor i64 %986, %8
-  %988 = icmp slt i64 %987, 0
-  %989 = icmp ne i64 %986, 0
-  %990 = and i1 %989, %988
-  %991 = sext i1 %990 to i64
-  %992 = add nsw i64 %985, %991
-  %993 = select i1 %990, i64 %8, i64 0
-  %994 = add i64 %993, %986
-  br label %977
-995:
-  %996 = mul nsw i64 %682, %619
-  %997 = icmp sgt i64 %681, 0
-  %998 = icmp sgt i64 %619, 0
-  %999 = icmp slt i64 %996, 1
-  %1000 = xor i1 %997, %999
-  %1001 = and i1 %998, %1000
-  br i1 %1001, label %1002, label %944
-1002:
-  %1003 = getelementptr i32, ptr %11, i64 %617
-  %1004 = getelementptr i32, ptr %9, i64 %617
-  %1005 = getelementptr i32, ptr %6, i64 %979
-  %1006 = getelementptr i64, ptr %0, i64 %978
-  %1007 = icmp slt i64 %978, 0
-  %1008 = select i1 %1007, i64 %1, i64 0
-  %1009 = getelementptr i64, ptr %1006, i64 %1008
+  br label %1037
+917:
+  %918 = phi i64 [ %726, %725 ], [ %726, %888 ], [ %969, %975 ], [ %726, %828 ], [ %726, %1006 ]
+  %919 = icmp sgt i64 %970, 1
+  br i1 %919, label %968, label %890
+920:
+  %921 = phi i64 [ %1016, %1015 ], [ %911, %904 ], [ %1016, %900 ]
+  %922 = icmp eq i64 %1018, %895
+  br i1 %922, label %912, label %1015
+923:
+  %924 = phi i64 [ %938, %930 ], [ 0, %580 ]
+  %925 = phi i64 [ %940, %930 ], [ 0, %580 ]
+  %926 = load i64, ptr %87, align 8
+  %927 = inttoptr i64 %926 to ptr
+  %928 = load i64, ptr %927, align 8
+  %929 = icmp eq i64 %928, 0
+  br i1 %929, label %585, label %1033
+930:
+  %931 = sdiv i64 %584, %8
+  %932 = srem i64 %584, %8
+  %933 = xor i64 %932, %8
+  %934 = icmp slt i64 %933, 0
+  %935 = icmp ne i64 %932, 0
+  %936 = and i1 %935, %934
+  %937 = sext i1 %936 to i64
+  %938 = add nsw i64 %931, %937
+  %939 = select i1 %936, i64 %8, i64 0
+  %940 = add i64 %939, %932
+  br label %923
+941:
+  %942 = mul nsw i64 %638, %586
+  %943 = icmp sgt i64 %637, 0
+  %944 = icmp sgt i64 %586, 0
+  %945 = icmp slt i64 %942, 1
+  %946 = xor i1 %943, %945
+  %947 = and i1 %944, %946
+  br i1 %947, label %948, label %890
+948:
+  %949 = getelementptr i32, ptr %11, i64 %584
+  %950 = getelementptr i32, ptr %9, i64 %584
+  %951 = getelementptr i32, ptr %6, i64 %925
+  %952 = getelementptr i64, ptr %0, i64 %924
+  %953 = icmp slt i64 %924, 0
+  %954 = select i1 %953, i64 %1, i64 0
+  %955 = getelementptr i64, ptr %952, i64 %954
+  %956 = load i64, ptr %955, align 8
+  %957 = add nsw i64 %956, -1
+  %958 = load i64, ptr %92, align 8
+  %959 = icmp slt i64 %636, 1
+  %960 = icmp slt i64 %925, 0
+  %961 = select i1 %960, i64 %8, i64 0
+  %962 = getelementptr i32, ptr %951, i64 %961
+  %963 = icmp slt i32 %583, 0
+  %964 = select i1 %963, i64 %10, i64 0
+  %965 = getelementptr i32, ptr %950, i64 %964
+  %966 = select i1 %963, i64 %12, i64 0
+  %967 = getelementptr i32, ptr %949, i64 %966
+  br label %968
+968:
+  %969 = phi i64 [ %957, %948 ], [ %918, %917 ]
+  %970 = phi i64 [ %586, %948 ], [ %972, %917 ]
+  %971 = phi i64 [ %958, %948 ], [ %973, %917 ]
+  %972 = add nsw i64 %970, -1
+  %973 = add i64 %971, %638
+  %974 = load i64, ptr %93, align 8
+  br i1 %562, label %640, label %703
+975:
+  %976 = phi i64 [ %702, %674 ], [ %724, %715 ], [ %713, %712 ]
+  %977 = icmp eq i64 %976, 0
+  br i1 %977, label %917, label %725
+978:
+  %979 = phi i64 [ %995, %978 ], [ %796, %795 ]
+  %980 = phi i64 [ %981, %978 ], [ 0, %795 ]
+  %981 = add nuw nsw i64 %980, 1
+  %982 = getelementptr i32, ptr %74, i64 %980
+  %983 = load i32, ptr %982, align 4
+  %984 = sext i32 %983 to i64
+  %985 = icmp slt i64 %979, 0
+  %986 = select i1 %985, i64 %34, i64 0
+  %987 = add i64 %986, %979
+  %988 = icmp slt i32 %983, 0
+  %989 = select i1 %988, i64 %35, i64 0
+  %990 = mul i64 %987, %35
+  %991 = getelementptr i32, ptr %33, i64 %990
+  %992 = getelementptr i32, ptr %991, i64 %989
+  %993 = getelementptr i32, ptr %992, i64 %984
+  %994 = load i32, ptr %993, align 4
+  %995 = sext i32 %994 to i64
+  %996 = icmp eq i64 %636, %981
+  br i1 %996, label %997, label %978
+997:
+  %998 = phi i64 [ %796, %795 ], [ %995, %978 ]
+  %999 = icmp slt i64 %998, 0
+  %1000 = select i1 %999, i64 %28, i64 0
+  %1001 = add i64 %1000, %998
+  %1002 = mul i64 %1001, %29
+  %1003 = getelementptr i64, ptr %27, i64 %1002
+  %1004 = load i64, ptr %1003, align 8
+  %1005 = icmp eq i64 %1004, %561
+  br i1 %1005, label %802, label %797
+1006:
+  %1007 = phi i64 [ %998, %802 ], [ %998, %797 ], [ %815, %806 ]
+  %1008 = phi ptr [ %1003, %802 ], [ %1003, %797 ], [ %820, %806 ]
+  %1009 = getelementptr i8, ptr %1008, i64 48
   %1010 = load i64, ptr %1009, align 8
-  %1011 = add nsw i64 %1010, -1
-  %1012 = load i64, ptr %92, align 8
-  %1013 = icmp slt i64 %680, 1
-  %1014 = icmp slt i64 %979, 0
-  %1015 = select i1 %1014, i64 %8, i64 0
-  %1016 = getelementptr i32, ptr %1005, i64 %1015
-  %1017 = icmp slt i32 %616, 0
-  %1018 = select i1 %1017, i64 %10, i64 0
-  %1019 = getelementptr i32, ptr %1004, i64 %1018
-  %1020 = select i1 %1017, i64 %12, i64 0
-  %1021 = getelementptr i32, ptr %1003, i64 %1020
-  br label %1022
-1022:
-  %1023 = phi i64 [ %1011, %1002 ], [ %975, %974 ]
-  %1024 = phi i64 [ %619, %1002 ], [ %1026, %974 ]
-  %1025 = phi i64 [ %1012, %1002 ], [ %1027, %974 ]
-  %1026 = add nsw i64 %1024, -1
-  %1027 = add i64 %1025, %682
-  %1028 = load i64, ptr %93, align 8
-  br i1 %595, label %684, label %747
-1029:
-  %1030 = phi i64 [ %746, %718 ], [ %768, %759 ], [ %757, %756 ]
-  %1031 = icmp eq i64 %1030, 0
-  br i1 %1031, label %974, label %769
-1032:
-  %1033 = phi i64 [ %1049, %1032 ], [ %844, %843 ]
-  %1034 = phi i64 [ %1035, %1032 ], [ 0, %843 ]
-  %1035 = add nuw nsw i64 %1034, 1
-  %1036 = getelementptr i32, ptr %74, i64 %1034
-  %1037 = load i32, ptr %1036, align 4
-  %1038 = sext i32 %1037 to i64
-  %1039 = icmp slt i64 %1033, 0
-  %1040 = select i1 %1039, i64 %34, i64 0
-  %1041 = add i64 %1040, %1033
-  %1042 = icmp slt i32 %1037, 0
-  %1043 = select i1 %1042, i64 %35, i64 0
-  %1044 = mul i64 %1041, %35
-  %1045 = getelementptr i32, ptr %33, i64 %1044
-  %1046 = getelementptr i32, ptr %1045, i64 %1043
-  %1047 = getelementptr i32, ptr %1046, i64 %1038
-  %1048 = load i32, ptr %1047, align 4
-  %1049 = sext i32 %1048 to i64
-  %1050 = icmp eq i64 %680, %1035
-  br i1 %1050, label %1051, label %1032
-1051:
-  %1052 = phi i64 [ %844, %843 ], [ %1049, %1032 ]
-  %1053 = icmp slt i64 %1052, 0
-  %1054 = select i1 %1053, i64 %28, i64 0
-  %1055 = add i64 %1054, %1052
-  %1056 = mul i64 %1055, %29
-  %1057 = getelementptr i64, ptr %27, i64 %1056
-  %1058 = load i64, ptr %1057, align 8
-  %1059 = icmp eq i64 %1058, %594
-  br i1 %1059, label %850, label %845
-1060:
-  %1061 = phi i64 [ %1056, %845 ], [ %1056, %850 ], [ %873, %854 ]
-  %1062 = phi i64 [ %1052, %845 ], [ %1052, %850 ], [ %869, %854 ]
-  %1063 = getelementptr i64, ptr %27, i64 %1061
-  %1064 = getelementptr i8, ptr %1063, i64 48
-  %1065 = load i64, ptr %1064, align 8
-  %1066 = icmp eq i64 %1065, 0
-  br i1 %1066, label %878, label %974
-1067:
-  %1068 = phi i64 [ %930, %916 ], [ %913, %907 ]
-  %1069 = icmp sgt i64 %1068, -1
-  br i1 %1069, label %931, label %942
+  %1011 = icmp eq i64 %1010, 0
+  br i1 %1011, label %824, label %917
+1012:
+  %1013 = phi i64 [ %876, %862 ], [ %859, %853 ]
+  %1014 = icmp sgt i64 %1013, -1
+  br i1 %1014, label %877, label %888
+1015:
+  %1016 = phi i64 [ %921, %920 ], [ 0, %897 ]
+  %1017 = phi i64 [ %1018, %920 ], [ 0, %897 ]
+  %1018 = add nuw nsw i64 %1017, 1
+  %1019 = mul i64 %1017, %29
+  %1020 = getelementptr i64, ptr %899, i64 %1019
+  %1021 = load i64, ptr %1020, align 8
+  %1022 = icmp slt i64 %1021, 0
+  %1023 = select i1 %1022, i64 %28, i64 0
+  %1024 = add i64 %1023, %1021
+  %1025 = mul i64 %1024, %29
+  %1026 = getelementptr i64, ptr %27, i64 %1025
+  %1027 = getelementptr i8, ptr %1026, i64 40
+  %1028 = load i64, ptr %1027, align 8
+  %1029 = getelementptr i8, ptr %1026, i64 24
+  %1030 = load i64, ptr %1029, align 8
+  %1031 = mul nsw i64 %1030, %581
+  %1032 = icmp eq i64 %1028, %1031
+  br i1 %1032, label %900, label %920
+1033:
+  %1034 = phi i64 [ -2, %1452 ], [ -1, %923 ]
+  br label %1491
+1035:
+  store i64 %577, ptr %99, align 8
+  %1036 = icmp eq i64 %577, 0
+  br i1 %1036, label %1037, label %1391
+1037:
+  %1038 = load i64, ptr %86, align 8
+  %1039 = icmp slt i64 %1038, 1
+  br i1 %1039, label %1388, label %1454
+1040:
+  %1041 = getelementptr i8, ptr %1466, i64 48
+  %1042 = load i64, ptr %1041, align 8
+  %1043 = icmp eq i64 %1042, 0
+  br label %1044
+1044:
+  %1045 = phi i1 [ %1043, %1040 ], [ false, %1454 ]
+  %1046 = or i1 %1455, %1045
+  %1047 = icmp eq i64 %1038, %1457
+  br i1 %1047, label %1048, label %1454
+1048:
+  br i1 %1046, label %1049, label %1388
+1049:
+  %1050 = load i64, ptr %17, align 8
+  %1051 = icmp sgt i64 %1050, 3
+  %1052 = and i64 %1050, 2
+  %1053 = icmp eq i64 %1052, 0
+  %1054 = and i64 %1050, 1
+  %1055 = icmp eq i64 %1054, 0
+  %1056 = tail call i64 @llvm.usub.sat.i64(i64 %1050, i64 12)
+  %1057 = icmp sgt i64 %1056, 0
+  %1058 = shl nsw i64 %1056, 3
+  %1059 = sub nsw i64 %1050, %1056
+  %1060 = add nsw i64 %1059, -4
+  %1061 = shl i64 %1060, 2
+  %1062 = and i64 %1061, -8
+  %1063 = shl i64 %1060, 3
+  br label %1289
+1064:
+  %1065 = icmp slt i32 %1294, 0
+  %1066 = select i1 %1065, i64 %38, i64 0
+  %1067 = add i64 %1066, %1295
+  %1068 = mul i64 %1067, %39
+  %1069 = getelementptr i8, ptr %37, i64 %1068
+  br label %1097
 1070:
-  %1071 = phi i64 [ %967, %966 ], [ 0, %951 ]
-  %1072 = phi i64 [ %1073, %966 ], [ 0, %951 ]
-  %1073 = add nuw nsw i64 %1072, 1
-  %1074 = mul i64 %1072, %29
-  %1075 = getelementptr i64, ptr %953, i64 %1074
-  %1076 = load i64, ptr %1075, align 8
-  %1077 = icmp slt i64 %1076, 0
-  %1078 = select i1 %1077, i64 %28, i64 0
-  %1079 = add i64 %1078, %1076
-  %1080 = mul i64 %1079, %29
-  %1081 = getelementptr i64, ptr %27, i64 %1080
-  %1082 = getelementptr i8, ptr %1081, i64 40
-  %1083 = load i64, ptr %1082, align 8
-  %1084 = getelementptr i8, ptr %1081, i64 24
-  %1085 = load i64, ptr %1084, align 8
-  %1086 = mul nsw i64 %1085, %614
-  %1087 = icmp eq i64 %1083, %1086
-  br i1 %1087, label %954, label %966
-1088:
-  %1089 = phi i64 [ -2, %1528 ], [ -1, %977 ]
-  br label %1567
-1090:
-  store i64 %610, ptr %99, align 8
-  %1091 = icmp eq i64 %610, 0
-  br i1 %1091, label %1092, label %1467
-1092:
-  %1093 = load i64, ptr %86, align 8
-  %1094 = icmp slt i64 %1093, 1
-  br i1 %1094, label %1464, label %1530
-1095:
-  %1096 = getelementptr i8, ptr %1542, i64 48
-  %1097 = load i64, ptr %1096, align 8
-  %1098 = icmp eq i64 %1097, 0
-  br label %1099
-1099:
-  %1100 = phi i1 [ %1098, %1095 ], [ false, %1530 ]
-  %1101 = or i1 %1531, %1100
-  %1102 = icmp eq i64 %1093, %1533
-  br i1 %1102, label %1103, label %1530
-1103:
-  br i1 %1101, label %1104, label %1464
-1104:
-  %1105 = load i64, ptr %17, align 8
-  %1106 = icmp sgt i64 %1105, 3
-  %1107 = and i64 %1105, 2
-  %1108 = icmp eq i64 %1107, 0
-  %1109 = and i64 %1105, 1
-  %1110 = icmp eq i64 %1109, 0
-  %1111 = tail call i64 @llvm.usub.sat.i64(i64 %1105, i64 12)
-  %1112 = icmp sgt i64 %1111, 0
-  %1113 = shl nsw i64 %1111, 3
-  %1114 = sub nsw i64 %1105, %1111
-  %1115 = add nsw i64 %1114, -4
-  %1116 = shl i64 %1115, 2
-  %1117 = and i64 %1116, -8
-  %1118 = shl i64 %1115, 3
-  br label %1359
-1119:
-  %1120 = icmp slt i32 %1364, 0
-  %1121 = select i1 %1120, i64 %38, i64 0
-  %1122 = add i64 %1121, %1365
-  %1123 = mul i64 %1122, %39
-  %1124 = getelementptr i8, ptr %37, i64 %1123
-  br label %1167
-1125:
-  br i1 %90, label %1175, label %1126
-1126:
-  %1127 = phi i64 [ %1165, %1164 ], [ 0, %1125 ]
-  %1128 = phi i64 [ %1129, %1164 ], [ 1, %1125 ]
-  %1129 = add nuw i64 %1128, 1
-  %1130 = getelementptr i32, ptr %72, i64 %1128
-  %1131 = getelementptr i8, ptr %1130, i64 -4
-  %1132 = load i32, ptr %1131, align 4
-  %1133 = load i32, ptr %1130, align 4
-  %1134 = icmp sgt i32 %1132, %1133
-  br i1 %1134, label %1135, label %1164
-1135:
-  %1136 = phi i64 [ %1154, %1156 ], [ %1127, %1126 ]
-  %1137 = phi i64 [ %1143, %1156 ], [ %1128, %1126 ]
-  %1138 = icmp slt i64 %1137, 0
-  %1139 = select i1 %1138, i64 %47, i64 0
-  %1140 = getelementptr i32, ptr %72, i64 %1137
-  %1141 = getelementptr i32, ptr %1140, i64 %1139
-  %1142 = load i32, ptr %1141, align 4
-  %1143 = add nsw i64 %1137, -1
-  %1144 = icmp sgt i64 %1137, 0
-  %1145 = select i1 %1144, i64 0, i64 %47
-  %1146 = getelementptr i32, ptr %72, i64 %1143
-  %1147 = getelementptr i32, ptr %1146, i64 %1145
-  %1148 = load i32, ptr %1147, align 4
-  store i32 %1142, ptr %1147, align 4
-  store i32 %1148, ptr %1141, align 4
-  %1149 = icmp slt i64 %1136, 0
-  %1150 = select i1 %1149, i64 %47, i64 0
-  %1151 = getelementptr i32, ptr %74, i64 %1136
-  %1152 = getelementptr i32, ptr %1151, i64 %1150
-  %1153 = trunc i64 %1143 to i32
-  store i32 %1153, ptr %1152, align 4
-  %1154 = add nsw i64 %1136, 1
-  %1155 = icmp eq i64 %1143, 0
-  br i1 %1155, label %1164, label %1156
-1156:
-  %1157 = icmp slt i64 %1137, 2
-  %1158 = select i1 %1157, i64 %47, i64 0
-  %1159 = getelementptr i8, ptr %1140, i64 -8
-  %1160 = getelementptr i32, ptr %1159, i64 %1158
-  %1161 = load i32, ptr %1160, align 4
-  %1162 = load i32, ptr %1147, align 4
-  %1163 = icmp sgt i32 %1161, %1162
-  br i1 %1163, label %1135, label %1164
-1164:
-  %1165 = phi i64 [ %1127, %1126 ], [ %1154, %1135 ], [ %1154, %1156 ]
-  %1166 = icmp eq i64 %1129, %89
-  br i1 %1166, label %1175, label %1126
-1167:
-  %1168 = phi i64 [ %1169, %1167 ], [ 0, %1119 ]
-  %1169 = add nuw nsw i64 %1168, 1
-  %1170 = getelementptr i8, ptr %1124, i64 %1168
-  %1171 = load i8, ptr %1170, align 1
-  %1172 = getelementptr i32, ptr %72, i64 %1168
-  %1173 = zext i8 %1171 to i32
-  store i32 %1173, ptr %1172, align 4
-  %1174 = icmp eq i64 %89, %1169
-  br i1 %1174, label %1125, label %1167
-1175:
-  %1176 = phi i64 [ %1360, %1366 ], [ 0, %1125 ], [ %1165, %1164 ]
-  %1177 = load i64, ptr %91, align 8
-  %1178 = shl nsw i64 %1177, 3
-  %1179 = icmp eq i64 %1177, 0
-  br i1 %1179, label %1546, label %1378
+  br i1 %90, label %1109, label %1105
+1071:
+  %1072 = phi i64 [ %1074, %1086 ], [ %1107, %1105 ]
+  %1073 = phi i64 [ %1092, %1086 ], [ %1106, %1105 ]
+  %1074 = add nsw i64 %1072, -1
+  %1075 = icmp sgt i64 %1072, 0
+  %1076 = select i1 %1075, i64 0, i64 %47
+  %1077 = getelementptr i32, ptr %72, i64 %1074
+  %1078 = getelementptr i32, ptr %1077, i64 %1076
+  %1079 = load i32, ptr %1078, align 4
+  %1080 = icmp slt i64 %1072, 0
+  %1081 = select i1 %1080, i64 %47, i64 0
+  %1082 = getelementptr i32, ptr %72, i64 %1072
+  %1083 = getelementptr i32, ptr %1082, i64 %1081
+  %1084 = load i32, ptr %1083, align 4
+  %1085 = icmp sgt i32 %1079, %1084
+  br i1 %1085, label %1086, label %1094
+1086:
+  store i32 %1084, ptr %1078, align 4
+  store i32 %1079, ptr %1083, align 4
+  %1087 = icmp slt i64 %1073, 0
+  %1088 = select i1 %1087, i64 %47, i64 0
+  %1089 = getelementptr i32, ptr %74, i64 %1073
+  %1090 = getelementptr i32, ptr %1089, i64 %1088
+  %1091 = trunc i64 %1074 to i32
+  store i32 %1091, ptr %1090, align 4
+  %1092 = add nsw i64 %1073, 1
+  %1093 = icmp eq i64 %1074, 0
+  br i1 %1093, label %1094, label %1071
+1094:
+  %1095 = phi i64 [ %1092, %1086 ], [ %1073, %1071 ]
+  %1096 = icmp eq i64 %1108, %89
+  br i1 %1096, label %1109, label %1105
+1097:
+  %1098 = phi i64 [ %1099, %1097 ], [ 0, %1064 ]
+  %1099 = add nuw nsw i64 %1098, 1
+  %1100 = getelementptr i8, ptr %1069, i64 %1098
+  %1101 = load i8, ptr %1100, align 1
+  %1102 = getelementptr i32, ptr %72, i64 %1098
+  %1103 = zext i8 %1101 to i32
+  store i32 %1103, ptr %1102, align 4
+  %1104 = icmp eq i64 %89, %1099
+  br i1 %1104, label %1070, label %1097
+1105:
+  %1106 = phi i64 [ %1095, %1094 ], [ 0, %1070 ]
+  %1107 = phi i64 [ %1108, %1094 ], [ 1, %1070 ]
+  %1108 = add nuw i64 %1107, 1
+  br label %1071
+1109:
+  %1110 = phi i64 [ %1290, %1296 ], [ 0, %1070 ], [ %1095, %1094 ]
+  %1111 = load i64, ptr %91, align 8
+  %1112 = shl nsw i64 %1111, 3
+  %1113 = icmp eq i64 %1111, 0
+  br i1 %1113, label %1470, label %1308
+1114:
+  %1115 = load i64, ptr %93, align 8
+  br i1 %1051, label %1116, label %1179
+1116:
+  br i1 %1057, label %1117, label %1150
+1117:
+  %1118 = phi i64 [ %1148, %1117 ], [ 0, %1116 ]
+  %1119 = phi i64 [ %1147, %1117 ], [ 0, %1116 ]
+  %1120 = shl nsw i64 %1118, 3
+  %1121 = add nsw i64 %1120, %1321
+  %1122 = add nsw i64 %1120, %1115
+  %1123 = inttoptr i64 %1121 to ptr
+  %1124 = load <4 x i64>, ptr %1123, align 8
+  %1125 = add i64 %1121, 32
+  %1126 = inttoptr i64 %1125 to ptr
+  %1127 = load <4 x i64>, ptr %1126, align 8
+  %1128 = add i64 %1121, 64
+  %1129 = inttoptr i64 %1128 to ptr
+  %1130 = load <4 x i64>, ptr %1129, align 8
+  %1131 = inttoptr i64 %1122 to ptr
+  %1132 = load <4 x i64>, ptr %1131, align 8
+  %1133 = add i64 %1122, 32
+  %1134 = inttoptr i64 %1133 to ptr
+  %1135 = load <4 x i64>, ptr %1134, align 8
+  %1136 = add i64 %1122, 64
+  %1137 = inttoptr i64 %1136 to ptr
+  %1138 = load <4 x i64>, ptr %1137, align 8
+  %1139 = icmp ne <4 x i64> %1124, %1132
+  %1140 = icmp ne <4 x i64> %1127, %1135
+  %1141 = or <4 x i1> %1139, %1140
+  %1142 = icmp ne <4 x i64> %1130, %1138
+  %1143 = or <4 x i1> %1141, %1142
+  %1144 = bitcast <4 x i1> %1143 to i4
+  %1145 = icmp ne i4 %1144, 0
+  %1146 = zext i1 %1145 to i64
+  %1147 = or i64 %1119, %1146
+  %1148 = add nuw nsw i64 %1118, 12
+  %1149 = icmp slt i64 %1148, %1056
+  br i1 %1149, label %1117, label %1150
+1150:
+  %1151 = phi i64 [ 0, %1116 ], [ %1147, %1117 ]
+  %1152 = add nsw i64 %1321, %1058
+  %1153 = add nsw i64 %1115, %1058
+  %1154 = inttoptr i64 %1152 to ptr
+  %1155 = load <4 x i64>, ptr %1154, align 8
+  %1156 = add i64 %1152, %1062
+  %1157 = inttoptr i64 %1156 to ptr
+  %1158 = load <4 x i64>, ptr %1157, align 8
+  %1159 = add i64 %1152, %1063
+  %1160 = inttoptr i64 %1159 to ptr
+  %1161 = load <4 x i64>, ptr %1160, align 8
+  %1162 = inttoptr i64 %1153 to ptr
+  %1163 = load <4 x i64>, ptr %1162, align 8
+  %1164 = add i64 %1153, %1062
+  %1165 = inttoptr i64 %1164 to ptr
+  %1166 = load <4 x i64>, ptr %1165, align 8
+  %1167 = add i64 %1153, %1063
+  %1168 = inttoptr i64 %1167 to ptr
+  %1169 = load <4 x i64>, ptr %1168, align 8
+  %1170 = icmp ne <4 x i64> %1155, %1163
+  %1171 = icmp ne <4 x i64> %1158, %1166
+  %1172 = or <4 x i1> %1170, %1171
+  %1173 = icmp ne <4 x i64> %1161, %1169
+  %1174 = or <4 x i1> %1172, %1173
+  %1175 = bitcast <4 x i1> %1174 to i4
+  %1176 = icmp ne i4 %1175, 0
+  %1177 = zext i1 %1176 to i64
+  %1178 = or i64 %1151, %1177
+  br label %1330
+1179:
+  br i1 %1053, label %1188, label %1180
 1180:
-  %1181 = load i64, ptr %93, align 8
-  br i1 %1106, label %1182, label %1245
-1182:
-  br i1 %1112, label %1183, label %1216
-1183:
-  %1184 = phi i64 [ %1213, %1183 ], [ 0, %1182 ]
-  %1185 = phi i64 [ %1214, %1183 ], [ 0, %1182 ]
-  %1186 = shl nsw i64 %1185, 3
-  %1187 = add nsw i64 %1186, %1391
-  %1188 = add nsw i64 %1186, %1181
-  %1189 = inttoptr i64 %1187 to ptr
-  %1190 = load <4 x i64>, ptr %1189, align 8
-  %1191 = add i64 %1187, 32
-  %1192 = inttoptr i64 %1191 to ptr
-  %1193 = load <4 x i64>, ptr %1192, align 8
-  %1194 = add i64 %1187, 64
-  %1195 = inttoptr i64 %1194 to ptr
-  %1196 = load <4 x i64>, ptr %1195, align 8
-  %1197 = inttoptr i64 %1188 to ptr
-  %1198 = load <4 x i64>, ptr %1197, align 8
-  %1199 = add i64 %1188, 32
-  %1200 = inttoptr i64 %1199 to ptr
-  %1201 = load <4 x i64>, ptr %1200, align 8
-  %1202 = add i64 %1188, 64
-  %1203 = inttoptr i64 %1202 to ptr
-  %1204 = load <4 x i64>, ptr %1203, align 8
-  %1205 = icmp ne <4 x i64> %1190, %1198
-  %1206 = icmp ne <4 x i64> %1193, %1201
-  %1207 = or <4 x i1> %1205, %1206
-  %1208 = icmp ne <4 x i64> %1196, %1204
-  %1209 = or <4 x i1> %1207, %1208
-  %1210 = bitcast <4 x i1> %1209 to i4
-  %1211 = icmp ne i4 %1210, 0
-  %1212 = zext i1 %1211 to i64
-  %1213 = or i64 %1184, %1212
-  %1214 = add nuw nsw i64 %1185, 12
-  %1215 = icmp slt i64 %1214, %1111
-  br i1 %1215, label %1183, label %1216
-1216:
-  %1217 = phi i64 [ 0, %1182 ], [ %1213, %1183 ]
-  %1218 = add nsw i64 %1391, %1113
-  %1219 = add nsw i64 %1181, %1113
-  %1220 = inttoptr i64 %1218 to ptr
-  %1221 = load <4 x i64>, ptr %1220, align 8
-  %1222 = add i64 %1218, %1117
-  %1223 = inttoptr i64 %1222 to ptr
-  %1224 = load <4 x i64>, ptr %1223, align 8
-  %1225 = add i64 %1218, %1118
-  %1226 = inttoptr i64 %1225 to ptr
-  %1227 = load <4 x i64>, ptr %1226, align 8
-  %1228 = inttoptr i64 %1219 to ptr
-  %1229 = load <4 x i64>, ptr %1228, align 8
-  %1230 = add i64 %1219, %1117
-  %1231 = inttoptr i64 %1230 to ptr
-  %1232 = load <4 x i64>, ptr %1231, align 8
-  %1233 = add i64 %1219, %1118
-  %1234 = inttoptr i64 %1233 to ptr
-  %1235 = load <4 x i64>, ptr %1234, align 8
-  %1236 = icmp ne <4 x i64> %1221, %1229
-  %1237 = icmp ne <4 x i64> %1224, %1232
-  %1238 = or <4 x i1> %1236, %1237
-  %1239 = icmp ne <4 x i64> %1227, %1235
-  %1240 = or <4 x i1> %1238, %1239
-  %1241 = bitcast <4 x i1> %1240 to i4
-  %1242 = icmp ne i4 %1241, 0
-  %1243 = zext i1 %1242 to i64
-  %1244 = or i64 %1217, %1243
-  br label %1400
-1245:
-  br i1 %1108, label %1254, label %1246
-1246:
-  %1247 = inttoptr i64 %1391 to ptr
-  %1248 = load <2 x i64>, ptr %1247, align 8
-  %1249 = inttoptr i64 %1181 to ptr
-  %1250 = load <2 x i64>, ptr %1249, align 8
-  %1251 = icmp ne <2 x i64> %1248, %1250
-  %1252 = bitcast <2 x i1> %1251 to i2
-  %1253 = zext i2 %1252 to i64
-  br label %1254
-1254:
-  %1255 = phi i64 [ %1253, %1246 ], [ 0, %1245 ]
-  %1256 = phi i64 [ 16, %1246 ], [ 0, %1245 ]
-  br i1 %1110, label %1400, label %1257
-1257:
-  %1258 = add i64 %1256, %1391
-  %1259 = inttoptr i64 %1258 to ptr
-  %1260 = load i64, ptr %1259, align 8
-  %1261 = add i64 %1256, %1181
-  %1262 = inttoptr i64 %1261 to ptr
-  %1263 = load i64, ptr %1262, align 8
-  %1264 = icmp ne i64 %1260, %1263
-  %1265 = zext i1 %1264 to i64
-  %1266 = or i64 %1255, %1265
-  br label %1400
-1267:
-  %1268 = load i64, ptr %95, align 8
-  br i1 %96, label %1274, label %1305
-1269:
-  %1270 = and i64 %1317, %97
-  %1271 = freeze i64 %1270
-  %1272 = icmp slt i64 %1271, 0
-  %1273 = select i1 %1272, i64 %25, i64 0
-  br label %1274
-1274:
-  %1275 = phi i64 [ 0, %1267 ], [ %1271, %1269 ]
-  %1276 = phi i64 [ 0, %1267 ], [ %1273, %1269 ]
-  %1277 = getelementptr i64, ptr %24, i64 %1275
-  %1278 = getelementptr i64, ptr %1277, i64 %1276
-  %1279 = load i64, ptr %1278, align 8
-  %1280 = icmp eq i64 %1279, 0
-  br i1 %1280, label %1333, label %1281
-1281:
-  %1282 = phi i64 [ %1298, %1296 ], [ %1275, %1274 ]
-  %1283 = icmp slt i64 %1282, 0
-  %1284 = select i1 %1283, i64 %25, i64 0
-  %1285 = getelementptr i64, ptr %24, i64 %1282
-  %1286 = getelementptr i64, ptr %1285, i64 %1284
-  %1287 = load i64, ptr %1286, align 8
-  %1288 = add nsw i64 %1287, -1
-  br i1 %96, label %1333, label %1289
+  %1181 = inttoptr i64 %1321 to ptr
+  %1182 = load <2 x i64>, ptr %1181, align 8
+  %1183 = inttoptr i64 %1115 to ptr
+  %1184 = load <2 x i64>, ptr %1183, align 8
+  %1185 = icmp ne <2 x i64> %1182, %1184
+  %1186 = bitcast <2 x i1> %1185 to i2
+  %1187 = zext i2 %1186 to i64
+  br label %1188
+1188:
+  %1189 = phi i64 [ %1187, %1180 ], [ 0, %1179 ]
+  %1190 = phi i64 [ 16, %1180 ], [ 0, %1179 ]
+  br i1 %1055, label %1330, label %1191
+1191:
+  %1192 = add i64 %1190, %1321
+  %1193 = inttoptr i64 %1192 to ptr
+  %1194 = load i64, ptr %1193, align 8
+  %1195 = add i64 %1190, %1115
+  %1196 = inttoptr i64 %1195 to ptr
+  %1197 = load i64, ptr %1196, align 8
+  %1198 = icmp ne i64 %1194, %1197
+  %1199 = zext i1 %1198 to i64
+  %1200 = or i64 %1189, %1199
+  br label %1330
+1201:
+  %1202 = load i64, ptr %95, align 8
+  br i1 %96, label %1208, label %1235
+1203:
+  %1204 = and i64 %1247, %97
+  %1205 = freeze i64 %1204
+  %1206 = icmp slt i64 %1205, 0
+  %1207 = select i1 %1206, i64 %25, i64 0
+  br label %1208
+1208:
+  %1209 = phi i64 [ 0, %1201 ], [ %1205, %1203 ]
+  %1210 = phi i64 [ 0, %1201 ], [ %1207, %1203 ]
+  %1211 = getelementptr i64, ptr %24, i64 %1209
+  %1212 = getelementptr i64, ptr %1211, i64 %1210
+  %1213 = load i64, ptr %1212, align 8
+  %1214 = icmp eq i64 %1213, 0
+  br i1 %1214, label %1263, label %1224
+1215:
+  %1216 = add nsw i64 %1226, 1
+  %1217 = and i64 %1216, %97
+  %1218 = icmp slt i64 %1217, 0
+  %1219 = select i1 %1218, i64 %25, i64 0
+  %1220 = getelementptr i64, ptr %24, i64 %1217
+  %1221 = getelementptr i64, ptr %1220, i64 %1219
+  %1222 = load i64, ptr %1221, align 8
+  %1223 = icmp eq i64 %1222, 0
+  br i1 %1223, label %1263, label %1224
+1224:
+  %1225 = phi i64 [ %1222, %1215 ], [ %1213, %1208 ]
+  %1226 = phi i64 [ %1217, %1215 ], [ %1209, %1208 ]
+  %1227 = add nsw i64 %1225, -1
+  br i1 %96, label %1263, label %1228
+1228:
+  %1229 = icmp sgt i64 %1225, 0
+  %1230 = select i1 %1229, i64 0, i64 %22
+  %1231 = add i64 %1230, %1227
+  %1232 = mul i64 %1231, %23
+  %1233 = getelementptr i64, ptr %21, i64 %1232
+  br label %1249
+1234:
+  br i1 %1261, label %1263, label %1215
+1235:
+  %1236 = phi i64 [ %1247, %1235 ], [ 0, %1201 ]
+  %1237 = phi i64 [ %1238, %1235 ], [ 0, %1201 ]
+  %1238 = add nuw nsw i64 %1237, 1
+  %1239 = add i64 %1237, %1202
+  %1240 = shl i64 %1239, 3
+  %1241 = add i64 %1240, %1321
+  %1242 = inttoptr i64 %1241 to ptr
+  %1243 = load i64, ptr %1242, align 8
+  %1244 = xor i64 %1243, %1236
+  %1245 = mul i64 %1244, -7046029254386353131
+  %1246 = lshr i64 %1245, 29
+  %1247 = xor i64 %1246, %1245
+  %1248 = icmp eq i64 %23, %1238
+  br i1 %1248, label %1203, label %1235
+1249:
+  %1250 = phi i1 [ true, %1228 ], [ %1261, %1249 ]
+  %1251 = phi i64 [ 0, %1228 ], [ %1252, %1249 ]
+  %1252 = add nuw nsw i64 %1251, 1
+  %1253 = getelementptr i64, ptr %1233, i64 %1251
+  %1254 = load i64, ptr %1253, align 8
+  %1255 = add i64 %1251, %1202
+  %1256 = shl i64 %1255, 3
+  %1257 = add i64 %1256, %1321
+  %1258 = inttoptr i64 %1257 to ptr
+  %1259 = load i64, ptr %1258, align 8
+  %1260 = icmp eq i64 %1254, %1259
+  %1261 = and i1 %1250, %1260
+  %1262 = icmp eq i64 %23, %1252
+  br i1 %1262, label %1234, label %1249
+1263:
+  %1264 = phi i64 [ -1, %1208 ], [ -1, %1215 ], [ %1227, %1234 ], [ %1227, %1224 ]
+  br i1 %1317, label %1333, label %1343
+1265:
+  %1266 = select i1 %1285, i32 -1, i32 %59
+  %1267 = icmp slt i32 %1294, 0
+  %1268 = select i1 %1267, i64 %10, i64 0
+  %1269 = getelementptr i32, ptr %9, i64 %1268
+  %1270 = getelementptr i32, ptr %1269, i64 %1295
+  store i32 %1266, ptr %1270, align 4
+  br i1 %1285, label %1287, label %1276
+1271:
+  %1272 = icmp slt i32 %1294, 0
+  %1273 = select i1 %1272, i64 %10, i64 0
+  %1274 = getelementptr i32, ptr %9, i64 %1273
+  %1275 = getelementptr i32, ptr %1274, i64 %1295
+  store i32 %59, ptr %1275, align 4
+  br label %1276
+1276:
+  %1277 = load i64, ptr %101, align 8
+  %1278 = icmp slt i64 %1277, 0
+  %1279 = select i1 %1278, i64 %53, i64 0
+  %1280 = getelementptr i32, ptr %52, i64 %1277
+  %1281 = getelementptr i32, ptr %1280, i64 %1279
+  store i32 %1294, ptr %1281, align 4
+  %1282 = load i64, ptr %101, align 8
+  %1283 = add nsw i64 %1282, 1
+  store i64 %1283, ptr %101, align 8
+  br label %1287
+1284:
+  %1285 = phi i1 [ %1386, %1380 ], [ %1319, %1318 ], [ %1319, %1330 ]
+  %1286 = icmp sgt i64 %1320, 1
+  br i1 %1286, label %1318, label %1265
+1287:
+  %1288 = icmp eq i64 %1414, %1292
+  br i1 %1288, label %1387, label %1289
 1289:
-  %1290 = icmp sgt i64 %1287, 0
-  %1291 = select i1 %1290, i64 0, i64 %22
-  %1292 = add i64 %1291, %1288
-  %1293 = mul i64 %1292, %23
-  %1294 = getelementptr i64, ptr %21, i64 %1293
-  br label %1319
-1295:
-  br i1 %1331, label %1333, label %1296
+  %1290 = phi i64 [ 0, %1049 ], [ %1110, %1287 ]
+  %1291 = phi i64 [ 0, %1049 ], [ %1292, %1287 ]
+  %1292 = add nuw nsw i64 %1291, 1
+  %1293 = getelementptr i32, ptr %1416, i64 %1291
+  %1294 = load i32, ptr %1293, align 4
+  %1295 = sext i32 %1294 to i64
+  br i1 %82, label %1296, label %1299
 1296:
-  %1297 = add nsw i64 %1282, 1
-  %1298 = and i64 %1297, %97
-  %1299 = icmp slt i64 %1298, 0
-  %1300 = select i1 %1299, i64 %25, i64 0
-  %1301 = getelementptr i64, ptr %24, i64 %1298
-  %1302 = getelementptr i64, ptr %1301, i64 %1300
-  %1303 = load i64, ptr %1302, align 8
-  %1304 = icmp eq i64 %1303, 0
-  br i1 %1304, label %1333, label %1281
-1305:
-  %1306 = phi i64 [ %1317, %1305 ], [ 0, %1267 ]
-  %1307 = phi i64 [ %1308, %1305 ], [ 0, %1267 ]
-  %1308 = add nuw nsw i64 %1307, 1
-  %1309 = add i64 %1307, %1268
-  %1310 = shl i64 %1309, 3
-  %1311 = add i64 %1310, %1391
-  %1312 = inttoptr i64 %1311 to ptr
-  %1313 = load i64, ptr %1312, align 8
-  %1314 = xor i64 %1313, %1306
-  %1315 = mul i64 %1314, -7046029254386353131
-  %1316 = lshr i64 %1315, 29
-  %1317 = xor i64 %1316, %1315
-  %1318 = icmp eq i64 %23, %1308
-  br i1 %1318, label %1269, label %1305
-1319:
-  %1320 = phi i1 [ true, %1289 ], [ %1331, %1319 ]
-  %1321 = phi i64 [ 0, %1289 ], [ %1322, %1319 ]
-  %1322 = add nuw nsw i64 %1321, 1
-  %1323 = getelementptr i64, ptr %1294, i64 %1321
-  %1324 = load i64, ptr %1323, align 8
-  %1325 = add i64 %1321, %1268
-  %1326 = shl i64 %1325, 3
-  %1327 = add i64 %1326, %1391
-  %1328 = inttoptr i64 %1327 to ptr
-  %1329 = load i64, ptr %1328, align 8
-  %1330 = icmp eq i64 %1324, %1329
-  %1331 = and i1 %1320, %1330
-  %1332 = icmp eq i64 %23, %1322
-  br i1 %1332, label %1295, label %1319
-1333:
-  %1334 = phi i64 [ -1, %1274 ], [ -1, %1296 ], [ %1288, %1281 ], [ %1288, %1295 ]
-  br i1 %1387, label %1422, label %1403
-1335:
-  %1336 = phi i1 [ %1462, %1456 ], [ %1389, %1400 ], [ %1389, %1388 ]
-  %1337 = icmp sgt i64 %1390, 1
-  br i1 %1337, label %1388, label %1338
-1338:
-  %1339 = select i1 %1336, i32 -1, i32 %59
-  %1340 = icmp slt i32 %1364, 0
-  %1341 = select i1 %1340, i64 %10, i64 0
-  %1342 = getelementptr i32, ptr %9, i64 %1341
-  %1343 = getelementptr i32, ptr %1342, i64 %1365
-  store i32 %1339, ptr %1343, align 4
-  br i1 %1336, label %1357, label %1349
-1344:
-  %1345 = icmp slt i32 %1364, 0
-  %1346 = select i1 %1345, i64 %10, i64 0
-  %1347 = getelementptr i32, ptr %9, i64 %1346
-  %1348 = getelementptr i32, ptr %1347, i64 %1365
-  store i32 %59, ptr %1348, align 4
-  br label %1349
-1349:
-  %1350 = load i64, ptr %101, align 8
-  %1351 = icmp slt i64 %1350, 0
-  %1352 = select i1 %1351, i64 %53, i64 0
-  %1353 = getelementptr i32, ptr %52, i64 %1350
-  %1354 = getelementptr i32, ptr %1353, i64 %1352
-  store i32 %1364, ptr %1354, align 4
-  %1355 = load i64, ptr %101, align 8
-  %1356 = add nsw i64 %1355, 1
-  store i64 %1356, ptr %101, align 8
-  br label %1357
-1357:
-  %1358 = icmp eq i64 %1490, %1362
-  br i1 %1358, label %1463, label %1359
-1359:
-  %1360 = phi i64 [ 0, %1104 ], [ %1176, %1357 ]
-  %1361 = phi i64 [ 0, %1104 ], [ %1362, %1357 ]
-  %1362 = add nuw nsw i64 %1361, 1
-  %1363 = getelementptr i32, ptr %1492, i64 %1361
-  %1364 = load i32, ptr %1363, align 4
-  %1365 = sext i32 %1364 to i64
-  br i1 %82, label %1366, label %1369
-1366:
-  %1367 = phi i64 [ %1377, %1369 ], [ 0, %1359 ]
+  %1297 = phi i64 [ %1307, %1299 ], [ 0, %1289 ]
   store i64 0, ptr %57, align 8
-  call fastcc void @0(ptr %57, ptr nonnull readonly %17, ptr readonly %19, i64 %1367)
-  %1368 = load i64, ptr %57, align 8
-  br i1 %65, label %1119, label %1175
-1369:
-  %1370 = sdiv i64 %1365, %8
-  %1371 = srem i64 %1365, %8
-  %1372 = xor i64 %1371, %8
-  %1373 = icmp slt i64 %1372, 0
-  %1374 = icmp ne i64 %1371, 0
-  %1375 = and i1 %1374, %1373
-  %1376 = sext i1 %1375 to i64
-  %1377 = add nsw i64 %1370, %1376
-  br label %1366
-1378:
-  %1379 = mul nsw i64 %1178, %1368
-  %1380 = icmp sgt i64 %1177, 0
-  %1381 = icmp sgt i64 %1368, 0
-  %1382 = icmp slt i64 %1379, 1
-  %1383 = xor i1 %1380, %1382
-  %1384 = select i1 %1383, i1 %1381, i1 false
-  br i1 %1384, label %1385, label %1344
-1385:
-  %1386 = load i64, ptr %92, align 8
-  %1387 = icmp slt i64 %1176, 1
-  br label %1388
+  call fastcc void @0(ptr %57, ptr nonnull readonly %17, ptr readonly %19, i64 %1297)
+  %1298 = load i64, ptr %57, align 8
+  br i1 %65, label %1064, label %1109
+1299:
+  %1300 = sdiv i64 %1295, %8
+  %1301 = srem i64 %1295, %8
+  %1302 = xor i64 %1301, %8
+  %1303 = icmp slt i64 %1302, 0
+  %1304 = icmp ne i64 %1301, 0
+  %1305 = and i1 %1304, %1303
+  %1306 = sext i1 %1305 to i64
+  %1307 = add nsw i64 %1300, %1306
+  br label %1296
+1308:
+  %1309 = mul nsw i64 %1112, %1298
+  %1310 = icmp sgt i64 %1111, 0
+  %1311 = icmp sgt i64 %1298, 0
+  %1312 = icmp slt i64 %1309, 1
+  %1313 = xor i1 %1310, %1312
+  %1314 = select i1 %1313, i1 %1311, i1 false
+  br i1 %1314, label %1315, label %1271
+1315:
+  %1316 = load i64, ptr %92, align 8
+  %1317 = icmp slt i64 %1110, 1
+  br label %1318
+1318:
+  %1319 = phi i1 [ false, %1315 ], [ %1285, %1284 ]
+  %1320 = phi i64 [ %1298, %1315 ], [ %1322, %1284 ]
+  %1321 = phi i64 [ %1316, %1315 ], [ %1323, %1284 ]
+  %1322 = add nsw i64 %1320, -1
+  %1323 = add i64 %1321, %1112
+  %1324 = load i64, ptr %94, align 8
+  %1325 = shl i64 %1324, 3
+  %1326 = add i64 %1325, %1321
+  %1327 = inttoptr i64 %1326 to ptr
+  %1328 = load i64, ptr %1327, align 8
+  %1329 = icmp eq i64 %1328, 2
+  br i1 %1329, label %1114, label %1284
+1330:
+  %1331 = phi i64 [ %1178, %1150 ], [ %1200, %1191 ], [ %1189, %1188 ]
+  %1332 = icmp eq i64 %1331, 0
+  br i1 %1332, label %1284, label %1201
+1333:
+  %1334 = phi i64 [ %1264, %1263 ], [ %1360, %1343 ]
+  %1335 = icmp slt i64 %1334, 0
+  %1336 = select i1 %1335, i64 %28, i64 0
+  %1337 = add i64 %1336, %1334
+  %1338 = mul i64 %1337, %29
+  %1339 = getelementptr i64, ptr %27, i64 %1338
+  %1340 = getelementptr i8, ptr %1339, i64 8
+  %1341 = load i64, ptr %1340, align 8
+  %1342 = icmp eq i64 %1341, %1334
+  br i1 %1342, label %1380, label %1362
+1343:
+  %1344 = phi i64 [ %1360, %1343 ], [ %1264, %1263 ]
+  %1345 = phi i64 [ %1346, %1343 ], [ 0, %1263 ]
+  %1346 = add nuw nsw i64 %1345, 1
+  %1347 = getelementptr i32, ptr %74, i64 %1345
+  %1348 = load i32, ptr %1347, align 4
+  %1349 = sext i32 %1348 to i64
+  %1350 = icmp slt i64 %1344, 0
+  %1351 = select i1 %1350, i64 %34, i64 0
+  %1352 = add i64 %1351, %1344
+  %1353 = icmp slt i32 %1348, 0
+  %1354 = select i1 %1353, i64 %35, i64 0
+  %1355 = mul i64 %1352, %35
+  %1356 = getelementptr i32, ptr %33, i64 %1355
+  %1357 = getelementptr i32, ptr %1356, i64 %1354
+  %1358 = getelementptr i32, ptr %1357, i64 %1349
+  %1359 = load i32, ptr %1358, align 4
+  %1360 = sext i32 %1359 to i64
+  %1361 = icmp eq i64 %1110, %1346
+  br i1 %1361, label %1333, label %1343
+1362:
+  %1363 = phi i64 [ %1378, %1362 ], [ %1341, %1333 ]
+  %1364 = phi ptr [ %1377, %1362 ], [ %1340, %1333 ]
+  %1365 = icmp slt i64 %1363, 0
+  %1366 = select i1 %1365, i64 %28, i64 0
+  %1367 = add i64 %1366, %1363
+  %1368 = mul i64 %1367, %29
+  %1369 = getelementptr i64, ptr %27, i64 %1368
+  %1370 = getelementptr i8, ptr %1369, i64 8
+  %1371 = load i64, ptr %1370, align 8
+  store i64 %1371, ptr %1364, align 8
+  %1372 = icmp slt i64 %1371, 0
+  %1373 = select i1 %1372, i64 %28, i64 0
+  %1374 = add i64 %1373, %1371
+  %1375 = mul i64 %1374, %29
+  %1376 = getelementptr i64, ptr %27, i64 %1375
+  %1377 = getelementptr i8, ptr %1376, i64 8
+  %1378 = load i64, ptr %1377, align 8
+  %1379 = icmp eq i64 %1378, %1371
+  br i1 %1379, label %1380, label %1362
+1380:
+  %1381 = phi i64 [ %1338, %1333 ], [ %1375, %1362 ]
+  %1382 = getelementptr i64, ptr %27, i64 %1381
+  %1383 = getelementptr i8, ptr %1382, i64 48
+  %1384 = load i64, ptr %1383, align 8
+  %1385 = icmp eq i64 %1384, 0
+  %1386 = or i1 %1319, %1385
+  br label %1284
+1387:
+  br label %1391
 1388:
-  %1389 = phi i1 [ false, %1385 ], [ %1336, %1335 ]
-  %1390 = phi i64 [ %1368, %1385 ], [ %1392, %1335 ]
-  %1391 = phi i64 [ %1386, %1385 ], [ %1393, %1335 ]
-  %1392 = add nsw i64 %1390, -1
-  %1393 = add i64 %1391, %1178
-  %1394 = load i64, ptr %94, align 8
-  %1395 = shl i64 %1394, 3
-  %1396 = add i64 %1395, %1391
-  %1397 = inttoptr i64 %1396 to ptr
-  %1398 = load i64, ptr %1397, align 8
-  %1399 = icmp eq i64 %1398, 2
-  br i1 %1399, label %1180, label %1335
-1400:
-  %1401 = phi i64 [ %1244, %1216 ], [ %1266, %1257 ], [ %1255, %1254 ]
-  %1402 = icmp eq i64 %1401, 0
-  br i1 %1402, label %1335, label %1267
-1403:
-  %1404 = phi i64 [ %1420, %1403 ], [ %1334, %1333 ]
-  %1405 = phi i64 [ %1406, %1403 ], [ 0, %1333 ]
-  %1406 = add nuw nsw i64 %1405, 1
-  %1407 = getelementptr i32, ptr %74, i64 %1405
-  %1408 = load i32, ptr %1407, align 4
-  %1409 = sext i32 %1408 to i64
-  %1410 = icmp slt i64 %1404, 0
-  %1411 = select i1 %1410, i64 %34, i64 0
-  %1412 = add i64 %1411, %1404
-  %1413 = icmp slt i32 %1408, 0
-  %1414 = select i1 %1413, i64 %35, i64 0
-  %1415 = mul i64 %1412, %35
-  %1416 = getelementptr i32, ptr %33, i64 %1415
-  %1417 = getelementptr i32, ptr %1416, i64 %1414
-  %1418 = getelementptr i32, ptr %1417, i64 %1409
-  %1419 = load i32, ptr %1418, align 4
-  %1420 = sext i32 %1419 to i64
-  %1421 = icmp eq i64 %1176, %1406
-  br i1 %1421, label %1422, label %1403
+  %1389 = load i64, ptr %100, align 8
+  %1390 = add nsw i64 %1389, 1
+  store i64 %1390, ptr %100, align 8
+  br label %1471
+1391:
+  %1392 = icmp sgt i64 %1395, 1
+  br i1 %1392, label %1393, label %1491
+1393:
+  %1394 = phi i64 [ %60, %63 ], [ %1397, %1391 ]
+  %1395 = phi i64 [ %61, %63 ], [ %1396, %1391 ]
+  %1396 = add nsw i64 %1395, -1
+  %1397 = add i64 %1394, 1
+  store i64 %1394, ptr %54, align 8
+  %1398 = icmp slt i64 %1394, -1
+  %1399 = select i1 %1398, i64 %16, i64 0
+  %1400 = getelementptr i64, ptr %15, i64 %1394
+  %1401 = getelementptr i8, ptr %1400, i64 8
+  %1402 = getelementptr i64, ptr %1401, i64 %1399
+  %1403 = load i64, ptr %1402, align 8
+  %1404 = icmp slt i64 %1394, 0
+  %1405 = select i1 %1404, i64 %16, i64 0
+  %1406 = getelementptr i64, ptr %1400, i64 %1405
+  %1407 = load i64, ptr %1406, align 8
+  %1408 = icmp slt i64 %1407, 0
+  %1409 = select i1 %1408, i64 %14, i64 0
+  %1410 = add i64 %1409, %1407
+  %1411 = icmp slt i64 %1410, 0
+  br i1 %1411, label %1418, label %1419
+1412:
+  %1413 = phi i64 [ %14, %1433 ], [ %1431, %1430 ]
+  %1414 = sub i64 %1413, %1424
+  %1415 = tail call i64 @llvm.smax.i64(i64 %1414, i64 0)
+  %1416 = getelementptr i32, ptr %13, i64 %1424
+  %1417 = icmp sgt i64 %1414, 0
+  br i1 %1417, label %1434, label %1391
+1418:
+  br label %1419
+1419:
+  %1420 = phi i64 [ 0, %1418 ], [ %1410, %1393 ]
+  %1421 = icmp slt i64 %1410, %14
+  br i1 %1421, label %1423, label %1422
 1422:
-  %1423 = phi i64 [ %1334, %1333 ], [ %1420, %1403 ]
-  %1424 = icmp slt i64 %1423, 0
-  %1425 = select i1 %1424, i64 %28, i64 0
-  %1426 = add i64 %1425, %1423
-  %1427 = mul i64 %1426, %29
-  %1428 = getelementptr i64, ptr %27, i64 %1427
-  %1429 = getelementptr i8, ptr %1428, i64 8
-  %1430 = load i64, ptr %1429, align 8
-  %1431 = icmp eq i64 %1430, %1423
-  br i1 %1431, label %1456, label %1432
-1432:
-  %1433 = phi i64 [ %1447, %1432 ], [ %1423, %1422 ]
-  %1434 = icmp slt i64 %1433, 0
-  %1435 = select i1 %1434, i64 %28, i64 0
-  %1436 = add i64 %1435, %1433
-  %1437 = mul i64 %1436, %29
-  %1438 = getelementptr i64, ptr %27, i64 %1437
-  %1439 = getelementptr i8, ptr %1438, i64 8
-  %1440 = load i64, ptr %1439, align 8
-  %1441 = icmp slt i64 %1440, 0
-  %1442 = select i1 %1441, i64 %28, i64 0
-  %1443 = add i64 %1442, %1440
-  %1444 = mul i64 %1443, %29
-  %1445 = getelementptr i64, ptr %27, i64 %1444
-  %1446 = getelementptr i8, ptr %1445, i64 8
-  %1447 = load i64, ptr %1446, align 8
-  store i64 %1447, ptr %1439, align 8
-  %1448 = icmp slt i64 %1447, 0
-  %1449 = select i1 %1448, i64 %28, i64 0
-  %1450 = add i64 %1449, %1447
-  %1451 = mul i64 %1450, %29
-  %1452 = getelementptr i64, ptr %27, i64 %1451
-  %1453 = getelementptr i8, ptr %1452, i64 8
-  %1454 = load i64, ptr %1453, align 8
-  %1455 = icmp eq i64 %1454, %1447
-  br i1 %1455, label %1456, label %1432
-1456:
-  %1457 = phi i64 [ %1427, %1422 ], [ %1451, %1432 ]
-  %1458 = getelementptr i64, ptr %27, i64 %1457
-  %1459 = getelementptr i8, ptr %1458, i64 48
-  %1460 = load i64, ptr %1459, align 8
-  %1461 = icmp eq i64 %1460, 0
-  %1462 = or i1 %1389, %1461
-  br label %1335
-1463:
-  br label %1467
-1464:
-  %1465 = load i64, ptr %100, align 8
-  %1466 = add nsw i64 %1465, 1
-  store i64 %1466, ptr %100, align 8
-  br label %1547
-1467:
-  %1468 = icmp sgt i64 %1471, 1
-  br i1 %1468, label %1469, label %1567
-1469:
-  %1470 = phi i64 [ %60, %63 ], [ %1473, %1467 ]
-  %1471 = phi i64 [ %61, %63 ], [ %1472, %1467 ]
-  %1472 = add nsw i64 %1471, -1
-  %1473 = add i64 %1470, 1
-  store i64 %1470, ptr %54, align 8
-  %1474 = icmp slt i64 %1470, -1
-  %1475 = select i1 %1474, i64 %16, i64 0
-  %1476 = getelementptr i64, ptr %15, i64 %1470
-  %1477 = getelementptr i8, ptr %1476, i64 8
-  %1478 = getelementptr i64, ptr %1477, i64 %1475
-  %1479 = load i64, ptr %1478, align 8
-  %1480 = icmp slt i64 %1470, 0
-  %1481 = select i1 %1480, i64 %16, i64 0
-  %1482 = getelementptr i64, ptr %1476, i64 %1481
-  %1483 = load i64, ptr %1482, align 8
-  %1484 = icmp slt i64 %1483, 0
-  %1485 = select i1 %1484, i64 %14, i64 0
-  %1486 = add i64 %1485, %1483
-  %1487 = icmp slt i64 %1486, 0
-  br i1 %1487, label %1494, label %1495
-1488:
-  %1489 = phi i64 [ %14, %1509 ], [ %1507, %1506 ]
-  %1490 = sub i64 %1489, %1500
-  %1491 = tail call i64 @llvm.smax.i64(i64 %1490, i64 0)
-  %1492 = getelementptr i32, ptr %13, i64 %1500
-  %1493 = icmp sgt i64 %1490, 0
-  br i1 %1493, label %1510, label %1467
-1494:
-  br label %1495
-1495:
-  %1496 = phi i64 [ 0, %1494 ], [ %1486, %1469 ]
-  %1497 = icmp slt i64 %1486, %14
-  br i1 %1497, label %1499, label %1498
-1498:
-  br label %1499
-1499:
-  %1500 = phi i64 [ %14, %1498 ], [ %1496, %1495 ]
-  %1501 = icmp slt i64 %1479, 0
-  %1502 = select i1 %1501, i64 %14, i64 0
-  %1503 = add i64 %1502, %1479
-  %1504 = icmp slt i64 %1503, 0
-  br i1 %1504, label %1505, label %1506
-1505:
-  br label %1506
-1506:
-  %1507 = phi i64 [ 0, %1505 ], [ %1503, %1499 ]
-  %1508 = icmp slt i64 %1503, %14
-  br i1 %1508, label %1488, label %1509
-1509:
-  br label %1488
-1510:
-  %1511 = phi i1 [ %1525, %1510 ], [ false, %1488 ]
-  %1512 = phi i64 [ %1516, %1510 ], [ 0, %1488 ]
-  %1513 = shl i64 %1512, 2
-  %1514 = getelementptr i8, ptr %1492, i64 %1513
-  %1515 = load i32, ptr %1514, align 4
-  %1516 = add nuw nsw i64 %1512, 1
-  %1517 = sext i32 %1515 to i64
-  %1518 = icmp slt i32 %1515, 0
-  %1519 = select i1 %1518, i64 %49, i64 0
-  %1520 = getelementptr i8, ptr %48, i64 %1517
-  %1521 = getelementptr i8, ptr %1520, i64 %1519
-  %1522 = load i8, ptr %1521, align 1
-  %1523 = and i8 %1522, 4
-  %1524 = icmp ne i8 %1523, 0
-  %1525 = or i1 %1511, %1524
-  %1526 = icmp eq i64 %1516, %1490
-  br i1 %1526, label %102, label %1510
-1527:
-  br label %1567
-1528:
-  %1529 = getelementptr i8, ptr %54, i64 24
-  store i64 %619, ptr %1529, align 8
-  br label %1088
-1530:
-  %1531 = phi i1 [ %1101, %1099 ], [ false, %1092 ]
-  %1532 = phi i64 [ %1533, %1099 ], [ 0, %1092 ]
-  %1533 = add nuw nsw i64 %1532, 1
-  %1534 = mul i64 %1532, %29
-  %1535 = getelementptr i64, ptr %27, i64 %1534
-  %1536 = getelementptr i8, ptr %1535, i64 56
-  %1537 = load i64, ptr %1536, align 8
-  %1538 = icmp slt i64 %1537, 0
-  %1539 = select i1 %1538, i64 %28, i64 0
-  %1540 = add i64 %1539, %1537
-  %1541 = mul i64 %1540, %29
-  %1542 = getelementptr i64, ptr %27, i64 %1541
-  %1543 = getelementptr i8, ptr %1542, i64 32
-  %1544 = load i64, ptr %1543, align 8
-  %1545 = icmp eq i64 %1544, 2
-  br i1 %1545, label %1095, label %1099
-1546:
-  br label %1567
-1547:
-  %1548 = phi i64 [ %1552, %1547 ], [ 0, %1464 ]
-  %1549 = shl i64 %1548, 2
-  %1550 = getelementptr i8, ptr %1492, i64 %1549
-  %1551 = load i32, ptr %1550, align 4
-  %1552 = add nuw nsw i64 %1548, 1
-  %1553 = sext i32 %1551 to i64
-  %1554 = icmp slt i32 %1551, 0
-  %1555 = select i1 %1554, i64 %49, i64 0
-  %1556 = getelementptr i8, ptr %48, i64 %1553
-  %1557 = getelementptr i8, ptr %1556, i64 %1555
-  %1558 = load i8, ptr %1557, align 1
-  %1559 = or i8 %1558, 16
-  store i8 %1559, ptr %1557, align 1
-  %1560 = load i64, ptr %100, align 8
-  %1561 = select i1 %1554, i64 %10, i64 0
-  %1562 = getelementptr i32, ptr %9, i64 %1553
-  %1563 = getelementptr i32, ptr %1562, i64 %1561
-  %1564 = trunc i64 %1560 to i32
-  %1565 = xor i32 %1564, -1
-  store i32 %1565, ptr %1563, align 4
-  %1566 = icmp eq i64 %1552, %1490
-  br i1 %1566, label %1467, label %1547
-1567:
-  %1568 = phi i64 [ undef, %1527 ], [ undef, %1546 ], [ %1089, %1088 ], [ 0, %56 ], [ 0, %1467 ]
-  ret i64 %1568
+  br label %1423
+1423:
+  %1424 = phi i64 [ %14, %1422 ], [ %1420, %1419 ]
+  %1425 = icmp slt i64 %1403, 0
+  %1426 = select i1 %1425, i64 %14, i64 0
+  %1427 = add i64 %1426, %1403
+  %1428 = icmp slt i64 %1427, 0
+  br i1 %1428, label %1429, label %1430
+1429:
+  br label %1430
+1430:
+  %1431 = phi i64 [ 0, %1429 ], [ %1427, %1423 ]
+  %1432 = icmp slt i64 %1427, %14
+  br i1 %1432, label %1412, label %1433
+1433:
+  br label %1412
+1434:
+  %1435 = phi i1 [ %1449, %1434 ], [ false, %1412 ]
+  %1436 = phi i64 [ %1440, %1434 ], [ 0, %1412 ]
+  %1437 = shl i64 %1436, 2
+  %1438 = getelementptr i8, ptr %1416, i64 %1437
+  %1439 = load i32, ptr %1438, align 4
+  %1440 = add nuw nsw i64 %1436, 1
+  %1441 = sext i32 %1439 to i64
+  %1442 = icmp slt i32 %1439, 0
+  %1443 = select i1 %1442, i64 %49, i64 0
+  %1444 = getelementptr i8, ptr %48, i64 %1441
+  %1445 = getelementptr i8, ptr %1444, i64 %1443
+  %1446 = load i8, ptr %1445, align 1
+  %1447 = and i8 %1446, 4
+  %1448 = icmp ne i8 %1447, 0
+  %1449 = or i1 %1435, %1448
+  %1450 = icmp eq i64 %1440, %1414
+  br i1 %1450, label %102, label %1434
+1451:
+  br label %1491
+1452:
+  %1453 = getelementptr i8, ptr %54, i64 24
+  store i64 %586, ptr %1453, align 8
+  br label %1033
+1454:
+  %1455 = phi i1 [ %1046, %1044 ], [ false, %1037 ]
+  %1456 = phi i64 [ %1457, %1044 ], [ 0, %1037 ]
+  %1457 = add nuw nsw i64 %1456, 1
+  %1458 = mul i64 %1456, %29
+  %1459 = getelementptr i64, ptr %27, i64 %1458
+  %1460 = getelementptr i8, ptr %1459, i64 56
+  %1461 = load i64, ptr %1460, align 8
+  %1462 = icmp slt i64 %1461, 0
+  %1463 = select i1 %1462, i64 %28, i64 0
+  %1464 = add i64 %1463, %1461
+  %1465 = mul i64 %1464, %29
+  %1466 = getelementptr i64, ptr %27, i64 %1465
+  %1467 = getelementptr i8, ptr %1466, i64 32
+  %1468 = load i64, ptr %1467, align 8
+  %1469 = icmp eq i64 %1468, 2
+  br i1 %1469, label %1040, label %1044
+1470:
+  br label %1491
+1471:
+  %1472 = phi i64 [ %1476, %1471 ], [ 0, %1388 ]
+  %1473 = shl i64 %1472, 2
+  %1474 = getelementptr i8, ptr %1416, i64 %1473
+  %1475 = load i32, ptr %1474, align 4
+  %1476 = add nuw nsw i64 %1472, 1
+  %1477 = sext i32 %1475 to i64
+  %1478 = icmp slt i32 %1475, 0
+  %1479 = select i1 %1478, i64 %49, i64 0
+  %1480 = getelementptr i8, ptr %48, i64 %1477
+  %1481 = getelementptr i8, ptr %1480, i64 %1479
+  %1482 = load i8, ptr %1481, align 1
+  %1483 = or i8 %1482, 16
+  store i8 %1483, ptr %1481, align 1
+  %1484 = load i64, ptr %100, align 8
+  %1485 = select i1 %1478, i64 %10, i64 0
+  %1486 = getelementptr i32, ptr %9, i64 %1477
+  %1487 = getelementptr i32, ptr %1486, i64 %1485
+  %1488 = trunc i64 %1484 to i32
+  %1489 = xor i32 %1488, -1
+  store i32 %1489, ptr %1487, align 4
+  %1490 = icmp eq i64 %1476, %1414
+  br i1 %1490, label %1391, label %1471
+1491:
+  %1492 = phi i64 [ undef, %1451 ], [ undef, %1470 ], [ %1034, %1033 ], [ 0, %56 ], [ 0, %1391 ]
+  ret i64 %1492
 }
 define noundef i64 @rename_all(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3, i64 %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr writeonly %9, i64 %10, i64 %11) nounwind {
   %13 = icmp slt i64 %1, 1
-  br i1 %13, label %111, label %14
+  br i1 %13, label %100, label %14
 14:
   %15 = getelementptr i32, ptr %6, i64 %8
   %16 = shl i64 %8, 3
@@ -2644,10 +2522,10 @@ define noundef i64 @rename_all(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3,
   br label %43
 22:
   %23 = icmp eq i64 %45, %1
-  br i1 %23, label %111, label %43
+  br i1 %23, label %100, label %43
 24:
-  %25 = phi i64 [ %41, %24 ], [ %104, %103 ]
-  %26 = phi i64 [ %27, %24 ], [ 0, %103 ]
+  %25 = phi i64 [ %41, %24 ], [ %93, %92 ]
+  %26 = phi i64 [ %27, %24 ], [ 0, %92 ]
   %27 = add nuw nsw i64 %26, 1
   %28 = getelementptr i32, ptr %17, i64 %26
   %29 = load i32, ptr %28, align 4
@@ -2663,93 +2541,82 @@ define noundef i64 @rename_all(ptr readonly %0, i64 %1, i64 %2, ptr readonly %3,
   %39 = getelementptr i32, ptr %38, i64 %30
   %40 = load i32, ptr %39, align 4
   %41 = sext i32 %40 to i64
-  %42 = icmp eq i64 %98, %27
-  br i1 %42, label %106, label %24
+  %42 = icmp eq i64 %87, %27
+  br i1 %42, label %95, label %24
 43:
   %44 = phi i64 [ 0, %14 ], [ %45, %22 ]
   %45 = add nuw nsw i64 %44, 1
   %46 = mul i64 %44, %2
   %47 = getelementptr i32, ptr %0, i64 %46
-  br i1 %18, label %48, label %90
+  br i1 %18, label %48, label %75
 48:
-  br i1 %20, label %97, label %49
+  br i1 %20, label %86, label %82
 49:
-  %50 = phi i64 [ %88, %87 ], [ 0, %48 ]
-  %51 = phi i64 [ %52, %87 ], [ 1, %48 ]
-  %52 = add nuw i64 %51, 1
-  %53 = getelementptr i32, ptr %15, i64 %51
-  %54 = getelementptr i8, ptr %53, i64 -4
-  %55 = load i32, ptr %54, align 4
-  %56 = load i32, ptr %53, align 4
-  %57 = icmp sgt i32 %55, %56
-  br i1 %57, label %58, label %87
-58:
-  %59 = phi i64 [ %77, %79 ], [ %50, %49 ]
-  %60 = phi i64 [ %66, %79 ], [ %51, %49 ]
-  %61 = icmp slt i64 %60, 0
-  %62 = select i1 %61, i64 %8, i64 0
-  %63 = getelementptr i32, ptr %15, i64 %60
-  %64 = getelementptr i32, ptr %63, i64 %62
-  %65 = load i32, ptr %64, align 4
-  %66 = add nsw i64 %60, -1
-  %67 = icmp sgt i64 %60, 0
-  %68 = select i1 %67, i64 0, i64 %8
-  %69 = getelementptr i32, ptr %15, i64 %66
-  %70 = getelementptr i32, ptr %69, i64 %68
-  %71 = load i32, ptr %70, align 4
-  store i32 %65, ptr %70, align 4
-  store i32 %71, ptr %64, align 4
-  %72 = icmp slt i64 %59, 0
-  %73 = select i1 %72, i64 %8, i64 0
-  %74 = getelementptr i32, ptr %17, i64 %59
-  %75 = getelementptr i32, ptr %74, i64 %73
-  %76 = trunc i64 %66 to i32
-  store i32 %76, ptr %75, align 4
-  %77 = add nsw i64 %59, 1
-  %78 = icmp eq i64 %66, 0
-  br i1 %78, label %87, label %79
-79:
-  %80 = icmp slt i64 %60, 2
-  %81 = select i1 %80, i64 %8, i64 0
-  %82 = getelementptr i8, ptr %63, i64 -8
-  %83 = getelementptr i32, ptr %82, i64 %81
-  %84 = load i32, ptr %83, align 4
-  %85 = load i32, ptr %70, align 4
-  %86 = icmp sgt i32 %84, %85
-  br i1 %86, label %58, label %87
-87:
-  %88 = phi i64 [ %50, %49 ], [ %77, %58 ], [ %77, %79 ]
-  %89 = icmp eq i64 %52, %2
-  br i1 %89, label %97, label %49
-90:
-  %91 = phi i64 [ %92, %90 ], [ 0, %43 ]
-  %92 = add nuw nsw i64 %91, 1
-  %93 = getelementptr i32, ptr %47, i64 %91
-  %94 = load i32, ptr %93, align 4
-  %95 = getelementptr i32, ptr %15, i64 %91
-  store i32 %94, ptr %95, align 4
-  %96 = icmp eq i64 %2, %92
-  br i1 %96, label %48, label %90
-97:
-  %98 = phi i64 [ 0, %48 ], [ %88, %87 ]
-  br i1 %21, label %22, label %99
-99:
-  %100 = icmp slt i64 %98, 1
-  %101 = mul i64 %44, %11
-  %102 = getelementptr i32, ptr %9, i64 %101
-  br label %103
-103:
-  %104 = phi i64 [ 0, %99 ], [ %105, %106 ]
-  %105 = add nuw nsw i64 %104, 1
-  br i1 %100, label %106, label %24
-106:
-  %107 = phi i64 [ %104, %103 ], [ %41, %24 ]
-  %108 = getelementptr i32, ptr %102, i64 %104
-  %109 = trunc i64 %107 to i32
-  store i32 %109, ptr %108, align 4
-  %110 = icmp eq i64 %4, %105
-  br i1 %110, label %22, label %103
-111:
+  %50 = phi i64 [ %52, %64 ], [ %84, %82 ]
+  %51 = phi i64 [ %70, %64 ], [ %83, %82 ]
+  %52 = add nsw i64 %50, -1
+  %53 = icmp sgt i64 %50, 0
+  %54 = select i1 %53, i64 0, i64 %8
+  %55 = getelementptr i32, ptr %15, i64 %52
+  %56 = getelementptr i32, ptr %55, i64 %54
+  %57 = load i32, ptr %56, align 4
+  %58 = icmp slt i64 %50, 0
+  %59 = select i1 %58, i64 %8, i64 0
+  %60 = getelementptr i32, ptr %15, i64 %50
+  %61 = getelementptr i32, ptr %60, i64 %59
+  %62 = load i32, ptr %61, align 4
+  %63 = icmp sgt i32 %57, %62
+  br i1 %63, label %64, label %72
+64:
+  store i32 %62, ptr %56, align 4
+  store i32 %57, ptr %61, align 4
+  %65 = icmp slt i64 %51, 0
+  %66 = select i1 %65, i64 %8, i64 0
+  %67 = getelementptr i32, ptr %17, i64 %51
+  %68 = getelementptr i32, ptr %67, i64 %66
+  %69 = trunc i64 %52 to i32
+  store i32 %69, ptr %68, align 4
+  %70 = add nsw i64 %51, 1
+  %71 = icmp eq i64 %52, 0
+  br i1 %71, label %72, label %49
+72:
+  %73 = phi i64 [ %70, %64 ], [ %51, %49 ]
+  %74 = icmp eq i64 %85, %2
+  br i1 %74, label %86, label %82
+75:
+  %76 = phi i64 [ %77, %75 ], [ 0, %43 ]
+  %77 = add nuw nsw i64 %76, 1
+  %78 = getelementptr i32, ptr %47, i64 %76
+  %79 = load i32, ptr %78, align 4
+  %80 = getelementptr i32, ptr %15, i64 %76
+  store i32 %79, ptr %80, align 4
+  %81 = icmp eq i64 %2, %77
+  br i1 %81, label %48, label %75
+82:
+  %83 = phi i64 [ %73, %72 ], [ 0, %48 ]
+  %84 = phi i64 [ %85, %72 ], [ 1, %48 ]
+  %85 = add nuw i64 %84, 1
+  br label %49
+86:
+  %87 = phi i64 [ 0, %48 ], [ %73, %72 ]
+  br i1 %21, label %22, label %88
+88:
+  %89 = icmp slt i64 %87, 1
+  %90 = mul i64 %44, %11
+  %91 = getelementptr i32, ptr %9, i64 %90
+  br label %92
+92:
+  %93 = phi i64 [ 0, %88 ], [ %94, %95 ]
+  %94 = add nuw nsw i64 %93, 1
+  br i1 %89, label %95, label %24
+95:
+  %96 = phi i64 [ %93, %92 ], [ %41, %24 ]
+  %97 = getelementptr i32, ptr %91, i64 %93
+  %98 = trunc i64 %96 to i32
+  store i32 %98, ptr %97, align 4
+  %99 = icmp eq i64 %4, %94
+  br i1 %99, label %22, label %92
+100:
   ret i64 0
 }
 define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, ptr readonly %11, i64 %12, ptr %13, i64 %14, ptr %15, i64 %16, ptr writeonly %17, i64 %18) nounwind {
@@ -2760,22 +2627,22 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %23 = icmp eq i64 %8, 1
   br label %24
 24:
-  %25 = phi i64 [ %108, %107 ], [ 0, %21 ]
-  %26 = phi i64 [ %109, %107 ], [ 0, %21 ]
-  %27 = phi i64 [ %59, %107 ], [ 0, %21 ]
-  %28 = phi i64 [ %111, %107 ], [ 0, %21 ]
-  %29 = phi i64 [ %110, %107 ], [ 0, %21 ]
-  %30 = icmp slt i64 %28, %12
-  br i1 %30, label %31, label %57
+  %25 = phi i1 [ true, %21 ], [ %106, %101 ]
+  %26 = phi i64 [ 0, %21 ], [ %104, %101 ]
+  %27 = phi i64 [ 0, %21 ], [ %105, %101 ]
+  %28 = phi i64 [ 0, %21 ], [ %56, %101 ]
+  %29 = phi i64 [ 0, %21 ], [ %103, %101 ]
+  %30 = phi i64 [ 0, %21 ], [ %102, %101 ]
+  br i1 %25, label %31, label %54
 31:
-  %32 = getelementptr i64, ptr %11, i64 %28
+  %32 = getelementptr i64, ptr %11, i64 %27
   %33 = load i64, ptr %32, align 8
-  %34 = sub i64 %33, %27
+  %34 = sub i64 %33, %28
   %35 = mul i64 %34, %8
   %36 = icmp slt i64 %35, 1
-  br i1 %36, label %57, label %37
+  br i1 %36, label %54, label %37
 37:
-  %38 = mul nsw i64 %27, %8
+  %38 = mul nsw i64 %28, %8
   br label %115
 39:
   %40 = select i1 %121, i64 %14, i64 0
@@ -2783,7 +2650,7 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %42 = getelementptr i32, ptr %41, i64 %40
   %43 = load i32, ptr %42, align 4
   %44 = icmp eq i32 %43, 0
-  br i1 %44, label %45, label %52
+  br i1 %44, label %45, label %109
 45:
   store i32 -1, ptr %42, align 4
   %46 = icmp slt i64 %116, 0
@@ -2793,30 +2660,30 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %50 = trunc i64 %118 to i32
   store i32 %50, ptr %49, align 4
   %51 = add nsw i64 %116, 1
-  br label %52
+  br label %109
 52:
-  %53 = phi i64 [ %116, %39 ], [ %51, %45 ], [ %116, %115 ]
-  %54 = icmp samesign ugt i64 %117, 1
-  br i1 %54, label %115, label %55
-55:
-  %56 = load i64, ptr %32, align 8
-  br label %57
-57:
-  %58 = phi i64 [ %26, %24 ], [ %26, %31 ], [ %53, %55 ]
-  %59 = phi i64 [ %27, %24 ], [ %33, %31 ], [ %56, %55 ]
-  %60 = icmp slt i64 %25, %58
-  br i1 %60, label %61, label %107
+  %53 = load i64, ptr %32, align 8
+  br label %54
+54:
+  %55 = phi i64 [ %29, %24 ], [ %29, %31 ], [ %110, %52 ]
+  %56 = phi i64 [ %28, %24 ], [ %33, %31 ], [ %53, %52 ]
+  %57 = icmp slt i64 %30, %55
+  br i1 %57, label %61, label %101
+58:
+  %59 = phi i64 [ %63, %150 ], [ %113, %112 ]
+  %60 = icmp eq i64 %71, %55
+  br i1 %60, label %101, label %61
 61:
-  %62 = phi i64 [ %71, %104 ], [ %25, %57 ]
-  %63 = phi i64 [ %105, %104 ], [ %58, %57 ]
-  %64 = phi i64 [ %87, %104 ], [ %29, %57 ]
-  %65 = icmp slt i64 %62, 0
+  %62 = phi i64 [ %87, %58 ], [ %26, %54 ]
+  %63 = phi i64 [ %59, %58 ], [ %55, %54 ]
+  %64 = phi i64 [ %71, %58 ], [ %30, %54 ]
+  %65 = icmp slt i64 %64, 0
   %66 = select i1 %65, i64 %16, i64 0
-  %67 = getelementptr i32, ptr %15, i64 %62
+  %67 = getelementptr i32, ptr %15, i64 %64
   %68 = getelementptr i32, ptr %67, i64 %66
   %69 = load i32, ptr %68, align 4
   %70 = sext i32 %69 to i64
-  %71 = add i64 %62, 1
+  %71 = add i64 %64, 1
   %72 = icmp slt i32 %69, 0
   %73 = select i1 %72, i64 %10, i64 0
   %74 = getelementptr i8, ptr %9, i64 %73
@@ -2826,56 +2693,56 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %78 = icmp eq i8 %77, 0
   br i1 %78, label %86, label %79
 79:
-  %80 = icmp slt i64 %64, 0
+  %80 = icmp slt i64 %62, 0
   %81 = select i1 %80, i64 %18, i64 0
-  %82 = getelementptr i64, ptr %17, i64 %64
+  %82 = getelementptr i64, ptr %17, i64 %62
   %83 = getelementptr i64, ptr %82, i64 %81
   store i64 %70, ptr %83, align 8
-  %84 = add nsw i64 %64, 1
+  %84 = add nsw i64 %62, 1
   %85 = icmp eq i64 %84, %18
   br i1 %85, label %208, label %86
 86:
-  %87 = phi i64 [ %84, %79 ], [ %64, %61 ]
+  %87 = phi i64 [ %84, %79 ], [ %62, %61 ]
   br i1 %22, label %150, label %128
 88:
   %89 = getelementptr i8, ptr %9, i64 %206
   %90 = load i8, ptr %89, align 1
   %91 = and i8 %90, 1
   %92 = icmp eq i8 %91, 0
-  br i1 %92, label %101, label %93
+  br i1 %92, label %112, label %93
 93:
   %94 = getelementptr i32, ptr %13, i64 %206
   %95 = load i32, ptr %94, align 4
   %96 = icmp eq i32 %95, 0
-  br i1 %96, label %97, label %101
+  br i1 %96, label %97, label %112
 97:
   store i32 %161, ptr %94, align 4
   %98 = getelementptr i32, ptr %15, i64 %163
   %99 = trunc i64 %206 to i32
   store i32 %99, ptr %98, align 4
   %100 = add nuw nsw i64 %163, 1
-  br label %101
+  br label %112
 101:
-  %102 = phi i64 [ %163, %93 ], [ %100, %97 ], [ %163, %88 ], [ %163, %205 ]
-  %103 = icmp samesign ugt i64 %164, 1
-  br i1 %103, label %162, label %104
-104:
-  %105 = phi i64 [ %63, %150 ], [ %102, %101 ]
-  %106 = icmp eq i64 %71, %58
-  br i1 %106, label %107, label %61
-107:
-  %108 = phi i64 [ %25, %57 ], [ %58, %104 ]
-  %109 = phi i64 [ %58, %57 ], [ %105, %104 ]
-  %110 = phi i64 [ %29, %57 ], [ %87, %104 ]
-  %111 = add nuw nsw i64 %28, 1
-  %112 = icmp slt i64 %111, %12
-  %113 = icmp slt i64 %108, %109
-  %114 = select i1 %112, i1 true, i1 %113
-  br i1 %114, label %24, label %208
+  %102 = phi i64 [ %30, %54 ], [ %55, %58 ]
+  %103 = phi i64 [ %55, %54 ], [ %59, %58 ]
+  %104 = phi i64 [ %26, %54 ], [ %87, %58 ]
+  %105 = add nuw nsw i64 %27, 1
+  %106 = icmp slt i64 %105, %12
+  %107 = icmp slt i64 %102, %103
+  %108 = select i1 %106, i1 true, i1 %107
+  br i1 %108, label %24, label %208
+109:
+  %110 = phi i64 [ %116, %39 ], [ %51, %45 ], [ %116, %115 ]
+  %111 = icmp samesign ugt i64 %117, 1
+  br i1 %111, label %115, label %52
+112:
+  %113 = phi i64 [ %163, %88 ], [ %100, %97 ], [ %163, %205 ], [ %163, %93 ]
+  %114 = icmp samesign ugt i64 %164, 1
+  br i1 %114, label %162, label %58
 115:
-  %116 = phi i64 [ %53, %52 ], [ %26, %37 ]
-  %117 = phi i64 [ %119, %52 ], [ %35, %37 ]
-  %118 = phi i64 [ %120, %52 ], [ %38, %37 ]
+  %116 = phi i64 [ %110, %109 ], [ %29, %37 ]
+  %117 = phi i64 [ %119, %109 ], [ %35, %37 ]
+  %118 = phi i64 [ %120, %109 ], [ %38, %37 ]
   %119 = add nsw i64 %117, -1
   %120 = add i64 %118, 1
   %121 = icmp slt i64 %118, 0
@@ -2885,7 +2752,7 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %125 = load i8, ptr %124, align 1
   %126 = and i8 %125, 3
   %127 = icmp eq i8 %126, 3
-  br i1 %127, label %39, label %52
+  br i1 %127, label %39, label %109
 128:
   %129 = sdiv i64 %70, %8
   %130 = srem i64 %70, %8
@@ -2919,14 +2786,14 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
   %157 = load i64, ptr %156, align 8
   %158 = sub i64 %157, %154
   %159 = icmp slt i64 %158, 1
-  br i1 %159, label %104, label %160
+  br i1 %159, label %58, label %160
 160:
   %161 = add i32 %69, 1
   br label %162
 162:
-  %163 = phi i64 [ %63, %160 ], [ %102, %101 ]
-  %164 = phi i64 [ %158, %160 ], [ %166, %101 ]
-  %165 = phi i64 [ %154, %160 ], [ %167, %101 ]
+  %163 = phi i64 [ %63, %160 ], [ %113, %112 ]
+  %164 = phi i64 [ %158, %160 ], [ %166, %112 ]
+  %165 = phi i64 [ %154, %160 ], [ %167, %112 ]
   %166 = add nsw i64 %164, -1
   %167 = add i64 %165, 1
   br i1 %22, label %168, label %197
@@ -2973,9 +2840,9 @@ define i64 @nearest(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readon
 205:
   %206 = phi i64 [ %196, %178 ], [ %175, %168 ]
   %207 = icmp sgt i64 %206, -1
-  br i1 %207, label %88, label %101
+  br i1 %207, label %88, label %112
 208:
-  %209 = phi i64 [ 0, %19 ], [ %18, %79 ], [ %110, %107 ]
+  %209 = phi i64 [ %18, %79 ], [ 0, %19 ], [ %104, %101 ]
   ret i64 %209
 }
 declare i64 @llvm.smin.i64(i64, i64)

@@ -1,5 +1,5 @@
-; made from da245e368da6ac6a95dcbb41600d2c1e0afad668439d2bf52e2fbced05e00cff
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 2aaf2ee70a4c0536bb4fcb07f507f609d246e24588f815b7daa3cd0ae5f16767
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr readonly %7, i64 %8, i64 %9, ptr writeonly %10, i64 %11, i64 %12) nounwind {
   %14 = icmp slt i64 %11, 1
   br i1 %14, label %99, label %15
@@ -29,23 +29,23 @@ define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 
   %35 = shl i64 %34, 3
   %36 = mul i64 %35, %33
   %37 = add nsw i64 %36, %32
-  %38 = icmp sgt i64 %33, 3
-  br i1 %38, label %39, label %50
+  %38 = icmp slt i64 %33, 4
+  br i1 %38, label %50, label %39
 39:
-  %40 = phi i64 [ %47, %39 ], [ 0, %31 ]
-  %41 = shl nsw i64 %40, 3
-  %42 = add nsw i64 %41, %37
-  %43 = add nsw i64 %41, %5
-  %44 = inttoptr i64 %42 to ptr
-  %45 = load <4 x i64>, ptr %44, align 8
-  %46 = inttoptr i64 %43 to ptr
-  store <4 x i64> %45, ptr %46, align 8
-  %47 = add nuw nsw i64 %40, 4
-  %48 = add nuw nsw i64 %40, 8
+  %40 = phi i64 [ %48, %39 ], [ 4, %31 ]
+  %41 = phi i64 [ %40, %39 ], [ 0, %31 ]
+  %42 = shl nsw i64 %41, 3
+  %43 = add nsw i64 %42, %37
+  %44 = add nsw i64 %42, %5
+  %45 = inttoptr i64 %43 to ptr
+  %46 = load <4 x i64>, ptr %45, align 8
+  %47 = inttoptr i64 %44 to ptr
+  store <4 x i64> %46, ptr %47, align 8
+  %48 = add nuw nsw i64 %40, 4
   %49 = icmp sgt i64 %48, %33
   br i1 %49, label %50, label %39
 50:
-  %51 = phi i64 [ 0, %31 ], [ %47, %39 ]
+  %51 = phi i64 [ 0, %31 ], [ %40, %39 ]
   %52 = and i64 %33, 2
   %53 = icmp eq i64 %52, 0
   br i1 %53, label %62, label %54
@@ -57,7 +57,7 @@ define i64 @evaluate_cases(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 
   %59 = load <2 x i64>, ptr %58, align 8
   %60 = inttoptr i64 %57 to ptr
   store <2 x i64> %59, ptr %60, align 8
-  %61 = add nsw i64 %51, 2
+  %61 = or disjoint i64 %51, 2
   br label %62
 62:
   %63 = phi i64 [ %61, %54 ], [ %51, %50 ]
@@ -125,7 +125,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %16 = inttoptr i64 %11 to ptr
   %17 = tail call i64 %16(i64 %13, i64 %7, i64 %15)
   %18 = icmp slt i64 %3, 1
-  br i1 %18, label %245, label %19
+  br i1 %18, label %244, label %19
 19:
   %20 = getelementptr i8, ptr %1, i64 48
   %21 = icmp sgt i64 %4, 3
@@ -155,250 +155,251 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %45 = inttoptr i64 %44 to ptr
   %46 = add i64 %37, %33
   %47 = inttoptr i64 %46 to ptr
-  br label %246
-48:
-  br i1 %27, label %49, label %82
+  %48 = icmp slt i64 %4, 4
+  br label %247
 49:
-  %50 = phi i64 [ %80, %49 ], [ 0, %48 ]
-  %51 = phi i64 [ %79, %49 ], [ 0, %48 ]
-  %52 = shl nsw i64 %50, 3
-  %53 = add nsw i64 %52, %252
-  %54 = add nsw i64 %52, %253
-  %55 = inttoptr i64 %53 to ptr
-  %56 = load <4 x i64>, ptr %55, align 8
-  %57 = add i64 %53, 32
-  %58 = inttoptr i64 %57 to ptr
-  %59 = load <4 x i64>, ptr %58, align 8
-  %60 = add i64 %53, 64
-  %61 = inttoptr i64 %60 to ptr
-  %62 = load <4 x i64>, ptr %61, align 8
-  %63 = inttoptr i64 %54 to ptr
-  %64 = load <4 x i64>, ptr %63, align 8
-  %65 = add i64 %54, 32
-  %66 = inttoptr i64 %65 to ptr
-  %67 = load <4 x i64>, ptr %66, align 8
-  %68 = add i64 %54, 64
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load <4 x i64>, ptr %69, align 8
-  %71 = icmp ne <4 x i64> %56, %64
-  %72 = icmp ne <4 x i64> %59, %67
-  %73 = or <4 x i1> %71, %72
-  %74 = icmp ne <4 x i64> %62, %70
-  %75 = or <4 x i1> %73, %74
-  %76 = bitcast <4 x i1> %75 to i4
-  %77 = icmp ne i4 %76, 0
-  %78 = zext i1 %77 to i64
-  %79 = or i64 %51, %78
-  %80 = add nuw nsw i64 %50, 12
-  %81 = icmp slt i64 %80, %26
-  br i1 %81, label %49, label %82
-82:
-  %83 = phi i64 [ 0, %48 ], [ %79, %49 ]
-  %84 = add nsw i64 %252, %28
+  br i1 %27, label %50, label %83
+50:
+  %51 = phi i64 [ %80, %50 ], [ 0, %49 ]
+  %52 = phi i64 [ %81, %50 ], [ 0, %49 ]
+  %53 = shl nsw i64 %52, 3
+  %54 = add nsw i64 %53, %253
+  %55 = add nsw i64 %53, %254
+  %56 = inttoptr i64 %54 to ptr
+  %57 = load <4 x i64>, ptr %56, align 8
+  %58 = add i64 %54, 32
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load <4 x i64>, ptr %59, align 8
+  %61 = add i64 %54, 64
+  %62 = inttoptr i64 %61 to ptr
+  %63 = load <4 x i64>, ptr %62, align 8
+  %64 = inttoptr i64 %55 to ptr
+  %65 = load <4 x i64>, ptr %64, align 8
+  %66 = add i64 %55, 32
+  %67 = inttoptr i64 %66 to ptr
+  %68 = load <4 x i64>, ptr %67, align 8
+  %69 = add i64 %55, 64
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load <4 x i64>, ptr %70, align 8
+  %72 = icmp ne <4 x i64> %57, %65
+  %73 = icmp ne <4 x i64> %60, %68
+  %74 = or <4 x i1> %72, %73
+  %75 = icmp ne <4 x i64> %63, %71
+  %76 = or <4 x i1> %74, %75
+  %77 = bitcast <4 x i1> %76 to i4
+  %78 = icmp ne i4 %77, 0
+  %79 = zext i1 %78 to i64
+  %80 = or i64 %51, %79
+  %81 = add nuw nsw i64 %52, 12
+  %82 = icmp slt i64 %81, %26
+  br i1 %82, label %50, label %83
+83:
+  %84 = phi i64 [ 0, %49 ], [ %80, %50 ]
   %85 = add nsw i64 %253, %28
-  %86 = inttoptr i64 %84 to ptr
-  %87 = load <4 x i64>, ptr %86, align 8
-  %88 = add i64 %84, %32
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load <4 x i64>, ptr %89, align 8
-  %91 = add i64 %84, %33
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load <4 x i64>, ptr %92, align 8
-  %94 = inttoptr i64 %85 to ptr
-  %95 = load <4 x i64>, ptr %94, align 8
-  %96 = add i64 %85, %32
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load <4 x i64>, ptr %97, align 8
-  %99 = add i64 %85, %33
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load <4 x i64>, ptr %100, align 8
-  %102 = icmp ne <4 x i64> %87, %95
-  %103 = icmp ne <4 x i64> %90, %98
-  %104 = or <4 x i1> %102, %103
-  %105 = icmp ne <4 x i64> %93, %101
-  %106 = or <4 x i1> %104, %105
-  %107 = bitcast <4 x i1> %106 to i4
-  %108 = icmp ne i4 %107, 0
-  %109 = zext i1 %108 to i64
-  %110 = or i64 %83, %109
-  br label %254
-111:
-  br i1 %23, label %120, label %112
+  %86 = add nsw i64 %254, %28
+  %87 = inttoptr i64 %85 to ptr
+  %88 = load <4 x i64>, ptr %87, align 8
+  %89 = add i64 %85, %32
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load <4 x i64>, ptr %90, align 8
+  %92 = add i64 %85, %33
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load <4 x i64>, ptr %93, align 8
+  %95 = inttoptr i64 %86 to ptr
+  %96 = load <4 x i64>, ptr %95, align 8
+  %97 = add i64 %86, %32
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load <4 x i64>, ptr %98, align 8
+  %100 = add i64 %86, %33
+  %101 = inttoptr i64 %100 to ptr
+  %102 = load <4 x i64>, ptr %101, align 8
+  %103 = icmp ne <4 x i64> %88, %96
+  %104 = icmp ne <4 x i64> %91, %99
+  %105 = or <4 x i1> %103, %104
+  %106 = icmp ne <4 x i64> %94, %102
+  %107 = or <4 x i1> %105, %106
+  %108 = bitcast <4 x i1> %107 to i4
+  %109 = icmp ne i4 %108, 0
+  %110 = zext i1 %109 to i64
+  %111 = or i64 %84, %110
+  br label %255
 112:
-  %113 = inttoptr i64 %252 to ptr
-  %114 = load <2 x i64>, ptr %113, align 8
-  %115 = inttoptr i64 %253 to ptr
-  %116 = load <2 x i64>, ptr %115, align 8
-  %117 = icmp ne <2 x i64> %114, %116
-  %118 = bitcast <2 x i1> %117 to i2
-  %119 = zext i2 %118 to i64
-  br label %120
-120:
-  %121 = phi i64 [ 16, %112 ], [ 0, %111 ]
-  %122 = phi i64 [ %119, %112 ], [ 0, %111 ]
-  br i1 %25, label %254, label %123
-123:
-  %124 = add i64 %121, %252
-  %125 = inttoptr i64 %124 to ptr
-  %126 = load i64, ptr %125, align 8
-  %127 = add i64 %121, %253
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load i64, ptr %128, align 8
-  %130 = icmp ne i64 %126, %129
-  %131 = zext i1 %130 to i64
-  %132 = or i64 %122, %131
-  br label %254
-133:
-  %134 = load i64, ptr %10, align 8
-  %135 = load i64, ptr %14, align 8
-  %136 = inttoptr i64 %134 to ptr
-  %137 = tail call i64 %136(i64 %252, i64 %9, i64 %135)
-  br i1 %21, label %138, label %189
-138:
-  br i1 %27, label %139, label %172
+  br i1 %23, label %121, label %113
+113:
+  %114 = inttoptr i64 %253 to ptr
+  %115 = load <2 x i64>, ptr %114, align 8
+  %116 = inttoptr i64 %254 to ptr
+  %117 = load <2 x i64>, ptr %116, align 8
+  %118 = icmp ne <2 x i64> %115, %117
+  %119 = bitcast <2 x i1> %118 to i2
+  %120 = zext i2 %119 to i64
+  br label %121
+121:
+  %122 = phi i64 [ 16, %113 ], [ 0, %112 ]
+  %123 = phi i64 [ %120, %113 ], [ 0, %112 ]
+  br i1 %25, label %255, label %124
+124:
+  %125 = add i64 %122, %253
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load i64, ptr %126, align 8
+  %128 = add i64 %122, %254
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load i64, ptr %129, align 8
+  %131 = icmp ne i64 %127, %130
+  %132 = zext i1 %131 to i64
+  %133 = or i64 %123, %132
+  br label %255
+134:
+  %135 = load i64, ptr %10, align 8
+  %136 = load i64, ptr %14, align 8
+  %137 = inttoptr i64 %135 to ptr
+  %138 = tail call i64 %137(i64 %253, i64 %9, i64 %136)
+  br i1 %21, label %139, label %190
 139:
-  %140 = phi i64 [ %170, %139 ], [ 0, %138 ]
-  %141 = phi i64 [ %169, %139 ], [ 0, %138 ]
-  %142 = shl nsw i64 %140, 3
-  %143 = add nsw i64 %142, %9
-  %144 = add nsw i64 %142, %7
-  %145 = inttoptr i64 %143 to ptr
-  %146 = load <4 x i64>, ptr %145, align 8
-  %147 = add i64 %143, 32
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load <4 x i64>, ptr %148, align 8
-  %150 = add i64 %143, 64
-  %151 = inttoptr i64 %150 to ptr
-  %152 = load <4 x i64>, ptr %151, align 8
-  %153 = inttoptr i64 %144 to ptr
-  %154 = load <4 x i64>, ptr %153, align 8
-  %155 = add i64 %144, 32
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load <4 x i64>, ptr %156, align 8
-  %158 = add i64 %144, 64
-  %159 = inttoptr i64 %158 to ptr
-  %160 = load <4 x i64>, ptr %159, align 8
-  %161 = icmp ne <4 x i64> %146, %154
-  %162 = icmp ne <4 x i64> %149, %157
-  %163 = or <4 x i1> %161, %162
-  %164 = icmp ne <4 x i64> %152, %160
-  %165 = or <4 x i1> %163, %164
-  %166 = bitcast <4 x i1> %165 to i4
-  %167 = icmp ne i4 %166, 0
-  %168 = zext i1 %167 to i64
-  %169 = or i64 %141, %168
-  %170 = add nuw nsw i64 %140, 12
-  %171 = icmp slt i64 %170, %26
-  br i1 %171, label %139, label %172
-172:
-  %173 = phi i64 [ 0, %138 ], [ %169, %139 ]
-  %174 = load <4 x i64>, ptr %38, align 8
-  %175 = load <4 x i64>, ptr %40, align 8
-  %176 = load <4 x i64>, ptr %42, align 8
-  %177 = load <4 x i64>, ptr %43, align 8
-  %178 = load <4 x i64>, ptr %45, align 8
-  %179 = load <4 x i64>, ptr %47, align 8
-  %180 = icmp ne <4 x i64> %174, %177
+  br i1 %27, label %140, label %173
+140:
+  %141 = phi i64 [ %170, %140 ], [ 0, %139 ]
+  %142 = phi i64 [ %171, %140 ], [ 0, %139 ]
+  %143 = shl nsw i64 %142, 3
+  %144 = add nsw i64 %143, %9
+  %145 = add nsw i64 %143, %7
+  %146 = inttoptr i64 %144 to ptr
+  %147 = load <4 x i64>, ptr %146, align 8
+  %148 = add i64 %144, 32
+  %149 = inttoptr i64 %148 to ptr
+  %150 = load <4 x i64>, ptr %149, align 8
+  %151 = add i64 %144, 64
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load <4 x i64>, ptr %152, align 8
+  %154 = inttoptr i64 %145 to ptr
+  %155 = load <4 x i64>, ptr %154, align 8
+  %156 = add i64 %145, 32
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load <4 x i64>, ptr %157, align 8
+  %159 = add i64 %145, 64
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load <4 x i64>, ptr %160, align 8
+  %162 = icmp ne <4 x i64> %147, %155
+  %163 = icmp ne <4 x i64> %150, %158
+  %164 = or <4 x i1> %162, %163
+  %165 = icmp ne <4 x i64> %153, %161
+  %166 = or <4 x i1> %164, %165
+  %167 = bitcast <4 x i1> %166 to i4
+  %168 = icmp ne i4 %167, 0
+  %169 = zext i1 %168 to i64
+  %170 = or i64 %141, %169
+  %171 = add nuw nsw i64 %142, 12
+  %172 = icmp slt i64 %171, %26
+  br i1 %172, label %140, label %173
+173:
+  %174 = phi i64 [ 0, %139 ], [ %170, %140 ]
+  %175 = load <4 x i64>, ptr %38, align 8
+  %176 = load <4 x i64>, ptr %40, align 8
+  %177 = load <4 x i64>, ptr %42, align 8
+  %178 = load <4 x i64>, ptr %43, align 8
+  %179 = load <4 x i64>, ptr %45, align 8
+  %180 = load <4 x i64>, ptr %47, align 8
   %181 = icmp ne <4 x i64> %175, %178
-  %182 = or <4 x i1> %180, %181
-  %183 = icmp ne <4 x i64> %176, %179
-  %184 = or <4 x i1> %182, %183
-  %185 = bitcast <4 x i1> %184 to i4
-  %186 = icmp ne i4 %185, 0
-  %187 = zext i1 %186 to i64
-  %188 = or i64 %173, %187
-  br label %257
-189:
-  br i1 %23, label %196, label %190
+  %182 = icmp ne <4 x i64> %176, %179
+  %183 = or <4 x i1> %181, %182
+  %184 = icmp ne <4 x i64> %177, %180
+  %185 = or <4 x i1> %183, %184
+  %186 = bitcast <4 x i1> %185 to i4
+  %187 = icmp ne i4 %186, 0
+  %188 = zext i1 %187 to i64
+  %189 = or i64 %174, %188
+  br label %258
 190:
-  %191 = load <2 x i64>, ptr %34, align 8
-  %192 = load <2 x i64>, ptr %35, align 8
-  %193 = icmp ne <2 x i64> %191, %192
-  %194 = bitcast <2 x i1> %193 to i2
-  %195 = zext i2 %194 to i64
-  br label %196
-196:
-  %197 = phi i64 [ 16, %190 ], [ 0, %189 ]
-  %198 = phi i64 [ %195, %190 ], [ 0, %189 ]
-  br i1 %25, label %257, label %199
-199:
-  %200 = add i64 %197, %9
-  %201 = inttoptr i64 %200 to ptr
-  %202 = load i64, ptr %201, align 8
-  %203 = add i64 %197, %7
-  %204 = inttoptr i64 %203 to ptr
-  %205 = load i64, ptr %204, align 8
-  %206 = icmp ne i64 %202, %205
-  %207 = zext i1 %206 to i64
-  %208 = or i64 %198, %207
-  br label %257
-209:
-  %210 = load i64, ptr %12, align 8
-  br label %211
-211:
-  %212 = phi i64 [ %210, %209 ], [ %9, %257 ]
-  br i1 %21, label %213, label %224
-213:
-  %214 = phi i64 [ %221, %213 ], [ 0, %211 ]
-  %215 = shl nsw i64 %214, 3
-  %216 = add nsw i64 %215, %212
-  %217 = add nsw i64 %215, %252
-  %218 = inttoptr i64 %216 to ptr
-  %219 = load <4 x i64>, ptr %218, align 8
-  %220 = inttoptr i64 %217 to ptr
-  store <4 x i64> %219, ptr %220, align 8
-  %221 = add nuw nsw i64 %214, 4
-  %222 = add nuw nsw i64 %214, 8
-  %223 = icmp sgt i64 %222, %4
-  br i1 %223, label %224, label %213
-224:
-  %225 = phi i64 [ 0, %211 ], [ %221, %213 ]
-  br i1 %23, label %234, label %226
-226:
-  %227 = shl nsw i64 %225, 3
-  %228 = add nsw i64 %227, %212
-  %229 = add nsw i64 %227, %252
-  %230 = inttoptr i64 %228 to ptr
-  %231 = load <2 x i64>, ptr %230, align 8
-  %232 = inttoptr i64 %229 to ptr
-  store <2 x i64> %231, ptr %232, align 8
-  %233 = add nsw i64 %225, 2
-  br label %234
-234:
-  %235 = phi i64 [ %233, %226 ], [ %225, %224 ]
-  br i1 %25, label %243, label %236
-236:
-  %237 = shl i64 %235, 3
-  %238 = add i64 %237, %212
-  %239 = inttoptr i64 %238 to ptr
-  %240 = load i64, ptr %239, align 8
-  %241 = add i64 %237, %252
-  %242 = inttoptr i64 %241 to ptr
-  store i64 %240, ptr %242, align 8
-  br label %243
-243:
-  %244 = icmp eq i64 %248, %3
-  br i1 %244, label %245, label %246
-245:
+  br i1 %23, label %197, label %191
+191:
+  %192 = load <2 x i64>, ptr %34, align 8
+  %193 = load <2 x i64>, ptr %35, align 8
+  %194 = icmp ne <2 x i64> %192, %193
+  %195 = bitcast <2 x i1> %194 to i2
+  %196 = zext i2 %195 to i64
+  br label %197
+197:
+  %198 = phi i64 [ 16, %191 ], [ 0, %190 ]
+  %199 = phi i64 [ %196, %191 ], [ 0, %190 ]
+  br i1 %25, label %258, label %200
+200:
+  %201 = add i64 %198, %9
+  %202 = inttoptr i64 %201 to ptr
+  %203 = load i64, ptr %202, align 8
+  %204 = add i64 %198, %7
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load i64, ptr %205, align 8
+  %207 = icmp ne i64 %203, %206
+  %208 = zext i1 %207 to i64
+  %209 = or i64 %199, %208
+  br label %258
+210:
+  %211 = load i64, ptr %12, align 8
+  br label %212
+212:
+  %213 = phi i64 [ %211, %210 ], [ %9, %258 ]
+  br i1 %48, label %225, label %214
+214:
+  %215 = phi i64 [ %223, %214 ], [ 4, %212 ]
+  %216 = phi i64 [ %215, %214 ], [ 0, %212 ]
+  %217 = shl nsw i64 %216, 3
+  %218 = add nsw i64 %217, %213
+  %219 = add nsw i64 %217, %253
+  %220 = inttoptr i64 %218 to ptr
+  %221 = load <4 x i64>, ptr %220, align 8
+  %222 = inttoptr i64 %219 to ptr
+  store <4 x i64> %221, ptr %222, align 8
+  %223 = add nuw nsw i64 %215, 4
+  %224 = icmp sgt i64 %223, %4
+  br i1 %224, label %225, label %214
+225:
+  %226 = phi i64 [ 0, %212 ], [ %215, %214 ]
+  br i1 %23, label %235, label %227
+227:
+  %228 = shl nsw i64 %226, 3
+  %229 = add nsw i64 %228, %213
+  %230 = add nsw i64 %228, %253
+  %231 = inttoptr i64 %229 to ptr
+  %232 = load <2 x i64>, ptr %231, align 8
+  %233 = inttoptr i64 %230 to ptr
+  store <2 x i64> %232, ptr %233, align 8
+  %234 = or disjoint i64 %226, 2
+  br label %235
+235:
+  %236 = phi i64 [ %234, %227 ], [ %226, %225 ]
+  br i1 %25, label %245, label %237
+237:
+  %238 = shl i64 %236, 3
+  %239 = add i64 %238, %213
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = add i64 %238, %253
+  %243 = inttoptr i64 %242 to ptr
+  store i64 %241, ptr %243, align 8
+  br label %245
+244:
   store ptr null, ptr %0, align 8
   ret void
-246:
-  %247 = phi i64 [ 0, %19 ], [ %248, %243 ]
-  %248 = add nuw nsw i64 %247, 1
-  %249 = load i64, ptr %20, align 8
-  %250 = shl i64 %247, 3
-  %251 = mul i64 %250, %249
-  %252 = add nsw i64 %251, %2
-  %253 = load i64, ptr %12, align 8
-  br i1 %21, label %48, label %111
-254:
-  %255 = phi i64 [ %110, %82 ], [ %132, %123 ], [ %122, %120 ]
-  %256 = icmp eq i64 %255, 0
-  br i1 %256, label %243, label %133
-257:
-  %258 = phi i64 [ %188, %172 ], [ %208, %199 ], [ %198, %196 ]
-  %259 = icmp eq i64 %258, 0
-  br i1 %259, label %209, label %211
+245:
+  %246 = icmp eq i64 %249, %3
+  br i1 %246, label %244, label %247
+247:
+  %248 = phi i64 [ 0, %19 ], [ %249, %245 ]
+  %249 = add nuw nsw i64 %248, 1
+  %250 = load i64, ptr %20, align 8
+  %251 = shl i64 %248, 3
+  %252 = mul i64 %251, %250
+  %253 = add nsw i64 %252, %2
+  %254 = load i64, ptr %12, align 8
+  br i1 %21, label %49, label %112
+255:
+  %256 = phi i64 [ %111, %83 ], [ %133, %124 ], [ %123, %121 ]
+  %257 = icmp eq i64 %256, 0
+  br i1 %257, label %245, label %134
+258:
+  %259 = phi i64 [ %189, %173 ], [ %209, %200 ], [ %199, %197 ]
+  %260 = icmp eq i64 %259, 0
+  br i1 %260, label %210, label %212
 }
 define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4) nounwind {
   %6 = alloca ptr, align 8
@@ -410,23 +411,23 @@ define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4)
   %12 = add nsw i64 %11, %8
   %13 = getelementptr i8, ptr %2, i64 8
   %14 = load i64, ptr %13, align 8
-  %15 = icmp sgt i64 %9, 3
-  br i1 %15, label %16, label %27
+  %15 = icmp slt i64 %9, 4
+  br i1 %15, label %27, label %16
 16:
-  %17 = phi i64 [ %24, %16 ], [ 0, %5 ]
-  %18 = shl nsw i64 %17, 3
-  %19 = add nsw i64 %18, %12
-  %20 = add nsw i64 %18, %14
-  %21 = inttoptr i64 %19 to ptr
-  %22 = load <4 x i64>, ptr %21, align 8
-  %23 = inttoptr i64 %20 to ptr
-  store <4 x i64> %22, ptr %23, align 8
-  %24 = add nuw nsw i64 %17, 4
-  %25 = add nuw nsw i64 %17, 8
+  %17 = phi i64 [ %25, %16 ], [ 4, %5 ]
+  %18 = phi i64 [ %17, %16 ], [ 0, %5 ]
+  %19 = shl nsw i64 %18, 3
+  %20 = add nsw i64 %19, %12
+  %21 = add nsw i64 %19, %14
+  %22 = inttoptr i64 %20 to ptr
+  %23 = load <4 x i64>, ptr %22, align 8
+  %24 = inttoptr i64 %21 to ptr
+  store <4 x i64> %23, ptr %24, align 8
+  %25 = add nuw nsw i64 %17, 4
   %26 = icmp sgt i64 %25, %9
   br i1 %26, label %27, label %16
 27:
-  %28 = phi i64 [ 0, %5 ], [ %24, %16 ]
+  %28 = phi i64 [ 0, %5 ], [ %17, %16 ]
   %29 = and i64 %9, 2
   %30 = icmp eq i64 %29, 0
   br i1 %30, label %39, label %31
@@ -438,7 +439,7 @@ define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4)
   %36 = load <2 x i64>, ptr %35, align 8
   %37 = inttoptr i64 %34 to ptr
   store <2 x i64> %36, ptr %37, align 8
-  %38 = add nsw i64 %28, 2
+  %38 = or disjoint i64 %28, 2
   br label %39
 39:
   %40 = phi i64 [ %38, %31 ], [ %28, %27 ]
@@ -486,21 +487,21 @@ define i64 @successors(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4)
 }
 define i64 @merge(i64 %0, ptr %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6, ptr writeonly %7, i64 %8) nounwind {
   %10 = icmp slt i64 %8, 1
-  br i1 %10, label %120, label %11
+  br i1 %10, label %113, label %11
 11:
   %12 = shl nsw i64 %3, 3
   %13 = icmp slt i64 %3, 1
   %14 = add nsw i64 %5, -1
   br label %15
 15:
-  %16 = phi i64 [ %6, %11 ], [ %118, %111 ]
-  %17 = phi i64 [ 0, %11 ], [ %18, %111 ]
+  %16 = phi i64 [ %6, %11 ], [ %111, %104 ]
+  %17 = phi i64 [ 0, %11 ], [ %18, %104 ]
   %18 = add nuw nsw i64 %17, 1
   %19 = mul nsw i64 %12, %17
   %20 = add nsw i64 %19, %0
-  br i1 %13, label %26, label %76
+  br i1 %13, label %26, label %69
 21:
-  %22 = and i64 %87, %14
+  %22 = and i64 %80, %14
   %23 = freeze i64 %22
   %24 = icmp slt i64 %23, 0
   %25 = select i1 %24, i64 %5, i64 0
@@ -512,113 +513,106 @@ define i64 @merge(i64 %0, ptr %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6, ptr wr
   %30 = getelementptr i64, ptr %29, i64 %28
   %31 = load i64, ptr %30, align 8
   %32 = icmp eq i64 %31, 0
-  br i1 %32, label %57, label %33
+  br i1 %32, label %53, label %42
 33:
-  %34 = phi i64 [ %50, %48 ], [ %27, %26 ]
-  %35 = icmp slt i64 %34, 0
-  %36 = select i1 %35, i64 %5, i64 0
-  %37 = getelementptr i64, ptr %4, i64 %34
-  %38 = getelementptr i64, ptr %37, i64 %36
-  %39 = load i64, ptr %38, align 8
-  %40 = add nsw i64 %39, -1
-  br i1 %13, label %111, label %41
-41:
-  %42 = icmp sgt i64 %39, 0
-  %43 = select i1 %42, i64 0, i64 %2
-  %44 = add i64 %43, %40
-  %45 = mul i64 %44, %3
-  %46 = getelementptr i64, ptr %1, i64 %45
-  br label %89
-47:
-  br i1 %100, label %111, label %48
-48:
-  %49 = add nsw i64 %34, 1
-  %50 = and i64 %49, %14
-  %51 = icmp slt i64 %50, 0
-  %52 = select i1 %51, i64 %5, i64 0
-  %53 = getelementptr i64, ptr %4, i64 %50
-  %54 = getelementptr i64, ptr %53, i64 %52
-  %55 = load i64, ptr %54, align 8
-  %56 = icmp eq i64 %55, 0
-  br i1 %56, label %59, label %33
-57:
-  %58 = icmp eq i64 %16, %2
-  br i1 %58, label %111, label %61
+  %34 = add nsw i64 %44, 1
+  %35 = and i64 %34, %14
+  %36 = icmp slt i64 %35, 0
+  %37 = select i1 %36, i64 %5, i64 0
+  %38 = getelementptr i64, ptr %4, i64 %35
+  %39 = getelementptr i64, ptr %38, i64 %37
+  %40 = load i64, ptr %39, align 8
+  %41 = icmp eq i64 %40, 0
+  br i1 %41, label %55, label %42
+42:
+  %43 = phi i64 [ %40, %33 ], [ %31, %26 ]
+  %44 = phi i64 [ %35, %33 ], [ %27, %26 ]
+  %45 = add nsw i64 %43, -1
+  br i1 %13, label %104, label %46
+46:
+  %47 = icmp sgt i64 %43, 0
+  %48 = select i1 %47, i64 0, i64 %2
+  %49 = add i64 %48, %45
+  %50 = mul i64 %49, %3
+  %51 = getelementptr i64, ptr %1, i64 %50
+  br label %82
+52:
+  br i1 %93, label %104, label %33
+53:
+  %54 = icmp eq i64 %16, %2
+  br i1 %54, label %104, label %58
+55:
+  %56 = getelementptr i64, ptr %38, i64 %37
+  %57 = icmp eq i64 %16, %2
+  br i1 %57, label %104, label %59
+58:
+  br i1 %13, label %66, label %59
 59:
-  %60 = icmp eq i64 %16, %2
-  br i1 %60, label %111, label %62
-61:
-  br i1 %13, label %69, label %62
-62:
-  %63 = phi i64 [ %27, %61 ], [ %50, %59 ]
-  %64 = icmp slt i64 %16, 0
-  %65 = select i1 %64, i64 %2, i64 0
-  %66 = add i64 %65, %16
-  %67 = mul i64 %66, %3
-  %68 = getelementptr i64, ptr %1, i64 %67
-  br label %102
+  %60 = phi ptr [ %30, %58 ], [ %56, %55 ]
+  %61 = icmp slt i64 %16, 0
+  %62 = select i1 %61, i64 %2, i64 0
+  %63 = add i64 %62, %16
+  %64 = mul i64 %63, %3
+  %65 = getelementptr i64, ptr %1, i64 %64
+  br label %95
+66:
+  %67 = phi ptr [ %30, %58 ], [ %60, %95 ]
+  %68 = add nsw i64 %16, 1
+  store i64 %68, ptr %67, align 8
+  br label %104
 69:
-  %70 = phi i64 [ %27, %61 ], [ %63, %102 ]
-  %71 = add nsw i64 %16, 1
-  %72 = icmp slt i64 %70, 0
-  %73 = select i1 %72, i64 %5, i64 0
-  %74 = getelementptr i64, ptr %4, i64 %70
-  %75 = getelementptr i64, ptr %74, i64 %73
-  store i64 %71, ptr %75, align 8
-  br label %111
-76:
-  %77 = phi i64 [ %87, %76 ], [ 0, %15 ]
-  %78 = phi i64 [ %79, %76 ], [ 0, %15 ]
-  %79 = add nuw nsw i64 %78, 1
-  %80 = shl i64 %78, 3
-  %81 = add i64 %80, %20
-  %82 = inttoptr i64 %81 to ptr
-  %83 = load i64, ptr %82, align 8
-  %84 = xor i64 %83, %77
-  %85 = mul i64 %84, -7046029254386353131
-  %86 = lshr i64 %85, 29
-  %87 = xor i64 %86, %85
-  %88 = icmp eq i64 %3, %79
-  br i1 %88, label %21, label %76
-89:
-  %90 = phi i1 [ true, %41 ], [ %100, %89 ]
-  %91 = phi i64 [ 0, %41 ], [ %92, %89 ]
-  %92 = add nuw nsw i64 %91, 1
-  %93 = getelementptr i64, ptr %46, i64 %91
-  %94 = load i64, ptr %93, align 8
-  %95 = shl i64 %91, 3
-  %96 = add i64 %95, %20
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i64, ptr %97, align 8
-  %99 = icmp eq i64 %94, %98
-  %100 = and i1 %90, %99
-  %101 = icmp eq i64 %3, %92
-  br i1 %101, label %47, label %89
-102:
-  %103 = phi i64 [ 0, %62 ], [ %104, %102 ]
-  %104 = add nuw nsw i64 %103, 1
-  %105 = shl i64 %103, 3
-  %106 = add i64 %105, %20
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load i64, ptr %107, align 8
-  %109 = getelementptr i64, ptr %68, i64 %103
-  store i64 %108, ptr %109, align 8
-  %110 = icmp eq i64 %3, %104
-  br i1 %110, label %69, label %102
-111:
-  %112 = phi i64 [ %16, %69 ], [ -1, %59 ], [ -1, %57 ], [ %40, %33 ], [ %40, %47 ]
-  %113 = getelementptr i32, ptr %7, i64 %17
-  %114 = trunc i64 %112 to i32
-  store i32 %114, ptr %113, align 4
-  %115 = shl i64 %112, 32
-  %116 = ashr exact i64 %115, 32
-  %117 = add nsw i64 %116, 1
-  %118 = tail call i64 @llvm.smax.i64(i64 %117, i64 %16)
-  %119 = icmp eq i64 %18, %8
-  br i1 %119, label %120, label %15
-120:
-  %121 = phi i64 [ %6, %9 ], [ %118, %111 ]
-  ret i64 %121
+  %70 = phi i64 [ %80, %69 ], [ 0, %15 ]
+  %71 = phi i64 [ %72, %69 ], [ 0, %15 ]
+  %72 = add nuw nsw i64 %71, 1
+  %73 = shl i64 %71, 3
+  %74 = add i64 %73, %20
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = xor i64 %76, %70
+  %78 = mul i64 %77, -7046029254386353131
+  %79 = lshr i64 %78, 29
+  %80 = xor i64 %79, %78
+  %81 = icmp eq i64 %3, %72
+  br i1 %81, label %21, label %69
+82:
+  %83 = phi i1 [ true, %46 ], [ %93, %82 ]
+  %84 = phi i64 [ 0, %46 ], [ %85, %82 ]
+  %85 = add nuw nsw i64 %84, 1
+  %86 = getelementptr i64, ptr %51, i64 %84
+  %87 = load i64, ptr %86, align 8
+  %88 = shl i64 %84, 3
+  %89 = add i64 %88, %20
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 8
+  %92 = icmp eq i64 %87, %91
+  %93 = and i1 %83, %92
+  %94 = icmp eq i64 %3, %85
+  br i1 %94, label %52, label %82
+95:
+  %96 = phi i64 [ 0, %59 ], [ %97, %95 ]
+  %97 = add nuw nsw i64 %96, 1
+  %98 = shl i64 %96, 3
+  %99 = add i64 %98, %20
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = getelementptr i64, ptr %65, i64 %96
+  store i64 %101, ptr %102, align 8
+  %103 = icmp eq i64 %3, %97
+  br i1 %103, label %66, label %95
+104:
+  %105 = phi i64 [ %16, %66 ], [ -1, %55 ], [ -1, %53 ], [ %45, %42 ], [ %45, %52 ]
+  %106 = getelementptr i32, ptr %7, i64 %17
+  %107 = trunc i64 %105 to i32
+  store i32 %107, ptr %106, align 4
+  %108 = shl i64 %105, 32
+  %109 = ashr exact i64 %108, 32
+  %110 = add nsw i64 %109, 1
+  %111 = tail call i64 @llvm.smax.i64(i64 %110, i64 %16)
+  %112 = icmp eq i64 %18, %8
+  br i1 %112, label %113, label %15
+113:
+  %114 = phi i64 [ %6, %9 ], [ %111, %104 ]
+  ret i64 %114
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
@@ -632,7 +626,7 @@ define i64 @find_edges(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4,
   %35 = icmp eq i64 %34, 0
   %36 = load i64, ptr %26, align 8
   %37 = icmp slt i64 %36, %15
-  br i1 %37, label %38, label %1201
+  br i1 %37, label %38, label %1186
 38:
   %39 = load i64, ptr %0, align 8
   %40 = getelementptr i8, ptr %0, i64 392
@@ -694,1318 +688,1303 @@ define i64 @find_edges(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, i64 %4,
   %96 = select i1 %79, i1 true, i1 %95
   br label %97
 97:
-  %98 = phi i64 [ %968, %1199 ], [ %36, %38 ]
+  %98 = phi i64 [ %36, %38 ], [ %953, %1184 ]
   store i64 %98, ptr %26, align 8
   %99 = icmp slt i64 %98, 0
   %100 = select i1 %99, i64 %6, i64 0
   %101 = getelementptr i64, ptr %5, i64 %98
   %102 = getelementptr i64, ptr %101, i64 %100
   %103 = load i64, ptr %102, align 8
-  %104 = icmp slt i64 %98, %15
-  br i1 %104, label %105, label %967
-105:
-  %106 = phi i64 [ %959, %952 ], [ %98, %97 ]
-  %107 = phi i64 [ %953, %952 ], [ %103, %97 ]
-  %108 = phi i64 [ %194, %952 ], [ 0, %97 ]
-  %109 = load i64, ptr %40, align 8
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = icmp eq i64 %111, 0
-  br i1 %112, label %113, label %1247
-113:
-  %114 = add nsw i64 %106, %4
-  %115 = load i64, ptr %41, align 8
-  %116 = load i64, ptr %0, align 8
-  %117 = shl i64 %114, 3
-  %118 = mul i64 %117, %116
-  %119 = add nsw i64 %118, %115
-  %120 = load i64, ptr %42, align 8
-  %121 = icmp sgt i64 %116, 3
-  br i1 %121, label %122, label %133
-122:
-  %123 = phi i64 [ %130, %122 ], [ 0, %113 ]
+  br label %104
+104:
+  %105 = phi i64 [ 0, %97 ], [ %193, %937 ]
+  %106 = phi i64 [ %103, %97 ], [ %938, %937 ]
+  %107 = phi i64 [ %98, %97 ], [ %944, %937 ]
+  %108 = load i64, ptr %40, align 8
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i64, ptr %109, align 8
+  %111 = icmp eq i64 %110, 0
+  br i1 %111, label %112, label %1232
+112:
+  %113 = add nsw i64 %107, %4
+  %114 = load i64, ptr %41, align 8
+  %115 = load i64, ptr %0, align 8
+  %116 = shl i64 %113, 3
+  %117 = mul i64 %116, %115
+  %118 = add nsw i64 %117, %114
+  %119 = load i64, ptr %42, align 8
+  %120 = icmp slt i64 %115, 4
+  br i1 %120, label %132, label %121
+121:
+  %122 = phi i64 [ %130, %121 ], [ 4, %112 ]
+  %123 = phi i64 [ %122, %121 ], [ 0, %112 ]
   %124 = shl nsw i64 %123, 3
-  %125 = add nsw i64 %124, %119
-  %126 = add nsw i64 %124, %120
+  %125 = add nsw i64 %124, %118
+  %126 = add nsw i64 %124, %119
   %127 = inttoptr i64 %125 to ptr
   %128 = load <4 x i64>, ptr %127, align 8
   %129 = inttoptr i64 %126 to ptr
   store <4 x i64> %128, ptr %129, align 8
-  %130 = add nuw nsw i64 %123, 4
-  %131 = add nuw nsw i64 %123, 8
-  %132 = icmp sgt i64 %131, %116
-  br i1 %132, label %133, label %122
-133:
-  %134 = phi i64 [ 0, %113 ], [ %130, %122 ]
-  %135 = and i64 %116, 2
-  %136 = icmp eq i64 %135, 0
-  br i1 %136, label %145, label %137
-137:
-  %138 = shl nsw i64 %134, 3
-  %139 = add nsw i64 %138, %119
-  %140 = add nsw i64 %138, %120
-  %141 = inttoptr i64 %139 to ptr
-  %142 = load <2 x i64>, ptr %141, align 8
-  %143 = inttoptr i64 %140 to ptr
-  store <2 x i64> %142, ptr %143, align 8
-  %144 = add nsw i64 %134, 2
-  br label %145
-145:
-  %146 = phi i64 [ %144, %137 ], [ %134, %133 ]
-  %147 = and i64 %116, 1
-  %148 = icmp eq i64 %147, 0
-  br i1 %148, label %158, label %149
-149:
-  %150 = shl i64 %146, 3
-  %151 = add i64 %150, %119
-  %152 = inttoptr i64 %151 to ptr
-  %153 = load i64, ptr %152, align 8
-  %154 = add i64 %150, %120
-  %155 = inttoptr i64 %154 to ptr
-  store i64 %153, ptr %155, align 8
-  br label %158
-156:
-  %157 = load i64, ptr %0, align 8
-  call fastcc void @0(ptr %29, ptr nonnull readonly %2, i64 %166, i64 %174, i64 %157)
-  br label %179
-158:
-  %159 = load i64, ptr %43, align 8
-  %160 = add i64 %159, 8
-  %161 = inttoptr i64 %160 to ptr
-  store i64 0, ptr %161, align 8
-  %162 = load i64, ptr %44, align 8
-  %163 = load i64, ptr %30, align 8
-  %164 = shl i64 %108, 3
-  %165 = mul i64 %164, %163
-  %166 = add nsw i64 %165, %162
-  %167 = load i64, ptr %45, align 8
-  %168 = sub nsw i64 %167, %108
-  %169 = load i64, ptr %2, align 8
-  %170 = load i64, ptr %42, align 8
-  %171 = load i64, ptr %46, align 8
-  %172 = load i64, ptr %43, align 8
-  %173 = inttoptr i64 %169 to ptr
-  %174 = tail call i64 %173(i64 %170, i64 %166, i64 %168, i64 %171, i64 %172)
-  %175 = load i64, ptr %47, align 8
-  %176 = icmp eq i64 %175, 0
-  %177 = icmp sgt i64 %174, %168
-  %178 = select i1 %176, i1 true, i1 %177
-  br i1 %178, label %179, label %156
-179:
-  %180 = load i64, ptr %45, align 8
-  %181 = sub nsw i64 %180, %108
-  %182 = icmp sgt i64 %174, %181
-  br i1 %182, label %183, label %187
-183:
-  %184 = icmp eq i64 %108, 0
-  br i1 %184, label %185, label %967
-185:
-  %186 = getelementptr i8, ptr %26, i64 24
-  store i64 %174, ptr %186, align 8
-  br label %1247
-187:
-  %188 = add nsw i64 %174, %107
-  %189 = icmp sgt i64 %188, %8
-  br i1 %189, label %1247, label %190
-190:
-  %191 = load i64, ptr %44, align 8
-  %192 = mul nsw i64 %108, %32
-  %193 = add nsw i64 %191, %192
-  %194 = add nsw i64 %174, %108
-  %195 = mul i64 %174, %32
-  %196 = icmp sgt i64 %195, 0
-  br i1 %48, label %1247, label %1207
+  %130 = add nuw nsw i64 %122, 4
+  %131 = icmp sgt i64 %130, %115
+  br i1 %131, label %132, label %121
+132:
+  %133 = phi i64 [ 0, %112 ], [ %122, %121 ]
+  %134 = and i64 %115, 2
+  %135 = icmp eq i64 %134, 0
+  br i1 %135, label %144, label %136
+136:
+  %137 = shl nsw i64 %133, 3
+  %138 = add nsw i64 %137, %118
+  %139 = add nsw i64 %137, %119
+  %140 = inttoptr i64 %138 to ptr
+  %141 = load <2 x i64>, ptr %140, align 8
+  %142 = inttoptr i64 %139 to ptr
+  store <2 x i64> %141, ptr %142, align 8
+  %143 = or disjoint i64 %133, 2
+  br label %144
+144:
+  %145 = phi i64 [ %143, %136 ], [ %133, %132 ]
+  %146 = and i64 %115, 1
+  %147 = icmp eq i64 %146, 0
+  br i1 %147, label %157, label %148
+148:
+  %149 = shl i64 %145, 3
+  %150 = add i64 %149, %118
+  %151 = inttoptr i64 %150 to ptr
+  %152 = load i64, ptr %151, align 8
+  %153 = add i64 %149, %119
+  %154 = inttoptr i64 %153 to ptr
+  store i64 %152, ptr %154, align 8
+  br label %157
+155:
+  %156 = load i64, ptr %0, align 8
+  call fastcc void @0(ptr %29, ptr nonnull readonly %2, i64 %165, i64 %173, i64 %156)
+  br label %178
+157:
+  %158 = load i64, ptr %43, align 8
+  %159 = add i64 %158, 8
+  %160 = inttoptr i64 %159 to ptr
+  store i64 0, ptr %160, align 8
+  %161 = load i64, ptr %44, align 8
+  %162 = load i64, ptr %30, align 8
+  %163 = shl i64 %105, 3
+  %164 = mul i64 %163, %162
+  %165 = add nsw i64 %164, %161
+  %166 = load i64, ptr %45, align 8
+  %167 = sub nsw i64 %166, %105
+  %168 = load i64, ptr %2, align 8
+  %169 = load i64, ptr %42, align 8
+  %170 = load i64, ptr %46, align 8
+  %171 = load i64, ptr %43, align 8
+  %172 = inttoptr i64 %168 to ptr
+  %173 = tail call i64 %172(i64 %169, i64 %165, i64 %167, i64 %170, i64 %171)
+  %174 = load i64, ptr %47, align 8
+  %175 = icmp eq i64 %174, 0
+  %176 = icmp sgt i64 %173, %167
+  %177 = select i1 %175, i1 true, i1 %176
+  br i1 %177, label %178, label %155
+178:
+  %179 = load i64, ptr %45, align 8
+  %180 = sub nsw i64 %179, %105
+  %181 = icmp sgt i64 %173, %180
+  br i1 %181, label %182, label %186
+182:
+  %183 = icmp eq i64 %105, 0
+  br i1 %183, label %184, label %952
+184:
+  %185 = getelementptr i8, ptr %26, i64 24
+  store i64 %173, ptr %185, align 8
+  br label %1232
+186:
+  %187 = add nsw i64 %173, %106
+  %188 = icmp sgt i64 %187, %8
+  br i1 %188, label %1232, label %189
+189:
+  %190 = load i64, ptr %44, align 8
+  %191 = mul nsw i64 %105, %32
+  %192 = add nsw i64 %190, %191
+  %193 = add nsw i64 %173, %105
+  %194 = mul i64 %173, %32
+  %195 = icmp sgt i64 %194, 0
+  br i1 %48, label %1232, label %1192
+196:
+  br i1 %56, label %197, label %230
 197:
-  br i1 %56, label %198, label %231
-198:
-  %199 = phi i64 [ %228, %198 ], [ 0, %197 ]
-  %200 = phi i64 [ %229, %198 ], [ 0, %197 ]
-  %201 = shl nsw i64 %200, 3
-  %202 = add nsw i64 %201, %1221
-  %203 = add nsw i64 %201, %1225
-  %204 = inttoptr i64 %202 to ptr
-  %205 = load <4 x i64>, ptr %204, align 8
-  %206 = add i64 %202, 32
-  %207 = inttoptr i64 %206 to ptr
-  %208 = load <4 x i64>, ptr %207, align 8
-  %209 = add i64 %202, 64
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load <4 x i64>, ptr %210, align 8
-  %212 = inttoptr i64 %203 to ptr
-  %213 = load <4 x i64>, ptr %212, align 8
-  %214 = add i64 %203, 32
-  %215 = inttoptr i64 %214 to ptr
-  %216 = load <4 x i64>, ptr %215, align 8
-  %217 = add i64 %203, 64
-  %218 = inttoptr i64 %217 to ptr
-  %219 = load <4 x i64>, ptr %218, align 8
-  %220 = icmp ne <4 x i64> %205, %213
-  %221 = icmp ne <4 x i64> %208, %216
-  %222 = or <4 x i1> %220, %221
-  %223 = icmp ne <4 x i64> %211, %219
-  %224 = or <4 x i1> %222, %223
-  %225 = bitcast <4 x i1> %224 to i4
-  %226 = icmp ne i4 %225, 0
-  %227 = zext i1 %226 to i64
-  %228 = or i64 %199, %227
-  %229 = add nuw nsw i64 %200, 12
-  %230 = icmp slt i64 %229, %55
-  br i1 %230, label %198, label %231
-231:
-  %232 = phi i64 [ 0, %197 ], [ %228, %198 ]
-  %233 = add nsw i64 %1221, %57
-  %234 = add nsw i64 %1225, %57
-  %235 = inttoptr i64 %233 to ptr
-  %236 = load <4 x i64>, ptr %235, align 8
-  %237 = add i64 %233, %61
-  %238 = inttoptr i64 %237 to ptr
-  %239 = load <4 x i64>, ptr %238, align 8
-  %240 = add i64 %233, %62
-  %241 = inttoptr i64 %240 to ptr
-  %242 = load <4 x i64>, ptr %241, align 8
-  %243 = inttoptr i64 %234 to ptr
-  %244 = load <4 x i64>, ptr %243, align 8
-  %245 = add i64 %234, %61
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load <4 x i64>, ptr %246, align 8
-  %248 = add i64 %234, %62
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load <4 x i64>, ptr %249, align 8
-  %251 = icmp ne <4 x i64> %236, %244
-  %252 = icmp ne <4 x i64> %239, %247
-  %253 = or <4 x i1> %251, %252
-  %254 = icmp ne <4 x i64> %242, %250
-  %255 = or <4 x i1> %253, %254
-  %256 = bitcast <4 x i1> %255 to i4
-  %257 = icmp ne i4 %256, 0
-  %258 = zext i1 %257 to i64
-  %259 = or i64 %232, %258
-  br label %1226
+  %198 = phi i64 [ %228, %197 ], [ 0, %196 ]
+  %199 = phi i64 [ %227, %197 ], [ 0, %196 ]
+  %200 = shl nsw i64 %198, 3
+  %201 = add nsw i64 %200, %1206
+  %202 = add nsw i64 %200, %1210
+  %203 = inttoptr i64 %201 to ptr
+  %204 = load <4 x i64>, ptr %203, align 8
+  %205 = add i64 %201, 32
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load <4 x i64>, ptr %206, align 8
+  %208 = add i64 %201, 64
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load <4 x i64>, ptr %209, align 8
+  %211 = inttoptr i64 %202 to ptr
+  %212 = load <4 x i64>, ptr %211, align 8
+  %213 = add i64 %202, 32
+  %214 = inttoptr i64 %213 to ptr
+  %215 = load <4 x i64>, ptr %214, align 8
+  %216 = add i64 %202, 64
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load <4 x i64>, ptr %217, align 8
+  %219 = icmp ne <4 x i64> %204, %212
+  %220 = icmp ne <4 x i64> %207, %215
+  %221 = or <4 x i1> %219, %220
+  %222 = icmp ne <4 x i64> %210, %218
+  %223 = or <4 x i1> %221, %222
+  %224 = bitcast <4 x i1> %223 to i4
+  %225 = icmp ne i4 %224, 0
+  %226 = zext i1 %225 to i64
+  %227 = or i64 %199, %226
+  %228 = add nuw nsw i64 %198, 12
+  %229 = icmp slt i64 %228, %55
+  br i1 %229, label %197, label %230
+230:
+  %231 = phi i64 [ 0, %196 ], [ %227, %197 ]
+  %232 = add nsw i64 %1206, %57
+  %233 = add nsw i64 %1210, %57
+  %234 = inttoptr i64 %232 to ptr
+  %235 = load <4 x i64>, ptr %234, align 8
+  %236 = add i64 %232, %61
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load <4 x i64>, ptr %237, align 8
+  %239 = add i64 %232, %62
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load <4 x i64>, ptr %240, align 8
+  %242 = inttoptr i64 %233 to ptr
+  %243 = load <4 x i64>, ptr %242, align 8
+  %244 = add i64 %233, %61
+  %245 = inttoptr i64 %244 to ptr
+  %246 = load <4 x i64>, ptr %245, align 8
+  %247 = add i64 %233, %62
+  %248 = inttoptr i64 %247 to ptr
+  %249 = load <4 x i64>, ptr %248, align 8
+  %250 = icmp ne <4 x i64> %235, %243
+  %251 = icmp ne <4 x i64> %238, %246
+  %252 = or <4 x i1> %250, %251
+  %253 = icmp ne <4 x i64> %241, %249
+  %254 = or <4 x i1> %252, %253
+  %255 = bitcast <4 x i1> %254 to i4
+  %256 = icmp ne i4 %255, 0
+  %257 = zext i1 %256 to i64
+  %258 = or i64 %231, %257
+  br label %1211
+259:
+  br i1 %52, label %268, label %260
 260:
-  br i1 %52, label %269, label %261
-261:
-  %262 = inttoptr i64 %1221 to ptr
-  %263 = load <2 x i64>, ptr %262, align 8
-  %264 = inttoptr i64 %1225 to ptr
-  %265 = load <2 x i64>, ptr %264, align 8
-  %266 = icmp ne <2 x i64> %263, %265
-  %267 = bitcast <2 x i1> %266 to i2
-  %268 = zext i2 %267 to i64
-  br label %269
-269:
-  %270 = phi i64 [ %268, %261 ], [ 0, %260 ]
-  %271 = phi i64 [ 16, %261 ], [ 0, %260 ]
-  br i1 %54, label %1226, label %272
-272:
-  %273 = add i64 %271, %1221
-  %274 = inttoptr i64 %273 to ptr
-  %275 = load i64, ptr %274, align 8
-  %276 = add i64 %271, %1225
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load i64, ptr %277, align 8
-  %279 = icmp ne i64 %275, %278
-  %280 = zext i1 %279 to i64
-  %281 = or i64 %270, %280
-  br label %1226
-282:
-  %283 = load i64, ptr %63, align 8
-  %284 = shl i64 %283, 3
-  %285 = add i64 %284, %1221
-  %286 = inttoptr i64 %285 to ptr
-  %287 = load i64, ptr %286, align 8
-  %288 = icmp eq i64 %287, 0
-  br i1 %288, label %392, label %289
-289:
-  %290 = load i64, ptr %64, align 8
-  %291 = load i64, ptr %65, align 8
-  br i1 %66, label %297, label %347
-292:
-  %293 = and i64 %359, %67
-  %294 = freeze i64 %293
-  %295 = icmp slt i64 %294, 0
-  %296 = select i1 %295, i64 %20, i64 0
-  br label %297
-297:
-  %298 = phi i64 [ 0, %289 ], [ %294, %292 ]
-  %299 = phi i64 [ 0, %289 ], [ %296, %292 ]
-  %300 = getelementptr i64, ptr %19, i64 %298
-  %301 = getelementptr i64, ptr %300, i64 %299
-  %302 = load i64, ptr %301, align 8
-  %303 = icmp eq i64 %302, 0
-  br i1 %303, label %328, label %304
-304:
-  %305 = phi i64 [ %321, %319 ], [ %298, %297 ]
+  %261 = inttoptr i64 %1206 to ptr
+  %262 = load <2 x i64>, ptr %261, align 8
+  %263 = inttoptr i64 %1210 to ptr
+  %264 = load <2 x i64>, ptr %263, align 8
+  %265 = icmp ne <2 x i64> %262, %264
+  %266 = bitcast <2 x i1> %265 to i2
+  %267 = zext i2 %266 to i64
+  br label %268
+268:
+  %269 = phi i64 [ %267, %260 ], [ 0, %259 ]
+  %270 = phi i64 [ 16, %260 ], [ 0, %259 ]
+  br i1 %54, label %1211, label %271
+271:
+  %272 = add i64 %270, %1206
+  %273 = inttoptr i64 %272 to ptr
+  %274 = load i64, ptr %273, align 8
+  %275 = add i64 %270, %1210
+  %276 = inttoptr i64 %275 to ptr
+  %277 = load i64, ptr %276, align 8
+  %278 = icmp ne i64 %274, %277
+  %279 = zext i1 %278 to i64
+  %280 = or i64 %269, %279
+  br label %1211
+281:
+  %282 = load i64, ptr %63, align 8
+  %283 = shl i64 %282, 3
+  %284 = add i64 %283, %1206
+  %285 = inttoptr i64 %284 to ptr
+  %286 = load i64, ptr %285, align 8
+  %287 = icmp eq i64 %286, 0
+  br i1 %287, label %384, label %288
+288:
+  %289 = load i64, ptr %64, align 8
+  %290 = load i64, ptr %65, align 8
+  br i1 %66, label %296, label %339
+291:
+  %292 = and i64 %351, %67
+  %293 = freeze i64 %292
+  %294 = icmp slt i64 %293, 0
+  %295 = select i1 %294, i64 %20, i64 0
+  br label %296
+296:
+  %297 = phi i64 [ 0, %288 ], [ %293, %291 ]
+  %298 = phi i64 [ 0, %288 ], [ %295, %291 ]
+  %299 = getelementptr i64, ptr %19, i64 %297
+  %300 = getelementptr i64, ptr %299, i64 %298
+  %301 = load i64, ptr %300, align 8
+  %302 = icmp eq i64 %301, 0
+  br i1 %302, label %323, label %312
+303:
+  %304 = add nsw i64 %314, 1
+  %305 = and i64 %304, %67
   %306 = icmp slt i64 %305, 0
   %307 = select i1 %306, i64 %20, i64 0
   %308 = getelementptr i64, ptr %19, i64 %305
   %309 = getelementptr i64, ptr %308, i64 %307
   %310 = load i64, ptr %309, align 8
-  %311 = add nsw i64 %310, -1
-  br i1 %66, label %385, label %312
+  %311 = icmp eq i64 %310, 0
+  br i1 %311, label %325, label %312
 312:
-  %313 = icmp sgt i64 %310, 0
-  %314 = select i1 %313, i64 0, i64 %17
-  %315 = add i64 %314, %311
-  %316 = mul i64 %315, %18
-  %317 = getelementptr i64, ptr %16, i64 %316
-  br label %361
-318:
-  br i1 %373, label %385, label %319
-319:
-  %320 = add nsw i64 %305, 1
-  %321 = and i64 %320, %67
-  %322 = icmp slt i64 %321, 0
-  %323 = select i1 %322, i64 %20, i64 0
-  %324 = getelementptr i64, ptr %19, i64 %321
-  %325 = getelementptr i64, ptr %324, i64 %323
-  %326 = load i64, ptr %325, align 8
-  %327 = icmp eq i64 %326, 0
-  br i1 %327, label %330, label %304
+  %313 = phi i64 [ %310, %303 ], [ %301, %296 ]
+  %314 = phi i64 [ %305, %303 ], [ %297, %296 ]
+  %315 = add nsw i64 %313, -1
+  br i1 %66, label %377, label %316
+316:
+  %317 = icmp sgt i64 %313, 0
+  %318 = select i1 %317, i64 0, i64 %17
+  %319 = add i64 %318, %315
+  %320 = mul i64 %319, %18
+  %321 = getelementptr i64, ptr %16, i64 %320
+  br label %353
+322:
+  br i1 %365, label %377, label %303
+323:
+  %324 = icmp eq i64 %290, %17
+  br i1 %324, label %1232, label %328
+325:
+  %326 = getelementptr i64, ptr %308, i64 %307
+  %327 = icmp eq i64 %290, %17
+  br i1 %327, label %1232, label %329
 328:
-  %329 = icmp eq i64 %291, %17
-  br i1 %329, label %1247, label %332
-330:
-  %331 = icmp eq i64 %291, %17
-  br i1 %331, label %1247, label %333
-332:
-  br i1 %66, label %340, label %333
-333:
-  %334 = phi i64 [ %298, %332 ], [ %321, %330 ]
-  %335 = icmp slt i64 %291, 0
-  %336 = select i1 %335, i64 %17, i64 0
-  %337 = add i64 %336, %291
-  %338 = mul i64 %337, %18
-  %339 = getelementptr i64, ptr %16, i64 %338
-  br label %375
-340:
-  %341 = phi i64 [ %298, %332 ], [ %334, %375 ]
-  %342 = add nsw i64 %291, 1
-  %343 = icmp slt i64 %341, 0
-  %344 = select i1 %343, i64 %20, i64 0
-  %345 = getelementptr i64, ptr %19, i64 %341
-  %346 = getelementptr i64, ptr %345, i64 %344
-  store i64 %342, ptr %346, align 8
-  br label %385
-347:
-  %348 = phi i64 [ %359, %347 ], [ 0, %289 ]
-  %349 = phi i64 [ %350, %347 ], [ 0, %289 ]
-  %350 = add nuw nsw i64 %349, 1
-  %351 = add i64 %349, %290
-  %352 = shl i64 %351, 3
-  %353 = add i64 %352, %1221
-  %354 = inttoptr i64 %353 to ptr
-  %355 = load i64, ptr %354, align 8
-  %356 = xor i64 %355, %348
-  %357 = mul i64 %356, -7046029254386353131
-  %358 = lshr i64 %357, 29
-  %359 = xor i64 %358, %357
-  %360 = icmp eq i64 %18, %350
-  br i1 %360, label %292, label %347
-361:
-  %362 = phi i1 [ true, %312 ], [ %373, %361 ]
-  %363 = phi i64 [ 0, %312 ], [ %364, %361 ]
-  %364 = add nuw nsw i64 %363, 1
-  %365 = getelementptr i64, ptr %317, i64 %363
-  %366 = load i64, ptr %365, align 8
-  %367 = add i64 %363, %290
-  %368 = shl i64 %367, 3
-  %369 = add i64 %368, %1221
-  %370 = inttoptr i64 %369 to ptr
-  %371 = load i64, ptr %370, align 8
-  %372 = icmp eq i64 %366, %371
-  %373 = and i1 %362, %372
-  %374 = icmp eq i64 %18, %364
-  br i1 %374, label %318, label %361
-375:
-  %376 = phi i64 [ 0, %333 ], [ %377, %375 ]
-  %377 = add nuw nsw i64 %376, 1
-  %378 = add i64 %376, %290
-  %379 = shl i64 %378, 3
-  %380 = add i64 %379, %1221
-  %381 = inttoptr i64 %380 to ptr
-  %382 = load i64, ptr %381, align 8
-  %383 = getelementptr i64, ptr %339, i64 %376
-  store i64 %382, ptr %383, align 8
-  %384 = icmp eq i64 %18, %377
-  br i1 %384, label %340, label %375
-385:
-  %386 = phi i64 [ %291, %340 ], [ %311, %304 ], [ %311, %318 ]
-  %387 = icmp slt i64 %386, 0
-  br i1 %387, label %1247, label %388
-388:
-  %389 = load i64, ptr %65, align 8
-  %390 = add nuw nsw i64 %386, 1
-  %391 = tail call i64 @llvm.smax.i64(i64 %390, i64 %389)
-  store i64 %391, ptr %65, align 8
-  br label %392
-392:
-  %393 = phi i1 [ false, %388 ], [ %1219, %282 ]
-  br i1 %35, label %821, label %394
+  br i1 %66, label %336, label %329
+329:
+  %330 = phi ptr [ %300, %328 ], [ %326, %325 ]
+  %331 = icmp slt i64 %290, 0
+  %332 = select i1 %331, i64 %17, i64 0
+  %333 = add i64 %332, %290
+  %334 = mul i64 %333, %18
+  %335 = getelementptr i64, ptr %16, i64 %334
+  br label %367
+336:
+  %337 = phi ptr [ %300, %328 ], [ %330, %367 ]
+  %338 = add nsw i64 %290, 1
+  store i64 %338, ptr %337, align 8
+  br label %377
+339:
+  %340 = phi i64 [ %351, %339 ], [ 0, %288 ]
+  %341 = phi i64 [ %342, %339 ], [ 0, %288 ]
+  %342 = add nuw nsw i64 %341, 1
+  %343 = add i64 %341, %289
+  %344 = shl i64 %343, 3
+  %345 = add i64 %344, %1206
+  %346 = inttoptr i64 %345 to ptr
+  %347 = load i64, ptr %346, align 8
+  %348 = xor i64 %347, %340
+  %349 = mul i64 %348, -7046029254386353131
+  %350 = lshr i64 %349, 29
+  %351 = xor i64 %350, %349
+  %352 = icmp eq i64 %18, %342
+  br i1 %352, label %291, label %339
+353:
+  %354 = phi i1 [ true, %316 ], [ %365, %353 ]
+  %355 = phi i64 [ 0, %316 ], [ %356, %353 ]
+  %356 = add nuw nsw i64 %355, 1
+  %357 = getelementptr i64, ptr %321, i64 %355
+  %358 = load i64, ptr %357, align 8
+  %359 = add i64 %355, %289
+  %360 = shl i64 %359, 3
+  %361 = add i64 %360, %1206
+  %362 = inttoptr i64 %361 to ptr
+  %363 = load i64, ptr %362, align 8
+  %364 = icmp eq i64 %358, %363
+  %365 = and i1 %354, %364
+  %366 = icmp eq i64 %18, %356
+  br i1 %366, label %322, label %353
+367:
+  %368 = phi i64 [ 0, %329 ], [ %369, %367 ]
+  %369 = add nuw nsw i64 %368, 1
+  %370 = add i64 %368, %289
+  %371 = shl i64 %370, 3
+  %372 = add i64 %371, %1206
+  %373 = inttoptr i64 %372 to ptr
+  %374 = load i64, ptr %373, align 8
+  %375 = getelementptr i64, ptr %335, i64 %368
+  store i64 %374, ptr %375, align 8
+  %376 = icmp eq i64 %18, %369
+  br i1 %376, label %336, label %367
+377:
+  %378 = phi i64 [ %290, %336 ], [ %315, %312 ], [ %315, %322 ]
+  %379 = icmp slt i64 %378, 0
+  br i1 %379, label %1232, label %380
+380:
+  %381 = load i64, ptr %65, align 8
+  %382 = add nuw nsw i64 %378, 1
+  %383 = tail call i64 @llvm.smax.i64(i64 %382, i64 %381)
+  store i64 %383, ptr %65, align 8
+  br label %384
+384:
+  %385 = phi i1 [ false, %380 ], [ %1204, %281 ]
+  br i1 %35, label %806, label %386
+386:
+  %387 = sub nsw i64 %1205, %103
+  %388 = load i64, ptr %0, align 8
+  %389 = load i64, ptr %68, align 8
+  %390 = icmp sgt i64 %388, 4
+  br i1 %390, label %391, label %481
+391:
+  %392 = tail call i64 @llvm.usub.sat.i64(i64 %388, i64 12)
+  %393 = icmp samesign ult i64 %388, 13
+  br i1 %393, label %436, label %394
 394:
-  %395 = sub nsw i64 %1220, %103
-  %396 = load i64, ptr %0, align 8
-  %397 = load i64, ptr %68, align 8
-  %398 = icmp sgt i64 %396, 4
-  br i1 %398, label %399, label %489
-399:
-  %400 = tail call i64 @llvm.usub.sat.i64(i64 %396, i64 12)
-  %401 = icmp samesign ult i64 %396, 13
-  br i1 %401, label %444, label %402
-402:
-  %403 = phi i64 [ %441, %402 ], [ -7046029254386353131, %399 ]
-  %404 = phi i64 [ %442, %402 ], [ 0, %399 ]
-  %405 = shl nsw i64 %404, 3
-  %406 = add nsw i64 %405, %1221
-  %407 = inttoptr i64 %406 to ptr
-  %408 = load <8 x i32>, ptr %407, align 8
-  %409 = add i64 %406, 32
-  %410 = inttoptr i64 %409 to ptr
-  %411 = load <8 x i32>, ptr %410, align 8
-  %412 = add i64 %406, 64
-  %413 = inttoptr i64 %412 to ptr
-  %414 = load <8 x i32>, ptr %413, align 8
-  %415 = add <8 x i32> %408, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %416 = bitcast <8 x i32> %415 to <4 x i64>
-  %417 = bitcast <8 x i32> %415 to <4 x i64>
-  %418 = and <4 x i64> %417, splat (i64 4294967295)
-  %419 = lshr <4 x i64> %416, splat (i64 32)
-  %420 = mul nuw <4 x i64> %418, %419
-  %421 = add <8 x i32> %411, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %422 = bitcast <8 x i32> %421 to <4 x i64>
-  %423 = bitcast <8 x i32> %421 to <4 x i64>
-  %424 = and <4 x i64> %423, splat (i64 4294967295)
-  %425 = lshr <4 x i64> %422, splat (i64 32)
-  %426 = mul nuw <4 x i64> %424, %425
-  %427 = add <8 x i32> %414, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %428 = bitcast <8 x i32> %427 to <4 x i64>
-  %429 = bitcast <8 x i32> %427 to <4 x i64>
-  %430 = and <4 x i64> %429, splat (i64 4294967295)
-  %431 = lshr <4 x i64> %428, splat (i64 32)
-  %432 = mul nuw <4 x i64> %430, %431
-  %433 = add <4 x i64> %426, %420
-  %434 = add <4 x i64> %433, %432
-  %435 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %434)
-  %436 = xor i64 %435, %403
-  %437 = zext i64 %436 to i128
-  %438 = mul nuw i128 %437, 15485907386658061715
-  %439 = lshr i128 %438, 64
-  %440 = xor i128 %439, %438
-  %441 = trunc i128 %440 to i64
-  %442 = add nuw nsw i64 %404, 12
-  %443 = icmp slt i64 %442, %400
-  br i1 %443, label %402, label %444
-444:
-  %445 = phi i64 [ -7046029254386353131, %399 ], [ %441, %402 ]
-  %446 = shl nsw i64 %400, 3
-  %447 = add nsw i64 %446, %1221
-  %448 = sub nsw i64 %396, %400
-  %449 = inttoptr i64 %447 to ptr
-  %450 = load <8 x i32>, ptr %449, align 8
-  %451 = shl i64 %448, 2
-  %452 = and i64 %451, -8
-  %453 = add i64 %447, -16
-  %454 = add i64 %453, %452
-  %455 = inttoptr i64 %454 to ptr
-  %456 = load <8 x i32>, ptr %455, align 8
-  %457 = shl i64 %396, 3
-  %458 = add i64 %1221, -32
-  %459 = add i64 %458, %457
-  %460 = inttoptr i64 %459 to ptr
-  %461 = load <8 x i32>, ptr %460, align 8
-  %462 = add <8 x i32> %450, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %463 = bitcast <8 x i32> %462 to <4 x i64>
-  %464 = bitcast <8 x i32> %462 to <4 x i64>
-  %465 = and <4 x i64> %464, splat (i64 4294967295)
-  %466 = lshr <4 x i64> %463, splat (i64 32)
-  %467 = mul nuw <4 x i64> %465, %466
-  %468 = add <8 x i32> %456, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %469 = bitcast <8 x i32> %468 to <4 x i64>
-  %470 = bitcast <8 x i32> %468 to <4 x i64>
-  %471 = and <4 x i64> %470, splat (i64 4294967295)
-  %472 = lshr <4 x i64> %469, splat (i64 32)
-  %473 = mul nuw <4 x i64> %471, %472
-  %474 = add <8 x i32> %461, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %475 = bitcast <8 x i32> %474 to <4 x i64>
-  %476 = bitcast <8 x i32> %474 to <4 x i64>
-  %477 = and <4 x i64> %476, splat (i64 4294967295)
-  %478 = lshr <4 x i64> %475, splat (i64 32)
-  %479 = mul nuw <4 x i64> %477, %478
-  %480 = add <4 x i64> %473, %467
-  %481 = add <4 x i64> %480, %479
-  %482 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %481)
-  %483 = xor i64 %482, %445
-  %484 = zext i64 %483 to i128
-  %485 = mul nuw i128 %484, 15485907386658061715
-  %486 = lshr i128 %485, 64
-  %487 = xor i128 %486, %485
-  %488 = trunc i128 %487 to i64
-  br label %766
-489:
-  %490 = add nsw i64 %396, -1
-  %491 = icmp slt i64 %396, 2
-  br i1 %491, label %492, label %513
-492:
-  %493 = phi i64 [ -7046029254386353131, %513 ], [ -7046029254386353131, %489 ], [ %543, %523 ]
-  %494 = and i64 %396, 1
-  %495 = icmp eq i64 %494, 0
-  br i1 %495, label %502, label %496
-496:
-  %497 = shl i64 %490, 3
-  %498 = add i64 %497, %1221
-  %499 = inttoptr i64 %498 to ptr
-  %500 = load i64, ptr %499, align 8
-  %501 = xor i64 %500, %493
-  br label %502
-502:
-  %503 = phi i64 [ %501, %496 ], [ %493, %492 ]
-  %504 = lshr i64 %503, 32
-  %505 = xor i64 %504, %503
-  %506 = mul i64 %505, -2960836687051489901
-  %507 = lshr i64 %506, 32
-  %508 = xor i64 %507, %506
-  %509 = mul i64 %508, -2960836687051489901
-  %510 = lshr i64 %509, 32
-  %511 = xor i64 %510, %509
-  %512 = shl i64 %396, 3
-  br label %766
+  %395 = phi i64 [ %434, %394 ], [ 0, %391 ]
+  %396 = phi i64 [ %433, %394 ], [ -7046029254386353131, %391 ]
+  %397 = shl nsw i64 %395, 3
+  %398 = add nsw i64 %397, %1206
+  %399 = inttoptr i64 %398 to ptr
+  %400 = load <8 x i32>, ptr %399, align 8
+  %401 = add i64 %398, 32
+  %402 = inttoptr i64 %401 to ptr
+  %403 = load <8 x i32>, ptr %402, align 8
+  %404 = add i64 %398, 64
+  %405 = inttoptr i64 %404 to ptr
+  %406 = load <8 x i32>, ptr %405, align 8
+  %407 = add <8 x i32> %400, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %408 = bitcast <8 x i32> %407 to <4 x i64>
+  %409 = bitcast <8 x i32> %407 to <4 x i64>
+  %410 = and <4 x i64> %409, splat (i64 4294967295)
+  %411 = lshr <4 x i64> %408, splat (i64 32)
+  %412 = mul nuw <4 x i64> %410, %411
+  %413 = add <8 x i32> %403, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %414 = bitcast <8 x i32> %413 to <4 x i64>
+  %415 = bitcast <8 x i32> %413 to <4 x i64>
+  %416 = and <4 x i64> %415, splat (i64 4294967295)
+  %417 = lshr <4 x i64> %414, splat (i64 32)
+  %418 = mul nuw <4 x i64> %416, %417
+  %419 = add <8 x i32> %406, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %420 = bitcast <8 x i32> %419 to <4 x i64>
+  %421 = bitcast <8 x i32> %419 to <4 x i64>
+  %422 = and <4 x i64> %421, splat (i64 4294967295)
+  %423 = lshr <4 x i64> %420, splat (i64 32)
+  %424 = mul nuw <4 x i64> %422, %423
+  %425 = add <4 x i64> %418, %412
+  %426 = add <4 x i64> %425, %424
+  %427 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %426)
+  %428 = xor i64 %427, %396
+  %429 = zext i64 %428 to i128
+  %430 = mul nuw i128 %429, 15485907386658061715
+  %431 = lshr i128 %430, 64
+  %432 = xor i128 %431, %430
+  %433 = trunc i128 %432 to i64
+  %434 = add nuw nsw i64 %395, 12
+  %435 = icmp slt i64 %434, %392
+  br i1 %435, label %394, label %436
+436:
+  %437 = phi i64 [ -7046029254386353131, %391 ], [ %433, %394 ]
+  %438 = shl nsw i64 %392, 3
+  %439 = add nsw i64 %438, %1206
+  %440 = sub nsw i64 %388, %392
+  %441 = inttoptr i64 %439 to ptr
+  %442 = load <8 x i32>, ptr %441, align 8
+  %443 = shl i64 %440, 2
+  %444 = and i64 %443, -8
+  %445 = add i64 %439, -16
+  %446 = add i64 %445, %444
+  %447 = inttoptr i64 %446 to ptr
+  %448 = load <8 x i32>, ptr %447, align 8
+  %449 = shl i64 %388, 3
+  %450 = add i64 %1206, -32
+  %451 = add i64 %450, %449
+  %452 = inttoptr i64 %451 to ptr
+  %453 = load <8 x i32>, ptr %452, align 8
+  %454 = add <8 x i32> %442, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %455 = bitcast <8 x i32> %454 to <4 x i64>
+  %456 = bitcast <8 x i32> %454 to <4 x i64>
+  %457 = and <4 x i64> %456, splat (i64 4294967295)
+  %458 = lshr <4 x i64> %455, splat (i64 32)
+  %459 = mul nuw <4 x i64> %457, %458
+  %460 = add <8 x i32> %448, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %461 = bitcast <8 x i32> %460 to <4 x i64>
+  %462 = bitcast <8 x i32> %460 to <4 x i64>
+  %463 = and <4 x i64> %462, splat (i64 4294967295)
+  %464 = lshr <4 x i64> %461, splat (i64 32)
+  %465 = mul nuw <4 x i64> %463, %464
+  %466 = add <8 x i32> %453, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %467 = bitcast <8 x i32> %466 to <4 x i64>
+  %468 = bitcast <8 x i32> %466 to <4 x i64>
+  %469 = and <4 x i64> %468, splat (i64 4294967295)
+  %470 = lshr <4 x i64> %467, splat (i64 32)
+  %471 = mul nuw <4 x i64> %469, %470
+  %472 = add <4 x i64> %465, %459
+  %473 = add <4 x i64> %472, %471
+  %474 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %473)
+  %475 = xor i64 %474, %437
+  %476 = zext i64 %475 to i128
+  %477 = mul nuw i128 %476, 15485907386658061715
+  %478 = lshr i128 %477, 64
+  %479 = xor i128 %478, %477
+  %480 = trunc i128 %479 to i64
+  br label %751
+481:
+  %482 = add nsw i64 %388, -1
+  %483 = icmp slt i64 %388, 2
+  br i1 %483, label %484, label %505
+484:
+  %485 = phi i64 [ -7046029254386353131, %505 ], [ -7046029254386353131, %481 ], [ %535, %515 ]
+  %486 = and i64 %388, 1
+  %487 = icmp eq i64 %486, 0
+  br i1 %487, label %494, label %488
+488:
+  %489 = shl i64 %482, 3
+  %490 = add i64 %489, %1206
+  %491 = inttoptr i64 %490 to ptr
+  %492 = load i64, ptr %491, align 8
+  %493 = xor i64 %492, %485
+  br label %494
+494:
+  %495 = phi i64 [ %493, %488 ], [ %485, %484 ]
+  %496 = lshr i64 %495, 32
+  %497 = xor i64 %496, %495
+  %498 = mul i64 %497, -2960836687051489901
+  %499 = lshr i64 %498, 32
+  %500 = xor i64 %499, %498
+  %501 = mul i64 %500, -2960836687051489901
+  %502 = lshr i64 %501, 32
+  %503 = xor i64 %502, %501
+  %504 = shl i64 %388, 3
+  br label %751
+505:
+  %506 = and i64 %482, -9223372036854775807
+  %507 = icmp eq i64 %506, 1
+  %508 = icmp ne i64 %388, 2
+  %509 = zext i1 %508 to i64
+  %510 = zext i1 %507 to i64
+  %511 = add nuw nsw i64 %510, %509
+  %512 = icmp eq i64 %511, 0
+  br i1 %512, label %484, label %513
 513:
-  %514 = and i64 %490, -9223372036854775807
-  %515 = icmp eq i64 %514, 1
-  %516 = icmp ne i64 %396, 2
-  %517 = zext i1 %516 to i64
-  %518 = zext i1 %515 to i64
-  %519 = add nuw nsw i64 %518, %517
-  %520 = icmp eq i64 %519, 0
-  br i1 %520, label %492, label %521
-521:
-  %522 = add i64 %1221, 8
-  br label %523
-523:
-  %524 = phi i64 [ -7046029254386353131, %521 ], [ %543, %523 ]
-  %525 = phi i64 [ 0, %521 ], [ %528, %523 ]
-  %526 = phi i64 [ %519, %521 ], [ %527, %523 ]
-  %527 = add nsw i64 %526, -1
-  %528 = add nuw nsw i64 %525, 2
-  %529 = shl i64 %525, 3
-  %530 = add i64 %529, %1221
-  %531 = inttoptr i64 %530 to ptr
-  %532 = load i64, ptr %531, align 8
-  %533 = xor i64 %532, -2960836687051489901
-  %534 = add i64 %522, %529
-  %535 = inttoptr i64 %534 to ptr
-  %536 = load i64, ptr %535, align 8
-  %537 = xor i64 %536, %524
-  %538 = zext i64 %533 to i128
-  %539 = zext i64 %537 to i128
-  %540 = mul nuw i128 %539, %538
-  %541 = lshr i128 %540, 64
-  %542 = xor i128 %541, %540
-  %543 = trunc i128 %542 to i64
-  %544 = icmp samesign ugt i64 %526, 1
-  br i1 %544, label %523, label %492
-545:
-  %546 = icmp sgt i64 %396, 3
-  br i1 %546, label %547, label %618
-547:
-  %548 = tail call i64 @llvm.usub.sat.i64(i64 %396, i64 12)
-  %549 = icmp samesign ult i64 %396, 13
-  br i1 %549, label %583, label %550
-550:
-  %551 = phi i64 [ %581, %550 ], [ 0, %547 ]
-  %552 = phi i64 [ %580, %550 ], [ 0, %547 ]
-  %553 = shl nsw i64 %551, 3
-  %554 = add nsw i64 %553, %1221
-  %555 = add nsw i64 %553, %774
-  %556 = inttoptr i64 %554 to ptr
+  %514 = add i64 %1206, 8
+  br label %515
+515:
+  %516 = phi i64 [ -7046029254386353131, %513 ], [ %535, %515 ]
+  %517 = phi i64 [ 0, %513 ], [ %520, %515 ]
+  %518 = phi i64 [ %511, %513 ], [ %519, %515 ]
+  %519 = add nsw i64 %518, -1
+  %520 = add nuw nsw i64 %517, 2
+  %521 = shl i64 %517, 3
+  %522 = add i64 %521, %1206
+  %523 = inttoptr i64 %522 to ptr
+  %524 = load i64, ptr %523, align 8
+  %525 = xor i64 %524, -2960836687051489901
+  %526 = add i64 %514, %521
+  %527 = inttoptr i64 %526 to ptr
+  %528 = load i64, ptr %527, align 8
+  %529 = xor i64 %528, %516
+  %530 = zext i64 %525 to i128
+  %531 = zext i64 %529 to i128
+  %532 = mul nuw i128 %531, %530
+  %533 = lshr i128 %532, 64
+  %534 = xor i128 %533, %532
+  %535 = trunc i128 %534 to i64
+  %536 = icmp samesign ugt i64 %518, 1
+  br i1 %536, label %515, label %484
+537:
+  %538 = icmp sgt i64 %388, 3
+  br i1 %538, label %539, label %610
+539:
+  %540 = tail call i64 @llvm.usub.sat.i64(i64 %388, i64 12)
+  %541 = icmp samesign ult i64 %388, 13
+  br i1 %541, label %575, label %542
+542:
+  %543 = phi i64 [ %572, %542 ], [ 0, %539 ]
+  %544 = phi i64 [ %573, %542 ], [ 0, %539 ]
+  %545 = shl nsw i64 %544, 3
+  %546 = add nsw i64 %545, %1206
+  %547 = add nsw i64 %545, %759
+  %548 = inttoptr i64 %546 to ptr
+  %549 = load <4 x i64>, ptr %548, align 8
+  %550 = add i64 %546, 32
+  %551 = inttoptr i64 %550 to ptr
+  %552 = load <4 x i64>, ptr %551, align 8
+  %553 = add i64 %546, 64
+  %554 = inttoptr i64 %553 to ptr
+  %555 = load <4 x i64>, ptr %554, align 8
+  %556 = inttoptr i64 %547 to ptr
   %557 = load <4 x i64>, ptr %556, align 8
-  %558 = add i64 %554, 32
+  %558 = add i64 %547, 32
   %559 = inttoptr i64 %558 to ptr
   %560 = load <4 x i64>, ptr %559, align 8
-  %561 = add i64 %554, 64
+  %561 = add i64 %547, 64
   %562 = inttoptr i64 %561 to ptr
   %563 = load <4 x i64>, ptr %562, align 8
-  %564 = inttoptr i64 %555 to ptr
-  %565 = load <4 x i64>, ptr %564, align 8
-  %566 = add i64 %555, 32
-  %567 = inttoptr i64 %566 to ptr
-  %568 = load <4 x i64>, ptr %567, align 8
-  %569 = add i64 %555, 64
-  %570 = inttoptr i64 %569 to ptr
-  %571 = load <4 x i64>, ptr %570, align 8
-  %572 = icmp ne <4 x i64> %557, %565
-  %573 = icmp ne <4 x i64> %560, %568
-  %574 = or <4 x i1> %572, %573
-  %575 = icmp ne <4 x i64> %563, %571
-  %576 = or <4 x i1> %574, %575
-  %577 = bitcast <4 x i1> %576 to i4
-  %578 = icmp ne i4 %577, 0
-  %579 = zext i1 %578 to i64
-  %580 = or i64 %552, %579
-  %581 = add nuw nsw i64 %551, 12
-  %582 = icmp slt i64 %581, %548
-  br i1 %582, label %550, label %583
-583:
-  %584 = phi i64 [ 0, %547 ], [ %580, %550 ]
-  %585 = shl nsw i64 %548, 3
-  %586 = add nsw i64 %585, %1221
-  %587 = add nsw i64 %774, %585
-  %588 = sub nsw i64 %396, %548
-  %589 = add nsw i64 %588, -4
-  %590 = inttoptr i64 %586 to ptr
-  %591 = load <4 x i64>, ptr %590, align 8
-  %592 = shl i64 %589, 2
-  %593 = and i64 %592, -8
-  %594 = add i64 %593, %586
-  %595 = inttoptr i64 %594 to ptr
-  %596 = load <4 x i64>, ptr %595, align 8
-  %597 = shl i64 %589, 3
-  %598 = add i64 %597, %586
+  %564 = icmp ne <4 x i64> %549, %557
+  %565 = icmp ne <4 x i64> %552, %560
+  %566 = or <4 x i1> %564, %565
+  %567 = icmp ne <4 x i64> %555, %563
+  %568 = or <4 x i1> %566, %567
+  %569 = bitcast <4 x i1> %568 to i4
+  %570 = icmp ne i4 %569, 0
+  %571 = zext i1 %570 to i64
+  %572 = or i64 %543, %571
+  %573 = add nuw nsw i64 %544, 12
+  %574 = icmp slt i64 %573, %540
+  br i1 %574, label %542, label %575
+575:
+  %576 = phi i64 [ 0, %539 ], [ %572, %542 ]
+  %577 = shl nsw i64 %540, 3
+  %578 = add nsw i64 %577, %1206
+  %579 = add nsw i64 %759, %577
+  %580 = sub nsw i64 %388, %540
+  %581 = add nsw i64 %580, -4
+  %582 = inttoptr i64 %578 to ptr
+  %583 = load <4 x i64>, ptr %582, align 8
+  %584 = shl i64 %581, 2
+  %585 = and i64 %584, -8
+  %586 = add i64 %585, %578
+  %587 = inttoptr i64 %586 to ptr
+  %588 = load <4 x i64>, ptr %587, align 8
+  %589 = shl i64 %581, 3
+  %590 = add i64 %589, %578
+  %591 = inttoptr i64 %590 to ptr
+  %592 = load <4 x i64>, ptr %591, align 8
+  %593 = inttoptr i64 %579 to ptr
+  %594 = load <4 x i64>, ptr %593, align 8
+  %595 = add i64 %579, %585
+  %596 = inttoptr i64 %595 to ptr
+  %597 = load <4 x i64>, ptr %596, align 8
+  %598 = add i64 %579, %589
   %599 = inttoptr i64 %598 to ptr
   %600 = load <4 x i64>, ptr %599, align 8
-  %601 = inttoptr i64 %587 to ptr
-  %602 = load <4 x i64>, ptr %601, align 8
-  %603 = add i64 %587, %593
-  %604 = inttoptr i64 %603 to ptr
-  %605 = load <4 x i64>, ptr %604, align 8
-  %606 = add i64 %587, %597
-  %607 = inttoptr i64 %606 to ptr
-  %608 = load <4 x i64>, ptr %607, align 8
-  %609 = icmp ne <4 x i64> %591, %602
-  %610 = icmp ne <4 x i64> %596, %605
-  %611 = or <4 x i1> %609, %610
-  %612 = icmp ne <4 x i64> %600, %608
-  %613 = or <4 x i1> %611, %612
-  %614 = bitcast <4 x i1> %613 to i4
-  %615 = icmp ne i4 %614, 0
-  %616 = zext i1 %615 to i64
-  %617 = or i64 %584, %616
-  br label %781
-618:
-  %619 = and i64 %396, 2
-  %620 = icmp eq i64 %619, 0
-  br i1 %620, label %629, label %621
+  %601 = icmp ne <4 x i64> %583, %594
+  %602 = icmp ne <4 x i64> %588, %597
+  %603 = or <4 x i1> %601, %602
+  %604 = icmp ne <4 x i64> %592, %600
+  %605 = or <4 x i1> %603, %604
+  %606 = bitcast <4 x i1> %605 to i4
+  %607 = icmp ne i4 %606, 0
+  %608 = zext i1 %607 to i64
+  %609 = or i64 %576, %608
+  br label %766
+610:
+  %611 = and i64 %388, 2
+  %612 = icmp eq i64 %611, 0
+  br i1 %612, label %621, label %613
+613:
+  %614 = inttoptr i64 %1206 to ptr
+  %615 = load <2 x i64>, ptr %614, align 8
+  %616 = inttoptr i64 %759 to ptr
+  %617 = load <2 x i64>, ptr %616, align 8
+  %618 = icmp ne <2 x i64> %615, %617
+  %619 = bitcast <2 x i1> %618 to i2
+  %620 = zext i2 %619 to i64
+  br label %621
 621:
-  %622 = inttoptr i64 %1221 to ptr
-  %623 = load <2 x i64>, ptr %622, align 8
-  %624 = inttoptr i64 %774 to ptr
-  %625 = load <2 x i64>, ptr %624, align 8
-  %626 = icmp ne <2 x i64> %623, %625
-  %627 = bitcast <2 x i1> %626 to i2
-  %628 = zext i2 %627 to i64
-  br label %629
-629:
-  %630 = phi i64 [ 16, %621 ], [ 0, %618 ]
-  %631 = phi i64 [ %628, %621 ], [ 0, %618 ]
-  %632 = and i64 %396, 1
-  %633 = icmp eq i64 %632, 0
-  br i1 %633, label %781, label %634
-634:
-  %635 = add i64 %630, %1221
-  %636 = inttoptr i64 %635 to ptr
-  %637 = load i64, ptr %636, align 8
-  %638 = add i64 %630, %774
-  %639 = inttoptr i64 %638 to ptr
-  %640 = load i64, ptr %639, align 8
-  %641 = icmp ne i64 %637, %640
-  %642 = zext i1 %641 to i64
-  %643 = or i64 %631, %642
-  br label %781
-644:
-  %645 = load i64, ptr %70, align 8
-  %646 = sub nsw i64 0, %777
-  %647 = shl i64 %395, 3
-  %648 = add i64 %645, %647
-  %649 = inttoptr i64 %648 to ptr
-  store i64 %646, ptr %649, align 8
-  br label %948
-650:
-  %651 = load i64, ptr %71, align 8
-  %652 = mul nsw i64 %767, %395
-  %653 = add nsw i64 %651, %652
-  %654 = load i64, ptr %72, align 8
-  %655 = load i64, ptr %73, align 8
-  %656 = inttoptr i64 %654 to ptr
-  %657 = tail call i64 %656(i64 %1221, i64 %653, i64 %655)
-  %658 = load i64, ptr %73, align 8
-  %659 = add i64 %658, 88
-  %660 = inttoptr i64 %659 to ptr
-  %661 = load i64, ptr %660, align 8
-  %662 = load i64, ptr %74, align 8
-  br i1 %75, label %668, label %718
-663:
-  %664 = and i64 %729, %76
-  %665 = freeze i64 %664
-  %666 = icmp slt i64 %665, 0
-  %667 = select i1 %666, i64 %25, i64 0
-  br label %668
-668:
-  %669 = phi i64 [ 0, %650 ], [ %665, %663 ]
-  %670 = phi i64 [ 0, %650 ], [ %667, %663 ]
-  %671 = getelementptr i64, ptr %24, i64 %669
-  %672 = getelementptr i64, ptr %671, i64 %670
-  %673 = load i64, ptr %672, align 8
-  %674 = icmp eq i64 %673, 0
-  br i1 %674, label %699, label %675
-675:
-  %676 = phi i64 [ %692, %690 ], [ %669, %668 ]
-  %677 = icmp slt i64 %676, 0
-  %678 = select i1 %677, i64 %25, i64 0
-  %679 = getelementptr i64, ptr %24, i64 %676
-  %680 = getelementptr i64, ptr %679, i64 %678
-  %681 = load i64, ptr %680, align 8
-  %682 = add nsw i64 %681, -1
-  br i1 %75, label %753, label %683
-683:
-  %684 = icmp sgt i64 %681, 0
-  %685 = select i1 %684, i64 0, i64 %22
-  %686 = add i64 %685, %682
-  %687 = mul i64 %686, %23
-  %688 = getelementptr i64, ptr %21, i64 %687
-  br label %731
+  %622 = phi i64 [ 16, %613 ], [ 0, %610 ]
+  %623 = phi i64 [ %620, %613 ], [ 0, %610 ]
+  %624 = and i64 %388, 1
+  %625 = icmp eq i64 %624, 0
+  br i1 %625, label %766, label %626
+626:
+  %627 = add i64 %622, %1206
+  %628 = inttoptr i64 %627 to ptr
+  %629 = load i64, ptr %628, align 8
+  %630 = add i64 %622, %759
+  %631 = inttoptr i64 %630 to ptr
+  %632 = load i64, ptr %631, align 8
+  %633 = icmp ne i64 %629, %632
+  %634 = zext i1 %633 to i64
+  %635 = or i64 %623, %634
+  br label %766
+636:
+  %637 = load i64, ptr %70, align 8
+  %638 = sub nsw i64 0, %762
+  %639 = shl i64 %387, 3
+  %640 = add i64 %637, %639
+  %641 = inttoptr i64 %640 to ptr
+  store i64 %638, ptr %641, align 8
+  br label %933
+642:
+  %643 = load i64, ptr %71, align 8
+  %644 = mul nsw i64 %752, %387
+  %645 = add nsw i64 %643, %644
+  %646 = load i64, ptr %72, align 8
+  %647 = load i64, ptr %73, align 8
+  %648 = inttoptr i64 %646 to ptr
+  %649 = tail call i64 %648(i64 %1206, i64 %645, i64 %647)
+  %650 = load i64, ptr %73, align 8
+  %651 = add i64 %650, 88
+  %652 = inttoptr i64 %651 to ptr
+  %653 = load i64, ptr %652, align 8
+  %654 = load i64, ptr %74, align 8
+  br i1 %75, label %660, label %703
+655:
+  %656 = and i64 %714, %76
+  %657 = freeze i64 %656
+  %658 = icmp slt i64 %657, 0
+  %659 = select i1 %658, i64 %25, i64 0
+  br label %660
+660:
+  %661 = phi i64 [ 0, %642 ], [ %657, %655 ]
+  %662 = phi i64 [ 0, %642 ], [ %659, %655 ]
+  %663 = getelementptr i64, ptr %24, i64 %661
+  %664 = getelementptr i64, ptr %663, i64 %662
+  %665 = load i64, ptr %664, align 8
+  %666 = icmp eq i64 %665, 0
+  br i1 %666, label %687, label %676
+667:
+  %668 = add nsw i64 %678, 1
+  %669 = and i64 %668, %76
+  %670 = icmp slt i64 %669, 0
+  %671 = select i1 %670, i64 %25, i64 0
+  %672 = getelementptr i64, ptr %24, i64 %669
+  %673 = getelementptr i64, ptr %672, i64 %671
+  %674 = load i64, ptr %673, align 8
+  %675 = icmp eq i64 %674, 0
+  br i1 %675, label %689, label %676
+676:
+  %677 = phi i64 [ %674, %667 ], [ %665, %660 ]
+  %678 = phi i64 [ %669, %667 ], [ %661, %660 ]
+  %679 = add nsw i64 %677, -1
+  br i1 %75, label %738, label %680
+680:
+  %681 = icmp sgt i64 %677, 0
+  %682 = select i1 %681, i64 0, i64 %22
+  %683 = add i64 %682, %679
+  %684 = mul i64 %683, %23
+  %685 = getelementptr i64, ptr %21, i64 %684
+  br label %716
+686:
+  br i1 %727, label %738, label %667
+687:
+  %688 = icmp eq i64 %654, %22
+  br i1 %688, label %1232, label %692
 689:
-  br i1 %742, label %753, label %690
-690:
-  %691 = add nsw i64 %676, 1
-  %692 = and i64 %691, %76
-  %693 = icmp slt i64 %692, 0
-  %694 = select i1 %693, i64 %25, i64 0
-  %695 = getelementptr i64, ptr %24, i64 %692
-  %696 = getelementptr i64, ptr %695, i64 %694
-  %697 = load i64, ptr %696, align 8
-  %698 = icmp eq i64 %697, 0
-  br i1 %698, label %701, label %675
-699:
-  %700 = icmp eq i64 %662, %22
-  br i1 %700, label %1247, label %703
-701:
-  %702 = icmp eq i64 %662, %22
-  br i1 %702, label %1247, label %704
+  %690 = getelementptr i64, ptr %672, i64 %671
+  %691 = icmp eq i64 %654, %22
+  br i1 %691, label %1232, label %693
+692:
+  br i1 %75, label %700, label %693
+693:
+  %694 = phi ptr [ %664, %692 ], [ %690, %689 ]
+  %695 = icmp slt i64 %654, 0
+  %696 = select i1 %695, i64 %22, i64 0
+  %697 = add i64 %696, %654
+  %698 = mul i64 %697, %23
+  %699 = getelementptr i64, ptr %21, i64 %698
+  br label %729
+700:
+  %701 = phi ptr [ %664, %692 ], [ %694, %729 ]
+  %702 = add nsw i64 %654, 1
+  store i64 %702, ptr %701, align 8
+  br label %738
 703:
-  br i1 %75, label %711, label %704
-704:
-  %705 = phi i64 [ %669, %703 ], [ %692, %701 ]
-  %706 = icmp slt i64 %662, 0
-  %707 = select i1 %706, i64 %22, i64 0
-  %708 = add i64 %707, %662
-  %709 = mul i64 %708, %23
-  %710 = getelementptr i64, ptr %21, i64 %709
-  br label %744
-711:
-  %712 = phi i64 [ %669, %703 ], [ %705, %744 ]
-  %713 = add nsw i64 %662, 1
-  %714 = icmp slt i64 %712, 0
-  %715 = select i1 %714, i64 %25, i64 0
-  %716 = getelementptr i64, ptr %24, i64 %712
-  %717 = getelementptr i64, ptr %716, i64 %715
-  store i64 %713, ptr %717, align 8
-  br label %753
-718:
-  %719 = phi i64 [ %729, %718 ], [ 0, %650 ]
-  %720 = phi i64 [ %721, %718 ], [ 0, %650 ]
-  %721 = add nuw nsw i64 %720, 1
-  %722 = shl i64 %720, 3
-  %723 = add i64 %722, %661
+  %704 = phi i64 [ %714, %703 ], [ 0, %642 ]
+  %705 = phi i64 [ %706, %703 ], [ 0, %642 ]
+  %706 = add nuw nsw i64 %705, 1
+  %707 = shl i64 %705, 3
+  %708 = add i64 %707, %653
+  %709 = inttoptr i64 %708 to ptr
+  %710 = load i64, ptr %709, align 8
+  %711 = xor i64 %710, %704
+  %712 = mul i64 %711, -7046029254386353131
+  %713 = lshr i64 %712, 29
+  %714 = xor i64 %713, %712
+  %715 = icmp eq i64 %23, %706
+  br i1 %715, label %655, label %703
+716:
+  %717 = phi i1 [ true, %680 ], [ %727, %716 ]
+  %718 = phi i64 [ 0, %680 ], [ %719, %716 ]
+  %719 = add nuw nsw i64 %718, 1
+  %720 = getelementptr i64, ptr %685, i64 %718
+  %721 = load i64, ptr %720, align 8
+  %722 = shl i64 %718, 3
+  %723 = add i64 %722, %653
   %724 = inttoptr i64 %723 to ptr
   %725 = load i64, ptr %724, align 8
-  %726 = xor i64 %725, %719
-  %727 = mul i64 %726, -7046029254386353131
-  %728 = lshr i64 %727, 29
-  %729 = xor i64 %728, %727
-  %730 = icmp eq i64 %23, %721
-  br i1 %730, label %663, label %718
-731:
-  %732 = phi i1 [ true, %683 ], [ %742, %731 ]
-  %733 = phi i64 [ 0, %683 ], [ %734, %731 ]
-  %734 = add nuw nsw i64 %733, 1
-  %735 = getelementptr i64, ptr %688, i64 %733
-  %736 = load i64, ptr %735, align 8
-  %737 = shl i64 %733, 3
-  %738 = add i64 %737, %661
-  %739 = inttoptr i64 %738 to ptr
-  %740 = load i64, ptr %739, align 8
-  %741 = icmp eq i64 %736, %740
-  %742 = and i1 %732, %741
-  %743 = icmp eq i64 %23, %734
-  br i1 %743, label %689, label %731
-744:
-  %745 = phi i64 [ 0, %704 ], [ %746, %744 ]
-  %746 = add nuw nsw i64 %745, 1
-  %747 = shl i64 %745, 3
-  %748 = add i64 %747, %661
-  %749 = inttoptr i64 %748 to ptr
-  %750 = load i64, ptr %749, align 8
-  %751 = getelementptr i64, ptr %710, i64 %745
-  store i64 %750, ptr %751, align 8
-  %752 = icmp eq i64 %23, %746
-  br i1 %752, label %711, label %744
-753:
-  %754 = phi i64 [ %662, %711 ], [ %682, %675 ], [ %682, %689 ]
-  %755 = icmp slt i64 %754, 0
-  br i1 %755, label %1247, label %756
-756:
-  %757 = load i64, ptr %74, align 8
-  %758 = add nuw nsw i64 %754, 1
-  %759 = tail call i64 @llvm.smax.i64(i64 %758, i64 %757)
-  store i64 %759, ptr %74, align 8
-  %760 = icmp slt i64 %1220, 0
-  %761 = select i1 %760, i64 %10, i64 0
-  %762 = getelementptr i32, ptr %9, i64 %1220
-  %763 = getelementptr i32, ptr %762, i64 %761
-  %764 = trunc i64 %754 to i32
-  store i32 %764, ptr %763, align 4
-  %765 = icmp sgt i64 %396, 3
-  br i1 %765, label %784, label %795
+  %726 = icmp eq i64 %721, %725
+  %727 = and i1 %717, %726
+  %728 = icmp eq i64 %23, %719
+  br i1 %728, label %686, label %716
+729:
+  %730 = phi i64 [ 0, %693 ], [ %731, %729 ]
+  %731 = add nuw nsw i64 %730, 1
+  %732 = shl i64 %730, 3
+  %733 = add i64 %732, %653
+  %734 = inttoptr i64 %733 to ptr
+  %735 = load i64, ptr %734, align 8
+  %736 = getelementptr i64, ptr %699, i64 %730
+  store i64 %735, ptr %736, align 8
+  %737 = icmp eq i64 %23, %731
+  br i1 %737, label %700, label %729
+738:
+  %739 = phi i64 [ %654, %700 ], [ %679, %676 ], [ %679, %686 ]
+  %740 = icmp slt i64 %739, 0
+  br i1 %740, label %1232, label %741
+741:
+  %742 = load i64, ptr %74, align 8
+  %743 = add nuw nsw i64 %739, 1
+  %744 = tail call i64 @llvm.smax.i64(i64 %743, i64 %742)
+  store i64 %744, ptr %74, align 8
+  %745 = icmp slt i64 %1205, 0
+  %746 = select i1 %745, i64 %10, i64 0
+  %747 = getelementptr i32, ptr %9, i64 %1205
+  %748 = getelementptr i32, ptr %747, i64 %746
+  %749 = trunc i64 %739 to i32
+  store i32 %749, ptr %748, align 4
+  %750 = icmp slt i64 %388, 4
+  br i1 %750, label %780, label %769
+751:
+  %752 = phi i64 [ %449, %436 ], [ %504, %494 ]
+  %753 = phi i64 [ %480, %436 ], [ %503, %494 ]
+  %754 = or i64 %753, 4294967296
+  %755 = load i64, ptr %69, align 8
+  %756 = and i64 %754, %755
+  %757 = add i64 %752, 8
+  %758 = mul i64 %756, %757
+  %759 = add nsw i64 %758, %389
+  %760 = add i64 %759, %752
+  %761 = inttoptr i64 %760 to ptr
+  %762 = load i64, ptr %761, align 8
+  %763 = icmp slt i64 %762, 1
+  %764 = icmp sgt i64 %762, %1205
+  %765 = select i1 %763, i1 true, i1 %764
+  br i1 %765, label %642, label %537
 766:
-  %767 = phi i64 [ %457, %444 ], [ %512, %502 ]
-  %768 = phi i64 [ %488, %444 ], [ %511, %502 ]
-  %769 = or i64 %768, 4294967296
-  %770 = load i64, ptr %69, align 8
-  %771 = and i64 %769, %770
-  %772 = add i64 %767, 8
-  %773 = mul i64 %771, %772
-  %774 = add nsw i64 %773, %397
-  %775 = add i64 %774, %767
-  %776 = inttoptr i64 %775 to ptr
-  %777 = load i64, ptr %776, align 8
-  %778 = icmp slt i64 %777, 1
-  %779 = icmp sgt i64 %777, %1220
-  %780 = select i1 %778, i1 true, i1 %779
-  br i1 %780, label %650, label %545
-781:
-  %782 = phi i64 [ %617, %583 ], [ %643, %634 ], [ %631, %629 ]
+  %767 = phi i64 [ %609, %575 ], [ %635, %626 ], [ %623, %621 ]
+  %768 = icmp eq i64 %767, 0
+  br i1 %768, label %636, label %642
+769:
+  %770 = phi i64 [ %778, %769 ], [ 4, %741 ]
+  %771 = phi i64 [ %770, %769 ], [ 0, %741 ]
+  %772 = shl nsw i64 %771, 3
+  %773 = add nsw i64 %772, %1206
+  %774 = add nsw i64 %772, %759
+  %775 = inttoptr i64 %773 to ptr
+  %776 = load <4 x i64>, ptr %775, align 8
+  %777 = inttoptr i64 %774 to ptr
+  store <4 x i64> %776, ptr %777, align 8
+  %778 = add nuw nsw i64 %770, 4
+  %779 = icmp sgt i64 %778, %388
+  br i1 %779, label %780, label %769
+780:
+  %781 = phi i64 [ 0, %741 ], [ %770, %769 ]
+  %782 = and i64 %388, 2
   %783 = icmp eq i64 %782, 0
-  br i1 %783, label %644, label %650
+  br i1 %783, label %792, label %784
 784:
-  %785 = phi i64 [ %792, %784 ], [ 0, %756 ]
-  %786 = shl nsw i64 %785, 3
-  %787 = add nsw i64 %786, %1221
-  %788 = add nsw i64 %786, %774
-  %789 = inttoptr i64 %787 to ptr
-  %790 = load <4 x i64>, ptr %789, align 8
-  %791 = inttoptr i64 %788 to ptr
-  store <4 x i64> %790, ptr %791, align 8
-  %792 = add nuw nsw i64 %785, 4
-  %793 = add nuw nsw i64 %785, 8
-  %794 = icmp sgt i64 %793, %396
-  br i1 %794, label %795, label %784
-795:
-  %796 = phi i64 [ 0, %756 ], [ %792, %784 ]
-  %797 = and i64 %396, 2
-  %798 = icmp eq i64 %797, 0
-  br i1 %798, label %807, label %799
-799:
-  %800 = shl nsw i64 %796, 3
-  %801 = add nsw i64 %800, %1221
-  %802 = add nsw i64 %800, %774
-  %803 = inttoptr i64 %801 to ptr
-  %804 = load <2 x i64>, ptr %803, align 8
-  %805 = inttoptr i64 %802 to ptr
-  store <2 x i64> %804, ptr %805, align 8
-  %806 = add nsw i64 %796, 2
-  br label %807
-807:
-  %808 = phi i64 [ %806, %799 ], [ %796, %795 ]
-  %809 = and i64 %396, 1
-  %810 = icmp eq i64 %809, 0
-  br i1 %810, label %818, label %811
+  %785 = shl nsw i64 %781, 3
+  %786 = add nsw i64 %785, %1206
+  %787 = add nsw i64 %785, %759
+  %788 = inttoptr i64 %786 to ptr
+  %789 = load <2 x i64>, ptr %788, align 8
+  %790 = inttoptr i64 %787 to ptr
+  store <2 x i64> %789, ptr %790, align 8
+  %791 = or disjoint i64 %781, 2
+  br label %792
+792:
+  %793 = phi i64 [ %791, %784 ], [ %781, %780 ]
+  %794 = and i64 %388, 1
+  %795 = icmp eq i64 %794, 0
+  br i1 %795, label %803, label %796
+796:
+  %797 = shl i64 %793, 3
+  %798 = add i64 %797, %1206
+  %799 = inttoptr i64 %798 to ptr
+  %800 = load i64, ptr %799, align 8
+  %801 = add i64 %797, %759
+  %802 = inttoptr i64 %801 to ptr
+  store i64 %800, ptr %802, align 8
+  br label %803
+803:
+  %804 = add nsw i64 %1205, 1
+  store i64 %804, ptr %761, align 8
+  %805 = icmp slt i64 %645, 0
+  br i1 %805, label %1232, label %806
+806:
+  %807 = phi i64 [ %645, %803 ], [ %1206, %384 ]
+  %808 = icmp eq i64 %807, 0
+  br i1 %808, label %933, label %809
+809:
+  br i1 %77, label %810, label %891
+810:
+  br i1 %56, label %811, label %853
 811:
-  %812 = shl i64 %808, 3
-  %813 = add i64 %812, %1221
-  %814 = inttoptr i64 %813 to ptr
-  %815 = load i64, ptr %814, align 8
-  %816 = add i64 %812, %774
-  %817 = inttoptr i64 %816 to ptr
-  store i64 %815, ptr %817, align 8
-  br label %818
-818:
-  %819 = add nsw i64 %1220, 1
-  store i64 %819, ptr %776, align 8
-  %820 = icmp slt i64 %653, 0
-  br i1 %820, label %1247, label %821
-821:
-  %822 = phi i64 [ %653, %818 ], [ %1221, %392 ]
-  %823 = icmp eq i64 %822, 0
-  br i1 %823, label %948, label %824
-824:
-  br i1 %77, label %825, label %906
-825:
-  br i1 %56, label %826, label %868
-826:
-  %827 = phi i64 [ %866, %826 ], [ 0, %825 ]
-  %828 = phi i64 [ %865, %826 ], [ -7046029254386353131, %825 ]
-  %829 = shl nsw i64 %827, 3
-  %830 = add nsw i64 %829, %822
-  %831 = inttoptr i64 %830 to ptr
-  %832 = load <8 x i32>, ptr %831, align 8
-  %833 = add i64 %830, 32
-  %834 = inttoptr i64 %833 to ptr
-  %835 = load <8 x i32>, ptr %834, align 8
-  %836 = add i64 %830, 64
-  %837 = inttoptr i64 %836 to ptr
-  %838 = load <8 x i32>, ptr %837, align 8
-  %839 = add <8 x i32> %832, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %840 = bitcast <8 x i32> %839 to <4 x i64>
-  %841 = bitcast <8 x i32> %839 to <4 x i64>
-  %842 = and <4 x i64> %841, splat (i64 4294967295)
-  %843 = lshr <4 x i64> %840, splat (i64 32)
-  %844 = mul nuw <4 x i64> %842, %843
-  %845 = add <8 x i32> %835, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %846 = bitcast <8 x i32> %845 to <4 x i64>
-  %847 = bitcast <8 x i32> %845 to <4 x i64>
-  %848 = and <4 x i64> %847, splat (i64 4294967295)
-  %849 = lshr <4 x i64> %846, splat (i64 32)
-  %850 = mul nuw <4 x i64> %848, %849
-  %851 = add <8 x i32> %838, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %852 = bitcast <8 x i32> %851 to <4 x i64>
-  %853 = bitcast <8 x i32> %851 to <4 x i64>
-  %854 = and <4 x i64> %853, splat (i64 4294967295)
-  %855 = lshr <4 x i64> %852, splat (i64 32)
-  %856 = mul nuw <4 x i64> %854, %855
-  %857 = add <4 x i64> %850, %844
-  %858 = add <4 x i64> %857, %856
-  %859 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %858)
-  %860 = xor i64 %859, %828
-  %861 = zext i64 %860 to i128
-  %862 = mul nuw i128 %861, 15485907386658061715
-  %863 = lshr i128 %862, 64
-  %864 = xor i128 %863, %862
-  %865 = trunc i128 %864 to i64
-  %866 = add nuw nsw i64 %827, 12
-  %867 = icmp slt i64 %866, %55
-  br i1 %867, label %826, label %868
-868:
-  %869 = phi i64 [ -7046029254386353131, %825 ], [ %865, %826 ]
-  %870 = add nsw i64 %822, %57
-  %871 = inttoptr i64 %870 to ptr
-  %872 = load <8 x i32>, ptr %871, align 8
-  %873 = add i64 %89, %870
-  %874 = inttoptr i64 %873 to ptr
-  %875 = load <8 x i32>, ptr %874, align 8
-  %876 = add i64 %91, %822
-  %877 = inttoptr i64 %876 to ptr
-  %878 = load <8 x i32>, ptr %877, align 8
-  %879 = add <8 x i32> %872, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %880 = bitcast <8 x i32> %879 to <4 x i64>
-  %881 = bitcast <8 x i32> %879 to <4 x i64>
-  %882 = and <4 x i64> %881, splat (i64 4294967295)
-  %883 = lshr <4 x i64> %880, splat (i64 32)
-  %884 = mul nuw <4 x i64> %882, %883
-  %885 = add <8 x i32> %875, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %886 = bitcast <8 x i32> %885 to <4 x i64>
-  %887 = bitcast <8 x i32> %885 to <4 x i64>
-  %888 = and <4 x i64> %887, splat (i64 4294967295)
-  %889 = lshr <4 x i64> %886, splat (i64 32)
-  %890 = mul nuw <4 x i64> %888, %889
-  %891 = add <8 x i32> %878, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %892 = bitcast <8 x i32> %891 to <4 x i64>
-  %893 = bitcast <8 x i32> %891 to <4 x i64>
-  %894 = and <4 x i64> %893, splat (i64 4294967295)
-  %895 = lshr <4 x i64> %892, splat (i64 32)
-  %896 = mul nuw <4 x i64> %894, %895
-  %897 = add <4 x i64> %890, %884
-  %898 = add <4 x i64> %897, %896
-  %899 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %898)
-  %900 = xor i64 %899, %869
-  %901 = zext i64 %900 to i128
-  %902 = mul nuw i128 %901, 15485907386658061715
-  %903 = lshr i128 %902, 64
-  %904 = xor i128 %903, %902
-  %905 = trunc i128 %904 to i64
-  br label %1229
-906:
-  br i1 %96, label %907, label %924
-907:
-  %908 = phi i64 [ -7046029254386353131, %906 ], [ %946, %926 ]
-  br i1 %54, label %914, label %909
+  %812 = phi i64 [ %850, %811 ], [ -7046029254386353131, %810 ]
+  %813 = phi i64 [ %851, %811 ], [ 0, %810 ]
+  %814 = shl nsw i64 %813, 3
+  %815 = add nsw i64 %814, %807
+  %816 = inttoptr i64 %815 to ptr
+  %817 = load <8 x i32>, ptr %816, align 8
+  %818 = add i64 %815, 32
+  %819 = inttoptr i64 %818 to ptr
+  %820 = load <8 x i32>, ptr %819, align 8
+  %821 = add i64 %815, 64
+  %822 = inttoptr i64 %821 to ptr
+  %823 = load <8 x i32>, ptr %822, align 8
+  %824 = add <8 x i32> %817, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %825 = bitcast <8 x i32> %824 to <4 x i64>
+  %826 = bitcast <8 x i32> %824 to <4 x i64>
+  %827 = and <4 x i64> %826, splat (i64 4294967295)
+  %828 = lshr <4 x i64> %825, splat (i64 32)
+  %829 = mul nuw <4 x i64> %827, %828
+  %830 = add <8 x i32> %820, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %831 = bitcast <8 x i32> %830 to <4 x i64>
+  %832 = bitcast <8 x i32> %830 to <4 x i64>
+  %833 = and <4 x i64> %832, splat (i64 4294967295)
+  %834 = lshr <4 x i64> %831, splat (i64 32)
+  %835 = mul nuw <4 x i64> %833, %834
+  %836 = add <8 x i32> %823, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %837 = bitcast <8 x i32> %836 to <4 x i64>
+  %838 = bitcast <8 x i32> %836 to <4 x i64>
+  %839 = and <4 x i64> %838, splat (i64 4294967295)
+  %840 = lshr <4 x i64> %837, splat (i64 32)
+  %841 = mul nuw <4 x i64> %839, %840
+  %842 = add <4 x i64> %835, %829
+  %843 = add <4 x i64> %842, %841
+  %844 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %843)
+  %845 = xor i64 %844, %812
+  %846 = zext i64 %845 to i128
+  %847 = mul nuw i128 %846, 15485907386658061715
+  %848 = lshr i128 %847, 64
+  %849 = xor i128 %848, %847
+  %850 = trunc i128 %849 to i64
+  %851 = add nuw nsw i64 %813, 12
+  %852 = icmp slt i64 %851, %55
+  br i1 %852, label %811, label %853
+853:
+  %854 = phi i64 [ -7046029254386353131, %810 ], [ %850, %811 ]
+  %855 = add nsw i64 %807, %57
+  %856 = inttoptr i64 %855 to ptr
+  %857 = load <8 x i32>, ptr %856, align 8
+  %858 = add i64 %89, %855
+  %859 = inttoptr i64 %858 to ptr
+  %860 = load <8 x i32>, ptr %859, align 8
+  %861 = add i64 %91, %807
+  %862 = inttoptr i64 %861 to ptr
+  %863 = load <8 x i32>, ptr %862, align 8
+  %864 = add <8 x i32> %857, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %865 = bitcast <8 x i32> %864 to <4 x i64>
+  %866 = bitcast <8 x i32> %864 to <4 x i64>
+  %867 = and <4 x i64> %866, splat (i64 4294967295)
+  %868 = lshr <4 x i64> %865, splat (i64 32)
+  %869 = mul nuw <4 x i64> %867, %868
+  %870 = add <8 x i32> %860, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %871 = bitcast <8 x i32> %870 to <4 x i64>
+  %872 = bitcast <8 x i32> %870 to <4 x i64>
+  %873 = and <4 x i64> %872, splat (i64 4294967295)
+  %874 = lshr <4 x i64> %871, splat (i64 32)
+  %875 = mul nuw <4 x i64> %873, %874
+  %876 = add <8 x i32> %863, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %877 = bitcast <8 x i32> %876 to <4 x i64>
+  %878 = bitcast <8 x i32> %876 to <4 x i64>
+  %879 = and <4 x i64> %878, splat (i64 4294967295)
+  %880 = lshr <4 x i64> %877, splat (i64 32)
+  %881 = mul nuw <4 x i64> %879, %880
+  %882 = add <4 x i64> %875, %869
+  %883 = add <4 x i64> %882, %881
+  %884 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %883)
+  %885 = xor i64 %884, %854
+  %886 = zext i64 %885 to i128
+  %887 = mul nuw i128 %886, 15485907386658061715
+  %888 = lshr i128 %887, 64
+  %889 = xor i128 %888, %887
+  %890 = trunc i128 %889 to i64
+  br label %1214
+891:
+  br i1 %96, label %892, label %909
+892:
+  %893 = phi i64 [ -7046029254386353131, %891 ], [ %931, %911 ]
+  br i1 %54, label %899, label %894
+894:
+  %895 = add i64 %807, %86
+  %896 = inttoptr i64 %895 to ptr
+  %897 = load i64, ptr %896, align 8
+  %898 = xor i64 %897, %893
+  br label %899
+899:
+  %900 = phi i64 [ %898, %894 ], [ %893, %892 ]
+  %901 = lshr i64 %900, 32
+  %902 = xor i64 %901, %900
+  %903 = mul i64 %902, -2960836687051489901
+  %904 = lshr i64 %903, 32
+  %905 = xor i64 %904, %903
+  %906 = mul i64 %905, -2960836687051489901
+  %907 = lshr i64 %906, 32
+  %908 = xor i64 %907, %906
+  br label %1214
 909:
-  %910 = add i64 %822, %86
-  %911 = inttoptr i64 %910 to ptr
-  %912 = load i64, ptr %911, align 8
-  %913 = xor i64 %912, %908
-  br label %914
-914:
-  %915 = phi i64 [ %913, %909 ], [ %908, %907 ]
-  %916 = lshr i64 %915, 32
-  %917 = xor i64 %916, %915
-  %918 = mul i64 %917, -2960836687051489901
-  %919 = lshr i64 %918, 32
-  %920 = xor i64 %919, %918
-  %921 = mul i64 %920, -2960836687051489901
-  %922 = lshr i64 %921, 32
-  %923 = xor i64 %922, %921
-  br label %1229
-924:
-  %925 = add i64 %822, 8
-  br label %926
-926:
-  %927 = phi i64 [ -7046029254386353131, %924 ], [ %946, %926 ]
-  %928 = phi i64 [ 0, %924 ], [ %931, %926 ]
-  %929 = phi i64 [ %85, %924 ], [ %930, %926 ]
-  %930 = add nsw i64 %929, -1
-  %931 = add nuw nsw i64 %928, 2
-  %932 = shl i64 %928, 3
-  %933 = add i64 %932, %822
-  %934 = inttoptr i64 %933 to ptr
-  %935 = load i64, ptr %934, align 8
-  %936 = xor i64 %935, -2960836687051489901
-  %937 = add i64 %925, %932
-  %938 = inttoptr i64 %937 to ptr
-  %939 = load i64, ptr %938, align 8
-  %940 = xor i64 %939, %927
-  %941 = zext i64 %936 to i128
-  %942 = zext i64 %940 to i128
-  %943 = mul nuw i128 %942, %941
-  %944 = lshr i128 %943, 64
-  %945 = xor i128 %944, %943
-  %946 = trunc i128 %945 to i64
-  %947 = icmp sgt i64 %929, 1
-  br i1 %947, label %926, label %907
-948:
-  %949 = add nsw i64 %1220, 1
-  br label %1203
-950:
-  %951 = zext i1 %1205 to i8
-  br label %952
+  %910 = add i64 %807, 8
+  br label %911
+911:
+  %912 = phi i64 [ -7046029254386353131, %909 ], [ %931, %911 ]
+  %913 = phi i64 [ 0, %909 ], [ %916, %911 ]
+  %914 = phi i64 [ %85, %909 ], [ %915, %911 ]
+  %915 = add nsw i64 %914, -1
+  %916 = add nuw nsw i64 %913, 2
+  %917 = shl i64 %913, 3
+  %918 = add i64 %917, %807
+  %919 = inttoptr i64 %918 to ptr
+  %920 = load i64, ptr %919, align 8
+  %921 = xor i64 %920, -2960836687051489901
+  %922 = add i64 %910, %917
+  %923 = inttoptr i64 %922 to ptr
+  %924 = load i64, ptr %923, align 8
+  %925 = xor i64 %924, %912
+  %926 = zext i64 %921 to i128
+  %927 = zext i64 %925 to i128
+  %928 = mul nuw i128 %927, %926
+  %929 = lshr i128 %928, 64
+  %930 = xor i128 %929, %928
+  %931 = trunc i128 %930 to i64
+  %932 = icmp sgt i64 %914, 1
+  br i1 %932, label %911, label %892
+933:
+  %934 = add nsw i64 %1205, 1
+  br label %1188
+935:
+  %936 = zext i1 %1190 to i8
+  br label %937
+937:
+  %938 = phi i64 [ %106, %1194 ], [ %1189, %935 ], [ %106, %1192 ]
+  %939 = phi i8 [ 1, %1194 ], [ %936, %935 ], [ 1, %1192 ]
+  %940 = icmp slt i64 %107, 0
+  %941 = select i1 %940, i64 %15, i64 0
+  %942 = getelementptr i8, ptr %14, i64 %107
+  %943 = getelementptr i8, ptr %942, i64 %941
+  store i8 %939, ptr %943, align 1
+  %944 = add nsw i64 %107, 1
+  %945 = icmp slt i64 %107, -1
+  %946 = select i1 %945, i64 %6, i64 0
+  %947 = getelementptr i64, ptr %5, i64 %944
+  %948 = getelementptr i64, ptr %947, i64 %946
+  store i64 %938, ptr %948, align 8
+  %949 = icmp slt i64 %944, %15
+  %950 = icmp slt i64 %193, 512
+  %951 = select i1 %949, i1 %950, i1 false
+  br i1 %951, label %104, label %952
 952:
-  %953 = phi i64 [ %107, %1209 ], [ %1204, %950 ], [ %107, %1207 ]
-  %954 = phi i8 [ 1, %1209 ], [ %951, %950 ], [ 1, %1207 ]
-  %955 = icmp slt i64 %106, 0
-  %956 = select i1 %955, i64 %15, i64 0
-  %957 = getelementptr i8, ptr %14, i64 %106
-  %958 = getelementptr i8, ptr %957, i64 %956
-  store i8 %954, ptr %958, align 1
-  %959 = add nsw i64 %106, 1
-  %960 = icmp slt i64 %106, -1
-  %961 = select i1 %960, i64 %6, i64 0
-  %962 = getelementptr i64, ptr %5, i64 %959
-  %963 = getelementptr i64, ptr %962, i64 %961
-  store i64 %953, ptr %963, align 8
-  %964 = icmp slt i64 %959, %15
-  %965 = icmp slt i64 %194, 512
-  %966 = select i1 %964, i1 %965, i1 false
-  br i1 %966, label %105, label %967
-967:
-  %968 = phi i64 [ %98, %97 ], [ %106, %183 ], [ %959, %952 ]
-  %969 = phi i64 [ %103, %97 ], [ %107, %183 ], [ %953, %952 ]
-  %970 = load i64, ptr %0, align 8
-  %971 = sub nsw i64 %969, %103
-  %972 = icmp slt i64 %971, 1
-  br i1 %972, label %1199, label %973
-973:
-  %974 = load i64, ptr %92, align 8
-  %975 = load i64, ptr %93, align 8
-  %976 = sub nsw i64 64, %975
-  %977 = load i64, ptr %94, align 8
-  %978 = load i64, ptr %41, align 8
-  br label %1156
+  %953 = phi i64 [ %107, %182 ], [ %944, %937 ]
+  %954 = phi i64 [ %106, %182 ], [ %938, %937 ]
+  %955 = load i64, ptr %0, align 8
+  %956 = sub nsw i64 %954, %103
+  %957 = icmp slt i64 %956, 1
+  br i1 %957, label %1184, label %958
+958:
+  %959 = load i64, ptr %92, align 8
+  %960 = load i64, ptr %93, align 8
+  %961 = sub nsw i64 64, %960
+  %962 = load i64, ptr %94, align 8
+  %963 = load i64, ptr %41, align 8
+  br label %1141
+964:
+  %965 = shl nsw i64 %955, 3
+  %966 = icmp sgt i64 %955, 3
+  %967 = and i64 %955, 2
+  %968 = icmp eq i64 %967, 0
+  %969 = and i64 %955, 1
+  %970 = icmp eq i64 %969, 0
+  %971 = tail call i64 @llvm.usub.sat.i64(i64 %955, i64 12)
+  %972 = icmp sgt i64 %971, 0
+  %973 = shl nsw i64 %971, 3
+  %974 = sub nsw i64 %955, %971
+  %975 = add nsw i64 %974, -4
+  %976 = shl i64 %975, 2
+  %977 = and i64 %976, -8
+  %978 = shl i64 %975, 3
+  br label %1174
 979:
-  %980 = shl nsw i64 %970, 3
-  %981 = icmp sgt i64 %970, 3
-  %982 = and i64 %970, 2
-  %983 = icmp eq i64 %982, 0
-  %984 = and i64 %970, 1
-  %985 = icmp eq i64 %984, 0
-  %986 = tail call i64 @llvm.usub.sat.i64(i64 %970, i64 12)
-  %987 = icmp sgt i64 %986, 0
-  %988 = shl nsw i64 %986, 3
-  %989 = sub nsw i64 %970, %986
-  %990 = add nsw i64 %989, -4
-  %991 = shl i64 %990, 2
-  %992 = and i64 %991, -8
-  %993 = shl i64 %990, 3
-  br label %1189
-994:
-  %995 = xor i64 %1197, -1
-  %996 = getelementptr i32, ptr %7, i64 %995
-  %997 = load i32, ptr %996, align 4
-  %998 = icmp slt i64 %1192, 0
-  %999 = select i1 %998, i64 %8, i64 0
-  %1000 = getelementptr i32, ptr %7, i64 %1192
-  %1001 = getelementptr i32, ptr %1000, i64 %999
-  store i32 %997, ptr %1001, align 4
-  %1002 = getelementptr i32, ptr %9, i64 %995
-  %1003 = load i32, ptr %1002, align 4
-  %1004 = select i1 %998, i64 %10, i64 0
-  br label %1149
-1005:
-  %1006 = load i64, ptr %92, align 8
-  %1007 = add i64 %1006, %1194
-  %1008 = inttoptr i64 %1007 to ptr
-  %1009 = load i64, ptr %1008, align 8
-  %1010 = load i64, ptr %94, align 8
-  %1011 = load i64, ptr %93, align 8
-  %1012 = load i64, ptr %41, align 8
-  %1013 = shl i64 64, %1011
-  %1014 = add nsw i64 %1013, -1
-  %1015 = sub nsw i64 64, %1011
-  %1016 = lshr i64 %1009, %1015
-  %1017 = shl nsw i64 %1016, 6
-  %1018 = lshr i64 %1009, 32
-  %1019 = trunc nuw i64 %1018 to i32
-  %1020 = insertelement <8 x i32> poison, i32 %1019, i64 0
-  %1021 = shufflevector <8 x i32> %1020, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1022 = inttoptr i64 %1197 to ptr
-  %1023 = add nuw nsw i64 %1197, %988
-  %1024 = inttoptr i64 %1023 to ptr
-  %1025 = add i64 %1023, %992
-  %1026 = inttoptr i64 %1025 to ptr
-  %1027 = add i64 %1023, %993
-  %1028 = inttoptr i64 %1027 to ptr
-  br label %1029
-1029:
-  %1030 = phi i64 [ %1017, %1005 ], [ %1139, %1137 ]
-  %1031 = add nsw i64 %1030, %1010
-  %1032 = inttoptr i64 %1031 to ptr
-  %1033 = load <16 x i32>, ptr %1032, align 64
-  %1034 = shufflevector <16 x i32> %1033, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1035 = icmp eq <8 x i32> %1034, %1021
-  %1036 = bitcast <8 x i1> %1035 to i8
-  %1037 = icmp eq i8 %1036, 0
-  br i1 %1037, label %1133, label %1038
-1038:
-  %1039 = zext i8 %1036 to i64
-  br label %1040
-1040:
-  %1041 = phi i64 [ %1131, %1129 ], [ %1039, %1038 ]
-  %1042 = tail call i64 @llvm.cttz.i64(i64 %1041, i1 false)
-  %1043 = shl nuw nsw i64 %1042, 3
-  %1044 = add i64 %1043, %1031
-  %1045 = inttoptr i64 %1044 to ptr
-  %1046 = load i64, ptr %1045, align 8
-  %1047 = and i64 %1046, 4294967295
-  %1048 = add nsw i64 %1047, -1
-  %1049 = mul nsw i64 %980, %1048
-  %1050 = add nsw i64 %1049, %1012
-  br i1 %981, label %1051, label %1108
-1051:
-  br i1 %987, label %1052, label %1085
-1052:
-  %1053 = phi i64 [ %1082, %1052 ], [ 0, %1051 ]
-  %1054 = phi i64 [ %1083, %1052 ], [ 0, %1051 ]
-  %1055 = shl nsw i64 %1054, 3
-  %1056 = add nsw i64 %1055, %1050
-  %1057 = add nuw nsw i64 %1055, %1197
-  %1058 = inttoptr i64 %1056 to ptr
-  %1059 = load <4 x i64>, ptr %1058, align 8
-  %1060 = add i64 %1056, 32
-  %1061 = inttoptr i64 %1060 to ptr
-  %1062 = load <4 x i64>, ptr %1061, align 8
-  %1063 = add i64 %1056, 64
-  %1064 = inttoptr i64 %1063 to ptr
-  %1065 = load <4 x i64>, ptr %1064, align 8
-  %1066 = inttoptr i64 %1057 to ptr
-  %1067 = load <4 x i64>, ptr %1066, align 8
-  %1068 = add nuw i64 %1057, 32
-  %1069 = inttoptr i64 %1068 to ptr
-  %1070 = load <4 x i64>, ptr %1069, align 8
-  %1071 = add nuw i64 %1057, 64
-  %1072 = inttoptr i64 %1071 to ptr
-  %1073 = load <4 x i64>, ptr %1072, align 8
-  %1074 = icmp ne <4 x i64> %1059, %1067
-  %1075 = icmp ne <4 x i64> %1062, %1070
-  %1076 = or <4 x i1> %1074, %1075
-  %1077 = icmp ne <4 x i64> %1065, %1073
-  %1078 = or <4 x i1> %1076, %1077
-  %1079 = bitcast <4 x i1> %1078 to i4
-  %1080 = icmp ne i4 %1079, 0
-  %1081 = zext i1 %1080 to i64
-  %1082 = or i64 %1053, %1081
-  %1083 = add nuw nsw i64 %1054, 12
-  %1084 = icmp slt i64 %1083, %986
-  br i1 %1084, label %1052, label %1085
-1085:
-  %1086 = phi i64 [ 0, %1051 ], [ %1082, %1052 ]
-  %1087 = add nsw i64 %1050, %988
-  %1088 = inttoptr i64 %1087 to ptr
-  %1089 = load <4 x i64>, ptr %1088, align 8
-  %1090 = add i64 %1087, %992
-  %1091 = inttoptr i64 %1090 to ptr
-  %1092 = load <4 x i64>, ptr %1091, align 8
-  %1093 = add i64 %1087, %993
-  %1094 = inttoptr i64 %1093 to ptr
-  %1095 = load <4 x i64>, ptr %1094, align 8
-  %1096 = load <4 x i64>, ptr %1024, align 8
-  %1097 = load <4 x i64>, ptr %1026, align 8
-  %1098 = load <4 x i64>, ptr %1028, align 8
-  %1099 = icmp ne <4 x i64> %1089, %1096
-  %1100 = icmp ne <4 x i64> %1092, %1097
-  %1101 = or <4 x i1> %1099, %1100
-  %1102 = icmp ne <4 x i64> %1095, %1098
-  %1103 = or <4 x i1> %1101, %1102
-  %1104 = bitcast <4 x i1> %1103 to i4
-  %1105 = icmp ne i4 %1104, 0
-  %1106 = zext i1 %1105 to i64
-  %1107 = or i64 %1086, %1106
-  br label %1140
-1108:
-  br i1 %983, label %1116, label %1109
-1109:
-  %1110 = inttoptr i64 %1050 to ptr
-  %1111 = load <2 x i64>, ptr %1110, align 8
-  %1112 = load <2 x i64>, ptr %1022, align 8
-  %1113 = icmp ne <2 x i64> %1111, %1112
-  %1114 = bitcast <2 x i1> %1113 to i2
-  %1115 = zext i2 %1114 to i64
-  br label %1116
-1116:
-  %1117 = phi i64 [ %1115, %1109 ], [ 0, %1108 ]
-  %1118 = phi i64 [ 16, %1109 ], [ 0, %1108 ]
-  br i1 %985, label %1140, label %1119
-1119:
-  %1120 = add i64 %1118, %1050
-  %1121 = inttoptr i64 %1120 to ptr
-  %1122 = load i64, ptr %1121, align 8
-  %1123 = add nuw i64 %1118, %1197
-  %1124 = inttoptr i64 %1123 to ptr
-  %1125 = load i64, ptr %1124, align 8
-  %1126 = icmp ne i64 %1122, %1125
-  %1127 = zext i1 %1126 to i64
-  %1128 = or i64 %1117, %1127
-  br label %1140
-1129:
-  %1130 = add nsw i64 %1041, -1
-  %1131 = and i64 %1130, %1041
-  %1132 = icmp eq i64 %1131, 0
-  br i1 %1132, label %1133, label %1040
-1133:
-  %1134 = icmp eq <8 x i32> %1034, zeroinitializer
-  %1135 = bitcast <8 x i1> %1134 to i8
-  %1136 = icmp eq i8 %1135, 0
-  br i1 %1136, label %1137, label %1145
-1137:
-  %1138 = add nsw i64 %1030, 64
-  %1139 = and i64 %1138, %1014
-  br label %1029
-1140:
-  %1141 = phi i64 [ %1107, %1085 ], [ %1128, %1119 ], [ %1117, %1116 ]
-  %1142 = icmp eq i64 %1141, 0
-  br i1 %1142, label %1143, label %1129
-1143:
-  %1144 = trunc i64 %1048 to i32
-  br label %1145
-1145:
-  %1146 = phi i32 [ %1144, %1143 ], [ -1, %1133 ]
-  %1147 = icmp slt i64 %1192, 0
-  %1148 = select i1 %1147, i64 %8, i64 0
-  br label %1149
-1149:
-  %1150 = phi ptr [ %7, %1145 ], [ %9, %994 ]
-  %1151 = phi i64 [ %1148, %1145 ], [ %1004, %994 ]
-  %1152 = phi i32 [ %1146, %1145 ], [ %1003, %994 ]
-  %1153 = getelementptr i32, ptr %1150, i64 %1192
-  %1154 = getelementptr i32, ptr %1153, i64 %1151
-  store i32 %1152, ptr %1154, align 4
-  %1155 = icmp eq i64 %971, %1191
-  br i1 %1155, label %1199, label %1189
-1156:
-  %1157 = phi i64 [ 0, %973 ], [ %1158, %1156 ]
-  %1158 = add nuw nsw i64 %1157, 1
-  %1159 = shl i64 %1157, 3
-  %1160 = add i64 %1159, %974
-  %1161 = inttoptr i64 %1160 to ptr
-  %1162 = load i64, ptr %1161, align 8
-  %1163 = lshr i64 %1162, %976
-  %1164 = shl nsw i64 %1163, 6
-  %1165 = add nsw i64 %1164, %977
-  %1166 = inttoptr i64 %1165 to ptr
-  %1167 = load <16 x i32>, ptr %1166, align 64
-  %1168 = shufflevector <16 x i32> %1167, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1169 = lshr i64 %1162, 32
-  %1170 = trunc nuw i64 %1169 to i32
-  %1171 = insertelement <8 x i32> poison, i32 %1170, i64 0
-  %1172 = shufflevector <8 x i32> %1171, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1173 = icmp eq <8 x i32> %1168, %1172
-  %1174 = bitcast <8 x i1> %1173 to i8
-  %1175 = zext i8 %1174 to i64
-  %1176 = tail call i64 @llvm.cttz.i64(i64 %1175, i1 false)
-  %1177 = shl nuw nsw i64 %1176, 3
-  %1178 = and i64 %1177, 56
-  %1179 = add i64 %1178, %1165
-  %1180 = inttoptr i64 %1179 to ptr
-  %1181 = load i64, ptr %1180, align 8
-  %1182 = shl i64 %1181, 3
-  %1183 = and i64 %1182, 34359738360
-  %1184 = add nsw i64 %1183, -8
-  %1185 = mul nsw i64 %1184, %970
-  %1186 = add nsw i64 %1185, %978
-  %1187 = inttoptr i64 %1186 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1187, i32 0, i32 3, i32 1)
-  %1188 = icmp eq i64 %971, %1158
-  br i1 %1188, label %979, label %1156
-1189:
-  %1190 = phi i64 [ 0, %979 ], [ %1191, %1149 ]
-  %1191 = add nuw nsw i64 %1190, 1
-  %1192 = add nsw i64 %1190, %103
-  %1193 = load i64, ptr %70, align 8
-  %1194 = shl i64 %1190, 3
-  %1195 = add i64 %1193, %1194
-  %1196 = inttoptr i64 %1195 to ptr
-  %1197 = load i64, ptr %1196, align 8
-  %1198 = icmp slt i64 %1197, 0
-  br i1 %1198, label %994, label %1005
-1199:
-  %1200 = icmp slt i64 %968, %15
-  br i1 %1200, label %97, label %1201
-1201:
-  %1202 = phi i64 [ %36, %28 ], [ %968, %1199 ]
-  store i64 %1202, ptr %26, align 8
-  br label %1247
+  %980 = xor i64 %1182, -1
+  %981 = getelementptr i32, ptr %7, i64 %980
+  %982 = load i32, ptr %981, align 4
+  %983 = icmp slt i64 %1177, 0
+  %984 = select i1 %983, i64 %8, i64 0
+  %985 = getelementptr i32, ptr %7, i64 %1177
+  %986 = getelementptr i32, ptr %985, i64 %984
+  store i32 %982, ptr %986, align 4
+  %987 = getelementptr i32, ptr %9, i64 %980
+  %988 = load i32, ptr %987, align 4
+  %989 = select i1 %983, i64 %10, i64 0
+  br label %1134
+990:
+  %991 = load i64, ptr %92, align 8
+  %992 = add i64 %991, %1179
+  %993 = inttoptr i64 %992 to ptr
+  %994 = load i64, ptr %993, align 8
+  %995 = load i64, ptr %94, align 8
+  %996 = load i64, ptr %93, align 8
+  %997 = load i64, ptr %41, align 8
+  %998 = shl i64 64, %996
+  %999 = add nsw i64 %998, -1
+  %1000 = sub nsw i64 64, %996
+  %1001 = lshr i64 %994, %1000
+  %1002 = shl nsw i64 %1001, 6
+  %1003 = lshr i64 %994, 32
+  %1004 = trunc nuw i64 %1003 to i32
+  %1005 = insertelement <8 x i32> poison, i32 %1004, i64 0
+  %1006 = shufflevector <8 x i32> %1005, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1007 = inttoptr i64 %1182 to ptr
+  %1008 = add nuw nsw i64 %1182, %973
+  %1009 = inttoptr i64 %1008 to ptr
+  %1010 = add i64 %1008, %977
+  %1011 = inttoptr i64 %1010 to ptr
+  %1012 = add i64 %1008, %978
+  %1013 = inttoptr i64 %1012 to ptr
+  br label %1014
+1014:
+  %1015 = phi i64 [ %1002, %990 ], [ %1124, %1122 ]
+  %1016 = add nsw i64 %1015, %995
+  %1017 = inttoptr i64 %1016 to ptr
+  %1018 = load <16 x i32>, ptr %1017, align 64
+  %1019 = shufflevector <16 x i32> %1018, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1020 = icmp eq <8 x i32> %1019, %1006
+  %1021 = bitcast <8 x i1> %1020 to i8
+  %1022 = icmp eq i8 %1021, 0
+  br i1 %1022, label %1118, label %1023
+1023:
+  %1024 = zext i8 %1021 to i64
+  br label %1025
+1025:
+  %1026 = phi i64 [ %1116, %1114 ], [ %1024, %1023 ]
+  %1027 = tail call i64 @llvm.cttz.i64(i64 %1026, i1 true)
+  %1028 = shl nuw nsw i64 %1027, 3
+  %1029 = add i64 %1028, %1016
+  %1030 = inttoptr i64 %1029 to ptr
+  %1031 = load i64, ptr %1030, align 8
+  %1032 = and i64 %1031, 4294967295
+  %1033 = add nsw i64 %1032, -1
+  %1034 = mul nsw i64 %965, %1033
+  %1035 = add nsw i64 %1034, %997
+  br i1 %966, label %1036, label %1093
+1036:
+  br i1 %972, label %1037, label %1070
+1037:
+  %1038 = phi i64 [ %1068, %1037 ], [ 0, %1036 ]
+  %1039 = phi i64 [ %1067, %1037 ], [ 0, %1036 ]
+  %1040 = shl nsw i64 %1038, 3
+  %1041 = add nsw i64 %1040, %1035
+  %1042 = add nuw nsw i64 %1040, %1182
+  %1043 = inttoptr i64 %1041 to ptr
+  %1044 = load <4 x i64>, ptr %1043, align 8
+  %1045 = add i64 %1041, 32
+  %1046 = inttoptr i64 %1045 to ptr
+  %1047 = load <4 x i64>, ptr %1046, align 8
+  %1048 = add i64 %1041, 64
+  %1049 = inttoptr i64 %1048 to ptr
+  %1050 = load <4 x i64>, ptr %1049, align 8
+  %1051 = inttoptr i64 %1042 to ptr
+  %1052 = load <4 x i64>, ptr %1051, align 8
+  %1053 = add nuw i64 %1042, 32
+  %1054 = inttoptr i64 %1053 to ptr
+  %1055 = load <4 x i64>, ptr %1054, align 8
+  %1056 = add nuw i64 %1042, 64
+  %1057 = inttoptr i64 %1056 to ptr
+  %1058 = load <4 x i64>, ptr %1057, align 8
+  %1059 = icmp ne <4 x i64> %1044, %1052
+  %1060 = icmp ne <4 x i64> %1047, %1055
+  %1061 = or <4 x i1> %1059, %1060
+  %1062 = icmp ne <4 x i64> %1050, %1058
+  %1063 = or <4 x i1> %1061, %1062
+  %1064 = bitcast <4 x i1> %1063 to i4
+  %1065 = icmp ne i4 %1064, 0
+  %1066 = zext i1 %1065 to i64
+  %1067 = or i64 %1039, %1066
+  %1068 = add nuw nsw i64 %1038, 12
+  %1069 = icmp slt i64 %1068, %971
+  br i1 %1069, label %1037, label %1070
+1070:
+  %1071 = phi i64 [ 0, %1036 ], [ %1067, %1037 ]
+  %1072 = add nsw i64 %1035, %973
+  %1073 = inttoptr i64 %1072 to ptr
+  %1074 = load <4 x i64>, ptr %1073, align 8
+  %1075 = add i64 %1072, %977
+  %1076 = inttoptr i64 %1075 to ptr
+  %1077 = load <4 x i64>, ptr %1076, align 8
+  %1078 = add i64 %1072, %978
+  %1079 = inttoptr i64 %1078 to ptr
+  %1080 = load <4 x i64>, ptr %1079, align 8
+  %1081 = load <4 x i64>, ptr %1009, align 8
+  %1082 = load <4 x i64>, ptr %1011, align 8
+  %1083 = load <4 x i64>, ptr %1013, align 8
+  %1084 = icmp ne <4 x i64> %1074, %1081
+  %1085 = icmp ne <4 x i64> %1077, %1082
+  %1086 = or <4 x i1> %1084, %1085
+  %1087 = icmp ne <4 x i64> %1080, %1083
+  %1088 = or <4 x i1> %1086, %1087
+  %1089 = bitcast <4 x i1> %1088 to i4
+  %1090 = icmp ne i4 %1089, 0
+  %1091 = zext i1 %1090 to i64
+  %1092 = or i64 %1071, %1091
+  br label %1125
+1093:
+  br i1 %968, label %1101, label %1094
+1094:
+  %1095 = inttoptr i64 %1035 to ptr
+  %1096 = load <2 x i64>, ptr %1095, align 8
+  %1097 = load <2 x i64>, ptr %1007, align 8
+  %1098 = icmp ne <2 x i64> %1096, %1097
+  %1099 = bitcast <2 x i1> %1098 to i2
+  %1100 = zext i2 %1099 to i64
+  br label %1101
+1101:
+  %1102 = phi i64 [ %1100, %1094 ], [ 0, %1093 ]
+  %1103 = phi i64 [ 16, %1094 ], [ 0, %1093 ]
+  br i1 %970, label %1125, label %1104
+1104:
+  %1105 = add i64 %1103, %1035
+  %1106 = inttoptr i64 %1105 to ptr
+  %1107 = load i64, ptr %1106, align 8
+  %1108 = add nuw i64 %1103, %1182
+  %1109 = inttoptr i64 %1108 to ptr
+  %1110 = load i64, ptr %1109, align 8
+  %1111 = icmp ne i64 %1107, %1110
+  %1112 = zext i1 %1111 to i64
+  %1113 = or i64 %1102, %1112
+  br label %1125
+1114:
+  %1115 = add nsw i64 %1026, -1
+  %1116 = and i64 %1115, %1026
+  %1117 = icmp eq i64 %1116, 0
+  br i1 %1117, label %1118, label %1025
+1118:
+  %1119 = icmp eq <8 x i32> %1019, zeroinitializer
+  %1120 = bitcast <8 x i1> %1119 to i8
+  %1121 = icmp eq i8 %1120, 0
+  br i1 %1121, label %1122, label %1130
+1122:
+  %1123 = add nsw i64 %1015, 64
+  %1124 = and i64 %1123, %999
+  br label %1014
+1125:
+  %1126 = phi i64 [ %1092, %1070 ], [ %1113, %1104 ], [ %1102, %1101 ]
+  %1127 = icmp eq i64 %1126, 0
+  br i1 %1127, label %1128, label %1114
+1128:
+  %1129 = trunc i64 %1033 to i32
+  br label %1130
+1130:
+  %1131 = phi i32 [ %1129, %1128 ], [ -1, %1118 ]
+  %1132 = icmp slt i64 %1177, 0
+  %1133 = select i1 %1132, i64 %8, i64 0
+  br label %1134
+1134:
+  %1135 = phi ptr [ %7, %1130 ], [ %9, %979 ]
+  %1136 = phi i64 [ %1133, %1130 ], [ %989, %979 ]
+  %1137 = phi i32 [ %1131, %1130 ], [ %988, %979 ]
+  %1138 = getelementptr i32, ptr %1135, i64 %1177
+  %1139 = getelementptr i32, ptr %1138, i64 %1136
+  store i32 %1137, ptr %1139, align 4
+  %1140 = icmp eq i64 %956, %1176
+  br i1 %1140, label %1184, label %1174
+1141:
+  %1142 = phi i64 [ 0, %958 ], [ %1143, %1141 ]
+  %1143 = add nuw nsw i64 %1142, 1
+  %1144 = shl i64 %1142, 3
+  %1145 = add i64 %1144, %959
+  %1146 = inttoptr i64 %1145 to ptr
+  %1147 = load i64, ptr %1146, align 8
+  %1148 = lshr i64 %1147, %961
+  %1149 = shl nsw i64 %1148, 6
+  %1150 = add nsw i64 %1149, %962
+  %1151 = inttoptr i64 %1150 to ptr
+  %1152 = load <16 x i32>, ptr %1151, align 64
+  %1153 = shufflevector <16 x i32> %1152, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1154 = lshr i64 %1147, 32
+  %1155 = trunc nuw i64 %1154 to i32
+  %1156 = insertelement <8 x i32> poison, i32 %1155, i64 0
+  %1157 = shufflevector <8 x i32> %1156, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1158 = icmp eq <8 x i32> %1153, %1157
+  %1159 = bitcast <8 x i1> %1158 to i8
+  %1160 = zext i8 %1159 to i64
+  %1161 = tail call i64 @llvm.cttz.i64(i64 %1160, i1 false)
+  %1162 = shl nuw nsw i64 %1161, 3
+  %1163 = and i64 %1162, 56
+  %1164 = add i64 %1163, %1150
+  %1165 = inttoptr i64 %1164 to ptr
+  %1166 = load i64, ptr %1165, align 8
+  %1167 = shl i64 %1166, 3
+  %1168 = and i64 %1167, 34359738360
+  %1169 = add nsw i64 %1168, -8
+  %1170 = mul nsw i64 %1169, %955
+  %1171 = add nsw i64 %1170, %963
+  %1172 = inttoptr i64 %1171 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1172, i32 0, i32 3, i32 1)
+  %1173 = icmp eq i64 %956, %1143
+  br i1 %1173, label %964, label %1141
+1174:
+  %1175 = phi i64 [ 0, %964 ], [ %1176, %1134 ]
+  %1176 = add nuw nsw i64 %1175, 1
+  %1177 = add nsw i64 %1175, %103
+  %1178 = load i64, ptr %70, align 8
+  %1179 = shl i64 %1175, 3
+  %1180 = add i64 %1178, %1179
+  %1181 = inttoptr i64 %1180 to ptr
+  %1182 = load i64, ptr %1181, align 8
+  %1183 = icmp slt i64 %1182, 0
+  br i1 %1183, label %979, label %990
+1184:
+  %1185 = icmp slt i64 %953, %15
+  br i1 %1185, label %97, label %1186
+1186:
+  %1187 = phi i64 [ %36, %28 ], [ %953, %1184 ]
+  store i64 %1187, ptr %26, align 8
+  br label %1232
+1188:
+  %1189 = phi i64 [ %934, %933 ], [ %1205, %1211 ]
+  %1190 = phi i1 [ %385, %933 ], [ %1204, %1211 ]
+  %1191 = icmp sgt i64 %1207, 1
+  br i1 %1191, label %1203, label %935
+1192:
+  %1193 = xor i1 %49, %195
+  br i1 %1193, label %937, label %1194
+1194:
+  %1195 = srem i64 %194, %32
+  %1196 = sub nsw i64 0, %1195
+  %1197 = select i1 %195, i64 %1195, i64 %1196
+  %1198 = icmp sgt i64 %1197, 0
+  %1199 = sdiv i64 %194, %32
+  %1200 = zext i1 %1198 to i64
+  %1201 = add i64 %1199, %1200
+  %1202 = icmp sgt i64 %1201, 0
+  br i1 %1202, label %1203, label %937
 1203:
-  %1204 = phi i64 [ %949, %948 ], [ %1220, %1226 ]
-  %1205 = phi i1 [ %393, %948 ], [ %1219, %1226 ]
-  %1206 = icmp sgt i64 %1222, 1
-  br i1 %1206, label %1218, label %950
-1207:
-  %1208 = xor i1 %49, %196
-  br i1 %1208, label %952, label %1209
-1209:
-  %1210 = srem i64 %195, %32
-  %1211 = sub nsw i64 0, %1210
-  %1212 = select i1 %196, i64 %1210, i64 %1211
-  %1213 = icmp sgt i64 %1212, 0
-  %1214 = sdiv i64 %195, %32
-  %1215 = zext i1 %1213 to i64
-  %1216 = add i64 %1214, %1215
-  %1217 = icmp sgt i64 %1216, 0
-  br i1 %1217, label %1218, label %952
-1218:
-  %1219 = phi i1 [ %1205, %1203 ], [ true, %1209 ]
-  %1220 = phi i64 [ %1204, %1203 ], [ %107, %1209 ]
-  %1221 = phi i64 [ %1224, %1203 ], [ %193, %1209 ]
-  %1222 = phi i64 [ %1223, %1203 ], [ %1216, %1209 ]
-  %1223 = add nsw i64 %1222, -1
-  %1224 = add i64 %1221, %32
-  %1225 = load i64, ptr %42, align 8
-  br i1 %50, label %197, label %260
-1226:
-  %1227 = phi i64 [ %259, %231 ], [ %281, %272 ], [ %270, %269 ]
-  %1228 = icmp eq i64 %1227, 0
-  br i1 %1228, label %1203, label %282
-1229:
-  %1230 = phi i64 [ %905, %868 ], [ %923, %914 ]
-  %1231 = or i64 %1230, 4294967296
-  %1232 = load i64, ptr %92, align 8
-  %1233 = sub nsw i64 %1220, %103
-  %1234 = shl i64 %1233, 3
-  %1235 = add i64 %1232, %1234
-  %1236 = inttoptr i64 %1235 to ptr
-  store i64 %1231, ptr %1236, align 8
-  %1237 = load i64, ptr %70, align 8
-  %1238 = add i64 %1237, %1234
-  %1239 = inttoptr i64 %1238 to ptr
-  store i64 %822, ptr %1239, align 8
-  %1240 = load i64, ptr %93, align 8
-  %1241 = sub nsw i64 64, %1240
-  %1242 = lshr i64 %1231, %1241
-  %1243 = shl nsw i64 %1242, 6
-  %1244 = load i64, ptr %94, align 8
-  %1245 = add nsw i64 %1243, %1244
-  %1246 = inttoptr i64 %1245 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1246, i32 0, i32 3, i32 1)
-  br label %948
-1247:
-  %1248 = phi i64 [ -3, %385 ], [ 0, %1201 ], [ -2, %185 ], [ -4, %818 ], [ -4, %699 ], [ -4, %701 ], [ -4, %753 ], [ -3, %330 ], [ -3, %328 ], [ -1, %105 ], [ -5, %187 ], [ undef, %190 ]
-  ret i64 %1248
+  %1204 = phi i1 [ %1190, %1188 ], [ true, %1194 ]
+  %1205 = phi i64 [ %1189, %1188 ], [ %106, %1194 ]
+  %1206 = phi i64 [ %1209, %1188 ], [ %192, %1194 ]
+  %1207 = phi i64 [ %1208, %1188 ], [ %1201, %1194 ]
+  %1208 = add nsw i64 %1207, -1
+  %1209 = add i64 %1206, %32
+  %1210 = load i64, ptr %42, align 8
+  br i1 %50, label %196, label %259
+1211:
+  %1212 = phi i64 [ %258, %230 ], [ %280, %271 ], [ %269, %268 ]
+  %1213 = icmp eq i64 %1212, 0
+  br i1 %1213, label %1188, label %281
+1214:
+  %1215 = phi i64 [ %890, %853 ], [ %908, %899 ]
+  %1216 = or i64 %1215, 4294967296
+  %1217 = load i64, ptr %92, align 8
+  %1218 = sub nsw i64 %1205, %103
+  %1219 = shl i64 %1218, 3
+  %1220 = add i64 %1217, %1219
+  %1221 = inttoptr i64 %1220 to ptr
+  store i64 %1216, ptr %1221, align 8
+  %1222 = load i64, ptr %70, align 8
+  %1223 = add i64 %1222, %1219
+  %1224 = inttoptr i64 %1223 to ptr
+  store i64 %807, ptr %1224, align 8
+  %1225 = load i64, ptr %93, align 8
+  %1226 = sub nsw i64 64, %1225
+  %1227 = lshr i64 %1216, %1226
+  %1228 = shl nsw i64 %1227, 6
+  %1229 = load i64, ptr %94, align 8
+  %1230 = add nsw i64 %1228, %1229
+  %1231 = inttoptr i64 %1230 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1231, i32 0, i32 3, i32 1)
+  br label %933
+1232:
+  %1233 = phi i64 [ -3, %377 ], [ 0, %1186 ], [ -2, %184 ], [ -4, %803 ], [ -4, %687 ], [ -4, %689 ], [ -4, %738 ], [ -3, %325 ], [ -3, %323 ], [ -1, %104 ], [ -5, %186 ], [ undef, %189 ]
+  ret i64 %1233
 }
 define i64 @mark_reaching(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, ptr %8, i64 %9, ptr %10, i64 %11) nounwind {
   %13 = icmp slt i64 %5, 0
@@ -2014,196 +1993,199 @@ define i64 @mark_reaching(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr 
   %16 = getelementptr i64, ptr %15, i64 %14
   %17 = load i64, ptr %16, align 8
   %18 = icmp slt i64 %17, 1
-  br i1 %18, label %27, label %91
+  br i1 %18, label %25, label %94
 19:
-  %20 = zext nneg i32 %95 to i64
+  %20 = zext nneg i32 %98 to i64
   %21 = getelementptr i64, ptr %6, i64 %20
   %22 = getelementptr i8, ptr %21, i64 8
   %23 = load i64, ptr %22, align 8
   %24 = add nsw i64 %23, 1
   store i64 %24, ptr %22, align 8
-  br label %25
+  br label %92
 25:
-  %26 = icmp eq i64 %17, %93
-  br i1 %26, label %27, label %91
-27:
-  %28 = tail call i64 @llvm.smax.i64(i64 %5, i64 0)
-  %29 = icmp slt i64 %5, 1
-  br i1 %29, label %46, label %30
+  %26 = tail call i64 @llvm.smax.i64(i64 %5, i64 0)
+  %27 = icmp slt i64 %5, 1
+  br i1 %27, label %42, label %28
+28:
+  %29 = load i64, ptr %6, align 8
+  br label %100
 30:
-  %31 = load i64, ptr %6, align 8
-  br label %97
+  %31 = icmp sgt i64 %110, 1
+  br i1 %31, label %109, label %139
 32:
-  %33 = icmp sgt i64 %107, 1
-  br i1 %33, label %106, label %136
-34:
-  %35 = zext nneg i32 %134 to i64
-  %36 = getelementptr i64, ptr %6, i64 %35
-  %37 = load i64, ptr %36, align 8
-  %38 = icmp slt i64 %37, 0
-  %39 = select i1 %38, i64 %9, i64 0
-  %40 = getelementptr i32, ptr %8, i64 %37
-  %41 = getelementptr i32, ptr %40, i64 %39
-  store i32 %124, ptr %41, align 4
-  %42 = load i64, ptr %36, align 8
-  %43 = add nsw i64 %42, 1
-  store i64 %43, ptr %36, align 8
-  br label %44
+  %33 = zext nneg i32 %137 to i64
+  %34 = getelementptr i64, ptr %6, i64 %33
+  %35 = load i64, ptr %34, align 8
+  %36 = icmp slt i64 %35, 0
+  %37 = select i1 %36, i64 %9, i64 0
+  %38 = getelementptr i32, ptr %8, i64 %35
+  %39 = getelementptr i32, ptr %38, i64 %37
+  store i32 %127, ptr %39, align 4
+  %40 = load i64, ptr %34, align 8
+  %41 = add nsw i64 %40, 1
+  store i64 %41, ptr %34, align 8
+  br label %87
+42:
+  store i64 0, ptr %6, align 8
+  br label %173
+43:
+  store i64 0, ptr %6, align 8
+  br label %146
 44:
-  %45 = icmp samesign ugt i64 %126, 1
-  br i1 %45, label %125, label %32
+  %45 = icmp sgt i64 %90, 0
+  br i1 %45, label %57, label %173
 46:
-  store i64 0, ptr %6, align 8
-  br label %170
-47:
-  store i64 0, ptr %6, align 8
-  br label %143
-48:
-  %49 = or i8 %148, 16
-  store i8 %49, ptr %147, align 1
-  %50 = icmp slt i64 %144, 0
-  %51 = select i1 %50, i64 %11, i64 0
-  %52 = getelementptr i32, ptr %10, i64 %144
-  %53 = getelementptr i32, ptr %52, i64 %51
-  %54 = trunc i64 %145 to i32
-  store i32 %54, ptr %53, align 4
-  %55 = add nsw i64 %144, 1
-  br label %56
-56:
-  %57 = phi i64 [ %55, %48 ], [ %144, %143 ]
-  %58 = icmp eq i64 %5, %146
-  br i1 %58, label %59, label %143
-59:
-  %60 = icmp sgt i64 %57, 0
-  br i1 %60, label %61, label %170
-61:
-  %62 = phi i64 [ %66, %88 ], [ 0, %59 ]
-  %63 = phi i64 [ %89, %88 ], [ %57, %59 ]
-  %64 = getelementptr i32, ptr %10, i64 %62
-  %65 = load i32, ptr %64, align 4
-  %66 = add nuw nsw i64 %62, 1
-  %67 = sext i32 %65 to i64
-  %68 = icmp slt i32 %65, 0
-  %69 = select i1 %68, i64 %7, i64 0
-  %70 = getelementptr i64, ptr %6, i64 %69
-  %71 = getelementptr i64, ptr %70, i64 %67
-  %72 = load i64, ptr %71, align 8
-  %73 = icmp slt i32 %65, -1
-  %74 = select i1 %73, i64 %7, i64 0
-  %75 = getelementptr i64, ptr %6, i64 %67
-  %76 = getelementptr i8, ptr %75, i64 8
-  %77 = getelementptr i64, ptr %76, i64 %74
-  %78 = load i64, ptr %77, align 8
-  %79 = sub i64 %78, %72
-  %80 = icmp slt i64 %79, 1
-  br i1 %80, label %88, label %151
-81:
-  %82 = or disjoint i8 %167, 16
-  store i8 %82, ptr %166, align 1
-  %83 = getelementptr i32, ptr %10, i64 %152
-  store i32 %161, ptr %83, align 4
-  %84 = add nuw nsw i64 %152, 1
-  br label %85
-85:
-  %86 = phi i64 [ %152, %151 ], [ %84, %81 ]
-  %87 = icmp samesign ugt i64 %153, 1
-  br i1 %87, label %151, label %88
-88:
-  %89 = phi i64 [ %63, %61 ], [ %86, %85 ]
-  %90 = icmp slt i64 %66, %89
-  br i1 %90, label %61, label %170
-91:
-  %92 = phi i64 [ %93, %25 ], [ 0, %12 ]
-  %93 = add nuw nsw i64 %92, 1
-  %94 = getelementptr i32, ptr %2, i64 %92
-  %95 = load i32, ptr %94, align 4
-  %96 = icmp sgt i32 %95, -1
-  br i1 %96, label %19, label %25
-97:
-  %98 = phi i64 [ %31, %30 ], [ %104, %97 ]
-  %99 = phi i64 [ 0, %30 ], [ %100, %97 ]
-  %100 = add nuw nsw i64 %99, 1
-  %101 = getelementptr i64, ptr %6, i64 %99
-  %102 = getelementptr i8, ptr %101, i64 8
-  %103 = load i64, ptr %102, align 8
-  %104 = add nsw i64 %98, %103
-  store i64 %104, ptr %102, align 8
-  %105 = icmp eq i64 %5, %100
-  br i1 %105, label %106, label %97
-106:
-  %107 = phi i64 [ %110, %32 ], [ %28, %97 ]
-  %108 = phi i64 [ %109, %32 ], [ %5, %97 ]
-  %109 = add i64 %108, -1
-  %110 = add nsw i64 %107, -1
-  %111 = icmp slt i64 %109, 0
-  %112 = select i1 %111, i64 %1, i64 0
-  %113 = getelementptr i64, ptr %0, i64 %109
-  %114 = getelementptr i64, ptr %113, i64 %112
-  %115 = load i64, ptr %114, align 8
-  %116 = icmp ugt i64 %108, -9223372036854775808
-  %117 = select i1 %116, i64 %1, i64 0
-  %118 = getelementptr i8, ptr %113, i64 8
-  %119 = getelementptr i64, ptr %118, i64 %117
-  %120 = load i64, ptr %119, align 8
-  %121 = sub i64 %120, %115
-  %122 = icmp slt i64 %121, 1
-  br i1 %122, label %32, label %123
-123:
-  %124 = trunc i64 %109 to i32
-  br label %125
-125:
-  %126 = phi i64 [ %121, %123 ], [ %128, %44 ]
-  %127 = phi i64 [ %115, %123 ], [ %129, %44 ]
-  %128 = add nsw i64 %126, -1
-  %129 = add i64 %127, 1
-  %130 = icmp slt i64 %127, 0
-  %131 = select i1 %130, i64 %3, i64 0
-  %132 = getelementptr i32, ptr %2, i64 %127
-  %133 = getelementptr i32, ptr %132, i64 %131
-  %134 = load i32, ptr %133, align 4
-  %135 = icmp sgt i32 %134, -1
-  br i1 %135, label %34, label %44
-136:
-  %137 = phi i64 [ %138, %136 ], [ %5, %32 ]
-  %138 = add i64 %137, -1
-  %139 = getelementptr i64, ptr %6, i64 %137
-  %140 = getelementptr i8, ptr %139, i64 -8
-  %141 = load i64, ptr %140, align 8
-  store i64 %141, ptr %139, align 8
-  %142 = icmp samesign ugt i64 %137, 1
-  br i1 %142, label %136, label %47
-143:
-  %144 = phi i64 [ %57, %56 ], [ 0, %47 ]
-  %145 = phi i64 [ %146, %56 ], [ 0, %47 ]
-  %146 = add nuw nsw i64 %145, 1
-  %147 = getelementptr i8, ptr %4, i64 %145
-  %148 = load i8, ptr %147, align 1
-  %149 = and i8 %148, 4
-  %150 = icmp eq i8 %149, 0
-  br i1 %150, label %56, label %48
-151:
-  %152 = phi i64 [ %86, %85 ], [ %63, %61 ]
-  %153 = phi i64 [ %155, %85 ], [ %79, %61 ]
-  %154 = phi i64 [ %156, %85 ], [ %72, %61 ]
-  %155 = add nsw i64 %153, -1
-  %156 = add i64 %154, 1
-  %157 = icmp slt i64 %154, 0
-  %158 = select i1 %157, i64 %9, i64 0
-  %159 = getelementptr i32, ptr %8, i64 %154
-  %160 = getelementptr i32, ptr %159, i64 %158
-  %161 = load i32, ptr %160, align 4
-  %162 = sext i32 %161 to i64
-  %163 = icmp slt i32 %161, 0
-  %164 = select i1 %163, i64 %5, i64 0
-  %165 = getelementptr i8, ptr %4, i64 %164
-  %166 = getelementptr i8, ptr %165, i64 %162
-  %167 = load i8, ptr %166, align 1
-  %168 = and i8 %167, 16
-  %169 = icmp eq i8 %168, 0
-  br i1 %169, label %81, label %85
-170:
-  %171 = phi i64 [ %57, %59 ], [ 0, %46 ], [ %89, %88 ]
-  ret i64 %171
+  %47 = or i8 %151, 16
+  store i8 %47, ptr %150, align 1
+  %48 = icmp slt i64 %147, 0
+  %49 = select i1 %48, i64 %11, i64 0
+  %50 = getelementptr i32, ptr %10, i64 %147
+  %51 = getelementptr i32, ptr %50, i64 %49
+  %52 = trunc i64 %148 to i32
+  store i32 %52, ptr %51, align 4
+  %53 = add nsw i64 %147, 1
+  br label %89
+54:
+  %55 = phi i64 [ %58, %57 ], [ %85, %84 ]
+  %56 = icmp slt i64 %62, %55
+  br i1 %56, label %57, label %173
+57:
+  %58 = phi i64 [ %55, %54 ], [ %90, %44 ]
+  %59 = phi i64 [ %62, %54 ], [ 0, %44 ]
+  %60 = getelementptr i32, ptr %10, i64 %59
+  %61 = load i32, ptr %60, align 4
+  %62 = add nuw nsw i64 %59, 1
+  %63 = sext i32 %61 to i64
+  %64 = icmp slt i32 %61, 0
+  %65 = select i1 %64, i64 %7, i64 0
+  %66 = getelementptr i64, ptr %6, i64 %65
+  %67 = getelementptr i64, ptr %66, i64 %63
+  %68 = load i64, ptr %67, align 8
+  %69 = icmp slt i32 %61, -1
+  %70 = select i1 %69, i64 %7, i64 0
+  %71 = getelementptr i64, ptr %6, i64 %63
+  %72 = getelementptr i8, ptr %71, i64 8
+  %73 = getelementptr i64, ptr %72, i64 %70
+  %74 = load i64, ptr %73, align 8
+  %75 = sub i64 %74, %68
+  %76 = icmp slt i64 %75, 1
+  br i1 %76, label %54, label %154
+77:
+  %78 = or disjoint i8 %170, 16
+  store i8 %78, ptr %169, align 1
+  %79 = icmp slt i64 %155, 0
+  %80 = select i1 %79, i64 %11, i64 0
+  %81 = getelementptr i32, ptr %10, i64 %155
+  %82 = getelementptr i32, ptr %81, i64 %80
+  store i32 %164, ptr %82, align 4
+  %83 = add nsw i64 %155, 1
+  br label %84
+84:
+  %85 = phi i64 [ %83, %77 ], [ %155, %154 ]
+  %86 = icmp samesign ugt i64 %156, 1
+  br i1 %86, label %154, label %54
+87:
+  %88 = icmp samesign ugt i64 %129, 1
+  br i1 %88, label %128, label %30
+89:
+  %90 = phi i64 [ %53, %46 ], [ %147, %146 ]
+  %91 = icmp eq i64 %5, %149
+  br i1 %91, label %44, label %146
+92:
+  %93 = icmp eq i64 %17, %96
+  br i1 %93, label %25, label %94
+94:
+  %95 = phi i64 [ %96, %92 ], [ 0, %12 ]
+  %96 = add nuw nsw i64 %95, 1
+  %97 = getelementptr i32, ptr %2, i64 %95
+  %98 = load i32, ptr %97, align 4
+  %99 = icmp sgt i32 %98, -1
+  br i1 %99, label %19, label %92
+100:
+  %101 = phi i64 [ %29, %28 ], [ %107, %100 ]
+  %102 = phi i64 [ 0, %28 ], [ %103, %100 ]
+  %103 = add nuw nsw i64 %102, 1
+  %104 = getelementptr i64, ptr %6, i64 %102
+  %105 = getelementptr i8, ptr %104, i64 8
+  %106 = load i64, ptr %105, align 8
+  %107 = add nsw i64 %101, %106
+  store i64 %107, ptr %105, align 8
+  %108 = icmp eq i64 %5, %103
+  br i1 %108, label %109, label %100
+109:
+  %110 = phi i64 [ %113, %30 ], [ %26, %100 ]
+  %111 = phi i64 [ %112, %30 ], [ %5, %100 ]
+  %112 = add i64 %111, -1
+  %113 = add nsw i64 %110, -1
+  %114 = icmp slt i64 %112, 0
+  %115 = select i1 %114, i64 %1, i64 0
+  %116 = getelementptr i64, ptr %0, i64 %112
+  %117 = getelementptr i64, ptr %116, i64 %115
+  %118 = load i64, ptr %117, align 8
+  %119 = icmp ugt i64 %111, -9223372036854775808
+  %120 = select i1 %119, i64 %1, i64 0
+  %121 = getelementptr i8, ptr %116, i64 8
+  %122 = getelementptr i64, ptr %121, i64 %120
+  %123 = load i64, ptr %122, align 8
+  %124 = sub i64 %123, %118
+  %125 = icmp slt i64 %124, 1
+  br i1 %125, label %30, label %126
+126:
+  %127 = trunc i64 %112 to i32
+  br label %128
+128:
+  %129 = phi i64 [ %124, %126 ], [ %131, %87 ]
+  %130 = phi i64 [ %118, %126 ], [ %132, %87 ]
+  %131 = add nsw i64 %129, -1
+  %132 = add i64 %130, 1
+  %133 = icmp slt i64 %130, 0
+  %134 = select i1 %133, i64 %3, i64 0
+  %135 = getelementptr i32, ptr %2, i64 %130
+  %136 = getelementptr i32, ptr %135, i64 %134
+  %137 = load i32, ptr %136, align 4
+  %138 = icmp sgt i32 %137, -1
+  br i1 %138, label %32, label %87
+139:
+  %140 = phi i64 [ %141, %139 ], [ %5, %30 ]
+  %141 = add i64 %140, -1
+  %142 = getelementptr i64, ptr %6, i64 %140
+  %143 = getelementptr i8, ptr %142, i64 -8
+  %144 = load i64, ptr %143, align 8
+  store i64 %144, ptr %142, align 8
+  %145 = icmp samesign ugt i64 %140, 1
+  br i1 %145, label %139, label %43
+146:
+  %147 = phi i64 [ %90, %89 ], [ 0, %43 ]
+  %148 = phi i64 [ %149, %89 ], [ 0, %43 ]
+  %149 = add nuw nsw i64 %148, 1
+  %150 = getelementptr i8, ptr %4, i64 %148
+  %151 = load i8, ptr %150, align 1
+  %152 = and i8 %151, 4
+  %153 = icmp eq i8 %152, 0
+  br i1 %153, label %89, label %46
+154:
+  %155 = phi i64 [ %85, %84 ], [ %58, %57 ]
+  %156 = phi i64 [ %158, %84 ], [ %75, %57 ]
+  %157 = phi i64 [ %159, %84 ], [ %68, %57 ]
+  %158 = add nsw i64 %156, -1
+  %159 = add i64 %157, 1
+  %160 = icmp slt i64 %157, 0
+  %161 = select i1 %160, i64 %9, i64 0
+  %162 = getelementptr i32, ptr %8, i64 %157
+  %163 = getelementptr i32, ptr %162, i64 %161
+  %164 = load i32, ptr %163, align 4
+  %165 = sext i32 %164 to i64
+  %166 = icmp slt i32 %164, 0
+  %167 = select i1 %166, i64 %5, i64 0
+  %168 = getelementptr i8, ptr %4, i64 %167
+  %169 = getelementptr i8, ptr %168, i64 %165
+  %170 = load i8, ptr %169, align 1
+  %171 = and i8 %170, 16
+  %172 = icmp eq i8 %171, 0
+  br i1 %172, label %77, label %84
+173:
+  %174 = phi i64 [ %90, %44 ], [ 0, %42 ], [ %55, %54 ]
+  ret i64 %174
 }
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.usub.sat.i64(i64, i64)

@@ -1,5 +1,5 @@
 ; made from 1ec6231b2acb1684ccbaa0aa3e8aa753ecc07023105177dce06d9219f81740e2
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @list_inner_edges(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, ptr writeonly %8, i64 %9) nounwind {
   %11 = icmp sgt i64 %7, 0
   br i1 %11, label %29, label %65

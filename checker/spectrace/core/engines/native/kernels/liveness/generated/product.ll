@@ -1,10 +1,10 @@
-; made from 39ff5ee39bba55be0fb1f4a1b937e4280eb4f15e7f3b82c8807f16c8b3445087
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 477f462c073d551bd19cb816a4d75500dc498491b1290a91bf89f7cb220d6fef
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @explore_product(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, ptr readonly %6, i64 %7, i64 %8, ptr readonly %9, i64 %10, i64 %11, ptr readonly %12, i64 %13, i64 %14, ptr readonly %15, i64 %16, ptr %17, i64 %18, ptr %19, i64 %20, i64 %21) nounwind {
   %23 = add nsw i64 %1, -1
   %24 = mul nsw i64 %8, %23
   %25 = icmp sgt i64 %21, 0
-  br i1 %25, label %26, label %291
+  br i1 %25, label %26, label %286
 26:
   %27 = icmp eq i64 %24, 0
   %28 = icmp ne i64 %8, 0
@@ -15,23 +15,23 @@ define i64 @explore_product(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, pt
   %33 = getelementptr i8, ptr %0, i64 8
   br label %34
 34:
-  %35 = phi i64 [ %21, %26 ], [ %184, %183 ]
-  %36 = phi i64 [ 0, %26 ], [ %40, %183 ]
-  %37 = getelementptr i32, ptr %19, i64 %36
+  %35 = phi i64 [ 0, %26 ], [ %40, %177 ]
+  %36 = phi i64 [ %21, %26 ], [ %178, %177 ]
+  %37 = getelementptr i32, ptr %19, i64 %35
   %38 = load i32, ptr %37, align 4
   %39 = sext i32 %38 to i64
-  %40 = add nuw nsw i64 %36, 1
-  br i1 %27, label %191, label %198
+  %40 = add nuw nsw i64 %35, 1
+  br i1 %27, label %186, label %193
 41:
-  %42 = icmp slt i64 %194, 0
+  %42 = icmp slt i64 %189, 0
   %43 = select i1 %42, i64 %10, i64 0
-  %44 = getelementptr i32, ptr %9, i64 %194
+  %44 = getelementptr i32, ptr %9, i64 %189
   %45 = getelementptr i32, ptr %44, i64 %43
   %46 = load i32, ptr %45, align 4
   %47 = sext i32 %46 to i64
-  %48 = icmp slt i64 %192, 0
+  %48 = icmp slt i64 %187, 0
   %49 = select i1 %48, i64 %13, i64 0
-  %50 = add i64 %49, %192
+  %50 = add i64 %49, %187
   %51 = icmp slt i32 %46, 0
   %52 = select i1 %51, i64 %14, i64 0
   %53 = mul i64 %50, %14
@@ -46,11 +46,11 @@ define i64 @explore_product(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, pt
   %62 = getelementptr i64, ptr %61, i64 %59
   %63 = load i64, ptr %62, align 8
   %64 = icmp eq i64 %63, %57
-  br i1 %64, label %188, label %65
+  br i1 %64, label %177, label %65
 65:
   %66 = sub nsw i64 %63, %57
   %67 = icmp slt i64 %66, 3
-  br i1 %67, label %68, label %115
+  br i1 %67, label %68, label %110
 68:
   %69 = icmp slt i64 %57, 0
   %70 = select i1 %69, i64 %16, i64 0
@@ -67,14 +67,14 @@ define i64 @explore_product(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, pt
   %81 = load i32, ptr %80, align 4
   %82 = sext i32 %81 to i64
   %83 = mul nsw i64 %24, %82
-  %84 = sub i64 %231, %226
+  %84 = sub i64 %226, %221
   %85 = icmp slt i64 %84, 1
-  br i1 %85, label %188, label %86
+  br i1 %85, label %177, label %86
 86:
   %87 = add i32 %38, 1
-  br label %232
+  br label %227
 88:
-  %89 = zext nneg i32 %242 to i64
+  %89 = zext nneg i32 %237 to i64
   %90 = add nsw i64 %75, %89
   %91 = icmp slt i64 %90, 0
   %92 = select i1 %91, i64 %18, i64 0
@@ -91,221 +91,214 @@ define i64 @explore_product(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, pt
   %102 = getelementptr i32, ptr %101, i64 %100
   %103 = load i32, ptr %102, align 4
   %104 = icmp eq i32 %103, 0
-  br i1 %104, label %105, label %112
+  br i1 %104, label %105, label %180
 105:
-  br label %244
+  br label %239
 106:
-  store i32 %87, ptr %251, align 4
-  %107 = getelementptr i32, ptr %19, i64 %245
-  %108 = trunc i64 %247 to i32
+  store i32 %87, ptr %246, align 4
+  %107 = getelementptr i32, ptr %19, i64 %240
+  %108 = trunc i64 %242 to i32
   store i32 %108, ptr %107, align 4
-  %109 = add nuw nsw i64 %245, 1
-  br label %110
+  %109 = add nuw nsw i64 %240, 1
+  br label %172
 110:
-  %111 = phi i64 [ %245, %244 ], [ %109, %106 ]
-  br i1 %246, label %244, label %112
-112:
-  %113 = phi i64 [ %233, %98 ], [ %233, %232 ], [ %111, %110 ]
-  %114 = icmp sgt i64 %234, 1
-  br i1 %114, label %232, label %188
-115:
-  %116 = phi i1 [ false, %207 ], [ %31, %210 ], [ true, %65 ]
-  %117 = phi i1 [ %30, %207 ], [ %30, %210 ], [ true, %65 ]
-  %118 = phi i64 [ %209, %207 ], [ %231, %210 ], [ %231, %65 ]
-  %119 = phi i64 [ %194, %207 ], [ %221, %210 ], [ %221, %65 ]
-  %120 = phi i64 [ %208, %207 ], [ %226, %210 ], [ %226, %65 ]
-  %121 = sub i64 %118, %120
-  %122 = icmp slt i64 %121, 1
-  br i1 %122, label %180, label %123
-123:
-  %124 = getelementptr i32, ptr %6, i64 %119
-  %125 = icmp slt i64 %119, 0
-  %126 = select i1 %125, i64 %8, i64 0
-  %127 = getelementptr i32, ptr %124, i64 %126
-  %128 = icmp slt i64 %194, 0
-  %129 = select i1 %128, i64 %10, i64 0
-  %130 = getelementptr i32, ptr %9, i64 %194
-  %131 = getelementptr i32, ptr %130, i64 %129
-  %132 = icmp slt i64 %192, 0
-  %133 = select i1 %132, i64 %13, i64 0
-  %134 = add i64 %133, %192
-  %135 = mul i64 %134, %14
-  %136 = getelementptr i64, ptr %12, i64 %135
-  %137 = add i32 %38, 1
-  br label %254
-138:
-  %139 = mul nsw i64 %8, %265
-  %140 = select i1 %260, i64 %5, i64 0
-  %141 = getelementptr i32, ptr %4, i64 %257
-  %142 = getelementptr i32, ptr %141, i64 %140
-  %143 = load i32, ptr %142, align 4
-  %144 = sext i32 %143 to i64
-  %145 = icmp slt i32 %143, 0
-  %146 = select i1 %145, i64 %7, i64 0
-  %147 = add i64 %146, %144
-  %148 = mul i64 %147, %8
-  %149 = getelementptr i32, ptr %127, i64 %148
-  %150 = load i32, ptr %149, align 4
-  %151 = sext i32 %150 to i64
-  %152 = add nsw i64 %139, %151
-  br label %268
-153:
-  %154 = select i1 %260, i64 %10, i64 0
-  %155 = getelementptr i32, ptr %9, i64 %257
-  %156 = getelementptr i32, ptr %155, i64 %154
-  %157 = select i1 %117, ptr %131, ptr %156
-  %158 = load i32, ptr %157, align 4
-  %159 = sext i32 %158 to i64
-  %160 = icmp slt i32 %158, 0
+  %111 = phi i1 [ false, %202 ], [ %31, %205 ], [ true, %65 ]
+  %112 = phi i1 [ %30, %202 ], [ %30, %205 ], [ true, %65 ]
+  %113 = phi i64 [ %204, %202 ], [ %226, %205 ], [ %226, %65 ]
+  %114 = phi i64 [ %189, %202 ], [ %216, %205 ], [ %216, %65 ]
+  %115 = phi i64 [ %203, %202 ], [ %221, %205 ], [ %221, %65 ]
+  %116 = sub i64 %113, %115
+  %117 = icmp slt i64 %116, 1
+  br i1 %117, label %177, label %118
+118:
+  %119 = getelementptr i32, ptr %6, i64 %114
+  %120 = icmp slt i64 %114, 0
+  %121 = select i1 %120, i64 %8, i64 0
+  %122 = getelementptr i32, ptr %119, i64 %121
+  %123 = icmp slt i64 %189, 0
+  %124 = select i1 %123, i64 %10, i64 0
+  %125 = getelementptr i32, ptr %9, i64 %189
+  %126 = getelementptr i32, ptr %125, i64 %124
+  %127 = icmp slt i64 %187, 0
+  %128 = select i1 %127, i64 %13, i64 0
+  %129 = add i64 %128, %187
+  %130 = mul i64 %129, %14
+  %131 = getelementptr i64, ptr %12, i64 %130
+  %132 = add i32 %38, 1
+  br label %249
+133:
+  %134 = mul nsw i64 %8, %260
+  %135 = select i1 %255, i64 %5, i64 0
+  %136 = getelementptr i32, ptr %4, i64 %252
+  %137 = getelementptr i32, ptr %136, i64 %135
+  %138 = load i32, ptr %137, align 4
+  %139 = sext i32 %138 to i64
+  %140 = icmp slt i32 %138, 0
+  %141 = select i1 %140, i64 %7, i64 0
+  %142 = add i64 %141, %139
+  %143 = mul i64 %142, %8
+  %144 = getelementptr i32, ptr %122, i64 %143
+  %145 = load i32, ptr %144, align 4
+  %146 = sext i32 %145 to i64
+  %147 = add nsw i64 %134, %146
+  br label %263
+148:
+  %149 = select i1 %255, i64 %10, i64 0
+  %150 = getelementptr i32, ptr %9, i64 %252
+  %151 = getelementptr i32, ptr %150, i64 %149
+  %152 = select i1 %112, ptr %126, ptr %151
+  %153 = load i32, ptr %152, align 4
+  %154 = sext i32 %153 to i64
+  %155 = icmp slt i32 %153, 0
+  %156 = select i1 %155, i64 %14, i64 0
+  %157 = getelementptr i64, ptr %131, i64 %156
+  %158 = getelementptr i64, ptr %157, i64 %154
+  %159 = load i64, ptr %158, align 8
+  %160 = icmp slt i32 %153, -1
   %161 = select i1 %160, i64 %14, i64 0
-  %162 = getelementptr i64, ptr %136, i64 %161
-  %163 = getelementptr i64, ptr %162, i64 %159
-  %164 = load i64, ptr %163, align 8
-  %165 = icmp slt i32 %158, -1
-  %166 = select i1 %165, i64 %14, i64 0
-  %167 = getelementptr i64, ptr %136, i64 %159
-  %168 = getelementptr i8, ptr %167, i64 8
-  %169 = getelementptr i64, ptr %168, i64 %166
-  %170 = load i64, ptr %169, align 8
-  %171 = sub i64 %170, %164
-  %172 = icmp slt i64 %171, 1
-  br i1 %172, label %185, label %271
-173:
-  store i32 %137, ptr %288, align 4
-  %174 = getelementptr i32, ptr %19, i64 %272
-  %175 = trunc i64 %284 to i32
-  store i32 %175, ptr %174, align 4
-  %176 = add nuw nsw i64 %272, 1
-  br label %177
+  %162 = getelementptr i64, ptr %131, i64 %154
+  %163 = getelementptr i8, ptr %162, i64 8
+  %164 = getelementptr i64, ptr %163, i64 %161
+  %165 = load i64, ptr %164, align 8
+  %166 = sub i64 %165, %159
+  %167 = icmp slt i64 %166, 1
+  br i1 %167, label %183, label %266
+168:
+  store i32 %132, ptr %283, align 4
+  %169 = getelementptr i32, ptr %19, i64 %267
+  %170 = trunc i64 %279 to i32
+  store i32 %170, ptr %169, align 4
+  %171 = add nuw nsw i64 %267, 1
+  br label %174
+172:
+  %173 = phi i64 [ %109, %106 ], [ %240, %239 ]
+  br i1 %241, label %239, label %180
+174:
+  %175 = phi i64 [ %171, %168 ], [ %267, %266 ]
+  %176 = icmp samesign ugt i64 %268, 1
+  br i1 %176, label %266, label %183
 177:
-  %178 = phi i64 [ %272, %271 ], [ %176, %173 ]
-  %179 = icmp samesign ugt i64 %273, 1
-  br i1 %179, label %271, label %185
+  %178 = phi i64 [ %181, %180 ], [ %36, %41 ], [ %36, %110 ], [ %36, %68 ], [ %184, %183 ]
+  %179 = icmp slt i64 %40, %178
+  br i1 %179, label %34, label %286
 180:
-  %181 = phi i64 [ %35, %115 ], [ %186, %185 ]
-  %182 = icmp slt i64 %40, %181
-  br i1 %182, label %183, label %291
+  %181 = phi i64 [ %228, %227 ], [ %228, %98 ], [ %173, %172 ]
+  %182 = icmp sgt i64 %229, 1
+  br i1 %182, label %227, label %177
 183:
-  %184 = phi i64 [ %181, %180 ], [ %189, %188 ]
-  br label %34
-185:
-  %186 = phi i64 [ %255, %268 ], [ %255, %153 ], [ %178, %177 ]
-  %187 = icmp sgt i64 %256, 1
-  br i1 %187, label %254, label %180
-188:
-  %189 = phi i64 [ %35, %41 ], [ %35, %68 ], [ %113, %112 ]
-  %190 = icmp slt i64 %40, %189
-  br i1 %190, label %183, label %291
-191:
-  %192 = phi i64 [ %206, %198 ], [ 0, %34 ]
-  %193 = mul nsw i64 %192, %24
-  %194 = sub nsw i64 %39, %193
-  %195 = icmp ne i64 %194, -9223372036854775808
-  %196 = or i1 %29, %195
-  %197 = select i1 %28, i1 %196, i1 false
-  br i1 %197, label %210, label %207
-198:
-  %199 = sdiv i64 %39, %24
-  %200 = srem i64 %39, %24
-  %201 = xor i64 %200, %24
-  %202 = icmp slt i64 %201, 0
-  %203 = icmp ne i64 %200, 0
-  %204 = and i1 %203, %202
-  %205 = sext i1 %204 to i64
-  %206 = add nsw i64 %199, %205
-  br label %191
-207:
-  %208 = load i64, ptr %0, align 8
-  %209 = load i64, ptr %33, align 8
-  br label %115
-210:
-  %211 = sdiv i64 %194, %8
-  %212 = srem i64 %194, %8
-  %213 = xor i64 %212, %8
-  %214 = icmp slt i64 %213, 0
-  %215 = icmp ne i64 %212, 0
-  %216 = and i1 %215, %214
-  %217 = sext i1 %216 to i64
-  %218 = add i64 %211, %217
-  %219 = freeze i64 %218
-  %220 = mul nsw i64 %219, %8
-  %221 = sub nsw i64 %194, %220
-  %222 = icmp slt i64 %219, 0
+  %184 = phi i64 [ %250, %263 ], [ %250, %148 ], [ %175, %174 ]
+  %185 = icmp sgt i64 %251, 1
+  br i1 %185, label %249, label %177
+186:
+  %187 = phi i64 [ %201, %193 ], [ 0, %34 ]
+  %188 = mul nsw i64 %187, %24
+  %189 = sub nsw i64 %39, %188
+  %190 = icmp ne i64 %189, -9223372036854775808
+  %191 = or i1 %29, %190
+  %192 = select i1 %28, i1 %191, i1 false
+  br i1 %192, label %205, label %202
+193:
+  %194 = sdiv i64 %39, %24
+  %195 = srem i64 %39, %24
+  %196 = xor i64 %195, %24
+  %197 = icmp slt i64 %196, 0
+  %198 = icmp ne i64 %195, 0
+  %199 = and i1 %198, %197
+  %200 = sext i1 %199 to i64
+  %201 = add nsw i64 %194, %200
+  br label %186
+202:
+  %203 = load i64, ptr %0, align 8
+  %204 = load i64, ptr %33, align 8
+  br label %110
+205:
+  %206 = sdiv i64 %189, %8
+  %207 = srem i64 %189, %8
+  %208 = xor i64 %207, %8
+  %209 = icmp slt i64 %208, 0
+  %210 = icmp ne i64 %207, 0
+  %211 = and i1 %210, %209
+  %212 = sext i1 %211 to i64
+  %213 = add i64 %206, %212
+  %214 = freeze i64 %213
+  %215 = mul nsw i64 %214, %8
+  %216 = sub nsw i64 %189, %215
+  %217 = icmp slt i64 %214, 0
+  %218 = select i1 %217, i64 %1, i64 0
+  %219 = getelementptr i64, ptr %0, i64 %214
+  %220 = getelementptr i64, ptr %219, i64 %218
+  %221 = load i64, ptr %220, align 8
+  %222 = icmp slt i64 %214, -1
   %223 = select i1 %222, i64 %1, i64 0
-  %224 = getelementptr i64, ptr %0, i64 %219
+  %224 = getelementptr i8, ptr %219, i64 8
   %225 = getelementptr i64, ptr %224, i64 %223
   %226 = load i64, ptr %225, align 8
-  %227 = icmp slt i64 %219, -1
-  %228 = select i1 %227, i64 %1, i64 0
-  %229 = getelementptr i8, ptr %224, i64 8
-  %230 = getelementptr i64, ptr %229, i64 %228
-  %231 = load i64, ptr %230, align 8
-  br i1 %32, label %41, label %115
-232:
-  %233 = phi i64 [ %35, %86 ], [ %113, %112 ]
-  %234 = phi i64 [ %84, %86 ], [ %236, %112 ]
-  %235 = phi i64 [ %226, %86 ], [ %237, %112 ]
-  %236 = add nsw i64 %234, -1
-  %237 = add i64 %235, 1
-  %238 = icmp slt i64 %235, 0
-  %239 = select i1 %238, i64 %3, i64 0
-  %240 = getelementptr i32, ptr %2, i64 %235
-  %241 = getelementptr i32, ptr %240, i64 %239
-  %242 = load i32, ptr %241, align 4
-  %243 = icmp sgt i32 %242, -1
-  br i1 %243, label %88, label %112
-244:
-  %245 = phi i64 [ %111, %110 ], [ %233, %105 ]
-  %246 = phi i1 [ false, %110 ], [ true, %105 ]
-  %247 = phi i64 [ %97, %110 ], [ %90, %105 ]
-  %248 = icmp slt i64 %247, 0
-  %249 = select i1 %248, i64 %18, i64 0
-  %250 = getelementptr i32, ptr %17, i64 %247
-  %251 = getelementptr i32, ptr %250, i64 %249
-  %252 = load i32, ptr %251, align 4
-  %253 = icmp eq i32 %252, 0
-  br i1 %253, label %106, label %110
-254:
-  %255 = phi i64 [ %35, %123 ], [ %186, %185 ]
-  %256 = phi i64 [ %121, %123 ], [ %258, %185 ]
-  %257 = phi i64 [ %120, %123 ], [ %259, %185 ]
-  %258 = add nsw i64 %256, -1
-  %259 = add i64 %257, 1
-  %260 = icmp slt i64 %257, 0
-  %261 = select i1 %260, i64 %3, i64 0
-  %262 = getelementptr i32, ptr %2, i64 %257
-  %263 = getelementptr i32, ptr %262, i64 %261
-  %264 = load i32, ptr %263, align 4
-  %265 = sext i32 %264 to i64
-  %266 = icmp slt i32 %264, 0
-  %267 = select i1 %116, i1 true, i1 %266
-  br i1 %267, label %268, label %138
-268:
-  %269 = phi i64 [ %152, %138 ], [ %265, %254 ]
-  %270 = icmp slt i64 %269, 0
-  br i1 %270, label %185, label %153
-271:
-  %272 = phi i64 [ %178, %177 ], [ %255, %153 ]
-  %273 = phi i64 [ %275, %177 ], [ %171, %153 ]
-  %274 = phi i64 [ %276, %177 ], [ %164, %153 ]
-  %275 = add nsw i64 %273, -1
-  %276 = add i64 %274, 1
-  %277 = icmp slt i64 %274, 0
-  %278 = select i1 %277, i64 %16, i64 0
-  %279 = getelementptr i32, ptr %15, i64 %274
-  %280 = getelementptr i32, ptr %279, i64 %278
-  %281 = load i32, ptr %280, align 4
-  %282 = sext i32 %281 to i64
-  %283 = mul nsw i64 %24, %282
-  %284 = add nsw i64 %283, %269
-  %285 = icmp slt i64 %284, 0
-  %286 = select i1 %285, i64 %18, i64 0
-  %287 = getelementptr i32, ptr %17, i64 %284
-  %288 = getelementptr i32, ptr %287, i64 %286
-  %289 = load i32, ptr %288, align 4
-  %290 = icmp eq i32 %289, 0
-  br i1 %290, label %173, label %177
-291:
-  %292 = phi i64 [ %21, %22 ], [ %189, %188 ], [ %181, %180 ]
-  ret i64 %292
+  br i1 %32, label %41, label %110
+227:
+  %228 = phi i64 [ %36, %86 ], [ %181, %180 ]
+  %229 = phi i64 [ %84, %86 ], [ %231, %180 ]
+  %230 = phi i64 [ %221, %86 ], [ %232, %180 ]
+  %231 = add nsw i64 %229, -1
+  %232 = add i64 %230, 1
+  %233 = icmp slt i64 %230, 0
+  %234 = select i1 %233, i64 %3, i64 0
+  %235 = getelementptr i32, ptr %2, i64 %230
+  %236 = getelementptr i32, ptr %235, i64 %234
+  %237 = load i32, ptr %236, align 4
+  %238 = icmp sgt i32 %237, -1
+  br i1 %238, label %88, label %180
+239:
+  %240 = phi i64 [ %173, %172 ], [ %228, %105 ]
+  %241 = phi i1 [ false, %172 ], [ true, %105 ]
+  %242 = phi i64 [ %97, %172 ], [ %90, %105 ]
+  %243 = icmp slt i64 %242, 0
+  %244 = select i1 %243, i64 %18, i64 0
+  %245 = getelementptr i32, ptr %17, i64 %242
+  %246 = getelementptr i32, ptr %245, i64 %244
+  %247 = load i32, ptr %246, align 4
+  %248 = icmp eq i32 %247, 0
+  br i1 %248, label %106, label %172
+249:
+  %250 = phi i64 [ %36, %118 ], [ %184, %183 ]
+  %251 = phi i64 [ %116, %118 ], [ %253, %183 ]
+  %252 = phi i64 [ %115, %118 ], [ %254, %183 ]
+  %253 = add nsw i64 %251, -1
+  %254 = add i64 %252, 1
+  %255 = icmp slt i64 %252, 0
+  %256 = select i1 %255, i64 %3, i64 0
+  %257 = getelementptr i32, ptr %2, i64 %252
+  %258 = getelementptr i32, ptr %257, i64 %256
+  %259 = load i32, ptr %258, align 4
+  %260 = sext i32 %259 to i64
+  %261 = icmp slt i32 %259, 0
+  %262 = select i1 %111, i1 true, i1 %261
+  br i1 %262, label %263, label %133
+263:
+  %264 = phi i64 [ %147, %133 ], [ %260, %249 ]
+  %265 = icmp slt i64 %264, 0
+  br i1 %265, label %183, label %148
+266:
+  %267 = phi i64 [ %175, %174 ], [ %250, %148 ]
+  %268 = phi i64 [ %270, %174 ], [ %166, %148 ]
+  %269 = phi i64 [ %271, %174 ], [ %159, %148 ]
+  %270 = add nsw i64 %268, -1
+  %271 = add i64 %269, 1
+  %272 = icmp slt i64 %269, 0
+  %273 = select i1 %272, i64 %16, i64 0
+  %274 = getelementptr i32, ptr %15, i64 %269
+  %275 = getelementptr i32, ptr %274, i64 %273
+  %276 = load i32, ptr %275, align 4
+  %277 = sext i32 %276 to i64
+  %278 = mul nsw i64 %24, %277
+  %279 = add nsw i64 %278, %264
+  %280 = icmp slt i64 %279, 0
+  %281 = select i1 %280, i64 %18, i64 0
+  %282 = getelementptr i32, ptr %17, i64 %279
+  %283 = getelementptr i32, ptr %282, i64 %281
+  %284 = load i32, ptr %283, align 4
+  %285 = icmp eq i32 %284, 0
+  br i1 %285, label %168, label %174
+286:
+  %287 = phi i64 [ %21, %22 ], [ %178, %177 ]
+  ret i64 %287
 }

@@ -1,5 +1,5 @@
-; made from 6f8cd8626d15af2446b1c60943f94673ea5dd012cf0970ae89323192da739c6a
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from e190df77e86e62179136c81fa168012dc61f9516c6eb28c4828a97945644d1ea
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
   %8 = tail call i64 @llvm.smax.i64(i64 %7, i64 0)
@@ -35,7 +35,7 @@ define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounw
   %35 = icmp eq i64 %34, 0
   br i1 %35, label %17, label %36
 36:
-  %37 = phi i64 [ %15, %12 ], [ %15, %31 ], [ %28, %17 ]
+  %37 = phi i64 [ %28, %17 ], [ %15, %31 ], [ %15, %12 ]
   ret i64 %37
 }
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -56,7 +56,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %20 = getelementptr i8, ptr %1, i64 72
   %21 = load i64, ptr %20, align 8
   %22 = icmp slt i64 %4, 1
-  br i1 %22, label %247, label %23
+  br i1 %22, label %246, label %23
 23:
   %24 = getelementptr i8, ptr %1, i64 104
   %25 = load i64, ptr %24, align 8
@@ -122,829 +122,829 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 77:
   %78 = load i64, ptr %20, align 8
   %79 = icmp eq i64 %78, 0
-  br i1 %79, label %247, label %200
+  br i1 %79, label %246, label %169
 80:
-  %81 = icmp eq i64 %245, 0
-  br i1 %81, label %198, label %82
+  %81 = icmp sgt i64 %186, 1
+  br i1 %81, label %185, label %246
 82:
-  %83 = load i64, ptr %212, align 8
-  %84 = shl nsw i64 -1, %83
-  %85 = xor i64 %84, -1
-  br label %86
-86:
-  %87 = phi i64 [ %114, %86 ], [ %245, %82 ]
-  %88 = tail call i64 @llvm.cttz.i64(i64 %87, i1 true)
-  %89 = add nsw i64 %88, %218
-  %90 = shl i64 %89, 3
-  %91 = add i64 %90, %201
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = inttoptr i64 %93 to ptr
-  %95 = load i32, ptr %94, align 4
-  %96 = zext i32 %95 to i64
-  %97 = add nsw i64 %96, -1
-  %98 = ashr i64 %97, %83
-  %99 = shl nsw i64 %98, 3
-  %100 = add i64 %99, %213
-  %101 = inttoptr i64 %100 to ptr
-  %102 = load i64, ptr %101, align 8
-  %103 = add i64 %102, 8
-  %104 = inttoptr i64 %103 to ptr
-  %105 = load i64, ptr %104, align 8
-  %106 = add nsw i64 %105, %102
-  %107 = and i64 %97, %85
-  %108 = inttoptr i64 %102 to ptr
-  %109 = load i64, ptr %108, align 8
-  %110 = mul nsw i64 %109, %107
-  %111 = add nsw i64 %106, %110
-  %112 = inttoptr i64 %111 to ptr
-  tail call void @llvm.prefetch.p0(ptr %112, i32 0, i32 3, i32 1)
-  %113 = add nsw i64 %87, -1
-  %114 = and i64 %113, %87
-  %115 = icmp eq i64 %114, 0
-  br i1 %115, label %116, label %86
-116:
-  %117 = load i64, ptr %214, align 8
-  %118 = tail call i64 @llvm.ctpop.i64(i64 %245)
-  %119 = add nsw i64 %117, %118
-  store i64 %119, ptr %214, align 8
-  br label %120
-120:
-  %121 = phi i64 [ %245, %116 ], [ %125, %196 ]
-  %122 = tail call i64 @llvm.cttz.i64(i64 %121, i1 true)
-  %123 = add nsw i64 %122, %218
-  %124 = add nsw i64 %121, -1
-  %125 = and i64 %124, %121
-  %126 = load i64, ptr %1, align 8
-  %127 = shl nsw i64 %126, 3
-  %128 = mul nsw i64 %127, %123
-  %129 = add nsw i64 %128, %2
-  %130 = shl i64 %123, 3
-  %131 = add i64 %130, %201
-  %132 = inttoptr i64 %131 to ptr
-  %133 = load i64, ptr %132, align 8
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load i32, ptr %134, align 4
-  %136 = zext i32 %135 to i64
-  %137 = add nsw i64 %136, -1
-  %138 = load i64, ptr %215, align 8
-  %139 = load i64, ptr %212, align 8
-  %140 = ashr i64 %137, %139
-  %141 = shl nsw i64 %140, 3
-  %142 = add i64 %141, %213
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i64, ptr %143, align 8
-  %145 = add i64 %144, 8
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
-  %148 = add nsw i64 %147, %144
-  %149 = shl nsw i64 -1, %139
-  %150 = xor i64 %149, -1
-  %151 = and i64 %137, %150
-  %152 = inttoptr i64 %144 to ptr
-  %153 = load i64, ptr %152, align 8
-  %154 = mul nsw i64 %153, %151
-  %155 = add nsw i64 %148, %154
-  %156 = icmp slt i64 %138, 1
-  br i1 %156, label %193, label %157
-157:
-  %158 = add i64 %144, 16
-  br label %159
-159:
-  %160 = phi i64 [ 0, %157 ], [ %189, %159 ]
-  %161 = phi i64 [ 0, %157 ], [ %162, %159 ]
-  %162 = add nuw nsw i64 %161, 1
-  %163 = shl i64 %161, 3
-  %164 = add i64 %158, %163
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = and i64 %166, 15
-  %168 = lshr i64 %166, 4
-  %169 = lshr i64 %166, 7
-  %170 = and i64 %169, 33554431
-  %171 = add nsw i64 %155, %170
-  %172 = inttoptr i64 %171 to ptr
-  %173 = load i64, ptr %172, align 1
-  %174 = and i64 %168, 7
-  %175 = ashr i64 %173, %174
-  %176 = shl nsw i64 -1, %167
-  %177 = xor i64 %176, -1
-  %178 = and i64 %175, %177
-  %179 = ashr i64 %166, 32
-  %180 = add nsw i64 %178, %179
-  %181 = shl nsw i64 %180, 3
-  %182 = add i64 %181, %144
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i64, ptr %183, align 8
-  %185 = add i64 %163, %129
-  %186 = inttoptr i64 %185 to ptr
-  %187 = load i64, ptr %186, align 8
-  %188 = xor i64 %187, %184
-  %189 = or i64 %188, %160
-  %190 = icmp eq i64 %162, %138
-  br i1 %190, label %191, label %159
-191:
-  %192 = icmp eq i64 %189, 0
-  br i1 %192, label %193, label %196
-193:
-  %194 = add i64 %130, %202
-  %195 = inttoptr i64 %194 to ptr
-  store i64 %129, ptr %195, align 8
-  br label %196
-196:
-  %197 = icmp eq i64 %125, 0
-  br i1 %197, label %198, label %120
-198:
-  %199 = icmp sgt i64 %217, 1
-  br i1 %199, label %216, label %247
-200:
-  %201 = load i64, ptr %18, align 8
-  %202 = load i64, ptr %16, align 8
-  %203 = urem i64 %4, 60
-  %204 = icmp ne i64 %203, 0
-  %205 = udiv i64 %4, 60
-  %206 = zext i1 %204 to i64
-  %207 = add nuw nsw i64 %205, %206
-  %208 = icmp eq i64 %207, 0
-  br i1 %208, label %247, label %209
-209:
-  %210 = getelementptr i8, ptr %1, i64 80
-  %211 = load i64, ptr %210, align 8
-  %212 = inttoptr i64 %211 to ptr
-  %213 = add i64 %211, 16
-  %214 = getelementptr i8, ptr %1, i64 160
-  %215 = getelementptr i8, ptr %1, i64 432
+  %83 = icmp eq i64 %214, 0
+  br i1 %83, label %80, label %84
+84:
+  %85 = load i64, ptr %181, align 8
+  %86 = shl nsw i64 -1, %85
+  %87 = xor i64 %86, -1
   br label %216
+88:
+  %89 = load i64, ptr %183, align 8
+  %90 = tail call i64 @llvm.ctpop.i64(i64 %214)
+  %91 = add nsw i64 %89, %90
+  store i64 %91, ptr %183, align 8
+  br label %92
+92:
+  %93 = phi i64 [ %97, %167 ], [ %214, %88 ]
+  %94 = tail call i64 @llvm.cttz.i64(i64 %93, i1 true)
+  %95 = add nsw i64 %94, %187
+  %96 = add nsw i64 %93, -1
+  %97 = and i64 %96, %93
+  %98 = load i64, ptr %1, align 8
+  %99 = shl i64 %95, 3
+  %100 = mul i64 %99, %98
+  %101 = add nsw i64 %100, %2
+  %102 = add i64 %99, %170
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i64, ptr %103, align 8
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load i32, ptr %105, align 4
+  %107 = zext i32 %106 to i64
+  %108 = add nsw i64 %107, -1
+  %109 = load i64, ptr %184, align 8
+  %110 = load i64, ptr %181, align 8
+  %111 = ashr i64 %108, %110
+  %112 = shl nsw i64 %111, 3
+  %113 = add i64 %112, %182
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = add i64 %115, 8
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i64, ptr %117, align 8
+  %119 = add nsw i64 %118, %115
+  %120 = shl nsw i64 -1, %110
+  %121 = xor i64 %120, -1
+  %122 = and i64 %108, %121
+  %123 = inttoptr i64 %115 to ptr
+  %124 = load i64, ptr %123, align 8
+  %125 = mul nsw i64 %124, %122
+  %126 = add nsw i64 %119, %125
+  %127 = icmp slt i64 %109, 1
+  br i1 %127, label %164, label %128
+128:
+  %129 = add i64 %115, 16
+  br label %130
+130:
+  %131 = phi i64 [ 0, %128 ], [ %160, %130 ]
+  %132 = phi i64 [ 0, %128 ], [ %133, %130 ]
+  %133 = add nuw nsw i64 %132, 1
+  %134 = shl i64 %132, 3
+  %135 = add i64 %129, %134
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i64, ptr %136, align 8
+  %138 = and i64 %137, 15
+  %139 = lshr i64 %137, 4
+  %140 = lshr i64 %137, 7
+  %141 = and i64 %140, 33554431
+  %142 = add nsw i64 %126, %141
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load i64, ptr %143, align 1
+  %145 = and i64 %139, 7
+  %146 = ashr i64 %144, %145
+  %147 = shl nsw i64 -1, %138
+  %148 = xor i64 %147, -1
+  %149 = and i64 %146, %148
+  %150 = ashr i64 %137, 32
+  %151 = add nsw i64 %149, %150
+  %152 = shl nsw i64 %151, 3
+  %153 = add i64 %152, %115
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load i64, ptr %154, align 8
+  %156 = add i64 %134, %101
+  %157 = inttoptr i64 %156 to ptr
+  %158 = load i64, ptr %157, align 8
+  %159 = xor i64 %158, %155
+  %160 = or i64 %159, %131
+  %161 = icmp eq i64 %133, %109
+  br i1 %161, label %162, label %130
+162:
+  %163 = icmp eq i64 %160, 0
+  br i1 %163, label %164, label %167
+164:
+  %165 = add i64 %99, %171
+  %166 = inttoptr i64 %165 to ptr
+  store i64 %101, ptr %166, align 8
+  br label %167
+167:
+  %168 = icmp eq i64 %97, 0
+  br i1 %168, label %80, label %92
+169:
+  %170 = load i64, ptr %18, align 8
+  %171 = load i64, ptr %16, align 8
+  %172 = urem i64 %4, 60
+  %173 = icmp ne i64 %172, 0
+  %174 = udiv i64 %4, 60
+  %175 = zext i1 %173 to i64
+  %176 = add nuw nsw i64 %174, %175
+  %177 = icmp eq i64 %176, 0
+  br i1 %177, label %246, label %178
+178:
+  %179 = getelementptr i8, ptr %1, i64 80
+  %180 = load i64, ptr %179, align 8
+  %181 = inttoptr i64 %180 to ptr
+  %182 = add i64 %180, 16
+  %183 = getelementptr i8, ptr %1, i64 160
+  %184 = getelementptr i8, ptr %1, i64 432
+  br label %185
+185:
+  %186 = phi i64 [ %176, %178 ], [ %188, %80 ]
+  %187 = phi i64 [ 0, %178 ], [ %189, %80 ]
+  %188 = add nsw i64 %186, -1
+  %189 = add i64 %187, 60
+  %190 = tail call i64 @llvm.smin.i64(i64 %4, i64 %189)
+  %191 = sub i64 %190, %187
+  %192 = icmp slt i64 %191, 1
+  br i1 %192, label %80, label %193
+193:
+  %194 = load i64, ptr %20, align 8
+  br label %195
+195:
+  %196 = phi i64 [ 0, %193 ], [ %214, %195 ]
+  %197 = phi i64 [ %191, %193 ], [ %199, %195 ]
+  %198 = phi i64 [ %187, %193 ], [ %200, %195 ]
+  %199 = add nsw i64 %197, -1
+  %200 = add i64 %198, 1
+  %201 = shl i64 %198, 3
+  %202 = add i64 %201, %170
+  %203 = inttoptr i64 %202 to ptr
+  %204 = load i64, ptr %203, align 8
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load i32, ptr %205, align 4
+  %207 = zext i32 %206 to i64
+  %208 = icmp ne i32 %206, 0
+  %209 = icmp sge i64 %194, %207
+  %210 = and i1 %208, %209
+  %211 = zext i1 %210 to i64
+  %212 = sub nsw i64 %198, %187
+  %213 = shl nuw i64 %211, %212
+  %214 = or i64 %213, %196
+  %215 = icmp samesign ugt i64 %197, 1
+  br i1 %215, label %195, label %82
 216:
-  %217 = phi i64 [ %207, %209 ], [ %219, %198 ]
-  %218 = phi i64 [ 0, %209 ], [ %220, %198 ]
-  %219 = add nsw i64 %217, -1
-  %220 = add i64 %218, 60
-  %221 = tail call i64 @llvm.smin.i64(i64 %4, i64 %220)
-  %222 = sub i64 %221, %218
-  %223 = icmp slt i64 %222, 1
-  br i1 %223, label %198, label %224
-224:
-  %225 = load i64, ptr %20, align 8
-  br label %226
-226:
-  %227 = phi i64 [ 0, %224 ], [ %245, %226 ]
-  %228 = phi i64 [ %222, %224 ], [ %230, %226 ]
-  %229 = phi i64 [ %218, %224 ], [ %231, %226 ]
-  %230 = add nsw i64 %228, -1
-  %231 = add i64 %229, 1
-  %232 = shl i64 %229, 3
-  %233 = add i64 %232, %201
+  %217 = phi i64 [ %214, %84 ], [ %244, %216 ]
+  %218 = tail call i64 @llvm.cttz.i64(i64 %217, i1 true)
+  %219 = add nsw i64 %218, %187
+  %220 = shl i64 %219, 3
+  %221 = add i64 %220, %170
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i64, ptr %222, align 8
+  %224 = inttoptr i64 %223 to ptr
+  %225 = load i32, ptr %224, align 4
+  %226 = zext i32 %225 to i64
+  %227 = add nsw i64 %226, -1
+  %228 = ashr i64 %227, %85
+  %229 = shl nsw i64 %228, 3
+  %230 = add i64 %229, %182
+  %231 = inttoptr i64 %230 to ptr
+  %232 = load i64, ptr %231, align 8
+  %233 = add i64 %232, 8
   %234 = inttoptr i64 %233 to ptr
   %235 = load i64, ptr %234, align 8
-  %236 = inttoptr i64 %235 to ptr
-  %237 = load i32, ptr %236, align 4
-  %238 = zext i32 %237 to i64
-  %239 = icmp ne i32 %237, 0
-  %240 = icmp sge i64 %225, %238
-  %241 = and i1 %239, %240
-  %242 = zext i1 %241 to i64
-  %243 = sub nsw i64 %229, %218
-  %244 = shl nuw i64 %242, %243
-  %245 = or i64 %244, %227
-  %246 = icmp samesign ugt i64 %228, 1
-  br i1 %246, label %226, label %80
-247:
-  %248 = load i64, ptr %1, align 8
-  %249 = icmp sgt i64 %248, 3
-  %250 = getelementptr i8, ptr %1, i64 432
-  %251 = load i64, ptr %250, align 8
-  %252 = icmp slt i64 %251, %248
-  %253 = select i1 %249, i1 true, i1 %252
-  br i1 %253, label %254, label %778
-254:
-  %255 = getelementptr i8, ptr %1, i64 432
-  %256 = load i64, ptr %8, align 8
-  %257 = load i64, ptr %6, align 8
-  %258 = getelementptr i8, ptr %1, i64 136
-  %259 = load i64, ptr %258, align 8
-  %260 = shl nsw i64 %248, 3
-  %261 = load i64, ptr %12, align 8
-  %262 = load i64, ptr %16, align 8
-  %263 = load i64, ptr %18, align 8
-  %264 = getelementptr i8, ptr %1, i64 88
-  %265 = load i64, ptr %264, align 8
-  br i1 %22, label %1797, label %683
-266:
-  %267 = phi i64 [ %257, %690 ], [ %678, %677 ]
-  %268 = phi i64 [ %688, %690 ], [ %270, %677 ]
-  %269 = phi i64 [ 0, %690 ], [ %271, %677 ]
-  %270 = add nsw i64 %268, -1
-  %271 = add i64 %269, 60
-  %272 = tail call i64 @llvm.smin.i64(i64 %271, i64 %4)
-  br i1 %692, label %273, label %278
-273:
-  %274 = sub i64 %269, %272
-  %275 = icmp slt i64 %274, 0
-  br i1 %275, label %276, label %677
-276:
-  %277 = sub nsw i64 0, %274
-  br label %719
+  %236 = add nsw i64 %235, %232
+  %237 = and i64 %227, %87
+  %238 = inttoptr i64 %232 to ptr
+  %239 = load i64, ptr %238, align 8
+  %240 = mul nsw i64 %239, %237
+  %241 = add nsw i64 %236, %240
+  %242 = inttoptr i64 %241 to ptr
+  tail call void @llvm.prefetch.p0(ptr %242, i32 0, i32 3, i32 1)
+  %243 = add nsw i64 %217, -1
+  %244 = and i64 %243, %217
+  %245 = icmp eq i64 %244, 0
+  br i1 %245, label %88, label %216
+246:
+  %247 = load i64, ptr %1, align 8
+  %248 = icmp sgt i64 %247, 3
+  %249 = getelementptr i8, ptr %1, i64 432
+  %250 = load i64, ptr %249, align 8
+  %251 = icmp slt i64 %250, %247
+  %252 = select i1 %248, i1 true, i1 %251
+  br i1 %252, label %253, label %775
+253:
+  %254 = getelementptr i8, ptr %1, i64 432
+  %255 = load i64, ptr %8, align 8
+  %256 = load i64, ptr %6, align 8
+  %257 = getelementptr i8, ptr %1, i64 136
+  %258 = load i64, ptr %257, align 8
+  %259 = shl nsw i64 %247, 3
+  %260 = load i64, ptr %12, align 8
+  %261 = load i64, ptr %16, align 8
+  %262 = load i64, ptr %18, align 8
+  %263 = getelementptr i8, ptr %1, i64 88
+  %264 = load i64, ptr %263, align 8
+  br i1 %22, label %1785, label %679
+265:
+  %266 = phi i64 [ %269, %283 ], [ %269, %280 ], [ %269, %275 ], [ %677, %676 ]
+  %267 = icmp sgt i64 %270, 1
+  br i1 %267, label %268, label %1785
+268:
+  %269 = phi i64 [ %256, %686 ], [ %266, %265 ]
+  %270 = phi i64 [ %684, %686 ], [ %272, %265 ]
+  %271 = phi i64 [ 0, %686 ], [ %273, %265 ]
+  %272 = add nsw i64 %270, -1
+  %273 = add i64 %271, 60
+  %274 = tail call i64 @llvm.smin.i64(i64 %273, i64 %4)
+  br i1 %688, label %275, label %280
+275:
+  %276 = sub i64 %271, %274
+  %277 = icmp slt i64 %276, 0
+  br i1 %277, label %278, label %265
 278:
-  %279 = sub i64 %272, %269
-  %280 = icmp slt i64 %279, 1
-  br i1 %280, label %677, label %760
-281:
-  %282 = phi i64 [ %758, %719 ], [ %376, %369 ]
-  %283 = icmp eq i64 %282, 0
-  br i1 %283, label %677, label %378
-284:
-  br i1 %699, label %285, label %318
-285:
-  %286 = phi i64 [ %315, %285 ], [ 0, %284 ]
-  %287 = phi i64 [ %316, %285 ], [ 0, %284 ]
-  %288 = shl nsw i64 %287, 3
-  %289 = add nsw i64 %288, %769
-  %290 = add nsw i64 %288, %772
-  %291 = inttoptr i64 %289 to ptr
-  %292 = load <4 x i64>, ptr %291, align 8
-  %293 = add i64 %289, 32
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load <4 x i64>, ptr %294, align 8
-  %296 = add i64 %289, 64
-  %297 = inttoptr i64 %296 to ptr
-  %298 = load <4 x i64>, ptr %297, align 8
-  %299 = inttoptr i64 %290 to ptr
+  %279 = sub nsw i64 0, %276
+  br label %716
+280:
+  %281 = sub i64 %274, %271
+  %282 = icmp slt i64 %281, 1
+  br i1 %282, label %265, label %757
+283:
+  %284 = phi i64 [ %755, %716 ], [ %378, %371 ]
+  %285 = icmp eq i64 %284, 0
+  br i1 %285, label %265, label %380
+286:
+  br i1 %695, label %287, label %320
+287:
+  %288 = phi i64 [ %318, %287 ], [ 0, %286 ]
+  %289 = phi i64 [ %317, %287 ], [ 0, %286 ]
+  %290 = shl nsw i64 %288, 3
+  %291 = add nsw i64 %290, %766
+  %292 = add nsw i64 %290, %769
+  %293 = inttoptr i64 %291 to ptr
+  %294 = load <4 x i64>, ptr %293, align 8
+  %295 = add i64 %291, 32
+  %296 = inttoptr i64 %295 to ptr
+  %297 = load <4 x i64>, ptr %296, align 8
+  %298 = add i64 %291, 64
+  %299 = inttoptr i64 %298 to ptr
   %300 = load <4 x i64>, ptr %299, align 8
-  %301 = add i64 %290, 32
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load <4 x i64>, ptr %302, align 8
-  %304 = add i64 %290, 64
-  %305 = inttoptr i64 %304 to ptr
-  %306 = load <4 x i64>, ptr %305, align 8
-  %307 = icmp ne <4 x i64> %292, %300
-  %308 = icmp ne <4 x i64> %295, %303
-  %309 = or <4 x i1> %307, %308
-  %310 = icmp ne <4 x i64> %298, %306
+  %301 = inttoptr i64 %292 to ptr
+  %302 = load <4 x i64>, ptr %301, align 8
+  %303 = add i64 %292, 32
+  %304 = inttoptr i64 %303 to ptr
+  %305 = load <4 x i64>, ptr %304, align 8
+  %306 = add i64 %292, 64
+  %307 = inttoptr i64 %306 to ptr
+  %308 = load <4 x i64>, ptr %307, align 8
+  %309 = icmp ne <4 x i64> %294, %302
+  %310 = icmp ne <4 x i64> %297, %305
   %311 = or <4 x i1> %309, %310
-  %312 = bitcast <4 x i1> %311 to i4
-  %313 = icmp ne i4 %312, 0
-  %314 = zext i1 %313 to i64
-  %315 = or i64 %286, %314
-  %316 = add nuw nsw i64 %287, 12
-  %317 = icmp slt i64 %316, %698
-  br i1 %317, label %285, label %318
-318:
-  %319 = phi i64 [ 0, %284 ], [ %315, %285 ]
-  %320 = add nsw i64 %769, %700
-  %321 = add nsw i64 %772, %700
-  %322 = inttoptr i64 %320 to ptr
-  %323 = load <4 x i64>, ptr %322, align 8
-  %324 = add i64 %320, %704
-  %325 = inttoptr i64 %324 to ptr
-  %326 = load <4 x i64>, ptr %325, align 8
-  %327 = add i64 %320, %705
-  %328 = inttoptr i64 %327 to ptr
-  %329 = load <4 x i64>, ptr %328, align 8
-  %330 = inttoptr i64 %321 to ptr
+  %312 = icmp ne <4 x i64> %300, %308
+  %313 = or <4 x i1> %311, %312
+  %314 = bitcast <4 x i1> %313 to i4
+  %315 = icmp ne i4 %314, 0
+  %316 = zext i1 %315 to i64
+  %317 = or i64 %289, %316
+  %318 = add nuw nsw i64 %288, 12
+  %319 = icmp slt i64 %318, %694
+  br i1 %319, label %287, label %320
+320:
+  %321 = phi i64 [ 0, %286 ], [ %317, %287 ]
+  %322 = add nsw i64 %766, %696
+  %323 = add nsw i64 %769, %696
+  %324 = inttoptr i64 %322 to ptr
+  %325 = load <4 x i64>, ptr %324, align 8
+  %326 = add i64 %322, %700
+  %327 = inttoptr i64 %326 to ptr
+  %328 = load <4 x i64>, ptr %327, align 8
+  %329 = add i64 %322, %701
+  %330 = inttoptr i64 %329 to ptr
   %331 = load <4 x i64>, ptr %330, align 8
-  %332 = add i64 %321, %704
-  %333 = inttoptr i64 %332 to ptr
-  %334 = load <4 x i64>, ptr %333, align 8
-  %335 = add i64 %321, %705
-  %336 = inttoptr i64 %335 to ptr
-  %337 = load <4 x i64>, ptr %336, align 8
-  %338 = icmp ne <4 x i64> %323, %331
-  %339 = icmp ne <4 x i64> %326, %334
-  %340 = or <4 x i1> %338, %339
-  %341 = icmp ne <4 x i64> %329, %337
+  %332 = inttoptr i64 %323 to ptr
+  %333 = load <4 x i64>, ptr %332, align 8
+  %334 = add i64 %323, %700
+  %335 = inttoptr i64 %334 to ptr
+  %336 = load <4 x i64>, ptr %335, align 8
+  %337 = add i64 %323, %701
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load <4 x i64>, ptr %338, align 8
+  %340 = icmp ne <4 x i64> %325, %333
+  %341 = icmp ne <4 x i64> %328, %336
   %342 = or <4 x i1> %340, %341
-  %343 = bitcast <4 x i1> %342 to i4
-  %344 = icmp ne i4 %343, 0
-  %345 = zext i1 %344 to i64
-  %346 = or i64 %319, %345
-  br label %369
-347:
-  br i1 %695, label %356, label %348
-348:
-  %349 = inttoptr i64 %769 to ptr
-  %350 = load <2 x i64>, ptr %349, align 8
-  %351 = inttoptr i64 %772 to ptr
+  %343 = icmp ne <4 x i64> %331, %339
+  %344 = or <4 x i1> %342, %343
+  %345 = bitcast <4 x i1> %344 to i4
+  %346 = icmp ne i4 %345, 0
+  %347 = zext i1 %346 to i64
+  %348 = or i64 %321, %347
+  br label %371
+349:
+  br i1 %691, label %358, label %350
+350:
+  %351 = inttoptr i64 %766 to ptr
   %352 = load <2 x i64>, ptr %351, align 8
-  %353 = icmp ne <2 x i64> %350, %352
-  %354 = bitcast <2 x i1> %353 to i2
-  %355 = zext i2 %354 to i64
-  br label %356
-356:
-  %357 = phi i64 [ %355, %348 ], [ 0, %347 ]
-  %358 = phi i64 [ 16, %348 ], [ 0, %347 ]
-  br i1 %697, label %369, label %359
-359:
-  %360 = add i64 %358, %769
-  %361 = inttoptr i64 %360 to ptr
-  %362 = load i64, ptr %361, align 8
-  %363 = add i64 %358, %772
-  %364 = inttoptr i64 %363 to ptr
-  %365 = load i64, ptr %364, align 8
-  %366 = icmp ne i64 %362, %365
-  %367 = zext i1 %366 to i64
-  %368 = or i64 %357, %367
-  br label %369
-369:
-  %370 = phi i64 [ %346, %318 ], [ %368, %359 ], [ %357, %356 ]
-  %371 = icmp ne i64 %370, 0
-  %372 = or i1 %770, %371
-  %373 = zext i1 %372 to i64
-  %374 = sub nsw i64 %763, %269
-  %375 = shl nuw i64 %373, %374
-  %376 = or i64 %375, %761
-  %377 = icmp samesign ugt i64 %762, 1
-  br i1 %377, label %760, label %281
-378:
-  %379 = phi i64 [ %676, %675 ], [ %267, %281 ]
-  %380 = phi i64 [ %384, %675 ], [ %282, %281 ]
-  %381 = tail call i64 @llvm.cttz.i64(i64 %380, i1 true)
-  %382 = add nsw i64 %381, %269
-  %383 = add nsw i64 %380, -1
-  %384 = and i64 %383, %380
-  %385 = shl i64 %382, 3
-  %386 = add i64 %385, %261
-  %387 = inttoptr i64 %386 to ptr
-  %388 = load i64, ptr %387, align 8
-  %389 = mul nsw i64 %382, %260
-  %390 = add nsw i64 %389, %2
-  %391 = add i64 %385, %263
-  %392 = inttoptr i64 %391 to ptr
-  %393 = load i64, ptr %392, align 8
+  %353 = inttoptr i64 %769 to ptr
+  %354 = load <2 x i64>, ptr %353, align 8
+  %355 = icmp ne <2 x i64> %352, %354
+  %356 = bitcast <2 x i1> %355 to i2
+  %357 = zext i2 %356 to i64
+  br label %358
+358:
+  %359 = phi i64 [ %357, %350 ], [ 0, %349 ]
+  %360 = phi i64 [ 16, %350 ], [ 0, %349 ]
+  br i1 %693, label %371, label %361
+361:
+  %362 = add i64 %360, %766
+  %363 = inttoptr i64 %362 to ptr
+  %364 = load i64, ptr %363, align 8
+  %365 = add i64 %360, %769
+  %366 = inttoptr i64 %365 to ptr
+  %367 = load i64, ptr %366, align 8
+  %368 = icmp ne i64 %364, %367
+  %369 = zext i1 %368 to i64
+  %370 = or i64 %359, %369
+  br label %371
+371:
+  %372 = phi i64 [ %348, %320 ], [ %370, %361 ], [ %359, %358 ]
+  %373 = icmp ne i64 %372, 0
+  %374 = or i1 %767, %373
+  %375 = zext i1 %374 to i64
+  %376 = sub nsw i64 %760, %271
+  %377 = shl nuw i64 %375, %376
+  %378 = or i64 %377, %758
+  %379 = icmp samesign ugt i64 %759, 1
+  br i1 %379, label %757, label %283
+380:
+  %381 = phi i64 [ %386, %676 ], [ %284, %283 ]
+  %382 = phi i64 [ %677, %676 ], [ %269, %283 ]
+  %383 = tail call i64 @llvm.cttz.i64(i64 %381, i1 true)
+  %384 = add nsw i64 %383, %271
+  %385 = add nsw i64 %381, -1
+  %386 = and i64 %385, %381
+  %387 = shl i64 %384, 3
+  %388 = add i64 %387, %260
+  %389 = inttoptr i64 %388 to ptr
+  %390 = load i64, ptr %389, align 8
+  %391 = mul nsw i64 %384, %259
+  %392 = add nsw i64 %391, %2
+  %393 = add i64 %387, %262
   %394 = inttoptr i64 %393 to ptr
   %395 = load i64, ptr %394, align 8
-  %396 = icmp eq i64 %395, 0
-  br i1 %396, label %625, label %397
-397:
-  %398 = load i64, ptr %10, align 8
-  %399 = load i64, ptr %710, align 8
-  %400 = shl i64 64, %399
-  %401 = add nsw i64 %400, -1
-  %402 = sub nsw i64 64, %399
-  %403 = lshr i64 %388, %402
-  %404 = shl nsw i64 %403, 6
-  %405 = lshr i64 %388, 32
-  %406 = trunc nuw i64 %405 to i32
-  %407 = insertelement <8 x i32> poison, i32 %406, i64 0
-  %408 = shufflevector <8 x i32> %407, <8 x i32> poison, <8 x i32> zeroinitializer
-  %409 = inttoptr i64 %390 to ptr
-  br label %410
-410:
-  %411 = phi i64 [ %404, %397 ], [ %623, %621 ]
-  %412 = phi i64 [ 0, %397 ], [ %624, %621 ]
-  %413 = add nsw i64 %411, %398
-  %414 = inttoptr i64 %413 to ptr
-  %415 = load <16 x i32>, ptr %414, align 64
-  %416 = shufflevector <16 x i32> %415, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %417 = icmp eq <8 x i32> %416, %408
-  %418 = bitcast <8 x i1> %417 to i8
-  %419 = icmp eq i8 %418, 0
-  br i1 %419, label %608, label %420
-420:
-  %421 = zext i8 %418 to i64
-  %422 = load i64, ptr %20, align 8
-  br label %423
-423:
-  %424 = phi i64 [ %603, %601 ], [ %421, %420 ]
-  %425 = tail call i64 @llvm.cttz.i64(i64 %424, i1 false)
-  %426 = shl nuw nsw i64 %425, 3
-  %427 = add nsw i64 %426, %413
-  %428 = inttoptr i64 %427 to ptr
-  %429 = load i64, ptr %428, align 8
-  %430 = and i64 %429, 4294967295
-  %431 = add nsw i64 %430, -1
-  %432 = icmp sgt i64 %430, %422
-  br i1 %432, label %433, label %540
-433:
-  %434 = load i64, ptr %8, align 8
-  %435 = load i64, ptr %1, align 8
-  %436 = shl nsw i64 %431, 3
-  %437 = mul i64 %436, %435
-  %438 = add nsw i64 %437, %434
-  %439 = load i64, ptr %255, align 8
-  %440 = icmp sgt i64 %439, 3
-  br i1 %440, label %441, label %512
-441:
-  %442 = tail call i64 @llvm.usub.sat.i64(i64 %439, i64 12)
-  %443 = icmp ult i64 %439, 13
-  br i1 %443, label %477, label %444
-444:
-  %445 = phi i64 [ %474, %444 ], [ 0, %441 ]
-  %446 = phi i64 [ %475, %444 ], [ 0, %441 ]
-  %447 = shl nsw i64 %446, 3
-  %448 = add nsw i64 %447, %438
-  %449 = add nsw i64 %447, %390
-  %450 = inttoptr i64 %448 to ptr
-  %451 = load <4 x i64>, ptr %450, align 8
-  %452 = add i64 %448, 32
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load <4 x i64>, ptr %453, align 8
-  %455 = add i64 %448, 64
-  %456 = inttoptr i64 %455 to ptr
-  %457 = load <4 x i64>, ptr %456, align 8
-  %458 = inttoptr i64 %449 to ptr
+  %396 = inttoptr i64 %395 to ptr
+  %397 = load i64, ptr %396, align 8
+  %398 = icmp eq i64 %397, 0
+  br i1 %398, label %627, label %399
+399:
+  %400 = load i64, ptr %10, align 8
+  %401 = load i64, ptr %706, align 8
+  %402 = shl i64 64, %401
+  %403 = add nsw i64 %402, -1
+  %404 = sub nsw i64 64, %401
+  %405 = lshr i64 %390, %404
+  %406 = shl nsw i64 %405, 6
+  %407 = lshr i64 %390, 32
+  %408 = trunc nuw i64 %407 to i32
+  %409 = insertelement <8 x i32> poison, i32 %408, i64 0
+  %410 = shufflevector <8 x i32> %409, <8 x i32> poison, <8 x i32> zeroinitializer
+  %411 = inttoptr i64 %392 to ptr
+  br label %412
+412:
+  %413 = phi i64 [ %406, %399 ], [ %625, %623 ]
+  %414 = phi i64 [ 0, %399 ], [ %626, %623 ]
+  %415 = add nsw i64 %413, %400
+  %416 = inttoptr i64 %415 to ptr
+  %417 = load <16 x i32>, ptr %416, align 64
+  %418 = shufflevector <16 x i32> %417, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %419 = icmp eq <8 x i32> %418, %410
+  %420 = bitcast <8 x i1> %419 to i8
+  %421 = icmp eq i8 %420, 0
+  br i1 %421, label %610, label %422
+422:
+  %423 = zext i8 %420 to i64
+  %424 = load i64, ptr %20, align 8
+  br label %425
+425:
+  %426 = phi i64 [ %423, %422 ], [ %605, %603 ]
+  %427 = tail call i64 @llvm.cttz.i64(i64 %426, i1 true)
+  %428 = shl nuw nsw i64 %427, 3
+  %429 = add nsw i64 %428, %415
+  %430 = inttoptr i64 %429 to ptr
+  %431 = load i64, ptr %430, align 8
+  %432 = and i64 %431, 4294967295
+  %433 = add nsw i64 %432, -1
+  %434 = icmp sgt i64 %432, %424
+  br i1 %434, label %435, label %542
+435:
+  %436 = load i64, ptr %8, align 8
+  %437 = load i64, ptr %1, align 8
+  %438 = shl nsw i64 %433, 3
+  %439 = mul i64 %438, %437
+  %440 = add nsw i64 %439, %436
+  %441 = load i64, ptr %254, align 8
+  %442 = icmp sgt i64 %441, 3
+  br i1 %442, label %443, label %514
+443:
+  %444 = tail call i64 @llvm.usub.sat.i64(i64 %441, i64 12)
+  %445 = icmp ult i64 %441, 13
+  br i1 %445, label %479, label %446
+446:
+  %447 = phi i64 [ %477, %446 ], [ 0, %443 ]
+  %448 = phi i64 [ %476, %446 ], [ 0, %443 ]
+  %449 = shl nsw i64 %447, 3
+  %450 = add nsw i64 %449, %440
+  %451 = add nsw i64 %449, %392
+  %452 = inttoptr i64 %450 to ptr
+  %453 = load <4 x i64>, ptr %452, align 8
+  %454 = add i64 %450, 32
+  %455 = inttoptr i64 %454 to ptr
+  %456 = load <4 x i64>, ptr %455, align 8
+  %457 = add i64 %450, 64
+  %458 = inttoptr i64 %457 to ptr
   %459 = load <4 x i64>, ptr %458, align 8
-  %460 = add i64 %449, 32
-  %461 = inttoptr i64 %460 to ptr
-  %462 = load <4 x i64>, ptr %461, align 8
-  %463 = add i64 %449, 64
-  %464 = inttoptr i64 %463 to ptr
-  %465 = load <4 x i64>, ptr %464, align 8
-  %466 = icmp ne <4 x i64> %451, %459
-  %467 = icmp ne <4 x i64> %454, %462
-  %468 = or <4 x i1> %466, %467
-  %469 = icmp ne <4 x i64> %457, %465
+  %460 = inttoptr i64 %451 to ptr
+  %461 = load <4 x i64>, ptr %460, align 8
+  %462 = add i64 %451, 32
+  %463 = inttoptr i64 %462 to ptr
+  %464 = load <4 x i64>, ptr %463, align 8
+  %465 = add i64 %451, 64
+  %466 = inttoptr i64 %465 to ptr
+  %467 = load <4 x i64>, ptr %466, align 8
+  %468 = icmp ne <4 x i64> %453, %461
+  %469 = icmp ne <4 x i64> %456, %464
   %470 = or <4 x i1> %468, %469
-  %471 = bitcast <4 x i1> %470 to i4
-  %472 = icmp ne i4 %471, 0
-  %473 = zext i1 %472 to i64
-  %474 = or i64 %445, %473
-  %475 = add nuw nsw i64 %446, 12
-  %476 = icmp slt i64 %475, %442
-  br i1 %476, label %444, label %477
-477:
-  %478 = phi i64 [ 0, %441 ], [ %474, %444 ]
-  %479 = shl nsw i64 %442, 3
-  %480 = add nsw i64 %438, %479
-  %481 = add nsw i64 %479, %390
-  %482 = sub nsw i64 %439, %442
-  %483 = add nsw i64 %482, -4
-  %484 = inttoptr i64 %480 to ptr
-  %485 = load <4 x i64>, ptr %484, align 8
-  %486 = shl i64 %483, 2
-  %487 = and i64 %486, -8
-  %488 = add i64 %487, %480
-  %489 = inttoptr i64 %488 to ptr
-  %490 = load <4 x i64>, ptr %489, align 8
-  %491 = shl i64 %483, 3
-  %492 = add i64 %491, %480
-  %493 = inttoptr i64 %492 to ptr
-  %494 = load <4 x i64>, ptr %493, align 8
-  %495 = inttoptr i64 %481 to ptr
+  %471 = icmp ne <4 x i64> %459, %467
+  %472 = or <4 x i1> %470, %471
+  %473 = bitcast <4 x i1> %472 to i4
+  %474 = icmp ne i4 %473, 0
+  %475 = zext i1 %474 to i64
+  %476 = or i64 %448, %475
+  %477 = add nuw nsw i64 %447, 12
+  %478 = icmp slt i64 %477, %444
+  br i1 %478, label %446, label %479
+479:
+  %480 = phi i64 [ 0, %443 ], [ %476, %446 ]
+  %481 = shl nsw i64 %444, 3
+  %482 = add nsw i64 %440, %481
+  %483 = add nsw i64 %481, %392
+  %484 = sub nsw i64 %441, %444
+  %485 = add nsw i64 %484, -4
+  %486 = inttoptr i64 %482 to ptr
+  %487 = load <4 x i64>, ptr %486, align 8
+  %488 = shl i64 %485, 2
+  %489 = and i64 %488, -8
+  %490 = add i64 %489, %482
+  %491 = inttoptr i64 %490 to ptr
+  %492 = load <4 x i64>, ptr %491, align 8
+  %493 = shl i64 %485, 3
+  %494 = add i64 %493, %482
+  %495 = inttoptr i64 %494 to ptr
   %496 = load <4 x i64>, ptr %495, align 8
-  %497 = add i64 %487, %481
-  %498 = inttoptr i64 %497 to ptr
-  %499 = load <4 x i64>, ptr %498, align 8
-  %500 = add i64 %491, %481
-  %501 = inttoptr i64 %500 to ptr
-  %502 = load <4 x i64>, ptr %501, align 8
-  %503 = icmp ne <4 x i64> %485, %496
-  %504 = icmp ne <4 x i64> %490, %499
-  %505 = or <4 x i1> %503, %504
-  %506 = icmp ne <4 x i64> %494, %502
+  %497 = inttoptr i64 %483 to ptr
+  %498 = load <4 x i64>, ptr %497, align 8
+  %499 = add i64 %489, %483
+  %500 = inttoptr i64 %499 to ptr
+  %501 = load <4 x i64>, ptr %500, align 8
+  %502 = add i64 %493, %483
+  %503 = inttoptr i64 %502 to ptr
+  %504 = load <4 x i64>, ptr %503, align 8
+  %505 = icmp ne <4 x i64> %487, %498
+  %506 = icmp ne <4 x i64> %492, %501
   %507 = or <4 x i1> %505, %506
-  %508 = bitcast <4 x i1> %507 to i4
-  %509 = icmp ne i4 %508, 0
-  %510 = zext i1 %509 to i64
-  %511 = or i64 %478, %510
-  br label %537
-512:
-  %513 = and i64 %439, 2
-  %514 = icmp eq i64 %513, 0
-  br i1 %514, label %522, label %515
-515:
-  %516 = inttoptr i64 %438 to ptr
-  %517 = load <2 x i64>, ptr %516, align 8
-  %518 = load <2 x i64>, ptr %409, align 8
-  %519 = icmp ne <2 x i64> %517, %518
-  %520 = bitcast <2 x i1> %519 to i2
-  %521 = zext i2 %520 to i64
-  br label %522
-522:
-  %523 = phi i64 [ %521, %515 ], [ 0, %512 ]
-  %524 = phi i64 [ 16, %515 ], [ 0, %512 ]
-  %525 = and i64 %439, 1
-  %526 = icmp eq i64 %525, 0
-  br i1 %526, label %537, label %527
-527:
-  %528 = add i64 %524, %438
-  %529 = inttoptr i64 %528 to ptr
-  %530 = load i64, ptr %529, align 8
-  %531 = add i64 %524, %390
-  %532 = inttoptr i64 %531 to ptr
-  %533 = load i64, ptr %532, align 8
-  %534 = icmp ne i64 %530, %533
-  %535 = zext i1 %534 to i64
-  %536 = or i64 %523, %535
-  br label %537
-537:
-  %538 = phi i64 [ %511, %477 ], [ %536, %527 ], [ %523, %522 ]
-  %539 = icmp eq i64 %538, 0
-  br i1 %539, label %773, label %601
-540:
-  %541 = load i64, ptr %711, align 8
-  %542 = add nsw i64 %541, 1
-  store i64 %542, ptr %711, align 8
-  %543 = load i64, ptr %712, align 8
-  %544 = load i64, ptr %255, align 8
-  %545 = inttoptr i64 %543 to ptr
-  %546 = load i64, ptr %545, align 8
-  %547 = ashr i64 %431, %546
-  %548 = shl nsw i64 %547, 3
-  %549 = add i64 %543, 16
-  %550 = add i64 %549, %548
-  %551 = inttoptr i64 %550 to ptr
-  %552 = load i64, ptr %551, align 8
-  %553 = add i64 %552, 8
-  %554 = inttoptr i64 %553 to ptr
-  %555 = load i64, ptr %554, align 8
-  %556 = add nsw i64 %555, %552
-  %557 = shl nsw i64 -1, %546
-  %558 = xor i64 %557, -1
-  %559 = and i64 %431, %558
-  %560 = inttoptr i64 %552 to ptr
-  %561 = load i64, ptr %560, align 8
-  %562 = mul nsw i64 %561, %559
-  %563 = add nsw i64 %556, %562
-  %564 = icmp slt i64 %544, 1
-  br i1 %564, label %773, label %565
-565:
-  %566 = add i64 %552, 16
-  br label %567
+  %508 = icmp ne <4 x i64> %496, %504
+  %509 = or <4 x i1> %507, %508
+  %510 = bitcast <4 x i1> %509 to i4
+  %511 = icmp ne i4 %510, 0
+  %512 = zext i1 %511 to i64
+  %513 = or i64 %480, %512
+  br label %539
+514:
+  %515 = and i64 %441, 2
+  %516 = icmp eq i64 %515, 0
+  br i1 %516, label %524, label %517
+517:
+  %518 = inttoptr i64 %440 to ptr
+  %519 = load <2 x i64>, ptr %518, align 8
+  %520 = load <2 x i64>, ptr %411, align 8
+  %521 = icmp ne <2 x i64> %519, %520
+  %522 = bitcast <2 x i1> %521 to i2
+  %523 = zext i2 %522 to i64
+  br label %524
+524:
+  %525 = phi i64 [ %523, %517 ], [ 0, %514 ]
+  %526 = phi i64 [ 16, %517 ], [ 0, %514 ]
+  %527 = and i64 %441, 1
+  %528 = icmp eq i64 %527, 0
+  br i1 %528, label %539, label %529
+529:
+  %530 = add i64 %526, %440
+  %531 = inttoptr i64 %530 to ptr
+  %532 = load i64, ptr %531, align 8
+  %533 = add i64 %526, %392
+  %534 = inttoptr i64 %533 to ptr
+  %535 = load i64, ptr %534, align 8
+  %536 = icmp ne i64 %532, %535
+  %537 = zext i1 %536 to i64
+  %538 = or i64 %525, %537
+  br label %539
+539:
+  %540 = phi i64 [ %513, %479 ], [ %538, %529 ], [ %525, %524 ]
+  %541 = icmp eq i64 %540, 0
+  br i1 %541, label %770, label %603
+542:
+  %543 = load i64, ptr %707, align 8
+  %544 = add nsw i64 %543, 1
+  store i64 %544, ptr %707, align 8
+  %545 = load i64, ptr %708, align 8
+  %546 = load i64, ptr %254, align 8
+  %547 = inttoptr i64 %545 to ptr
+  %548 = load i64, ptr %547, align 8
+  %549 = ashr i64 %433, %548
+  %550 = shl nsw i64 %549, 3
+  %551 = add i64 %545, 16
+  %552 = add i64 %551, %550
+  %553 = inttoptr i64 %552 to ptr
+  %554 = load i64, ptr %553, align 8
+  %555 = add i64 %554, 8
+  %556 = inttoptr i64 %555 to ptr
+  %557 = load i64, ptr %556, align 8
+  %558 = add nsw i64 %557, %554
+  %559 = shl nsw i64 -1, %548
+  %560 = xor i64 %559, -1
+  %561 = and i64 %433, %560
+  %562 = inttoptr i64 %554 to ptr
+  %563 = load i64, ptr %562, align 8
+  %564 = mul nsw i64 %563, %561
+  %565 = add nsw i64 %558, %564
+  %566 = icmp slt i64 %546, 1
+  br i1 %566, label %770, label %567
 567:
-  %568 = phi i64 [ 0, %565 ], [ %597, %567 ]
-  %569 = phi i64 [ 0, %565 ], [ %570, %567 ]
-  %570 = add nuw nsw i64 %569, 1
-  %571 = shl i64 %569, 3
-  %572 = add i64 %566, %571
-  %573 = inttoptr i64 %572 to ptr
-  %574 = load i64, ptr %573, align 8
-  %575 = and i64 %574, 15
-  %576 = lshr i64 %574, 4
-  %577 = lshr i64 %574, 7
-  %578 = and i64 %577, 33554431
-  %579 = add nsw i64 %563, %578
-  %580 = inttoptr i64 %579 to ptr
-  %581 = load i64, ptr %580, align 1
-  %582 = and i64 %576, 7
-  %583 = ashr i64 %581, %582
-  %584 = shl nsw i64 -1, %575
-  %585 = xor i64 %584, -1
-  %586 = and i64 %583, %585
-  %587 = ashr i64 %574, 32
-  %588 = add nsw i64 %586, %587
-  %589 = shl nsw i64 %588, 3
-  %590 = add i64 %589, %552
-  %591 = inttoptr i64 %590 to ptr
-  %592 = load i64, ptr %591, align 8
-  %593 = add i64 %571, %390
-  %594 = inttoptr i64 %593 to ptr
-  %595 = load i64, ptr %594, align 8
-  %596 = xor i64 %595, %592
-  %597 = or i64 %596, %568
-  %598 = icmp eq i64 %570, %544
-  br i1 %598, label %599, label %567
-599:
-  %600 = icmp eq i64 %597, 0
-  br i1 %600, label %773, label %601
+  %568 = add i64 %554, 16
+  br label %569
+569:
+  %570 = phi i64 [ 0, %567 ], [ %599, %569 ]
+  %571 = phi i64 [ 0, %567 ], [ %572, %569 ]
+  %572 = add nuw nsw i64 %571, 1
+  %573 = shl i64 %571, 3
+  %574 = add i64 %568, %573
+  %575 = inttoptr i64 %574 to ptr
+  %576 = load i64, ptr %575, align 8
+  %577 = and i64 %576, 15
+  %578 = lshr i64 %576, 4
+  %579 = lshr i64 %576, 7
+  %580 = and i64 %579, 33554431
+  %581 = add nsw i64 %565, %580
+  %582 = inttoptr i64 %581 to ptr
+  %583 = load i64, ptr %582, align 1
+  %584 = and i64 %578, 7
+  %585 = ashr i64 %583, %584
+  %586 = shl nsw i64 -1, %577
+  %587 = xor i64 %586, -1
+  %588 = and i64 %585, %587
+  %589 = ashr i64 %576, 32
+  %590 = add nsw i64 %588, %589
+  %591 = shl nsw i64 %590, 3
+  %592 = add i64 %591, %554
+  %593 = inttoptr i64 %592 to ptr
+  %594 = load i64, ptr %593, align 8
+  %595 = add i64 %573, %392
+  %596 = inttoptr i64 %595 to ptr
+  %597 = load i64, ptr %596, align 8
+  %598 = xor i64 %597, %594
+  %599 = or i64 %598, %570
+  %600 = icmp eq i64 %572, %546
+  br i1 %600, label %601, label %569
 601:
-  %602 = add nsw i64 %424, -1
-  %603 = and i64 %602, %424
-  %604 = icmp eq i64 %603, 0
-  br i1 %604, label %605, label %423
-605:
-  %606 = load <16 x i32>, ptr %414, align 64
-  %607 = shufflevector <16 x i32> %606, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %608
-608:
-  %609 = phi <8 x i32> [ %607, %605 ], [ %416, %410 ]
-  %610 = icmp eq <8 x i32> %609, zeroinitializer
-  %611 = bitcast <8 x i1> %610 to i8
-  %612 = icmp eq i8 %611, 0
-  br i1 %612, label %621, label %613
-613:
-  %614 = load i64, ptr %713, align 8
-  %615 = tail call i64 @llvm.smax.i64(i64 %412, i64 %614)
-  store i64 %615, ptr %713, align 8
-  %616 = tail call i8 @llvm.cttz.i8(i8 %611, i1 true)
-  %617 = shl nuw nsw i8 %616, 3
-  %618 = zext nneg i8 %617 to i64
-  %619 = add nsw i64 %413, %618
-  %620 = inttoptr i64 %619 to ptr
-  br label %773
-621:
-  %622 = add nsw i64 %411, 64
-  %623 = and i64 %622, %401
-  %624 = add nuw nsw i64 %412, 1
-  br label %410
-625:
-  %626 = phi i64 [ %775, %773 ], [ %393, %378 ]
-  %627 = icmp eq i64 %379, %259
-  br i1 %627, label %628, label %629
-628:
-  store i64 1, ptr %718, align 8
-  br label %680
-629:
-  %630 = mul nsw i64 %379, %260
-  %631 = add nsw i64 %630, %256
-  br i1 %249, label %632, label %643
-632:
-  %633 = phi i64 [ %640, %632 ], [ 0, %629 ]
-  %634 = shl nsw i64 %633, 3
-  %635 = add nsw i64 %634, %390
-  %636 = add nsw i64 %634, %631
-  %637 = inttoptr i64 %635 to ptr
-  %638 = load <4 x i64>, ptr %637, align 8
-  %639 = inttoptr i64 %636 to ptr
-  store <4 x i64> %638, ptr %639, align 8
-  %640 = add nuw nsw i64 %633, 4
-  %641 = add nuw nsw i64 %633, 8
-  %642 = icmp sgt i64 %641, %248
-  br i1 %642, label %643, label %632
-643:
-  %644 = phi i64 [ 0, %629 ], [ %640, %632 ]
-  br i1 %715, label %653, label %645
+  %602 = icmp eq i64 %599, 0
+  br i1 %602, label %770, label %603
+603:
+  %604 = add nsw i64 %426, -1
+  %605 = and i64 %604, %426
+  %606 = icmp eq i64 %605, 0
+  br i1 %606, label %607, label %425
+607:
+  %608 = load <16 x i32>, ptr %416, align 64
+  %609 = shufflevector <16 x i32> %608, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %610
+610:
+  %611 = phi <8 x i32> [ %609, %607 ], [ %418, %412 ]
+  %612 = icmp eq <8 x i32> %611, zeroinitializer
+  %613 = bitcast <8 x i1> %612 to i8
+  %614 = icmp eq i8 %613, 0
+  br i1 %614, label %623, label %615
+615:
+  %616 = load i64, ptr %709, align 8
+  %617 = tail call i64 @llvm.smax.i64(i64 %414, i64 %616)
+  store i64 %617, ptr %709, align 8
+  %618 = tail call i8 @llvm.cttz.i8(i8 %613, i1 true)
+  %619 = shl nuw nsw i8 %618, 3
+  %620 = zext nneg i8 %619 to i64
+  %621 = add nsw i64 %415, %620
+  %622 = inttoptr i64 %621 to ptr
+  br label %770
+623:
+  %624 = add nsw i64 %413, 64
+  %625 = and i64 %624, %403
+  %626 = add nuw nsw i64 %414, 1
+  br label %412
+627:
+  %628 = phi i64 [ %772, %770 ], [ %395, %380 ]
+  %629 = icmp eq i64 %382, %258
+  br i1 %629, label %630, label %631
+630:
+  store i64 1, ptr %715, align 8
+  br label %676
+631:
+  %632 = mul nsw i64 %382, %259
+  %633 = add nsw i64 %632, %255
+  br i1 %710, label %645, label %634
+634:
+  %635 = phi i64 [ %643, %634 ], [ 4, %631 ]
+  %636 = phi i64 [ %635, %634 ], [ 0, %631 ]
+  %637 = shl nsw i64 %636, 3
+  %638 = add nsw i64 %637, %392
+  %639 = add nsw i64 %637, %633
+  %640 = inttoptr i64 %638 to ptr
+  %641 = load <4 x i64>, ptr %640, align 8
+  %642 = inttoptr i64 %639 to ptr
+  store <4 x i64> %641, ptr %642, align 8
+  %643 = add nuw nsw i64 %635, 4
+  %644 = icmp sgt i64 %643, %247
+  br i1 %644, label %645, label %634
 645:
-  %646 = shl nsw i64 %644, 3
-  %647 = add nsw i64 %646, %390
-  %648 = add nsw i64 %646, %631
-  %649 = inttoptr i64 %647 to ptr
-  %650 = load <2 x i64>, ptr %649, align 8
-  %651 = inttoptr i64 %648 to ptr
-  store <2 x i64> %650, ptr %651, align 8
-  %652 = add nsw i64 %644, 2
-  br label %653
-653:
-  %654 = phi i64 [ %652, %645 ], [ %644, %643 ]
-  br i1 %717, label %662, label %655
+  %646 = phi i64 [ 0, %631 ], [ %635, %634 ]
+  br i1 %712, label %655, label %647
+647:
+  %648 = shl nsw i64 %646, 3
+  %649 = add nsw i64 %648, %392
+  %650 = add nsw i64 %648, %633
+  %651 = inttoptr i64 %649 to ptr
+  %652 = load <2 x i64>, ptr %651, align 8
+  %653 = inttoptr i64 %650 to ptr
+  store <2 x i64> %652, ptr %653, align 8
+  %654 = or disjoint i64 %646, 2
+  br label %655
 655:
-  %656 = shl i64 %654, 3
-  %657 = add i64 %656, %390
-  %658 = inttoptr i64 %657 to ptr
-  %659 = load i64, ptr %658, align 8
-  %660 = add i64 %656, %631
-  %661 = inttoptr i64 %660 to ptr
-  store i64 %659, ptr %661, align 8
-  br label %662
-662:
-  %663 = shl i64 %382, 2
-  %664 = add i64 %663, %3
-  %665 = inttoptr i64 %664 to ptr
-  %666 = load i32, ptr %665, align 4
-  %667 = shl i64 %379, 2
-  %668 = add i64 %667, %265
-  %669 = inttoptr i64 %668 to ptr
-  store i32 %666, ptr %669, align 4
-  %670 = add nsw i64 %379, 1
-  %671 = and i64 %388, -4294967296
-  %672 = or i64 %671, %670
-  %673 = inttoptr i64 %626 to ptr
-  store i64 %672, ptr %673, align 8
-  %674 = icmp eq i64 %384, 0
-  br i1 %674, label %677, label %675
-675:
-  %676 = phi i64 [ %670, %662 ], [ %681, %680 ]
-  br label %378
-677:
-  %678 = phi i64 [ %267, %273 ], [ %267, %281 ], [ %267, %278 ], [ %681, %680 ], [ %670, %662 ]
-  %679 = icmp sgt i64 %268, 1
-  br i1 %679, label %266, label %1797
-680:
-  %681 = phi i64 [ %259, %628 ], [ %379, %773 ]
-  %682 = icmp eq i64 %384, 0
-  br i1 %682, label %677, label %675
-683:
-  %684 = urem i64 %4, 60
-  %685 = icmp ne i64 %684, 0
-  %686 = udiv i64 %4, 60
-  %687 = zext i1 %685 to i64
-  %688 = add nuw nsw i64 %686, %687
-  %689 = icmp eq i64 %688, 0
-  br i1 %689, label %1797, label %690
-690:
-  %691 = add i64 %251, -5
-  %692 = icmp ult i64 %691, 8
-  %693 = icmp sgt i64 %251, 3
-  %694 = and i64 %251, 2
-  %695 = icmp eq i64 %694, 0
-  %696 = and i64 %251, 1
-  %697 = icmp eq i64 %696, 0
-  %698 = tail call i64 @llvm.usub.sat.i64(i64 %251, i64 12)
-  %699 = icmp sgt i64 %698, 0
-  %700 = shl nsw i64 %698, 3
-  %701 = sub nsw i64 %251, %698
-  %702 = add nsw i64 %701, -4
-  %703 = shl i64 %702, 2
-  %704 = and i64 %703, -8
-  %705 = shl i64 %702, 3
-  %706 = add nsw i64 %251, -4
-  %707 = shl nuw nsw i64 %706, 2
-  %708 = and i64 %707, 9223372036854775800
-  %709 = shl nuw nsw i64 %706, 3
-  %710 = getelementptr i8, ptr %1, i64 104
-  %711 = getelementptr i8, ptr %1, i64 160
-  %712 = getelementptr i8, ptr %1, i64 80
-  %713 = getelementptr i8, ptr %1, i64 152
-  %714 = and i64 %248, 2
-  %715 = icmp eq i64 %714, 0
-  %716 = and i64 %248, 1
-  %717 = icmp eq i64 %716, 0
-  %718 = getelementptr i8, ptr %1, i64 144
-  br label %266
-719:
-  %720 = phi i64 [ %758, %719 ], [ 0, %276 ]
-  %721 = phi i64 [ %724, %719 ], [ %277, %276 ]
-  %722 = phi i64 [ %723, %719 ], [ %272, %276 ]
-  %723 = add i64 %722, -1
-  %724 = add nsw i64 %721, -1
-  %725 = shl i64 %723, 3
-  %726 = add i64 %725, %262
-  %727 = inttoptr i64 %726 to ptr
-  %728 = load i64, ptr %727, align 8
-  %729 = icmp eq i64 %728, %256
-  %730 = mul nsw i64 %723, %260
-  %731 = add nsw i64 %730, %2
-  %732 = inttoptr i64 %728 to ptr
+  %656 = phi i64 [ %654, %647 ], [ %646, %645 ]
+  br i1 %714, label %664, label %657
+657:
+  %658 = shl i64 %656, 3
+  %659 = add i64 %658, %392
+  %660 = inttoptr i64 %659 to ptr
+  %661 = load i64, ptr %660, align 8
+  %662 = add i64 %658, %633
+  %663 = inttoptr i64 %662 to ptr
+  store i64 %661, ptr %663, align 8
+  br label %664
+664:
+  %665 = shl i64 %384, 2
+  %666 = add i64 %665, %3
+  %667 = inttoptr i64 %666 to ptr
+  %668 = load i32, ptr %667, align 4
+  %669 = shl i64 %382, 2
+  %670 = add i64 %669, %264
+  %671 = inttoptr i64 %670 to ptr
+  store i32 %668, ptr %671, align 4
+  %672 = add nsw i64 %382, 1
+  %673 = and i64 %390, -4294967296
+  %674 = or i64 %673, %672
+  %675 = inttoptr i64 %628 to ptr
+  store i64 %674, ptr %675, align 8
+  br label %676
+676:
+  %677 = phi i64 [ %672, %664 ], [ %258, %630 ], [ %382, %770 ]
+  %678 = icmp eq i64 %386, 0
+  br i1 %678, label %265, label %380
+679:
+  %680 = urem i64 %4, 60
+  %681 = icmp ne i64 %680, 0
+  %682 = udiv i64 %4, 60
+  %683 = zext i1 %681 to i64
+  %684 = add nuw nsw i64 %682, %683
+  %685 = icmp eq i64 %684, 0
+  br i1 %685, label %1785, label %686
+686:
+  %687 = add i64 %250, -5
+  %688 = icmp ult i64 %687, 8
+  %689 = icmp sgt i64 %250, 3
+  %690 = and i64 %250, 2
+  %691 = icmp eq i64 %690, 0
+  %692 = and i64 %250, 1
+  %693 = icmp eq i64 %692, 0
+  %694 = tail call i64 @llvm.usub.sat.i64(i64 %250, i64 12)
+  %695 = icmp sgt i64 %694, 0
+  %696 = shl nsw i64 %694, 3
+  %697 = sub nsw i64 %250, %694
+  %698 = add nsw i64 %697, -4
+  %699 = shl i64 %698, 2
+  %700 = and i64 %699, -8
+  %701 = shl i64 %698, 3
+  %702 = add nsw i64 %250, -4
+  %703 = shl nuw nsw i64 %702, 2
+  %704 = and i64 %703, 9223372036854775800
+  %705 = shl nuw nsw i64 %702, 3
+  %706 = getelementptr i8, ptr %1, i64 104
+  %707 = getelementptr i8, ptr %1, i64 160
+  %708 = getelementptr i8, ptr %1, i64 80
+  %709 = getelementptr i8, ptr %1, i64 152
+  %710 = icmp slt i64 %247, 4
+  %711 = and i64 %247, 2
+  %712 = icmp eq i64 %711, 0
+  %713 = and i64 %247, 1
+  %714 = icmp eq i64 %713, 0
+  %715 = getelementptr i8, ptr %1, i64 144
+  br label %268
+716:
+  %717 = phi i64 [ %755, %716 ], [ 0, %278 ]
+  %718 = phi i64 [ %721, %716 ], [ %279, %278 ]
+  %719 = phi i64 [ %720, %716 ], [ %274, %278 ]
+  %720 = add i64 %719, -1
+  %721 = add nsw i64 %718, -1
+  %722 = shl i64 %720, 3
+  %723 = add i64 %722, %261
+  %724 = inttoptr i64 %723 to ptr
+  %725 = load i64, ptr %724, align 8
+  %726 = icmp eq i64 %725, %255
+  %727 = mul nsw i64 %720, %259
+  %728 = add nsw i64 %727, %2
+  %729 = inttoptr i64 %725 to ptr
+  %730 = load <4 x i64>, ptr %729, align 8
+  %731 = add i64 %725, %704
+  %732 = inttoptr i64 %731 to ptr
   %733 = load <4 x i64>, ptr %732, align 8
-  %734 = add i64 %728, %708
+  %734 = add i64 %725, %705
   %735 = inttoptr i64 %734 to ptr
   %736 = load <4 x i64>, ptr %735, align 8
-  %737 = add i64 %728, %709
-  %738 = inttoptr i64 %737 to ptr
-  %739 = load <4 x i64>, ptr %738, align 8
-  %740 = inttoptr i64 %731 to ptr
+  %737 = inttoptr i64 %728 to ptr
+  %738 = load <4 x i64>, ptr %737, align 8
+  %739 = add i64 %728, %704
+  %740 = inttoptr i64 %739 to ptr
   %741 = load <4 x i64>, ptr %740, align 8
-  %742 = add i64 %731, %708
+  %742 = add i64 %728, %705
   %743 = inttoptr i64 %742 to ptr
   %744 = load <4 x i64>, ptr %743, align 8
-  %745 = add i64 %731, %709
-  %746 = inttoptr i64 %745 to ptr
-  %747 = load <4 x i64>, ptr %746, align 8
-  %748 = icmp ne <4 x i64> %733, %741
-  %749 = icmp ne <4 x i64> %736, %744
-  %750 = or <4 x i1> %748, %749
-  %751 = icmp ne <4 x i64> %739, %747
-  %752 = or <4 x i1> %750, %751
-  %753 = bitcast <4 x i1> %752 to i4
-  %754 = icmp ne i4 %753, 0
-  %755 = or i1 %729, %754
-  %756 = zext i1 %755 to i64
-  %757 = shl i64 %720, 1
-  %758 = or disjoint i64 %757, %756
-  %759 = icmp samesign ugt i64 %721, 1
-  br i1 %759, label %719, label %281
-760:
-  %761 = phi i64 [ %376, %369 ], [ 0, %278 ]
-  %762 = phi i64 [ %764, %369 ], [ %279, %278 ]
-  %763 = phi i64 [ %765, %369 ], [ %269, %278 ]
-  %764 = add nsw i64 %762, -1
-  %765 = add i64 %763, 1
-  %766 = shl i64 %763, 3
-  %767 = add i64 %766, %262
-  %768 = inttoptr i64 %767 to ptr
-  %769 = load i64, ptr %768, align 8
-  %770 = icmp eq i64 %769, %256
-  %771 = mul nsw i64 %763, %260
-  %772 = add nsw i64 %771, %2
-  br i1 %693, label %284, label %347
-773:
-  %774 = phi ptr [ %620, %613 ], [ %428, %537 ], [ %428, %599 ], [ %428, %540 ]
-  %775 = phi i64 [ %619, %613 ], [ %427, %537 ], [ %427, %599 ], [ %427, %540 ]
-  %776 = load i64, ptr %774, align 8
-  %777 = icmp eq i64 %776, 0
-  br i1 %777, label %625, label %680
-778:
-  %779 = load i64, ptr %8, align 8
-  %780 = load i64, ptr %6, align 8
-  %781 = getelementptr i8, ptr %1, i64 136
-  %782 = load i64, ptr %781, align 8
-  %783 = load i64, ptr %12, align 8
-  %784 = load i64, ptr %16, align 8
-  %785 = load i64, ptr %18, align 8
-  %786 = getelementptr i8, ptr %1, i64 88
-  %787 = load i64, ptr %786, align 8
-  switch i64 %248, label %1450 [
-    i64 1, label %788
-    i64 2, label %1117
+  %745 = icmp ne <4 x i64> %730, %738
+  %746 = icmp ne <4 x i64> %733, %741
+  %747 = or <4 x i1> %745, %746
+  %748 = icmp ne <4 x i64> %736, %744
+  %749 = or <4 x i1> %747, %748
+  %750 = bitcast <4 x i1> %749 to i4
+  %751 = icmp ne i4 %750, 0
+  %752 = or i1 %726, %751
+  %753 = zext i1 %752 to i64
+  %754 = shl i64 %717, 1
+  %755 = or disjoint i64 %754, %753
+  %756 = icmp samesign ugt i64 %718, 1
+  br i1 %756, label %716, label %283
+757:
+  %758 = phi i64 [ %378, %371 ], [ 0, %280 ]
+  %759 = phi i64 [ %761, %371 ], [ %281, %280 ]
+  %760 = phi i64 [ %762, %371 ], [ %271, %280 ]
+  %761 = add nsw i64 %759, -1
+  %762 = add i64 %760, 1
+  %763 = shl i64 %760, 3
+  %764 = add i64 %763, %261
+  %765 = inttoptr i64 %764 to ptr
+  %766 = load i64, ptr %765, align 8
+  %767 = icmp eq i64 %766, %255
+  %768 = mul nsw i64 %760, %259
+  %769 = add nsw i64 %768, %2
+  br i1 %689, label %286, label %349
+770:
+  %771 = phi ptr [ %622, %615 ], [ %430, %601 ], [ %430, %539 ], [ %430, %542 ]
+  %772 = phi i64 [ %621, %615 ], [ %429, %601 ], [ %429, %539 ], [ %429, %542 ]
+  %773 = load i64, ptr %771, align 8
+  %774 = icmp eq i64 %773, 0
+  br i1 %774, label %627, label %676
+775:
+  %776 = load i64, ptr %8, align 8
+  %777 = load i64, ptr %6, align 8
+  %778 = getelementptr i8, ptr %1, i64 136
+  %779 = load i64, ptr %778, align 8
+  %780 = load i64, ptr %12, align 8
+  %781 = load i64, ptr %16, align 8
+  %782 = load i64, ptr %18, align 8
+  %783 = getelementptr i8, ptr %1, i64 88
+  %784 = load i64, ptr %783, align 8
+  switch i64 %247, label %1441 [
+    i64 1, label %785
+    i64 2, label %1111
   ]
-788:
-  br i1 %22, label %1797, label %1076
+785:
+  br i1 %22, label %1785, label %1070
+786:
+  %787 = phi i64 [ %790, %798 ], [ %790, %789 ], [ %1068, %1067 ]
+  %788 = icmp sgt i64 %791, 1
+  br i1 %788, label %789, label %1785
 789:
-  %790 = phi i64 [ %780, %1083 ], [ %1071, %1070 ]
-  %791 = phi i64 [ %1081, %1083 ], [ %793, %1070 ]
-  %792 = phi i64 [ 0, %1083 ], [ %794, %1070 ]
+  %790 = phi i64 [ %777, %1077 ], [ %787, %786 ]
+  %791 = phi i64 [ %1075, %1077 ], [ %793, %786 ]
+  %792 = phi i64 [ 0, %1077 ], [ %794, %786 ]
   %793 = add nsw i64 %791, -1
   %794 = add i64 %792, 60
   %795 = tail call i64 @llvm.smin.i64(i64 %794, i64 %4)
   %796 = sub i64 %795, %792
   %797 = icmp slt i64 %796, 1
-  br i1 %797, label %1070, label %1089
+  br i1 %797, label %786, label %1083
 798:
-  %799 = icmp eq i64 %1110, 0
-  br i1 %799, label %1070, label %800
+  %799 = icmp eq i64 %1104, 0
+  br i1 %799, label %786, label %800
 800:
-  %801 = phi i64 [ %1069, %1068 ], [ %790, %798 ]
-  %802 = phi i64 [ %806, %1068 ], [ %1110, %798 ]
-  %803 = tail call i64 @llvm.cttz.i64(i64 %802, i1 true)
+  %801 = phi i64 [ %806, %1067 ], [ %1104, %798 ]
+  %802 = phi i64 [ %1068, %1067 ], [ %790, %798 ]
+  %803 = tail call i64 @llvm.cttz.i64(i64 %801, i1 true)
   %804 = add nsw i64 %803, %792
-  %805 = add nsw i64 %802, -1
-  %806 = and i64 %805, %802
+  %805 = add nsw i64 %801, -1
+  %806 = and i64 %805, %801
   %807 = shl i64 %804, 3
-  %808 = add i64 %807, %783
+  %808 = add i64 %807, %780
   %809 = inttoptr i64 %808 to ptr
   %810 = load i64, ptr %809, align 8
   %811 = add nsw i64 %807, %2
-  %812 = add i64 %807, %785
+  %812 = add i64 %807, %782
   %813 = inttoptr i64 %812 to ptr
   %814 = load i64, ptr %813, align 8
   %815 = inttoptr i64 %814 to ptr
@@ -953,7 +953,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   br i1 %817, label %1046, label %818
 818:
   %819 = load i64, ptr %10, align 8
-  %820 = load i64, ptr %1084, align 8
+  %820 = load i64, ptr %1078, align 8
   %821 = shl i64 64, %820
   %822 = add nsw i64 %821, -1
   %823 = sub nsw i64 64, %820
@@ -981,8 +981,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %843 = load i64, ptr %20, align 8
   br label %844
 844:
-  %845 = phi i64 [ %1024, %1022 ], [ %842, %841 ]
-  %846 = tail call i64 @llvm.cttz.i64(i64 %845, i1 false)
+  %845 = phi i64 [ %842, %841 ], [ %1024, %1022 ]
+  %846 = tail call i64 @llvm.cttz.i64(i64 %845, i1 true)
   %847 = shl nuw nsw i64 %846, 3
   %848 = add nsw i64 %847, %834
   %849 = inttoptr i64 %848 to ptr
@@ -997,7 +997,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %857 = shl nsw i64 %852, 3
   %858 = mul i64 %857, %856
   %859 = add nsw i64 %858, %855
-  %860 = load i64, ptr %250, align 8
+  %860 = load i64, ptr %249, align 8
   %861 = icmp sgt i64 %860, 3
   br i1 %861, label %862, label %933
 862:
@@ -1005,9 +1005,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %864 = icmp ult i64 %860, 13
   br i1 %864, label %898, label %865
 865:
-  %866 = phi i64 [ %895, %865 ], [ 0, %862 ]
-  %867 = phi i64 [ %896, %865 ], [ 0, %862 ]
-  %868 = shl nsw i64 %867, 3
+  %866 = phi i64 [ %896, %865 ], [ 0, %862 ]
+  %867 = phi i64 [ %895, %865 ], [ 0, %862 ]
+  %868 = shl nsw i64 %866, 3
   %869 = add nsw i64 %868, %859
   %870 = add nsw i64 %868, %811
   %871 = inttoptr i64 %869 to ptr
@@ -1034,8 +1034,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %892 = bitcast <4 x i1> %891 to i4
   %893 = icmp ne i4 %892, 0
   %894 = zext i1 %893 to i64
-  %895 = or i64 %866, %894
-  %896 = add nuw nsw i64 %867, 12
+  %895 = or i64 %867, %894
+  %896 = add nuw nsw i64 %866, 12
   %897 = icmp slt i64 %896, %863
   br i1 %897, label %865, label %898
 898:
@@ -1106,13 +1106,13 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
 958:
   %959 = phi i64 [ %932, %898 ], [ %957, %948 ], [ %944, %943 ]
   %960 = icmp eq i64 %959, 0
-  br i1 %960, label %1112, label %1022
+  br i1 %960, label %1106, label %1022
 961:
-  %962 = load i64, ptr %1085, align 8
+  %962 = load i64, ptr %1079, align 8
   %963 = add nsw i64 %962, 1
-  store i64 %963, ptr %1085, align 8
-  %964 = load i64, ptr %1086, align 8
-  %965 = load i64, ptr %250, align 8
+  store i64 %963, ptr %1079, align 8
+  %964 = load i64, ptr %1080, align 8
+  %965 = load i64, ptr %249, align 8
   %966 = inttoptr i64 %964 to ptr
   %967 = load i64, ptr %966, align 8
   %968 = ashr i64 %852, %967
@@ -1133,7 +1133,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %983 = mul nsw i64 %982, %980
   %984 = add nsw i64 %977, %983
   %985 = icmp slt i64 %965, 1
-  br i1 %985, label %1112, label %986
+  br i1 %985, label %1106, label %986
 986:
   %987 = add i64 %973, 16
   br label %988
@@ -1172,7 +1172,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   br i1 %1019, label %1020, label %988
 1020:
   %1021 = icmp eq i64 %1018, 0
-  br i1 %1021, label %1112, label %1022
+  br i1 %1021, label %1106, label %1022
 1022:
   %1023 = add nsw i64 %845, -1
   %1024 = and i64 %1023, %845
@@ -1189,30 +1189,30 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1033 = icmp eq i8 %1032, 0
   br i1 %1033, label %1042, label %1034
 1034:
-  %1035 = load i64, ptr %1087, align 8
+  %1035 = load i64, ptr %1081, align 8
   %1036 = tail call i64 @llvm.smax.i64(i64 %833, i64 %1035)
-  store i64 %1036, ptr %1087, align 8
+  store i64 %1036, ptr %1081, align 8
   %1037 = tail call i8 @llvm.cttz.i8(i8 %1032, i1 true)
   %1038 = shl nuw nsw i8 %1037, 3
   %1039 = zext nneg i8 %1038 to i64
   %1040 = add nsw i64 %834, %1039
   %1041 = inttoptr i64 %1040 to ptr
-  br label %1112
+  br label %1106
 1042:
   %1043 = add nsw i64 %832, 64
   %1044 = and i64 %1043, %822
   %1045 = add nuw nsw i64 %833, 1
   br label %831
 1046:
-  %1047 = phi i64 [ %1114, %1112 ], [ %814, %800 ]
-  %1048 = icmp eq i64 %801, %782
+  %1047 = phi i64 [ %1108, %1106 ], [ %814, %800 ]
+  %1048 = icmp eq i64 %802, %779
   br i1 %1048, label %1049, label %1050
 1049:
-  store i64 1, ptr %1088, align 8
-  br label %1073
+  store i64 1, ptr %1082, align 8
+  br label %1067
 1050:
-  %1051 = shl nsw i64 %801, 3
-  %1052 = add nsw i64 %1051, %779
+  %1051 = shl nsw i64 %802, 3
+  %1052 = add nsw i64 %1051, %776
   %1053 = inttoptr i64 %811 to ptr
   %1054 = load i64, ptr %1053, align 8
   %1055 = inttoptr i64 %1052 to ptr
@@ -1221,1014 +1221,998 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2,
   %1057 = add i64 %1056, %3
   %1058 = inttoptr i64 %1057 to ptr
   %1059 = load i32, ptr %1058, align 4
-  %1060 = shl i64 %801, 2
-  %1061 = add i64 %1060, %787
+  %1060 = shl i64 %802, 2
+  %1061 = add i64 %1060, %784
   %1062 = inttoptr i64 %1061 to ptr
   store i32 %1059, ptr %1062, align 4
-  %1063 = add nsw i64 %801, 1
+  %1063 = add nsw i64 %802, 1
   %1064 = and i64 %810, -4294967296
   %1065 = or i64 %1064, %1063
   %1066 = inttoptr i64 %1047 to ptr
   store i64 %1065, ptr %1066, align 8
-  %1067 = icmp eq i64 %806, 0
-  br i1 %1067, label %1070, label %1068
-1068:
-  %1069 = phi i64 [ %1063, %1050 ], [ %1074, %1073 ]
-  br label %800
+  br label %1067
+1067:
+  %1068 = phi i64 [ %1063, %1050 ], [ %779, %1049 ], [ %802, %1106 ]
+  %1069 = icmp eq i64 %806, 0
+  br i1 %1069, label %786, label %800
 1070:
-  %1071 = phi i64 [ %790, %789 ], [ %790, %798 ], [ %1074, %1073 ], [ %1063, %1050 ]
-  %1072 = icmp sgt i64 %791, 1
-  br i1 %1072, label %789, label %1797
-1073:
-  %1074 = phi i64 [ %782, %1049 ], [ %801, %1112 ]
-  %1075 = icmp eq i64 %806, 0
-  br i1 %1075, label %1070, label %1068
-1076:
-  %1077 = urem i64 %4, 60
-  %1078 = icmp ne i64 %1077, 0
-  %1079 = udiv i64 %4, 60
-  %1080 = zext i1 %1078 to i64
-  %1081 = add nuw nsw i64 %1079, %1080
-  %1082 = icmp eq i64 %1081, 0
-  br i1 %1082, label %1797, label %1083
-1083:
-  %1084 = getelementptr i8, ptr %1, i64 104
-  %1085 = getelementptr i8, ptr %1, i64 160
-  %1086 = getelementptr i8, ptr %1, i64 80
-  %1087 = getelementptr i8, ptr %1, i64 152
-  %1088 = getelementptr i8, ptr %1, i64 144
+  %1071 = urem i64 %4, 60
+  %1072 = icmp ne i64 %1071, 0
+  %1073 = udiv i64 %4, 60
+  %1074 = zext i1 %1072 to i64
+  %1075 = add nuw nsw i64 %1073, %1074
+  %1076 = icmp eq i64 %1075, 0
+  br i1 %1076, label %1785, label %1077
+1077:
+  %1078 = getelementptr i8, ptr %1, i64 104
+  %1079 = getelementptr i8, ptr %1, i64 160
+  %1080 = getelementptr i8, ptr %1, i64 80
+  %1081 = getelementptr i8, ptr %1, i64 152
+  %1082 = getelementptr i8, ptr %1, i64 144
   br label %789
-1089:
-  %1090 = phi i64 [ %1110, %1089 ], [ 0, %789 ]
-  %1091 = phi i64 [ %1093, %1089 ], [ %796, %789 ]
-  %1092 = phi i64 [ %1094, %1089 ], [ %792, %789 ]
-  %1093 = add nsw i64 %1091, -1
-  %1094 = add i64 %1092, 1
-  %1095 = shl i64 %1092, 3
-  %1096 = add i64 %1095, %784
-  %1097 = inttoptr i64 %1096 to ptr
+1083:
+  %1084 = phi i64 [ %1104, %1083 ], [ 0, %789 ]
+  %1085 = phi i64 [ %1087, %1083 ], [ %796, %789 ]
+  %1086 = phi i64 [ %1088, %1083 ], [ %792, %789 ]
+  %1087 = add nsw i64 %1085, -1
+  %1088 = add i64 %1086, 1
+  %1089 = shl i64 %1086, 3
+  %1090 = add i64 %1089, %781
+  %1091 = inttoptr i64 %1090 to ptr
+  %1092 = load i64, ptr %1091, align 8
+  %1093 = icmp eq i64 %1092, %776
+  %1094 = add nsw i64 %1089, %2
+  %1095 = inttoptr i64 %1092 to ptr
+  %1096 = load i64, ptr %1095, align 8
+  %1097 = inttoptr i64 %1094 to ptr
   %1098 = load i64, ptr %1097, align 8
-  %1099 = icmp eq i64 %1098, %779
-  %1100 = add nsw i64 %1095, %2
-  %1101 = inttoptr i64 %1098 to ptr
-  %1102 = load i64, ptr %1101, align 8
-  %1103 = inttoptr i64 %1100 to ptr
-  %1104 = load i64, ptr %1103, align 8
-  %1105 = icmp ne i64 %1102, %1104
-  %1106 = or i1 %1099, %1105
-  %1107 = zext i1 %1106 to i64
-  %1108 = sub nsw i64 %1092, %792
-  %1109 = shl nuw i64 %1107, %1108
-  %1110 = or i64 %1109, %1090
-  %1111 = icmp samesign ugt i64 %1091, 1
-  br i1 %1111, label %1089, label %798
+  %1099 = icmp ne i64 %1096, %1098
+  %1100 = or i1 %1093, %1099
+  %1101 = zext i1 %1100 to i64
+  %1102 = sub nsw i64 %1086, %792
+  %1103 = shl nuw i64 %1101, %1102
+  %1104 = or i64 %1103, %1084
+  %1105 = icmp samesign ugt i64 %1085, 1
+  br i1 %1105, label %1083, label %798
+1106:
+  %1107 = phi ptr [ %1041, %1034 ], [ %849, %1020 ], [ %849, %958 ], [ %849, %961 ]
+  %1108 = phi i64 [ %1040, %1034 ], [ %848, %1020 ], [ %848, %958 ], [ %848, %961 ]
+  %1109 = load i64, ptr %1107, align 8
+  %1110 = icmp eq i64 %1109, 0
+  br i1 %1110, label %1046, label %1067
+1111:
+  br i1 %22, label %1785, label %1397
 1112:
-  %1113 = phi ptr [ %1041, %1034 ], [ %849, %958 ], [ %849, %1020 ], [ %849, %961 ]
-  %1114 = phi i64 [ %1040, %1034 ], [ %848, %958 ], [ %848, %1020 ], [ %848, %961 ]
-  %1115 = load i64, ptr %1113, align 8
-  %1116 = icmp eq i64 %1115, 0
-  br i1 %1116, label %1046, label %1073
-1117:
-  br i1 %22, label %1797, label %1406
-1118:
-  %1119 = phi i64 [ %780, %1413 ], [ %1401, %1400 ]
-  %1120 = phi i64 [ %1411, %1413 ], [ %1122, %1400 ]
-  %1121 = phi i64 [ 0, %1413 ], [ %1123, %1400 ]
-  %1122 = add nsw i64 %1120, -1
-  %1123 = add i64 %1121, 60
-  %1124 = tail call i64 @llvm.smin.i64(i64 %1123, i64 %4)
-  %1125 = sub i64 %1124, %1121
-  %1126 = icmp slt i64 %1125, 1
-  br i1 %1126, label %1400, label %1419
-1127:
-  %1128 = icmp eq i64 %1443, 0
-  br i1 %1128, label %1400, label %1129
-1129:
-  %1130 = phi i64 [ %1399, %1398 ], [ %1119, %1127 ]
-  %1131 = phi i64 [ %1135, %1398 ], [ %1443, %1127 ]
-  %1132 = tail call i64 @llvm.cttz.i64(i64 %1131, i1 true)
-  %1133 = add nsw i64 %1132, %1121
-  %1134 = add nsw i64 %1131, -1
-  %1135 = and i64 %1134, %1131
-  %1136 = shl i64 %1133, 3
-  %1137 = add i64 %1136, %783
-  %1138 = inttoptr i64 %1137 to ptr
-  %1139 = load i64, ptr %1138, align 8
-  %1140 = shl nsw i64 %1133, 4
-  %1141 = add nsw i64 %1140, %2
-  %1142 = add i64 %1136, %785
-  %1143 = inttoptr i64 %1142 to ptr
-  %1144 = load i64, ptr %1143, align 8
-  %1145 = inttoptr i64 %1144 to ptr
-  %1146 = load i64, ptr %1145, align 8
-  %1147 = icmp eq i64 %1146, 0
-  br i1 %1147, label %1376, label %1148
-1148:
-  %1149 = load i64, ptr %10, align 8
-  %1150 = load i64, ptr %1414, align 8
-  %1151 = shl i64 64, %1150
-  %1152 = add nsw i64 %1151, -1
-  %1153 = sub nsw i64 64, %1150
-  %1154 = lshr i64 %1139, %1153
-  %1155 = shl nsw i64 %1154, 6
-  %1156 = lshr i64 %1139, 32
-  %1157 = trunc nuw i64 %1156 to i32
-  %1158 = insertelement <8 x i32> poison, i32 %1157, i64 0
-  %1159 = shufflevector <8 x i32> %1158, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1160 = inttoptr i64 %1141 to ptr
-  br label %1161
-1161:
-  %1162 = phi i64 [ %1155, %1148 ], [ %1374, %1372 ]
-  %1163 = phi i64 [ 0, %1148 ], [ %1375, %1372 ]
-  %1164 = add nsw i64 %1162, %1149
-  %1165 = inttoptr i64 %1164 to ptr
-  %1166 = load <16 x i32>, ptr %1165, align 64
-  %1167 = shufflevector <16 x i32> %1166, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1168 = icmp eq <8 x i32> %1167, %1159
-  %1169 = bitcast <8 x i1> %1168 to i8
-  %1170 = icmp eq i8 %1169, 0
-  br i1 %1170, label %1359, label %1171
+  %1113 = phi i64 [ %1116, %1124 ], [ %1116, %1115 ], [ %1395, %1394 ]
+  %1114 = icmp sgt i64 %1117, 1
+  br i1 %1114, label %1115, label %1785
+1115:
+  %1116 = phi i64 [ %777, %1404 ], [ %1113, %1112 ]
+  %1117 = phi i64 [ %1402, %1404 ], [ %1119, %1112 ]
+  %1118 = phi i64 [ 0, %1404 ], [ %1120, %1112 ]
+  %1119 = add nsw i64 %1117, -1
+  %1120 = add i64 %1118, 60
+  %1121 = tail call i64 @llvm.smin.i64(i64 %1120, i64 %4)
+  %1122 = sub i64 %1121, %1118
+  %1123 = icmp slt i64 %1122, 1
+  br i1 %1123, label %1112, label %1410
+1124:
+  %1125 = icmp eq i64 %1434, 0
+  br i1 %1125, label %1112, label %1126
+1126:
+  %1127 = phi i64 [ %1132, %1394 ], [ %1434, %1124 ]
+  %1128 = phi i64 [ %1395, %1394 ], [ %1116, %1124 ]
+  %1129 = tail call i64 @llvm.cttz.i64(i64 %1127, i1 true)
+  %1130 = add nsw i64 %1129, %1118
+  %1131 = add nsw i64 %1127, -1
+  %1132 = and i64 %1131, %1127
+  %1133 = shl i64 %1130, 3
+  %1134 = add i64 %1133, %780
+  %1135 = inttoptr i64 %1134 to ptr
+  %1136 = load i64, ptr %1135, align 8
+  %1137 = shl nsw i64 %1130, 4
+  %1138 = add nsw i64 %1137, %2
+  %1139 = add i64 %1133, %782
+  %1140 = inttoptr i64 %1139 to ptr
+  %1141 = load i64, ptr %1140, align 8
+  %1142 = inttoptr i64 %1141 to ptr
+  %1143 = load i64, ptr %1142, align 8
+  %1144 = icmp eq i64 %1143, 0
+  br i1 %1144, label %1373, label %1145
+1145:
+  %1146 = load i64, ptr %10, align 8
+  %1147 = load i64, ptr %1405, align 8
+  %1148 = shl i64 64, %1147
+  %1149 = add nsw i64 %1148, -1
+  %1150 = sub nsw i64 64, %1147
+  %1151 = lshr i64 %1136, %1150
+  %1152 = shl nsw i64 %1151, 6
+  %1153 = lshr i64 %1136, 32
+  %1154 = trunc nuw i64 %1153 to i32
+  %1155 = insertelement <8 x i32> poison, i32 %1154, i64 0
+  %1156 = shufflevector <8 x i32> %1155, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1157 = inttoptr i64 %1138 to ptr
+  br label %1158
+1158:
+  %1159 = phi i64 [ %1152, %1145 ], [ %1371, %1369 ]
+  %1160 = phi i64 [ 0, %1145 ], [ %1372, %1369 ]
+  %1161 = add nsw i64 %1159, %1146
+  %1162 = inttoptr i64 %1161 to ptr
+  %1163 = load <16 x i32>, ptr %1162, align 64
+  %1164 = shufflevector <16 x i32> %1163, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1165 = icmp eq <8 x i32> %1164, %1156
+  %1166 = bitcast <8 x i1> %1165 to i8
+  %1167 = icmp eq i8 %1166, 0
+  br i1 %1167, label %1356, label %1168
+1168:
+  %1169 = zext i8 %1166 to i64
+  %1170 = load i64, ptr %20, align 8
+  br label %1171
 1171:
-  %1172 = zext i8 %1169 to i64
-  %1173 = load i64, ptr %20, align 8
-  br label %1174
-1174:
-  %1175 = phi i64 [ %1354, %1352 ], [ %1172, %1171 ]
-  %1176 = tail call i64 @llvm.cttz.i64(i64 %1175, i1 false)
-  %1177 = shl nuw nsw i64 %1176, 3
-  %1178 = add nsw i64 %1177, %1164
-  %1179 = inttoptr i64 %1178 to ptr
-  %1180 = load i64, ptr %1179, align 8
-  %1181 = and i64 %1180, 4294967295
-  %1182 = add nsw i64 %1181, -1
-  %1183 = icmp sgt i64 %1181, %1173
-  br i1 %1183, label %1184, label %1291
-1184:
-  %1185 = load i64, ptr %8, align 8
-  %1186 = load i64, ptr %1, align 8
-  %1187 = shl nsw i64 %1182, 3
-  %1188 = mul i64 %1187, %1186
-  %1189 = add nsw i64 %1188, %1185
-  %1190 = load i64, ptr %250, align 8
-  %1191 = icmp sgt i64 %1190, 3
-  br i1 %1191, label %1192, label %1263
+  %1172 = phi i64 [ %1169, %1168 ], [ %1351, %1349 ]
+  %1173 = tail call i64 @llvm.cttz.i64(i64 %1172, i1 true)
+  %1174 = shl nuw nsw i64 %1173, 3
+  %1175 = add nsw i64 %1174, %1161
+  %1176 = inttoptr i64 %1175 to ptr
+  %1177 = load i64, ptr %1176, align 8
+  %1178 = and i64 %1177, 4294967295
+  %1179 = add nsw i64 %1178, -1
+  %1180 = icmp sgt i64 %1178, %1170
+  br i1 %1180, label %1181, label %1288
+1181:
+  %1182 = load i64, ptr %8, align 8
+  %1183 = load i64, ptr %1, align 8
+  %1184 = shl nsw i64 %1179, 3
+  %1185 = mul i64 %1184, %1183
+  %1186 = add nsw i64 %1185, %1182
+  %1187 = load i64, ptr %249, align 8
+  %1188 = icmp sgt i64 %1187, 3
+  br i1 %1188, label %1189, label %1260
+1189:
+  %1190 = tail call i64 @llvm.usub.sat.i64(i64 %1187, i64 12)
+  %1191 = icmp ult i64 %1187, 13
+  br i1 %1191, label %1225, label %1192
 1192:
-  %1193 = tail call i64 @llvm.usub.sat.i64(i64 %1190, i64 12)
-  %1194 = icmp ult i64 %1190, 13
-  br i1 %1194, label %1228, label %1195
-1195:
-  %1196 = phi i64 [ %1225, %1195 ], [ 0, %1192 ]
-  %1197 = phi i64 [ %1226, %1195 ], [ 0, %1192 ]
-  %1198 = shl nsw i64 %1197, 3
-  %1199 = add nsw i64 %1198, %1189
-  %1200 = add nsw i64 %1198, %1141
-  %1201 = inttoptr i64 %1199 to ptr
+  %1193 = phi i64 [ %1223, %1192 ], [ 0, %1189 ]
+  %1194 = phi i64 [ %1222, %1192 ], [ 0, %1189 ]
+  %1195 = shl nsw i64 %1193, 3
+  %1196 = add nsw i64 %1195, %1186
+  %1197 = add nsw i64 %1195, %1138
+  %1198 = inttoptr i64 %1196 to ptr
+  %1199 = load <4 x i64>, ptr %1198, align 8
+  %1200 = add i64 %1196, 32
+  %1201 = inttoptr i64 %1200 to ptr
   %1202 = load <4 x i64>, ptr %1201, align 8
-  %1203 = add i64 %1199, 32
+  %1203 = add i64 %1196, 64
   %1204 = inttoptr i64 %1203 to ptr
   %1205 = load <4 x i64>, ptr %1204, align 8
-  %1206 = add i64 %1199, 64
-  %1207 = inttoptr i64 %1206 to ptr
-  %1208 = load <4 x i64>, ptr %1207, align 8
-  %1209 = inttoptr i64 %1200 to ptr
+  %1206 = inttoptr i64 %1197 to ptr
+  %1207 = load <4 x i64>, ptr %1206, align 8
+  %1208 = add i64 %1197, 32
+  %1209 = inttoptr i64 %1208 to ptr
   %1210 = load <4 x i64>, ptr %1209, align 8
-  %1211 = add i64 %1200, 32
+  %1211 = add i64 %1197, 64
   %1212 = inttoptr i64 %1211 to ptr
   %1213 = load <4 x i64>, ptr %1212, align 8
-  %1214 = add i64 %1200, 64
-  %1215 = inttoptr i64 %1214 to ptr
-  %1216 = load <4 x i64>, ptr %1215, align 8
-  %1217 = icmp ne <4 x i64> %1202, %1210
-  %1218 = icmp ne <4 x i64> %1205, %1213
-  %1219 = or <4 x i1> %1217, %1218
-  %1220 = icmp ne <4 x i64> %1208, %1216
-  %1221 = or <4 x i1> %1219, %1220
-  %1222 = bitcast <4 x i1> %1221 to i4
-  %1223 = icmp ne i4 %1222, 0
-  %1224 = zext i1 %1223 to i64
-  %1225 = or i64 %1196, %1224
-  %1226 = add nuw nsw i64 %1197, 12
-  %1227 = icmp slt i64 %1226, %1193
-  br i1 %1227, label %1195, label %1228
-1228:
-  %1229 = phi i64 [ 0, %1192 ], [ %1225, %1195 ]
-  %1230 = shl nsw i64 %1193, 3
-  %1231 = add nsw i64 %1189, %1230
-  %1232 = add nsw i64 %1230, %1141
-  %1233 = sub nsw i64 %1190, %1193
-  %1234 = add nsw i64 %1233, -4
-  %1235 = inttoptr i64 %1231 to ptr
-  %1236 = load <4 x i64>, ptr %1235, align 8
-  %1237 = shl i64 %1234, 2
-  %1238 = and i64 %1237, -8
-  %1239 = add i64 %1238, %1231
-  %1240 = inttoptr i64 %1239 to ptr
-  %1241 = load <4 x i64>, ptr %1240, align 8
-  %1242 = shl i64 %1234, 3
-  %1243 = add i64 %1242, %1231
-  %1244 = inttoptr i64 %1243 to ptr
-  %1245 = load <4 x i64>, ptr %1244, align 8
-  %1246 = inttoptr i64 %1232 to ptr
+  %1214 = icmp ne <4 x i64> %1199, %1207
+  %1215 = icmp ne <4 x i64> %1202, %1210
+  %1216 = or <4 x i1> %1214, %1215
+  %1217 = icmp ne <4 x i64> %1205, %1213
+  %1218 = or <4 x i1> %1216, %1217
+  %1219 = bitcast <4 x i1> %1218 to i4
+  %1220 = icmp ne i4 %1219, 0
+  %1221 = zext i1 %1220 to i64
+  %1222 = or i64 %1194, %1221
+  %1223 = add nuw nsw i64 %1193, 12
+  %1224 = icmp slt i64 %1223, %1190
+  br i1 %1224, label %1192, label %1225
+1225:
+  %1226 = phi i64 [ 0, %1189 ], [ %1222, %1192 ]
+  %1227 = shl nsw i64 %1190, 3
+  %1228 = add nsw i64 %1186, %1227
+  %1229 = add nsw i64 %1227, %1138
+  %1230 = sub nsw i64 %1187, %1190
+  %1231 = add nsw i64 %1230, -4
+  %1232 = inttoptr i64 %1228 to ptr
+  %1233 = load <4 x i64>, ptr %1232, align 8
+  %1234 = shl i64 %1231, 2
+  %1235 = and i64 %1234, -8
+  %1236 = add i64 %1235, %1228
+  %1237 = inttoptr i64 %1236 to ptr
+  %1238 = load <4 x i64>, ptr %1237, align 8
+  %1239 = shl i64 %1231, 3
+  %1240 = add i64 %1239, %1228
+  %1241 = inttoptr i64 %1240 to ptr
+  %1242 = load <4 x i64>, ptr %1241, align 8
+  %1243 = inttoptr i64 %1229 to ptr
+  %1244 = load <4 x i64>, ptr %1243, align 8
+  %1245 = add i64 %1235, %1229
+  %1246 = inttoptr i64 %1245 to ptr
   %1247 = load <4 x i64>, ptr %1246, align 8
-  %1248 = add i64 %1238, %1232
+  %1248 = add i64 %1239, %1229
   %1249 = inttoptr i64 %1248 to ptr
   %1250 = load <4 x i64>, ptr %1249, align 8
-  %1251 = add i64 %1242, %1232
-  %1252 = inttoptr i64 %1251 to ptr
-  %1253 = load <4 x i64>, ptr %1252, align 8
-  %1254 = icmp ne <4 x i64> %1236, %1247
-  %1255 = icmp ne <4 x i64> %1241, %1250
-  %1256 = or <4 x i1> %1254, %1255
-  %1257 = icmp ne <4 x i64> %1245, %1253
-  %1258 = or <4 x i1> %1256, %1257
-  %1259 = bitcast <4 x i1> %1258 to i4
-  %1260 = icmp ne i4 %1259, 0
-  %1261 = zext i1 %1260 to i64
-  %1262 = or i64 %1229, %1261
-  br label %1288
+  %1251 = icmp ne <4 x i64> %1233, %1244
+  %1252 = icmp ne <4 x i64> %1238, %1247
+  %1253 = or <4 x i1> %1251, %1252
+  %1254 = icmp ne <4 x i64> %1242, %1250
+  %1255 = or <4 x i1> %1253, %1254
+  %1256 = bitcast <4 x i1> %1255 to i4
+  %1257 = icmp ne i4 %1256, 0
+  %1258 = zext i1 %1257 to i64
+  %1259 = or i64 %1226, %1258
+  br label %1285
+1260:
+  %1261 = and i64 %1187, 2
+  %1262 = icmp eq i64 %1261, 0
+  br i1 %1262, label %1270, label %1263
 1263:
-  %1264 = and i64 %1190, 2
-  %1265 = icmp eq i64 %1264, 0
-  br i1 %1265, label %1273, label %1266
-1266:
-  %1267 = inttoptr i64 %1189 to ptr
-  %1268 = load <2 x i64>, ptr %1267, align 8
-  %1269 = load <2 x i64>, ptr %1160, align 8
-  %1270 = icmp ne <2 x i64> %1268, %1269
-  %1271 = bitcast <2 x i1> %1270 to i2
-  %1272 = zext i2 %1271 to i64
-  br label %1273
-1273:
-  %1274 = phi i64 [ %1272, %1266 ], [ 0, %1263 ]
-  %1275 = phi i64 [ 16, %1266 ], [ 0, %1263 ]
-  %1276 = and i64 %1190, 1
-  %1277 = icmp eq i64 %1276, 0
-  br i1 %1277, label %1288, label %1278
-1278:
-  %1279 = add i64 %1275, %1189
+  %1264 = inttoptr i64 %1186 to ptr
+  %1265 = load <2 x i64>, ptr %1264, align 8
+  %1266 = load <2 x i64>, ptr %1157, align 8
+  %1267 = icmp ne <2 x i64> %1265, %1266
+  %1268 = bitcast <2 x i1> %1267 to i2
+  %1269 = zext i2 %1268 to i64
+  br label %1270
+1270:
+  %1271 = phi i64 [ %1269, %1263 ], [ 0, %1260 ]
+  %1272 = phi i64 [ 16, %1263 ], [ 0, %1260 ]
+  %1273 = and i64 %1187, 1
+  %1274 = icmp eq i64 %1273, 0
+  br i1 %1274, label %1285, label %1275
+1275:
+  %1276 = add i64 %1272, %1186
+  %1277 = inttoptr i64 %1276 to ptr
+  %1278 = load i64, ptr %1277, align 8
+  %1279 = add i64 %1272, %1138
   %1280 = inttoptr i64 %1279 to ptr
   %1281 = load i64, ptr %1280, align 8
-  %1282 = add i64 %1275, %1141
-  %1283 = inttoptr i64 %1282 to ptr
-  %1284 = load i64, ptr %1283, align 8
-  %1285 = icmp ne i64 %1281, %1284
-  %1286 = zext i1 %1285 to i64
-  %1287 = or i64 %1274, %1286
-  br label %1288
+  %1282 = icmp ne i64 %1278, %1281
+  %1283 = zext i1 %1282 to i64
+  %1284 = or i64 %1271, %1283
+  br label %1285
+1285:
+  %1286 = phi i64 [ %1259, %1225 ], [ %1284, %1275 ], [ %1271, %1270 ]
+  %1287 = icmp eq i64 %1286, 0
+  br i1 %1287, label %1436, label %1349
 1288:
-  %1289 = phi i64 [ %1262, %1228 ], [ %1287, %1278 ], [ %1274, %1273 ]
-  %1290 = icmp eq i64 %1289, 0
-  br i1 %1290, label %1445, label %1352
-1291:
-  %1292 = load i64, ptr %1415, align 8
-  %1293 = add nsw i64 %1292, 1
-  store i64 %1293, ptr %1415, align 8
-  %1294 = load i64, ptr %1416, align 8
-  %1295 = load i64, ptr %250, align 8
-  %1296 = inttoptr i64 %1294 to ptr
-  %1297 = load i64, ptr %1296, align 8
-  %1298 = ashr i64 %1182, %1297
-  %1299 = shl nsw i64 %1298, 3
-  %1300 = add i64 %1294, 16
-  %1301 = add i64 %1300, %1299
+  %1289 = load i64, ptr %1406, align 8
+  %1290 = add nsw i64 %1289, 1
+  store i64 %1290, ptr %1406, align 8
+  %1291 = load i64, ptr %1407, align 8
+  %1292 = load i64, ptr %249, align 8
+  %1293 = inttoptr i64 %1291 to ptr
+  %1294 = load i64, ptr %1293, align 8
+  %1295 = ashr i64 %1179, %1294
+  %1296 = shl nsw i64 %1295, 3
+  %1297 = add i64 %1291, 16
+  %1298 = add i64 %1297, %1296
+  %1299 = inttoptr i64 %1298 to ptr
+  %1300 = load i64, ptr %1299, align 8
+  %1301 = add i64 %1300, 8
   %1302 = inttoptr i64 %1301 to ptr
   %1303 = load i64, ptr %1302, align 8
-  %1304 = add i64 %1303, 8
-  %1305 = inttoptr i64 %1304 to ptr
-  %1306 = load i64, ptr %1305, align 8
-  %1307 = add nsw i64 %1306, %1303
-  %1308 = shl nsw i64 -1, %1297
-  %1309 = xor i64 %1308, -1
-  %1310 = and i64 %1182, %1309
-  %1311 = inttoptr i64 %1303 to ptr
-  %1312 = load i64, ptr %1311, align 8
-  %1313 = mul nsw i64 %1312, %1310
-  %1314 = add nsw i64 %1307, %1313
-  %1315 = icmp slt i64 %1295, 1
-  br i1 %1315, label %1445, label %1316
-1316:
-  %1317 = add i64 %1303, 16
-  br label %1318
-1318:
-  %1319 = phi i64 [ 0, %1316 ], [ %1348, %1318 ]
-  %1320 = phi i64 [ 0, %1316 ], [ %1321, %1318 ]
-  %1321 = add nuw nsw i64 %1320, 1
-  %1322 = shl i64 %1320, 3
-  %1323 = add i64 %1317, %1322
-  %1324 = inttoptr i64 %1323 to ptr
-  %1325 = load i64, ptr %1324, align 8
-  %1326 = and i64 %1325, 15
-  %1327 = lshr i64 %1325, 4
-  %1328 = lshr i64 %1325, 7
-  %1329 = and i64 %1328, 33554431
-  %1330 = add nsw i64 %1314, %1329
-  %1331 = inttoptr i64 %1330 to ptr
-  %1332 = load i64, ptr %1331, align 1
-  %1333 = and i64 %1327, 7
-  %1334 = ashr i64 %1332, %1333
-  %1335 = shl nsw i64 -1, %1326
-  %1336 = xor i64 %1335, -1
-  %1337 = and i64 %1334, %1336
-  %1338 = ashr i64 %1325, 32
-  %1339 = add nsw i64 %1337, %1338
-  %1340 = shl nsw i64 %1339, 3
-  %1341 = add i64 %1340, %1303
+  %1304 = add nsw i64 %1303, %1300
+  %1305 = shl nsw i64 -1, %1294
+  %1306 = xor i64 %1305, -1
+  %1307 = and i64 %1179, %1306
+  %1308 = inttoptr i64 %1300 to ptr
+  %1309 = load i64, ptr %1308, align 8
+  %1310 = mul nsw i64 %1309, %1307
+  %1311 = add nsw i64 %1304, %1310
+  %1312 = icmp slt i64 %1292, 1
+  br i1 %1312, label %1436, label %1313
+1313:
+  %1314 = add i64 %1300, 16
+  br label %1315
+1315:
+  %1316 = phi i64 [ 0, %1313 ], [ %1345, %1315 ]
+  %1317 = phi i64 [ 0, %1313 ], [ %1318, %1315 ]
+  %1318 = add nuw nsw i64 %1317, 1
+  %1319 = shl i64 %1317, 3
+  %1320 = add i64 %1314, %1319
+  %1321 = inttoptr i64 %1320 to ptr
+  %1322 = load i64, ptr %1321, align 8
+  %1323 = and i64 %1322, 15
+  %1324 = lshr i64 %1322, 4
+  %1325 = lshr i64 %1322, 7
+  %1326 = and i64 %1325, 33554431
+  %1327 = add nsw i64 %1311, %1326
+  %1328 = inttoptr i64 %1327 to ptr
+  %1329 = load i64, ptr %1328, align 1
+  %1330 = and i64 %1324, 7
+  %1331 = ashr i64 %1329, %1330
+  %1332 = shl nsw i64 -1, %1323
+  %1333 = xor i64 %1332, -1
+  %1334 = and i64 %1331, %1333
+  %1335 = ashr i64 %1322, 32
+  %1336 = add nsw i64 %1334, %1335
+  %1337 = shl nsw i64 %1336, 3
+  %1338 = add i64 %1337, %1300
+  %1339 = inttoptr i64 %1338 to ptr
+  %1340 = load i64, ptr %1339, align 8
+  %1341 = add i64 %1319, %1138
   %1342 = inttoptr i64 %1341 to ptr
   %1343 = load i64, ptr %1342, align 8
-  %1344 = add i64 %1322, %1141
-  %1345 = inttoptr i64 %1344 to ptr
-  %1346 = load i64, ptr %1345, align 8
-  %1347 = xor i64 %1346, %1343
-  %1348 = or i64 %1347, %1319
-  %1349 = icmp eq i64 %1321, %1295
-  br i1 %1349, label %1350, label %1318
-1350:
-  %1351 = icmp eq i64 %1348, 0
-  br i1 %1351, label %1445, label %1352
-1352:
-  %1353 = add nsw i64 %1175, -1
-  %1354 = and i64 %1353, %1175
-  %1355 = icmp eq i64 %1354, 0
-  br i1 %1355, label %1356, label %1174
+  %1344 = xor i64 %1343, %1340
+  %1345 = or i64 %1344, %1316
+  %1346 = icmp eq i64 %1318, %1292
+  br i1 %1346, label %1347, label %1315
+1347:
+  %1348 = icmp eq i64 %1345, 0
+  br i1 %1348, label %1436, label %1349
+1349:
+  %1350 = add nsw i64 %1172, -1
+  %1351 = and i64 %1350, %1172
+  %1352 = icmp eq i64 %1351, 0
+  br i1 %1352, label %1353, label %1171
+1353:
+  %1354 = load <16 x i32>, ptr %1162, align 64
+  %1355 = shufflevector <16 x i32> %1354, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1356
 1356:
-  %1357 = load <16 x i32>, ptr %1165, align 64
-  %1358 = shufflevector <16 x i32> %1357, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1359
-1359:
-  %1360 = phi <8 x i32> [ %1358, %1356 ], [ %1167, %1161 ]
-  %1361 = icmp eq <8 x i32> %1360, zeroinitializer
-  %1362 = bitcast <8 x i1> %1361 to i8
-  %1363 = icmp eq i8 %1362, 0
-  br i1 %1363, label %1372, label %1364
-1364:
-  %1365 = load i64, ptr %1417, align 8
-  %1366 = tail call i64 @llvm.smax.i64(i64 %1163, i64 %1365)
-  store i64 %1366, ptr %1417, align 8
-  %1367 = tail call i8 @llvm.cttz.i8(i8 %1362, i1 true)
-  %1368 = shl nuw nsw i8 %1367, 3
-  %1369 = zext nneg i8 %1368 to i64
-  %1370 = add nsw i64 %1164, %1369
-  %1371 = inttoptr i64 %1370 to ptr
-  br label %1445
-1372:
-  %1373 = add nsw i64 %1162, 64
-  %1374 = and i64 %1373, %1152
-  %1375 = add nuw nsw i64 %1163, 1
-  br label %1161
+  %1357 = phi <8 x i32> [ %1355, %1353 ], [ %1164, %1158 ]
+  %1358 = icmp eq <8 x i32> %1357, zeroinitializer
+  %1359 = bitcast <8 x i1> %1358 to i8
+  %1360 = icmp eq i8 %1359, 0
+  br i1 %1360, label %1369, label %1361
+1361:
+  %1362 = load i64, ptr %1408, align 8
+  %1363 = tail call i64 @llvm.smax.i64(i64 %1160, i64 %1362)
+  store i64 %1363, ptr %1408, align 8
+  %1364 = tail call i8 @llvm.cttz.i8(i8 %1359, i1 true)
+  %1365 = shl nuw nsw i8 %1364, 3
+  %1366 = zext nneg i8 %1365 to i64
+  %1367 = add nsw i64 %1161, %1366
+  %1368 = inttoptr i64 %1367 to ptr
+  br label %1436
+1369:
+  %1370 = add nsw i64 %1159, 64
+  %1371 = and i64 %1370, %1149
+  %1372 = add nuw nsw i64 %1160, 1
+  br label %1158
+1373:
+  %1374 = phi i64 [ %1438, %1436 ], [ %1141, %1126 ]
+  %1375 = icmp eq i64 %1128, %779
+  br i1 %1375, label %1376, label %1377
 1376:
-  %1377 = phi i64 [ %1447, %1445 ], [ %1144, %1129 ]
-  %1378 = icmp eq i64 %1130, %782
-  br i1 %1378, label %1379, label %1380
-1379:
-  store i64 1, ptr %1418, align 8
-  br label %1403
-1380:
-  %1381 = shl nsw i64 %1130, 4
-  %1382 = add nsw i64 %1381, %779
-  %1383 = inttoptr i64 %1141 to ptr
-  %1384 = load <2 x i64>, ptr %1383, align 8
-  %1385 = inttoptr i64 %1382 to ptr
-  store <2 x i64> %1384, ptr %1385, align 8
-  %1386 = shl i64 %1133, 2
-  %1387 = add i64 %1386, %3
-  %1388 = inttoptr i64 %1387 to ptr
-  %1389 = load i32, ptr %1388, align 4
-  %1390 = shl i64 %1130, 2
-  %1391 = add i64 %1390, %787
-  %1392 = inttoptr i64 %1391 to ptr
-  store i32 %1389, ptr %1392, align 4
-  %1393 = add nsw i64 %1130, 1
-  %1394 = and i64 %1139, -4294967296
-  %1395 = or i64 %1394, %1393
-  %1396 = inttoptr i64 %1377 to ptr
-  store i64 %1395, ptr %1396, align 8
-  %1397 = icmp eq i64 %1135, 0
-  br i1 %1397, label %1400, label %1398
-1398:
-  %1399 = phi i64 [ %1393, %1380 ], [ %1404, %1403 ]
-  br label %1129
-1400:
-  %1401 = phi i64 [ %1119, %1118 ], [ %1119, %1127 ], [ %1404, %1403 ], [ %1393, %1380 ]
-  %1402 = icmp sgt i64 %1120, 1
-  br i1 %1402, label %1118, label %1797
-1403:
-  %1404 = phi i64 [ %782, %1379 ], [ %1130, %1445 ]
-  %1405 = icmp eq i64 %1135, 0
-  br i1 %1405, label %1400, label %1398
-1406:
-  %1407 = urem i64 %4, 60
-  %1408 = icmp ne i64 %1407, 0
-  %1409 = udiv i64 %4, 60
-  %1410 = zext i1 %1408 to i64
-  %1411 = add nuw nsw i64 %1409, %1410
-  %1412 = icmp eq i64 %1411, 0
-  br i1 %1412, label %1797, label %1413
-1413:
-  %1414 = getelementptr i8, ptr %1, i64 104
-  %1415 = getelementptr i8, ptr %1, i64 160
-  %1416 = getelementptr i8, ptr %1, i64 80
-  %1417 = getelementptr i8, ptr %1, i64 152
-  %1418 = getelementptr i8, ptr %1, i64 144
-  br label %1118
-1419:
-  %1420 = phi i64 [ %1443, %1419 ], [ 0, %1118 ]
-  %1421 = phi i64 [ %1423, %1419 ], [ %1125, %1118 ]
-  %1422 = phi i64 [ %1424, %1419 ], [ %1121, %1118 ]
-  %1423 = add nsw i64 %1421, -1
-  %1424 = add i64 %1422, 1
-  %1425 = shl i64 %1422, 3
-  %1426 = add i64 %1425, %784
-  %1427 = inttoptr i64 %1426 to ptr
-  %1428 = load i64, ptr %1427, align 8
-  %1429 = icmp eq i64 %1428, %779
-  %1430 = shl nsw i64 %1422, 4
-  %1431 = add nsw i64 %1430, %2
-  %1432 = inttoptr i64 %1428 to ptr
-  %1433 = load <2 x i64>, ptr %1432, align 8
-  %1434 = inttoptr i64 %1431 to ptr
-  %1435 = load <2 x i64>, ptr %1434, align 8
-  %1436 = icmp ne <2 x i64> %1433, %1435
-  %1437 = bitcast <2 x i1> %1436 to i2
-  %1438 = icmp ne i2 %1437, 0
-  %1439 = or i1 %1429, %1438
-  %1440 = zext i1 %1439 to i64
-  %1441 = sub nsw i64 %1422, %1121
-  %1442 = shl nuw i64 %1440, %1441
-  %1443 = or i64 %1442, %1420
-  %1444 = icmp samesign ugt i64 %1421, 1
-  br i1 %1444, label %1419, label %1127
+  store i64 1, ptr %1409, align 8
+  br label %1394
+1377:
+  %1378 = shl nsw i64 %1128, 4
+  %1379 = add nsw i64 %1378, %776
+  %1380 = inttoptr i64 %1138 to ptr
+  %1381 = load <2 x i64>, ptr %1380, align 8
+  %1382 = inttoptr i64 %1379 to ptr
+  store <2 x i64> %1381, ptr %1382, align 8
+  %1383 = shl i64 %1130, 2
+  %1384 = add i64 %1383, %3
+  %1385 = inttoptr i64 %1384 to ptr
+  %1386 = load i32, ptr %1385, align 4
+  %1387 = shl i64 %1128, 2
+  %1388 = add i64 %1387, %784
+  %1389 = inttoptr i64 %1388 to ptr
+  store i32 %1386, ptr %1389, align 4
+  %1390 = add nsw i64 %1128, 1
+  %1391 = and i64 %1136, -4294967296
+  %1392 = or i64 %1391, %1390
+  %1393 = inttoptr i64 %1374 to ptr
+  store i64 %1392, ptr %1393, align 8
+  br label %1394
+1394:
+  %1395 = phi i64 [ %1390, %1377 ], [ %779, %1376 ], [ %1128, %1436 ]
+  %1396 = icmp eq i64 %1132, 0
+  br i1 %1396, label %1112, label %1126
+1397:
+  %1398 = urem i64 %4, 60
+  %1399 = icmp ne i64 %1398, 0
+  %1400 = udiv i64 %4, 60
+  %1401 = zext i1 %1399 to i64
+  %1402 = add nuw nsw i64 %1400, %1401
+  %1403 = icmp eq i64 %1402, 0
+  br i1 %1403, label %1785, label %1404
+1404:
+  %1405 = getelementptr i8, ptr %1, i64 104
+  %1406 = getelementptr i8, ptr %1, i64 160
+  %1407 = getelementptr i8, ptr %1, i64 80
+  %1408 = getelementptr i8, ptr %1, i64 152
+  %1409 = getelementptr i8, ptr %1, i64 144
+  br label %1115
+1410:
+  %1411 = phi i64 [ %1434, %1410 ], [ 0, %1115 ]
+  %1412 = phi i64 [ %1414, %1410 ], [ %1122, %1115 ]
+  %1413 = phi i64 [ %1415, %1410 ], [ %1118, %1115 ]
+  %1414 = add nsw i64 %1412, -1
+  %1415 = add i64 %1413, 1
+  %1416 = shl i64 %1413, 3
+  %1417 = add i64 %1416, %781
+  %1418 = inttoptr i64 %1417 to ptr
+  %1419 = load i64, ptr %1418, align 8
+  %1420 = icmp eq i64 %1419, %776
+  %1421 = shl nsw i64 %1413, 4
+  %1422 = add nsw i64 %1421, %2
+  %1423 = inttoptr i64 %1419 to ptr
+  %1424 = load <2 x i64>, ptr %1423, align 8
+  %1425 = inttoptr i64 %1422 to ptr
+  %1426 = load <2 x i64>, ptr %1425, align 8
+  %1427 = icmp ne <2 x i64> %1424, %1426
+  %1428 = bitcast <2 x i1> %1427 to i2
+  %1429 = icmp ne i2 %1428, 0
+  %1430 = or i1 %1420, %1429
+  %1431 = zext i1 %1430 to i64
+  %1432 = sub nsw i64 %1413, %1118
+  %1433 = shl nuw i64 %1431, %1432
+  %1434 = or i64 %1433, %1411
+  %1435 = icmp samesign ugt i64 %1412, 1
+  br i1 %1435, label %1410, label %1124
+1436:
+  %1437 = phi ptr [ %1368, %1361 ], [ %1176, %1347 ], [ %1176, %1285 ], [ %1176, %1288 ]
+  %1438 = phi i64 [ %1367, %1361 ], [ %1175, %1347 ], [ %1175, %1285 ], [ %1175, %1288 ]
+  %1439 = load i64, ptr %1437, align 8
+  %1440 = icmp eq i64 %1439, 0
+  br i1 %1440, label %1373, label %1394
+1441:
+  br i1 %22, label %1785, label %1732
+1442:
+  %1443 = phi i64 [ %1446, %1454 ], [ %1446, %1445 ], [ %1730, %1729 ]
+  %1444 = icmp sgt i64 %1447, 1
+  br i1 %1444, label %1445, label %1785
 1445:
-  %1446 = phi ptr [ %1371, %1364 ], [ %1179, %1288 ], [ %1179, %1350 ], [ %1179, %1291 ]
-  %1447 = phi i64 [ %1370, %1364 ], [ %1178, %1288 ], [ %1178, %1350 ], [ %1178, %1291 ]
-  %1448 = load i64, ptr %1446, align 8
-  %1449 = icmp eq i64 %1448, 0
-  br i1 %1449, label %1376, label %1403
-1450:
-  br i1 %22, label %1797, label %1744
-1451:
-  %1452 = phi i64 [ %780, %1751 ], [ %1739, %1738 ]
-  %1453 = phi i64 [ %1749, %1751 ], [ %1455, %1738 ]
-  %1454 = phi i64 [ 0, %1751 ], [ %1456, %1738 ]
-  %1455 = add nsw i64 %1453, -1
-  %1456 = add i64 %1454, 60
-  %1457 = tail call i64 @llvm.smin.i64(i64 %1456, i64 %4)
-  %1458 = sub i64 %1457, %1454
-  %1459 = icmp slt i64 %1458, 1
-  br i1 %1459, label %1738, label %1757
-1460:
-  %1461 = icmp eq i64 %1790, 0
-  br i1 %1461, label %1738, label %1462
-1462:
-  %1463 = phi i64 [ %1737, %1736 ], [ %1452, %1460 ]
-  %1464 = phi i64 [ %1468, %1736 ], [ %1790, %1460 ]
-  %1465 = tail call i64 @llvm.cttz.i64(i64 %1464, i1 true)
-  %1466 = add nsw i64 %1465, %1454
-  %1467 = add nsw i64 %1464, -1
-  %1468 = and i64 %1467, %1464
-  %1469 = shl i64 %1466, 3
-  %1470 = add i64 %1469, %783
-  %1471 = inttoptr i64 %1470 to ptr
-  %1472 = load i64, ptr %1471, align 8
-  %1473 = mul nsw i64 %1466, 24
-  %1474 = add nsw i64 %1473, %2
-  %1475 = add i64 %1469, %785
-  %1476 = inttoptr i64 %1475 to ptr
-  %1477 = load i64, ptr %1476, align 8
-  %1478 = inttoptr i64 %1477 to ptr
-  %1479 = load i64, ptr %1478, align 8
-  %1480 = icmp eq i64 %1479, 0
-  br i1 %1480, label %1709, label %1481
-1481:
-  %1482 = load i64, ptr %10, align 8
-  %1483 = load i64, ptr %1752, align 8
-  %1484 = shl i64 64, %1483
-  %1485 = add nsw i64 %1484, -1
-  %1486 = sub nsw i64 64, %1483
-  %1487 = lshr i64 %1472, %1486
-  %1488 = shl nsw i64 %1487, 6
-  %1489 = lshr i64 %1472, 32
-  %1490 = trunc nuw i64 %1489 to i32
-  %1491 = insertelement <8 x i32> poison, i32 %1490, i64 0
-  %1492 = shufflevector <8 x i32> %1491, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1493 = inttoptr i64 %1474 to ptr
-  br label %1494
-1494:
-  %1495 = phi i64 [ 0, %1481 ], [ %1708, %1705 ]
-  %1496 = phi i64 [ %1488, %1481 ], [ %1707, %1705 ]
-  %1497 = add nsw i64 %1496, %1482
-  %1498 = inttoptr i64 %1497 to ptr
-  %1499 = load <16 x i32>, ptr %1498, align 64
-  %1500 = shufflevector <16 x i32> %1499, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1501 = icmp eq <8 x i32> %1500, %1492
-  %1502 = bitcast <8 x i1> %1501 to i8
-  %1503 = icmp eq i8 %1502, 0
-  br i1 %1503, label %1692, label %1504
-1504:
-  %1505 = zext i8 %1502 to i64
-  %1506 = load i64, ptr %20, align 8
-  br label %1507
-1507:
-  %1508 = phi i64 [ %1687, %1685 ], [ %1505, %1504 ]
-  %1509 = tail call i64 @llvm.cttz.i64(i64 %1508, i1 false)
-  %1510 = shl nuw nsw i64 %1509, 3
-  %1511 = add nsw i64 %1510, %1497
-  %1512 = inttoptr i64 %1511 to ptr
-  %1513 = load i64, ptr %1512, align 8
-  %1514 = and i64 %1513, 4294967295
-  %1515 = add nsw i64 %1514, -1
-  %1516 = icmp sgt i64 %1514, %1506
-  br i1 %1516, label %1517, label %1624
-1517:
-  %1518 = load i64, ptr %8, align 8
-  %1519 = load i64, ptr %1, align 8
-  %1520 = shl nsw i64 %1515, 3
-  %1521 = mul i64 %1520, %1519
-  %1522 = add nsw i64 %1521, %1518
-  %1523 = load i64, ptr %250, align 8
-  %1524 = icmp sgt i64 %1523, 3
-  br i1 %1524, label %1525, label %1596
-1525:
-  %1526 = tail call i64 @llvm.usub.sat.i64(i64 %1523, i64 12)
-  %1527 = icmp ult i64 %1523, 13
-  br i1 %1527, label %1561, label %1528
-1528:
-  %1529 = phi i64 [ %1559, %1528 ], [ 0, %1525 ]
-  %1530 = phi i64 [ %1558, %1528 ], [ 0, %1525 ]
-  %1531 = shl nsw i64 %1529, 3
-  %1532 = add nsw i64 %1531, %1522
-  %1533 = add nsw i64 %1531, %1474
-  %1534 = inttoptr i64 %1532 to ptr
+  %1446 = phi i64 [ %777, %1739 ], [ %1443, %1442 ]
+  %1447 = phi i64 [ %1737, %1739 ], [ %1449, %1442 ]
+  %1448 = phi i64 [ 0, %1739 ], [ %1450, %1442 ]
+  %1449 = add nsw i64 %1447, -1
+  %1450 = add i64 %1448, 60
+  %1451 = tail call i64 @llvm.smin.i64(i64 %1450, i64 %4)
+  %1452 = sub i64 %1451, %1448
+  %1453 = icmp slt i64 %1452, 1
+  br i1 %1453, label %1442, label %1745
+1454:
+  %1455 = icmp eq i64 %1778, 0
+  br i1 %1455, label %1442, label %1456
+1456:
+  %1457 = phi i64 [ %1462, %1729 ], [ %1778, %1454 ]
+  %1458 = phi i64 [ %1730, %1729 ], [ %1446, %1454 ]
+  %1459 = tail call i64 @llvm.cttz.i64(i64 %1457, i1 true)
+  %1460 = add nsw i64 %1459, %1448
+  %1461 = add nsw i64 %1457, -1
+  %1462 = and i64 %1461, %1457
+  %1463 = shl i64 %1460, 3
+  %1464 = add i64 %1463, %780
+  %1465 = inttoptr i64 %1464 to ptr
+  %1466 = load i64, ptr %1465, align 8
+  %1467 = mul nsw i64 %1460, 24
+  %1468 = add nsw i64 %1467, %2
+  %1469 = add i64 %1463, %782
+  %1470 = inttoptr i64 %1469 to ptr
+  %1471 = load i64, ptr %1470, align 8
+  %1472 = inttoptr i64 %1471 to ptr
+  %1473 = load i64, ptr %1472, align 8
+  %1474 = icmp eq i64 %1473, 0
+  br i1 %1474, label %1703, label %1475
+1475:
+  %1476 = load i64, ptr %10, align 8
+  %1477 = load i64, ptr %1740, align 8
+  %1478 = shl i64 64, %1477
+  %1479 = add nsw i64 %1478, -1
+  %1480 = sub nsw i64 64, %1477
+  %1481 = lshr i64 %1466, %1480
+  %1482 = shl nsw i64 %1481, 6
+  %1483 = lshr i64 %1466, 32
+  %1484 = trunc nuw i64 %1483 to i32
+  %1485 = insertelement <8 x i32> poison, i32 %1484, i64 0
+  %1486 = shufflevector <8 x i32> %1485, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1487 = inttoptr i64 %1468 to ptr
+  br label %1488
+1488:
+  %1489 = phi i64 [ 0, %1475 ], [ %1702, %1699 ]
+  %1490 = phi i64 [ %1482, %1475 ], [ %1701, %1699 ]
+  %1491 = add nsw i64 %1490, %1476
+  %1492 = inttoptr i64 %1491 to ptr
+  %1493 = load <16 x i32>, ptr %1492, align 64
+  %1494 = shufflevector <16 x i32> %1493, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1495 = icmp eq <8 x i32> %1494, %1486
+  %1496 = bitcast <8 x i1> %1495 to i8
+  %1497 = icmp eq i8 %1496, 0
+  br i1 %1497, label %1686, label %1498
+1498:
+  %1499 = zext i8 %1496 to i64
+  %1500 = load i64, ptr %20, align 8
+  br label %1501
+1501:
+  %1502 = phi i64 [ %1499, %1498 ], [ %1681, %1679 ]
+  %1503 = tail call i64 @llvm.cttz.i64(i64 %1502, i1 true)
+  %1504 = shl nuw nsw i64 %1503, 3
+  %1505 = add nsw i64 %1504, %1491
+  %1506 = inttoptr i64 %1505 to ptr
+  %1507 = load i64, ptr %1506, align 8
+  %1508 = and i64 %1507, 4294967295
+  %1509 = add nsw i64 %1508, -1
+  %1510 = icmp sgt i64 %1508, %1500
+  br i1 %1510, label %1511, label %1618
+1511:
+  %1512 = load i64, ptr %8, align 8
+  %1513 = load i64, ptr %1, align 8
+  %1514 = shl nsw i64 %1509, 3
+  %1515 = mul i64 %1514, %1513
+  %1516 = add nsw i64 %1515, %1512
+  %1517 = load i64, ptr %249, align 8
+  %1518 = icmp sgt i64 %1517, 3
+  br i1 %1518, label %1519, label %1590
+1519:
+  %1520 = tail call i64 @llvm.usub.sat.i64(i64 %1517, i64 12)
+  %1521 = icmp ult i64 %1517, 13
+  br i1 %1521, label %1555, label %1522
+1522:
+  %1523 = phi i64 [ %1552, %1522 ], [ 0, %1519 ]
+  %1524 = phi i64 [ %1553, %1522 ], [ 0, %1519 ]
+  %1525 = shl nsw i64 %1524, 3
+  %1526 = add nsw i64 %1525, %1516
+  %1527 = add nsw i64 %1525, %1468
+  %1528 = inttoptr i64 %1526 to ptr
+  %1529 = load <4 x i64>, ptr %1528, align 8
+  %1530 = add i64 %1526, 32
+  %1531 = inttoptr i64 %1530 to ptr
+  %1532 = load <4 x i64>, ptr %1531, align 8
+  %1533 = add i64 %1526, 64
+  %1534 = inttoptr i64 %1533 to ptr
   %1535 = load <4 x i64>, ptr %1534, align 8
-  %1536 = add i64 %1532, 32
-  %1537 = inttoptr i64 %1536 to ptr
-  %1538 = load <4 x i64>, ptr %1537, align 8
-  %1539 = add i64 %1532, 64
-  %1540 = inttoptr i64 %1539 to ptr
-  %1541 = load <4 x i64>, ptr %1540, align 8
-  %1542 = inttoptr i64 %1533 to ptr
+  %1536 = inttoptr i64 %1527 to ptr
+  %1537 = load <4 x i64>, ptr %1536, align 8
+  %1538 = add i64 %1527, 32
+  %1539 = inttoptr i64 %1538 to ptr
+  %1540 = load <4 x i64>, ptr %1539, align 8
+  %1541 = add i64 %1527, 64
+  %1542 = inttoptr i64 %1541 to ptr
   %1543 = load <4 x i64>, ptr %1542, align 8
-  %1544 = add i64 %1533, 32
-  %1545 = inttoptr i64 %1544 to ptr
-  %1546 = load <4 x i64>, ptr %1545, align 8
-  %1547 = add i64 %1533, 64
-  %1548 = inttoptr i64 %1547 to ptr
-  %1549 = load <4 x i64>, ptr %1548, align 8
-  %1550 = icmp ne <4 x i64> %1535, %1543
-  %1551 = icmp ne <4 x i64> %1538, %1546
-  %1552 = or <4 x i1> %1550, %1551
-  %1553 = icmp ne <4 x i64> %1541, %1549
-  %1554 = or <4 x i1> %1552, %1553
-  %1555 = bitcast <4 x i1> %1554 to i4
-  %1556 = icmp ne i4 %1555, 0
-  %1557 = zext i1 %1556 to i64
-  %1558 = or i64 %1530, %1557
-  %1559 = add nuw nsw i64 %1529, 12
-  %1560 = icmp slt i64 %1559, %1526
-  br i1 %1560, label %1528, label %1561
-1561:
-  %1562 = phi i64 [ 0, %1525 ], [ %1558, %1528 ]
-  %1563 = shl nsw i64 %1526, 3
-  %1564 = add nsw i64 %1522, %1563
-  %1565 = add nsw i64 %1563, %1474
-  %1566 = sub nsw i64 %1523, %1526
-  %1567 = add nsw i64 %1566, -4
-  %1568 = inttoptr i64 %1564 to ptr
-  %1569 = load <4 x i64>, ptr %1568, align 8
-  %1570 = shl i64 %1567, 2
-  %1571 = and i64 %1570, -8
-  %1572 = add i64 %1571, %1564
-  %1573 = inttoptr i64 %1572 to ptr
+  %1544 = icmp ne <4 x i64> %1529, %1537
+  %1545 = icmp ne <4 x i64> %1532, %1540
+  %1546 = or <4 x i1> %1544, %1545
+  %1547 = icmp ne <4 x i64> %1535, %1543
+  %1548 = or <4 x i1> %1546, %1547
+  %1549 = bitcast <4 x i1> %1548 to i4
+  %1550 = icmp ne i4 %1549, 0
+  %1551 = zext i1 %1550 to i64
+  %1552 = or i64 %1523, %1551
+  %1553 = add nuw nsw i64 %1524, 12
+  %1554 = icmp slt i64 %1553, %1520
+  br i1 %1554, label %1522, label %1555
+1555:
+  %1556 = phi i64 [ 0, %1519 ], [ %1552, %1522 ]
+  %1557 = shl nsw i64 %1520, 3
+  %1558 = add nsw i64 %1516, %1557
+  %1559 = add nsw i64 %1557, %1468
+  %1560 = sub nsw i64 %1517, %1520
+  %1561 = add nsw i64 %1560, -4
+  %1562 = inttoptr i64 %1558 to ptr
+  %1563 = load <4 x i64>, ptr %1562, align 8
+  %1564 = shl i64 %1561, 2
+  %1565 = and i64 %1564, -8
+  %1566 = add i64 %1565, %1558
+  %1567 = inttoptr i64 %1566 to ptr
+  %1568 = load <4 x i64>, ptr %1567, align 8
+  %1569 = shl i64 %1561, 3
+  %1570 = add i64 %1569, %1558
+  %1571 = inttoptr i64 %1570 to ptr
+  %1572 = load <4 x i64>, ptr %1571, align 8
+  %1573 = inttoptr i64 %1559 to ptr
   %1574 = load <4 x i64>, ptr %1573, align 8
-  %1575 = shl i64 %1567, 3
-  %1576 = add i64 %1575, %1564
-  %1577 = inttoptr i64 %1576 to ptr
-  %1578 = load <4 x i64>, ptr %1577, align 8
-  %1579 = inttoptr i64 %1565 to ptr
+  %1575 = add i64 %1565, %1559
+  %1576 = inttoptr i64 %1575 to ptr
+  %1577 = load <4 x i64>, ptr %1576, align 8
+  %1578 = add i64 %1569, %1559
+  %1579 = inttoptr i64 %1578 to ptr
   %1580 = load <4 x i64>, ptr %1579, align 8
-  %1581 = add i64 %1571, %1565
-  %1582 = inttoptr i64 %1581 to ptr
-  %1583 = load <4 x i64>, ptr %1582, align 8
-  %1584 = add i64 %1575, %1565
-  %1585 = inttoptr i64 %1584 to ptr
-  %1586 = load <4 x i64>, ptr %1585, align 8
-  %1587 = icmp ne <4 x i64> %1569, %1580
-  %1588 = icmp ne <4 x i64> %1574, %1583
-  %1589 = or <4 x i1> %1587, %1588
-  %1590 = icmp ne <4 x i64> %1578, %1586
-  %1591 = or <4 x i1> %1589, %1590
-  %1592 = bitcast <4 x i1> %1591 to i4
-  %1593 = icmp ne i4 %1592, 0
-  %1594 = zext i1 %1593 to i64
-  %1595 = or i64 %1562, %1594
-  br label %1621
-1596:
-  %1597 = and i64 %1523, 2
-  %1598 = icmp eq i64 %1597, 0
-  br i1 %1598, label %1606, label %1599
-1599:
-  %1600 = inttoptr i64 %1522 to ptr
-  %1601 = load <2 x i64>, ptr %1600, align 8
-  %1602 = load <2 x i64>, ptr %1493, align 8
-  %1603 = icmp ne <2 x i64> %1601, %1602
-  %1604 = bitcast <2 x i1> %1603 to i2
-  %1605 = zext i2 %1604 to i64
-  br label %1606
-1606:
-  %1607 = phi i64 [ 16, %1599 ], [ 0, %1596 ]
-  %1608 = phi i64 [ %1605, %1599 ], [ 0, %1596 ]
-  %1609 = and i64 %1523, 1
-  %1610 = icmp eq i64 %1609, 0
-  br i1 %1610, label %1621, label %1611
-1611:
-  %1612 = add i64 %1607, %1522
-  %1613 = inttoptr i64 %1612 to ptr
-  %1614 = load i64, ptr %1613, align 8
-  %1615 = add i64 %1607, %1474
-  %1616 = inttoptr i64 %1615 to ptr
-  %1617 = load i64, ptr %1616, align 8
-  %1618 = icmp ne i64 %1614, %1617
-  %1619 = zext i1 %1618 to i64
-  %1620 = or i64 %1608, %1619
-  br label %1621
-1621:
-  %1622 = phi i64 [ %1595, %1561 ], [ %1620, %1611 ], [ %1608, %1606 ]
-  %1623 = icmp eq i64 %1622, 0
-  br i1 %1623, label %1792, label %1685
-1624:
-  %1625 = load i64, ptr %1753, align 8
-  %1626 = add nsw i64 %1625, 1
-  store i64 %1626, ptr %1753, align 8
-  %1627 = load i64, ptr %1754, align 8
-  %1628 = load i64, ptr %250, align 8
-  %1629 = inttoptr i64 %1627 to ptr
+  %1581 = icmp ne <4 x i64> %1563, %1574
+  %1582 = icmp ne <4 x i64> %1568, %1577
+  %1583 = or <4 x i1> %1581, %1582
+  %1584 = icmp ne <4 x i64> %1572, %1580
+  %1585 = or <4 x i1> %1583, %1584
+  %1586 = bitcast <4 x i1> %1585 to i4
+  %1587 = icmp ne i4 %1586, 0
+  %1588 = zext i1 %1587 to i64
+  %1589 = or i64 %1556, %1588
+  br label %1615
+1590:
+  %1591 = and i64 %1517, 2
+  %1592 = icmp eq i64 %1591, 0
+  br i1 %1592, label %1600, label %1593
+1593:
+  %1594 = inttoptr i64 %1516 to ptr
+  %1595 = load <2 x i64>, ptr %1594, align 8
+  %1596 = load <2 x i64>, ptr %1487, align 8
+  %1597 = icmp ne <2 x i64> %1595, %1596
+  %1598 = bitcast <2 x i1> %1597 to i2
+  %1599 = zext i2 %1598 to i64
+  br label %1600
+1600:
+  %1601 = phi i64 [ 16, %1593 ], [ 0, %1590 ]
+  %1602 = phi i64 [ %1599, %1593 ], [ 0, %1590 ]
+  %1603 = and i64 %1517, 1
+  %1604 = icmp eq i64 %1603, 0
+  br i1 %1604, label %1615, label %1605
+1605:
+  %1606 = add i64 %1601, %1516
+  %1607 = inttoptr i64 %1606 to ptr
+  %1608 = load i64, ptr %1607, align 8
+  %1609 = add i64 %1601, %1468
+  %1610 = inttoptr i64 %1609 to ptr
+  %1611 = load i64, ptr %1610, align 8
+  %1612 = icmp ne i64 %1608, %1611
+  %1613 = zext i1 %1612 to i64
+  %1614 = or i64 %1602, %1613
+  br label %1615
+1615:
+  %1616 = phi i64 [ %1589, %1555 ], [ %1614, %1605 ], [ %1602, %1600 ]
+  %1617 = icmp eq i64 %1616, 0
+  br i1 %1617, label %1780, label %1679
+1618:
+  %1619 = load i64, ptr %1741, align 8
+  %1620 = add nsw i64 %1619, 1
+  store i64 %1620, ptr %1741, align 8
+  %1621 = load i64, ptr %1742, align 8
+  %1622 = load i64, ptr %249, align 8
+  %1623 = inttoptr i64 %1621 to ptr
+  %1624 = load i64, ptr %1623, align 8
+  %1625 = ashr i64 %1509, %1624
+  %1626 = shl nsw i64 %1625, 3
+  %1627 = add i64 %1621, 16
+  %1628 = add i64 %1627, %1626
+  %1629 = inttoptr i64 %1628 to ptr
   %1630 = load i64, ptr %1629, align 8
-  %1631 = ashr i64 %1515, %1630
-  %1632 = shl nsw i64 %1631, 3
-  %1633 = add i64 %1627, 16
-  %1634 = add i64 %1633, %1632
-  %1635 = inttoptr i64 %1634 to ptr
-  %1636 = load i64, ptr %1635, align 8
-  %1637 = add i64 %1636, 8
-  %1638 = inttoptr i64 %1637 to ptr
+  %1631 = add i64 %1630, 8
+  %1632 = inttoptr i64 %1631 to ptr
+  %1633 = load i64, ptr %1632, align 8
+  %1634 = add nsw i64 %1633, %1630
+  %1635 = shl nsw i64 -1, %1624
+  %1636 = xor i64 %1635, -1
+  %1637 = and i64 %1509, %1636
+  %1638 = inttoptr i64 %1630 to ptr
   %1639 = load i64, ptr %1638, align 8
-  %1640 = add nsw i64 %1639, %1636
-  %1641 = shl nsw i64 -1, %1630
-  %1642 = xor i64 %1641, -1
-  %1643 = and i64 %1515, %1642
-  %1644 = inttoptr i64 %1636 to ptr
-  %1645 = load i64, ptr %1644, align 8
-  %1646 = mul nsw i64 %1645, %1643
-  %1647 = add nsw i64 %1640, %1646
-  %1648 = icmp slt i64 %1628, 1
-  br i1 %1648, label %1792, label %1649
-1649:
-  %1650 = add i64 %1636, 16
-  br label %1651
-1651:
-  %1652 = phi i64 [ 0, %1649 ], [ %1681, %1651 ]
-  %1653 = phi i64 [ 0, %1649 ], [ %1654, %1651 ]
-  %1654 = add nuw nsw i64 %1653, 1
-  %1655 = shl i64 %1653, 3
-  %1656 = add i64 %1650, %1655
-  %1657 = inttoptr i64 %1656 to ptr
-  %1658 = load i64, ptr %1657, align 8
-  %1659 = and i64 %1658, 15
-  %1660 = lshr i64 %1658, 4
-  %1661 = lshr i64 %1658, 7
-  %1662 = and i64 %1661, 33554431
-  %1663 = add nsw i64 %1647, %1662
-  %1664 = inttoptr i64 %1663 to ptr
-  %1665 = load i64, ptr %1664, align 1
-  %1666 = and i64 %1660, 7
-  %1667 = ashr i64 %1665, %1666
-  %1668 = shl nsw i64 -1, %1659
-  %1669 = xor i64 %1668, -1
-  %1670 = and i64 %1667, %1669
-  %1671 = ashr i64 %1658, 32
-  %1672 = add nsw i64 %1670, %1671
-  %1673 = shl nsw i64 %1672, 3
-  %1674 = add i64 %1673, %1636
-  %1675 = inttoptr i64 %1674 to ptr
-  %1676 = load i64, ptr %1675, align 8
-  %1677 = add i64 %1655, %1474
-  %1678 = inttoptr i64 %1677 to ptr
-  %1679 = load i64, ptr %1678, align 8
-  %1680 = xor i64 %1679, %1676
-  %1681 = or i64 %1680, %1652
-  %1682 = icmp eq i64 %1654, %1628
-  br i1 %1682, label %1683, label %1651
+  %1640 = mul nsw i64 %1639, %1637
+  %1641 = add nsw i64 %1634, %1640
+  %1642 = icmp slt i64 %1622, 1
+  br i1 %1642, label %1780, label %1643
+1643:
+  %1644 = add i64 %1630, 16
+  br label %1645
+1645:
+  %1646 = phi i64 [ 0, %1643 ], [ %1675, %1645 ]
+  %1647 = phi i64 [ 0, %1643 ], [ %1648, %1645 ]
+  %1648 = add nuw nsw i64 %1647, 1
+  %1649 = shl i64 %1647, 3
+  %1650 = add i64 %1644, %1649
+  %1651 = inttoptr i64 %1650 to ptr
+  %1652 = load i64, ptr %1651, align 8
+  %1653 = and i64 %1652, 15
+  %1654 = lshr i64 %1652, 4
+  %1655 = lshr i64 %1652, 7
+  %1656 = and i64 %1655, 33554431
+  %1657 = add nsw i64 %1641, %1656
+  %1658 = inttoptr i64 %1657 to ptr
+  %1659 = load i64, ptr %1658, align 1
+  %1660 = and i64 %1654, 7
+  %1661 = ashr i64 %1659, %1660
+  %1662 = shl nsw i64 -1, %1653
+  %1663 = xor i64 %1662, -1
+  %1664 = and i64 %1661, %1663
+  %1665 = ashr i64 %1652, 32
+  %1666 = add nsw i64 %1664, %1665
+  %1667 = shl nsw i64 %1666, 3
+  %1668 = add i64 %1667, %1630
+  %1669 = inttoptr i64 %1668 to ptr
+  %1670 = load i64, ptr %1669, align 8
+  %1671 = add i64 %1649, %1468
+  %1672 = inttoptr i64 %1671 to ptr
+  %1673 = load i64, ptr %1672, align 8
+  %1674 = xor i64 %1673, %1670
+  %1675 = or i64 %1674, %1646
+  %1676 = icmp eq i64 %1648, %1622
+  br i1 %1676, label %1677, label %1645
+1677:
+  %1678 = icmp eq i64 %1675, 0
+  br i1 %1678, label %1780, label %1679
+1679:
+  %1680 = add nsw i64 %1502, -1
+  %1681 = and i64 %1680, %1502
+  %1682 = icmp eq i64 %1681, 0
+  br i1 %1682, label %1683, label %1501
 1683:
-  %1684 = icmp eq i64 %1681, 0
-  br i1 %1684, label %1792, label %1685
-1685:
-  %1686 = add nsw i64 %1508, -1
-  %1687 = and i64 %1686, %1508
-  %1688 = icmp eq i64 %1687, 0
-  br i1 %1688, label %1689, label %1507
-1689:
-  %1690 = load <16 x i32>, ptr %1498, align 64
-  %1691 = shufflevector <16 x i32> %1690, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  br label %1692
-1692:
-  %1693 = phi <8 x i32> [ %1691, %1689 ], [ %1500, %1494 ]
-  %1694 = icmp eq <8 x i32> %1693, zeroinitializer
-  %1695 = bitcast <8 x i1> %1694 to i8
-  %1696 = icmp eq i8 %1695, 0
-  br i1 %1696, label %1705, label %1697
-1697:
-  %1698 = load i64, ptr %1755, align 8
-  %1699 = tail call i64 @llvm.smax.i64(i64 %1495, i64 %1698)
-  store i64 %1699, ptr %1755, align 8
-  %1700 = tail call i8 @llvm.cttz.i8(i8 %1695, i1 true)
-  %1701 = shl nuw nsw i8 %1700, 3
-  %1702 = zext nneg i8 %1701 to i64
-  %1703 = add nsw i64 %1497, %1702
-  %1704 = inttoptr i64 %1703 to ptr
-  br label %1792
-1705:
-  %1706 = add nsw i64 %1496, 64
-  %1707 = and i64 %1706, %1485
-  %1708 = add nuw nsw i64 %1495, 1
-  br label %1494
-1709:
-  %1710 = phi i64 [ %1794, %1792 ], [ %1477, %1462 ]
-  %1711 = icmp eq i64 %1463, %782
-  br i1 %1711, label %1712, label %1713
-1712:
-  store i64 1, ptr %1756, align 8
-  br label %1741
-1713:
-  %1714 = mul nsw i64 %1463, 24
-  %1715 = add nsw i64 %1714, %779
-  %1716 = inttoptr i64 %1474 to ptr
-  %1717 = load <2 x i64>, ptr %1716, align 8
-  %1718 = inttoptr i64 %1715 to ptr
-  store <2 x i64> %1717, ptr %1718, align 8
-  %1719 = add i64 %1474, 16
+  %1684 = load <16 x i32>, ptr %1492, align 64
+  %1685 = shufflevector <16 x i32> %1684, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  br label %1686
+1686:
+  %1687 = phi <8 x i32> [ %1685, %1683 ], [ %1494, %1488 ]
+  %1688 = icmp eq <8 x i32> %1687, zeroinitializer
+  %1689 = bitcast <8 x i1> %1688 to i8
+  %1690 = icmp eq i8 %1689, 0
+  br i1 %1690, label %1699, label %1691
+1691:
+  %1692 = load i64, ptr %1743, align 8
+  %1693 = tail call i64 @llvm.smax.i64(i64 %1489, i64 %1692)
+  store i64 %1693, ptr %1743, align 8
+  %1694 = tail call i8 @llvm.cttz.i8(i8 %1689, i1 true)
+  %1695 = shl nuw nsw i8 %1694, 3
+  %1696 = zext nneg i8 %1695 to i64
+  %1697 = add nsw i64 %1491, %1696
+  %1698 = inttoptr i64 %1697 to ptr
+  br label %1780
+1699:
+  %1700 = add nsw i64 %1490, 64
+  %1701 = and i64 %1700, %1479
+  %1702 = add nuw nsw i64 %1489, 1
+  br label %1488
+1703:
+  %1704 = phi i64 [ %1782, %1780 ], [ %1471, %1456 ]
+  %1705 = icmp eq i64 %1458, %779
+  br i1 %1705, label %1706, label %1707
+1706:
+  store i64 1, ptr %1744, align 8
+  br label %1729
+1707:
+  %1708 = mul nsw i64 %1458, 24
+  %1709 = add nsw i64 %1708, %776
+  %1710 = inttoptr i64 %1468 to ptr
+  %1711 = load <2 x i64>, ptr %1710, align 8
+  %1712 = inttoptr i64 %1709 to ptr
+  store <2 x i64> %1711, ptr %1712, align 8
+  %1713 = add i64 %1468, 16
+  %1714 = inttoptr i64 %1713 to ptr
+  %1715 = load i64, ptr %1714, align 8
+  %1716 = add i64 %1709, 16
+  %1717 = inttoptr i64 %1716 to ptr
+  store i64 %1715, ptr %1717, align 8
+  %1718 = shl i64 %1460, 2
+  %1719 = add i64 %1718, %3
   %1720 = inttoptr i64 %1719 to ptr
-  %1721 = load i64, ptr %1720, align 8
-  %1722 = add i64 %1715, 16
-  %1723 = inttoptr i64 %1722 to ptr
-  store i64 %1721, ptr %1723, align 8
-  %1724 = shl i64 %1466, 2
-  %1725 = add i64 %1724, %3
-  %1726 = inttoptr i64 %1725 to ptr
-  %1727 = load i32, ptr %1726, align 4
-  %1728 = shl i64 %1463, 2
-  %1729 = add i64 %1728, %787
-  %1730 = inttoptr i64 %1729 to ptr
-  store i32 %1727, ptr %1730, align 4
-  %1731 = add nsw i64 %1463, 1
-  %1732 = and i64 %1472, -4294967296
-  %1733 = or i64 %1732, %1731
-  %1734 = inttoptr i64 %1710 to ptr
-  store i64 %1733, ptr %1734, align 8
-  %1735 = icmp eq i64 %1468, 0
-  br i1 %1735, label %1738, label %1736
-1736:
-  %1737 = phi i64 [ %1731, %1713 ], [ %1742, %1741 ]
-  br label %1462
-1738:
-  %1739 = phi i64 [ %1452, %1451 ], [ %1452, %1460 ], [ %1742, %1741 ], [ %1731, %1713 ]
-  %1740 = icmp sgt i64 %1453, 1
-  br i1 %1740, label %1451, label %1797
-1741:
-  %1742 = phi i64 [ %782, %1712 ], [ %1463, %1792 ]
-  %1743 = icmp eq i64 %1468, 0
-  br i1 %1743, label %1738, label %1736
-1744:
-  %1745 = urem i64 %4, 60
-  %1746 = icmp ne i64 %1745, 0
-  %1747 = udiv i64 %4, 60
-  %1748 = zext i1 %1746 to i64
-  %1749 = add nuw nsw i64 %1747, %1748
-  %1750 = icmp eq i64 %1749, 0
-  br i1 %1750, label %1797, label %1751
-1751:
-  %1752 = getelementptr i8, ptr %1, i64 104
-  %1753 = getelementptr i8, ptr %1, i64 160
-  %1754 = getelementptr i8, ptr %1, i64 80
-  %1755 = getelementptr i8, ptr %1, i64 152
-  %1756 = getelementptr i8, ptr %1, i64 144
-  br label %1451
-1757:
-  %1758 = phi i64 [ %1790, %1757 ], [ 0, %1451 ]
-  %1759 = phi i64 [ %1761, %1757 ], [ %1458, %1451 ]
-  %1760 = phi i64 [ %1762, %1757 ], [ %1454, %1451 ]
-  %1761 = add nsw i64 %1759, -1
-  %1762 = add i64 %1760, 1
-  %1763 = shl i64 %1760, 3
-  %1764 = add i64 %1763, %784
+  %1721 = load i32, ptr %1720, align 4
+  %1722 = shl i64 %1458, 2
+  %1723 = add i64 %1722, %784
+  %1724 = inttoptr i64 %1723 to ptr
+  store i32 %1721, ptr %1724, align 4
+  %1725 = add nsw i64 %1458, 1
+  %1726 = and i64 %1466, -4294967296
+  %1727 = or i64 %1726, %1725
+  %1728 = inttoptr i64 %1704 to ptr
+  store i64 %1727, ptr %1728, align 8
+  br label %1729
+1729:
+  %1730 = phi i64 [ %1725, %1707 ], [ %779, %1706 ], [ %1458, %1780 ]
+  %1731 = icmp eq i64 %1462, 0
+  br i1 %1731, label %1442, label %1456
+1732:
+  %1733 = urem i64 %4, 60
+  %1734 = icmp ne i64 %1733, 0
+  %1735 = udiv i64 %4, 60
+  %1736 = zext i1 %1734 to i64
+  %1737 = add nuw nsw i64 %1735, %1736
+  %1738 = icmp eq i64 %1737, 0
+  br i1 %1738, label %1785, label %1739
+1739:
+  %1740 = getelementptr i8, ptr %1, i64 104
+  %1741 = getelementptr i8, ptr %1, i64 160
+  %1742 = getelementptr i8, ptr %1, i64 80
+  %1743 = getelementptr i8, ptr %1, i64 152
+  %1744 = getelementptr i8, ptr %1, i64 144
+  br label %1445
+1745:
+  %1746 = phi i64 [ %1778, %1745 ], [ 0, %1445 ]
+  %1747 = phi i64 [ %1749, %1745 ], [ %1452, %1445 ]
+  %1748 = phi i64 [ %1750, %1745 ], [ %1448, %1445 ]
+  %1749 = add nsw i64 %1747, -1
+  %1750 = add i64 %1748, 1
+  %1751 = shl i64 %1748, 3
+  %1752 = add i64 %1751, %781
+  %1753 = inttoptr i64 %1752 to ptr
+  %1754 = load i64, ptr %1753, align 8
+  %1755 = icmp eq i64 %1754, %776
+  %1756 = mul nsw i64 %1748, 24
+  %1757 = add nsw i64 %1756, %2
+  %1758 = inttoptr i64 %1754 to ptr
+  %1759 = load <2 x i64>, ptr %1758, align 8
+  %1760 = inttoptr i64 %1757 to ptr
+  %1761 = load <2 x i64>, ptr %1760, align 8
+  %1762 = icmp ne <2 x i64> %1759, %1761
+  %1763 = bitcast <2 x i1> %1762 to i2
+  %1764 = add i64 %1754, 16
   %1765 = inttoptr i64 %1764 to ptr
   %1766 = load i64, ptr %1765, align 8
-  %1767 = icmp eq i64 %1766, %779
-  %1768 = mul nsw i64 %1760, 24
-  %1769 = add nsw i64 %1768, %2
-  %1770 = inttoptr i64 %1766 to ptr
-  %1771 = load <2 x i64>, ptr %1770, align 8
-  %1772 = inttoptr i64 %1769 to ptr
-  %1773 = load <2 x i64>, ptr %1772, align 8
-  %1774 = icmp ne <2 x i64> %1771, %1773
-  %1775 = bitcast <2 x i1> %1774 to i2
-  %1776 = add i64 %1766, 16
-  %1777 = inttoptr i64 %1776 to ptr
-  %1778 = load i64, ptr %1777, align 8
-  %1779 = add i64 %1769, 16
-  %1780 = inttoptr i64 %1779 to ptr
-  %1781 = load i64, ptr %1780, align 8
-  %1782 = icmp ne i64 %1778, %1781
-  %1783 = zext i1 %1782 to i2
-  %1784 = or i2 %1783, %1775
-  %1785 = icmp ne i2 %1784, 0
-  %1786 = or i1 %1767, %1785
-  %1787 = zext i1 %1786 to i64
-  %1788 = sub nsw i64 %1760, %1454
-  %1789 = shl nuw i64 %1787, %1788
-  %1790 = or i64 %1789, %1758
-  %1791 = icmp samesign ugt i64 %1759, 1
-  br i1 %1791, label %1757, label %1460
-1792:
-  %1793 = phi ptr [ %1704, %1697 ], [ %1512, %1621 ], [ %1512, %1683 ], [ %1512, %1624 ]
-  %1794 = phi i64 [ %1703, %1697 ], [ %1511, %1621 ], [ %1511, %1683 ], [ %1511, %1624 ]
-  %1795 = load i64, ptr %1793, align 8
-  %1796 = icmp eq i64 %1795, 0
-  br i1 %1796, label %1709, label %1741
+  %1767 = add i64 %1757, 16
+  %1768 = inttoptr i64 %1767 to ptr
+  %1769 = load i64, ptr %1768, align 8
+  %1770 = icmp ne i64 %1766, %1769
+  %1771 = zext i1 %1770 to i2
+  %1772 = or i2 %1771, %1763
+  %1773 = icmp ne i2 %1772, 0
+  %1774 = or i1 %1755, %1773
+  %1775 = zext i1 %1774 to i64
+  %1776 = sub nsw i64 %1748, %1448
+  %1777 = shl nuw i64 %1775, %1776
+  %1778 = or i64 %1777, %1746
+  %1779 = icmp samesign ugt i64 %1747, 1
+  br i1 %1779, label %1745, label %1454
+1780:
+  %1781 = phi ptr [ %1698, %1691 ], [ %1506, %1677 ], [ %1506, %1615 ], [ %1506, %1618 ]
+  %1782 = phi i64 [ %1697, %1691 ], [ %1505, %1677 ], [ %1505, %1615 ], [ %1505, %1618 ]
+  %1783 = load i64, ptr %1781, align 8
+  %1784 = icmp eq i64 %1783, 0
+  br i1 %1784, label %1703, label %1729
+1785:
+  %1786 = phi i64 [ %787, %786 ], [ %1443, %1442 ], [ %266, %265 ], [ %256, %679 ], [ %256, %253 ], [ %777, %1070 ], [ %777, %785 ], [ %777, %1397 ], [ %777, %1111 ], [ %777, %1732 ], [ %777, %1441 ], [ %1113, %1112 ]
+  store i64 %1786, ptr %6, align 8
+  %1787 = getelementptr i8, ptr %1, i64 56
+  %1788 = load i64, ptr %1787, align 8
+  %1789 = icmp eq i64 %1788, 0
+  br i1 %1789, label %1930, label %1790
+1790:
+  %1791 = load i64, ptr %1, align 8
+  %1792 = shl nsw i64 %1791, 3
+  %1793 = sub i64 %1786, %7
+  %1794 = icmp slt i64 %1793, 1
+  br i1 %1794, label %1930, label %1904
+1795:
+  %1796 = icmp sgt i64 %1921, 1
+  br i1 %1796, label %1920, label %1930
 1797:
-  %1798 = phi i64 [ %1071, %1070 ], [ %1739, %1738 ], [ %678, %677 ], [ %257, %683 ], [ %257, %254 ], [ %780, %1076 ], [ %780, %788 ], [ %780, %1406 ], [ %780, %1117 ], [ %780, %1744 ], [ %780, %1450 ], [ %1401, %1400 ]
-  store i64 %1798, ptr %6, align 8
-  %1799 = getelementptr i8, ptr %1, i64 56
-  %1800 = load i64, ptr %1799, align 8
-  %1801 = icmp eq i64 %1800, 0
-  br i1 %1801, label %1942, label %1802
-1802:
-  %1803 = load i64, ptr %1, align 8
-  %1804 = shl nsw i64 %1803, 3
-  %1805 = sub i64 %1798, %7
-  %1806 = icmp slt i64 %1805, 1
-  br i1 %1806, label %1942, label %1926
-1807:
-  %1808 = phi i64 [ %1931, %1933 ], [ %1810, %1924 ]
-  %1809 = phi i64 [ %7, %1933 ], [ %1811, %1924 ]
-  %1810 = add nsw i64 %1808, -1
-  %1811 = add i64 %1809, 60
-  %1812 = icmp slt i64 %1811, %1798
-  %1813 = sub nsw i64 %1798, %1809
-  %1814 = select i1 %1812, i64 60, i64 %1813
-  %1815 = load i64, ptr %1934, align 8
-  %1816 = icmp eq i64 %1815, 0
-  br i1 %1816, label %1825, label %1817
-1817:
-  %1818 = load i64, ptr %8, align 8
-  %1819 = mul nsw i64 %1809, %1804
-  %1820 = add nsw i64 %1818, %1819
-  %1821 = load i64, ptr %1799, align 8
-  %1822 = load i64, ptr %1935, align 8
-  %1823 = inttoptr i64 %1815 to ptr
-  %1824 = tail call i64 %1823(i64 %1820, i64 %1814, i64 %1821, i64 %1822)
-  br label %1828
-1825:
-  %1826 = shl nsw i64 -1, %1814
-  %1827 = xor i64 %1826, -1
-  br label %1828
-1828:
-  %1829 = phi i64 [ %1824, %1817 ], [ %1827, %1825 ]
-  %1830 = icmp eq i64 %1829, 0
-  br i1 %1830, label %1924, label %1831
+  %1798 = load i64, ptr %8, align 8
+  %1799 = mul nsw i64 %1922, %1792
+  %1800 = add nsw i64 %1798, %1799
+  %1801 = load i64, ptr %1787, align 8
+  %1802 = load i64, ptr %1913, align 8
+  %1803 = inttoptr i64 %1928 to ptr
+  %1804 = tail call i64 %1803(i64 %1800, i64 %1927, i64 %1801, i64 %1802)
+  br label %1808
+1805:
+  %1806 = shl nsw i64 -1, %1927
+  %1807 = xor i64 %1806, -1
+  br label %1808
+1808:
+  %1809 = phi i64 [ %1807, %1805 ], [ %1804, %1797 ]
+  %1810 = icmp eq i64 %1809, 0
+  br i1 %1810, label %1795, label %1811
+1811:
+  %1812 = phi i64 [ %1816, %1902 ], [ %1809, %1808 ]
+  %1813 = tail call i64 @llvm.cttz.i64(i64 %1812, i1 true)
+  %1814 = add nsw i64 %1813, %1922
+  %1815 = add nsw i64 %1812, -1
+  %1816 = and i64 %1815, %1812
+  %1817 = load i64, ptr %8, align 8
+  %1818 = mul nsw i64 %1814, %1792
+  %1819 = add nsw i64 %1817, %1818
+  %1820 = load i64, ptr %1914, align 8
+  %1821 = shl i64 %1814, 2
+  %1822 = add i64 %1820, %1821
+  %1823 = inttoptr i64 %1822 to ptr
+  %1824 = load i32, ptr %1823, align 4
+  %1825 = load i64, ptr %1915, align 8
+  %1826 = icmp eq i64 %1825, 0
+  %1827 = icmp eq i32 %1824, -1
+  %1828 = select i1 %1826, i1 true, i1 %1827
+  br i1 %1828, label %1829, label %1831
+1829:
+  %1830 = load i64, ptr %1787, align 8
+  br label %1847
 1831:
-  %1832 = phi i64 [ %1836, %1922 ], [ %1829, %1828 ]
-  %1833 = tail call i64 @llvm.cttz.i64(i64 %1832, i1 true)
-  %1834 = add nsw i64 %1833, %1809
-  %1835 = add nsw i64 %1832, -1
-  %1836 = and i64 %1835, %1832
-  %1837 = load i64, ptr %8, align 8
-  %1838 = mul nsw i64 %1834, %1804
-  %1839 = add nsw i64 %1838, %1837
-  %1840 = load i64, ptr %1936, align 8
-  %1841 = shl i64 %1834, 2
-  %1842 = add i64 %1841, %1840
-  %1843 = inttoptr i64 %1842 to ptr
-  %1844 = load i32, ptr %1843, align 4
-  %1845 = load i64, ptr %1937, align 8
-  %1846 = icmp eq i64 %1845, 0
-  %1847 = icmp eq i32 %1844, -1
-  %1848 = select i1 %1846, i1 true, i1 %1847
-  br i1 %1848, label %1849, label %1851
-1849:
-  %1850 = load i64, ptr %1799, align 8
-  br label %1867
+  %1832 = zext i32 %1824 to i64
+  %1833 = shl nuw nsw i64 %1832, 3
+  %1834 = load i64, ptr %1, align 8
+  %1835 = mul nsw i64 %1833, %1834
+  %1836 = add nsw i64 %1835, %1817
+  %1837 = load i64, ptr %1787, align 8
+  %1838 = icmp eq i64 %1836, 0
+  br i1 %1838, label %1847, label %1839
+1839:
+  %1840 = load i64, ptr %1916, align 8
+  %1841 = load i64, ptr %1917, align 8
+  %1842 = icmp eq i64 %1840, %1841
+  br i1 %1842, label %1843, label %1847
+1843:
+  %1844 = inttoptr i64 %1825 to ptr
+  %1845 = tail call i64 %1844(i64 %1819, i64 %1836)
+  %1846 = and i64 %1845, %1837
+  br label %1847
+1847:
+  %1848 = phi i64 [ %1836, %1843 ], [ %1836, %1839 ], [ 0, %1831 ], [ 0, %1829 ]
+  %1849 = phi i64 [ %1846, %1843 ], [ %1837, %1839 ], [ %1837, %1831 ], [ %1830, %1829 ]
+  %1850 = icmp eq i64 %1849, 0
+  br i1 %1850, label %1902, label %1851
 1851:
-  %1852 = zext i32 %1844 to i64
-  %1853 = shl nuw nsw i64 %1852, 3
-  %1854 = load i64, ptr %1, align 8
-  %1855 = mul nsw i64 %1853, %1854
-  %1856 = add nsw i64 %1855, %1837
-  %1857 = load i64, ptr %1799, align 8
-  %1858 = icmp eq i64 %1856, 0
-  br i1 %1858, label %1867, label %1859
+  %1852 = load i64, ptr %1916, align 8
+  %1853 = load i64, ptr %1913, align 8
+  %1854 = inttoptr i64 %1852 to ptr
+  %1855 = tail call i64 %1854(i64 %1819, i64 %1848, i64 %1849, i64 %1853)
+  %1856 = icmp eq i64 %1855, 0
+  br i1 %1856, label %1902, label %1857
+1857:
+  %1858 = add nsw i64 %1814, 1
+  br label %1859
 1859:
-  %1860 = load i64, ptr %1938, align 8
-  %1861 = load i64, ptr %1939, align 8
-  %1862 = icmp eq i64 %1860, %1861
-  br i1 %1862, label %1863, label %1867
-1863:
-  %1864 = inttoptr i64 %1845 to ptr
-  %1865 = tail call i64 %1864(i64 %1839, i64 %1856)
-  %1866 = and i64 %1865, %1857
-  br label %1867
-1867:
-  %1868 = phi i64 [ %1856, %1863 ], [ %1856, %1859 ], [ 0, %1851 ], [ 0, %1849 ]
-  %1869 = phi i64 [ %1866, %1863 ], [ %1857, %1859 ], [ %1857, %1851 ], [ %1850, %1849 ]
-  %1870 = icmp eq i64 %1869, 0
-  br i1 %1870, label %1922, label %1871
+  %1860 = phi i64 [ 0, %1857 ], [ %1900, %1898 ]
+  %1861 = phi i64 [ %1855, %1857 ], [ %1899, %1898 ]
+  %1862 = and i64 %1861, 1
+  %1863 = icmp eq i64 %1862, 0
+  br i1 %1863, label %1898, label %1864
+1864:
+  %1865 = load i64, ptr %1918, align 8
+  %1866 = shl i64 %1860, 3
+  %1867 = add i64 %1865, %1866
+  %1868 = inttoptr i64 %1867 to ptr
+  %1869 = load i64, ptr %1868, align 8
+  %1870 = icmp slt i64 %1869, 1
+  br i1 %1870, label %1896, label %1871
 1871:
-  %1872 = load i64, ptr %1938, align 8
-  %1873 = load i64, ptr %1935, align 8
-  %1874 = inttoptr i64 %1872 to ptr
-  %1875 = tail call i64 %1874(i64 %1839, i64 %1868, i64 %1869, i64 %1873)
-  %1876 = icmp eq i64 %1875, 0
-  br i1 %1876, label %1922, label %1877
-1877:
-  %1878 = add nsw i64 %1834, 1
-  br label %1879
-1879:
-  %1880 = phi i64 [ %1919, %1918 ], [ %1875, %1877 ]
-  %1881 = phi i64 [ %1920, %1918 ], [ 0, %1877 ]
-  %1882 = and i64 %1880, 1
-  %1883 = icmp eq i64 %1882, 0
-  br i1 %1883, label %1918, label %1884
+  %1872 = add nsw i64 %1869, -1
+  %1873 = load i64, ptr %8, align 8
+  %1874 = load i64, ptr %1, align 8
+  %1875 = shl nsw i64 %1874, 3
+  %1876 = mul nsw i64 %1875, %1814
+  %1877 = add nsw i64 %1876, %1873
+  %1878 = mul nsw i64 %1875, %1872
+  %1879 = add nsw i64 %1878, %1873
+  %1880 = tail call i64 @llvm.smax.i64(i64 %1874, i64 0)
+  br label %1881
+1881:
+  %1882 = phi i64 [ 0, %1871 ], [ %1887, %1886 ]
+  %1883 = icmp eq i64 %1882, %1880
+  br i1 %1883, label %1897, label %1886
 1884:
-  %1885 = load i64, ptr %1940, align 8
-  %1886 = shl i64 %1881, 3
-  %1887 = add i64 %1885, %1886
-  %1888 = inttoptr i64 %1887 to ptr
-  %1889 = load i64, ptr %1888, align 8
-  %1890 = icmp slt i64 %1889, 1
-  br i1 %1890, label %1916, label %1891
-1891:
-  %1892 = add nsw i64 %1889, -1
-  %1893 = load i64, ptr %8, align 8
-  %1894 = load i64, ptr %1, align 8
-  %1895 = shl nsw i64 %1894, 3
-  %1896 = mul nsw i64 %1895, %1834
-  %1897 = add nsw i64 %1896, %1893
-  %1898 = mul nsw i64 %1895, %1892
-  %1899 = add nsw i64 %1898, %1893
-  %1900 = tail call i64 @llvm.smax.i64(i64 %1894, i64 0)
-  br label %1901
-1901:
-  %1902 = phi i64 [ 0, %1891 ], [ %1907, %1906 ]
-  %1903 = icmp eq i64 %1902, %1900
-  br i1 %1903, label %1917, label %1906
+  %1885 = icmp ult i64 %1891, %1894
+  br i1 %1885, label %1896, label %1897
+1886:
+  %1887 = add nuw i64 %1882, 1
+  %1888 = shl i64 %1882, 3
+  %1889 = add i64 %1877, %1888
+  %1890 = inttoptr i64 %1889 to ptr
+  %1891 = load i64, ptr %1890, align 8
+  %1892 = add i64 %1879, %1888
+  %1893 = inttoptr i64 %1892 to ptr
+  %1894 = load i64, ptr %1893, align 8
+  %1895 = icmp eq i64 %1891, %1894
+  br i1 %1895, label %1881, label %1884
+1896:
+  store i64 %1858, ptr %1868, align 8
+  br label %1897
+1897:
+  store i64 1, ptr %1919, align 8
+  br label %1898
+1898:
+  %1899 = ashr i64 %1861, 1
+  %1900 = add nuw nsw i64 %1860, 1
+  %1901 = icmp eq i64 %1899, 0
+  br i1 %1901, label %1902, label %1859
+1902:
+  %1903 = icmp eq i64 %1816, 0
+  br i1 %1903, label %1795, label %1811
 1904:
-  %1905 = icmp ult i64 %1911, %1914
-  br i1 %1905, label %1916, label %1917
-1906:
-  %1907 = add nuw i64 %1902, 1
-  %1908 = shl i64 %1902, 3
-  %1909 = add i64 %1897, %1908
-  %1910 = inttoptr i64 %1909 to ptr
-  %1911 = load i64, ptr %1910, align 8
-  %1912 = add i64 %1899, %1908
-  %1913 = inttoptr i64 %1912 to ptr
-  %1914 = load i64, ptr %1913, align 8
-  %1915 = icmp eq i64 %1911, %1914
-  br i1 %1915, label %1901, label %1904
-1916:
-  store i64 %1878, ptr %1888, align 8
-  br label %1917
-1917:
-  store i64 1, ptr %1941, align 8
-  br label %1918
-1918:
-  %1919 = ashr i64 %1880, 1
-  %1920 = add nuw nsw i64 %1881, 1
-  %1921 = icmp eq i64 %1919, 0
-  br i1 %1921, label %1922, label %1879
-1922:
-  %1923 = icmp eq i64 %1836, 0
-  br i1 %1923, label %1924, label %1831
-1924:
-  %1925 = icmp sgt i64 %1808, 1
-  br i1 %1925, label %1807, label %1942
-1926:
-  %1927 = urem i64 %1805, 60
-  %1928 = icmp ne i64 %1927, 0
-  %1929 = udiv i64 %1805, 60
-  %1930 = zext i1 %1928 to i64
-  %1931 = add nuw nsw i64 %1929, %1930
-  %1932 = icmp eq i64 %1931, 0
-  br i1 %1932, label %1942, label %1933
-1933:
-  %1934 = getelementptr i8, ptr %1, i64 416
-  %1935 = getelementptr i8, ptr %1, i64 424
-  %1936 = getelementptr i8, ptr %1, i64 88
-  %1937 = getelementptr i8, ptr %1, i64 24
-  %1938 = getelementptr i8, ptr %1, i64 408
-  %1939 = getelementptr i8, ptr %1, i64 16
-  %1940 = getelementptr i8, ptr %1, i64 344
-  %1941 = getelementptr i8, ptr %1, i64 352
-  br label %1807
-1942:
+  %1905 = urem i64 %1793, 60
+  %1906 = icmp ne i64 %1905, 0
+  %1907 = udiv i64 %1793, 60
+  %1908 = zext i1 %1906 to i64
+  %1909 = add nuw nsw i64 %1907, %1908
+  %1910 = icmp eq i64 %1909, 0
+  br i1 %1910, label %1930, label %1911
+1911:
+  %1912 = getelementptr i8, ptr %1, i64 416
+  %1913 = getelementptr i8, ptr %1, i64 424
+  %1914 = getelementptr i8, ptr %1, i64 88
+  %1915 = getelementptr i8, ptr %1, i64 24
+  %1916 = getelementptr i8, ptr %1, i64 408
+  %1917 = getelementptr i8, ptr %1, i64 16
+  %1918 = getelementptr i8, ptr %1, i64 344
+  %1919 = getelementptr i8, ptr %1, i64 352
+  br label %1920
+1920:
+  %1921 = phi i64 [ %1909, %1911 ], [ %1923, %1795 ]
+  %1922 = phi i64 [ %7, %1911 ], [ %1924, %1795 ]
+  %1923 = add nsw i64 %1921, -1
+  %1924 = add i64 %1922, 60
+  %1925 = icmp slt i64 %1924, %1786
+  %1926 = sub nsw i64 %1786, %1922
+  %1927 = select i1 %1925, i64 60, i64 %1926
+  %1928 = load i64, ptr %1912, align 8
+  %1929 = icmp eq i64 %1928, 0
+  br i1 %1929, label %1805, label %1797
+1930:
   store ptr null, ptr %0, align 8
   ret void
 }
@@ -2240,7 +2224,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %6 = getelementptr i8, ptr %1, i64 280
   %7 = load i64, ptr %6, align 8
   %8 = icmp slt i64 %3, 1
-  br i1 %8, label %92, label %9
+  br i1 %8, label %38, label %9
 9:
   %10 = getelementptr i8, ptr %1, i64 392
   %11 = shl i64 %5, 3
@@ -2272,88 +2256,88 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %37 = select i1 %16, i1 true, i1 %36
   br label %94
 38:
-  %39 = mul i64 %11, %96
-  %40 = add nsw i64 %39, %2
-  %41 = load i64, ptr %12, align 8
-  br i1 %14, label %46, label %42
-42:
-  %43 = add i64 %15, %40
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  br label %46
-46:
-  %47 = phi i64 [ %45, %42 ], [ -7046029254386353131, %38 ]
-  br i1 %37, label %48, label %55
-48:
-  %49 = phi i64 [ %47, %46 ], [ %79, %57 ]
-  %50 = mul i64 %49, -2960836687051489901
-  %51 = lshr i64 %50, 49
-  %52 = and i64 %51, %7
-  %53 = mul i64 %11, %52
-  %54 = add nsw i64 %53, %41
-  br i1 %23, label %102, label %136
-55:
-  %56 = add i64 %40, 8
-  br label %57
-57:
-  %58 = phi i64 [ %47, %55 ], [ %79, %57 ]
-  %59 = phi i64 [ %22, %55 ], [ %61, %57 ]
-  %60 = phi i64 [ 0, %55 ], [ %62, %57 ]
-  %61 = add nsw i64 %59, -1
-  %62 = add nuw i64 %60, 2
-  %63 = shl i64 %60, 3
-  %64 = add i64 %63, %40
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = xor i64 %66, -2960836687051489901
-  %68 = add i64 %56, %63
-  %69 = inttoptr i64 %68 to ptr
-  %70 = load i64, ptr %69, align 8
-  %71 = add i64 %60, -7046029254386353131
-  %72 = xor i64 %70, %71
-  %73 = zext i64 %67 to i128
-  %74 = zext i64 %72 to i128
-  %75 = mul nuw i128 %74, %73
-  %76 = lshr i128 %75, 64
-  %77 = xor i128 %76, %75
-  %78 = trunc i128 %77 to i64
-  %79 = xor i64 %58, %78
-  %80 = icmp sgt i64 %59, 1
-  br i1 %80, label %57, label %48
-81:
-  %82 = load i64, ptr %34, align 8
-  %83 = mul i64 %11, %95
-  %84 = add nsw i64 %83, %2
-  %85 = load i64, ptr %35, align 8
-  %86 = inttoptr i64 %82 to ptr
-  %87 = tail call i64 %86(i64 %40, i64 %84, i64 %85)
-  %88 = add nsw i64 %95, 1
-  br label %89
-89:
-  %90 = phi i64 [ %88, %81 ], [ %95, %220 ]
-  %91 = icmp eq i64 %97, %3
-  br i1 %91, label %92, label %94
-92:
-  %93 = phi i64 [ 0, %4 ], [ %95, %94 ], [ %90, %89 ]
-  store i64 %93, ptr %0, align 8
+  %39 = phi i64 [ 0, %4 ], [ %92, %91 ], [ %95, %94 ]
+  store i64 %39, ptr %0, align 8
   ret void
+40:
+  %41 = mul i64 %11, %96
+  %42 = add nsw i64 %41, %2
+  %43 = load i64, ptr %12, align 8
+  br i1 %14, label %48, label %44
+44:
+  %45 = add i64 %15, %42
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  br label %48
+48:
+  %49 = phi i64 [ %47, %44 ], [ -7046029254386353131, %40 ]
+  br i1 %37, label %50, label %57
+50:
+  %51 = phi i64 [ %49, %48 ], [ %81, %59 ]
+  %52 = mul i64 %51, -2960836687051489901
+  %53 = lshr i64 %52, 49
+  %54 = and i64 %53, %7
+  %55 = mul i64 %11, %54
+  %56 = add nsw i64 %55, %43
+  br i1 %23, label %102, label %136
+57:
+  %58 = add i64 %42, 8
+  br label %59
+59:
+  %60 = phi i64 [ %49, %57 ], [ %81, %59 ]
+  %61 = phi i64 [ %22, %57 ], [ %63, %59 ]
+  %62 = phi i64 [ 0, %57 ], [ %64, %59 ]
+  %63 = add nsw i64 %61, -1
+  %64 = add nuw i64 %62, 2
+  %65 = shl i64 %62, 3
+  %66 = add i64 %65, %42
+  %67 = inttoptr i64 %66 to ptr
+  %68 = load i64, ptr %67, align 8
+  %69 = xor i64 %68, -2960836687051489901
+  %70 = add i64 %58, %65
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = add i64 %62, -7046029254386353131
+  %74 = xor i64 %72, %73
+  %75 = zext i64 %69 to i128
+  %76 = zext i64 %74 to i128
+  %77 = mul nuw i128 %76, %75
+  %78 = lshr i128 %77, 64
+  %79 = xor i128 %78, %77
+  %80 = trunc i128 %79 to i64
+  %81 = xor i64 %60, %80
+  %82 = icmp sgt i64 %61, 1
+  br i1 %82, label %59, label %50
+83:
+  %84 = load i64, ptr %34, align 8
+  %85 = mul i64 %11, %95
+  %86 = add nsw i64 %85, %2
+  %87 = load i64, ptr %35, align 8
+  %88 = inttoptr i64 %84 to ptr
+  %89 = tail call i64 %88(i64 %42, i64 %86, i64 %87)
+  %90 = add nsw i64 %95, 1
+  br label %91
+91:
+  %92 = phi i64 [ %90, %83 ], [ %95, %219 ]
+  %93 = icmp eq i64 %97, %3
+  br i1 %93, label %38, label %94
 94:
-  %95 = phi i64 [ 0, %9 ], [ %90, %89 ]
-  %96 = phi i64 [ 0, %9 ], [ %97, %89 ]
+  %95 = phi i64 [ 0, %9 ], [ %92, %91 ]
+  %96 = phi i64 [ 0, %9 ], [ %97, %91 ]
   %97 = add nuw nsw i64 %96, 1
   %98 = load i64, ptr %10, align 8
   %99 = inttoptr i64 %98 to ptr
   %100 = load i64, ptr %99, align 8
   %101 = icmp eq i64 %100, 0
-  br i1 %101, label %38, label %92
+  br i1 %101, label %40, label %38
 102:
   br i1 %27, label %103, label %158
 103:
-  %104 = phi i64 [ %134, %103 ], [ 0, %102 ]
-  %105 = phi i64 [ %133, %103 ], [ 0, %102 ]
-  %106 = shl nsw i64 %104, 3
-  %107 = add nsw i64 %106, %40
-  %108 = add nsw i64 %106, %54
+  %104 = phi i64 [ %133, %103 ], [ 0, %102 ]
+  %105 = phi i64 [ %134, %103 ], [ 0, %102 ]
+  %106 = shl nsw i64 %105, 3
+  %107 = add nsw i64 %106, %42
+  %108 = add nsw i64 %106, %56
   %109 = inttoptr i64 %107 to ptr
   %110 = load <4 x i64>, ptr %109, align 8
   %111 = add i64 %107, 32
@@ -2378,16 +2362,16 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %130 = bitcast <4 x i1> %129 to i4
   %131 = icmp ne i4 %130, 0
   %132 = zext i1 %131 to i64
-  %133 = or i64 %105, %132
-  %134 = add nuw nsw i64 %104, 12
+  %133 = or i64 %104, %132
+  %134 = add nuw nsw i64 %105, 12
   %135 = icmp slt i64 %134, %26
   br i1 %135, label %103, label %158
 136:
   br i1 %25, label %145, label %137
 137:
-  %138 = inttoptr i64 %40 to ptr
+  %138 = inttoptr i64 %42 to ptr
   %139 = load <2 x i64>, ptr %138, align 8
-  %140 = inttoptr i64 %54 to ptr
+  %140 = inttoptr i64 %56 to ptr
   %141 = load <2 x i64>, ptr %140, align 8
   %142 = icmp ne <2 x i64> %139, %141
   %143 = bitcast <2 x i1> %142 to i2
@@ -2396,22 +2380,22 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
 145:
   %146 = phi i64 [ 16, %137 ], [ 0, %136 ]
   %147 = phi i64 [ %144, %137 ], [ 0, %136 ]
-  br i1 %14, label %199, label %148
+  br i1 %14, label %198, label %148
 148:
-  %149 = add i64 %146, %40
+  %149 = add i64 %146, %42
   %150 = inttoptr i64 %149 to ptr
   %151 = load i64, ptr %150, align 8
-  %152 = add i64 %146, %54
+  %152 = add i64 %146, %56
   %153 = inttoptr i64 %152 to ptr
   %154 = load i64, ptr %153, align 8
   %155 = icmp ne i64 %151, %154
   %156 = zext i1 %155 to i64
   %157 = or i64 %147, %156
-  br label %199
+  br label %198
 158:
   %159 = phi i64 [ 0, %102 ], [ %133, %103 ]
-  %160 = add nsw i64 %40, %28
-  %161 = add nsw i64 %54, %28
+  %160 = add nsw i64 %42, %28
+  %161 = add nsw i64 %56, %28
   %162 = inttoptr i64 %160 to ptr
   %163 = load <4 x i64>, ptr %162, align 8
   %164 = add i64 %160, %32
@@ -2428,2374 +2412,2351 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, ptr readonly %1
   %175 = add i64 %161, %33
   %176 = inttoptr i64 %175 to ptr
   %177 = load <4 x i64>, ptr %176, align 8
-  br label %178
-178:
-  %179 = phi i64 [ 0, %158 ], [ %186, %178 ]
-  %180 = shl nsw i64 %179, 3
-  %181 = add nsw i64 %180, %40
-  %182 = add nsw i64 %180, %54
-  %183 = inttoptr i64 %181 to ptr
-  %184 = load <4 x i64>, ptr %183, align 8
-  %185 = inttoptr i64 %182 to ptr
-  store <4 x i64> %184, ptr %185, align 8
-  %186 = add nuw nsw i64 %179, 4
-  %187 = add nuw nsw i64 %179, 8
-  %188 = icmp sgt i64 %187, %5
-  br i1 %188, label %189, label %178
-189:
-  %190 = icmp ne <4 x i64> %163, %171
-  %191 = icmp ne <4 x i64> %166, %174
-  %192 = or <4 x i1> %190, %191
-  %193 = icmp ne <4 x i64> %169, %177
-  %194 = or <4 x i1> %192, %193
-  %195 = bitcast <4 x i1> %194 to i4
-  %196 = icmp ne i4 %195, 0
-  %197 = zext i1 %196 to i64
-  %198 = or i64 %159, %197
-  br label %199
-199:
-  %200 = phi i64 [ %157, %148 ], [ %147, %145 ], [ %198, %189 ]
-  %201 = phi i64 [ 0, %148 ], [ 0, %145 ], [ %186, %189 ]
-  %202 = icmp eq i64 %200, 0
-  br i1 %25, label %211, label %203
-203:
-  %204 = shl nsw i64 %201, 3
-  %205 = add nsw i64 %204, %40
-  %206 = add nsw i64 %204, %54
-  %207 = inttoptr i64 %205 to ptr
-  %208 = load <2 x i64>, ptr %207, align 8
-  %209 = inttoptr i64 %206 to ptr
-  store <2 x i64> %208, ptr %209, align 8
-  %210 = add nsw i64 %201, 2
-  br label %211
-211:
-  %212 = phi i64 [ %210, %203 ], [ %201, %199 ]
-  br i1 %14, label %220, label %213
-213:
-  %214 = shl i64 %212, 3
-  %215 = add i64 %214, %40
-  %216 = inttoptr i64 %215 to ptr
-  %217 = load i64, ptr %216, align 8
-  %218 = add i64 %214, %54
-  %219 = inttoptr i64 %218 to ptr
-  store i64 %217, ptr %219, align 8
-  br label %220
-220:
-  br i1 %202, label %89, label %81
+  %178 = icmp ne <4 x i64> %163, %171
+  %179 = icmp ne <4 x i64> %166, %174
+  %180 = or <4 x i1> %178, %179
+  %181 = icmp ne <4 x i64> %169, %177
+  %182 = or <4 x i1> %180, %181
+  %183 = bitcast <4 x i1> %182 to i4
+  %184 = icmp ne i4 %183, 0
+  %185 = zext i1 %184 to i64
+  %186 = or i64 %159, %185
+  br label %187
+187:
+  %188 = phi i64 [ %196, %187 ], [ 4, %158 ]
+  %189 = phi i64 [ %188, %187 ], [ 0, %158 ]
+  %190 = shl nsw i64 %189, 3
+  %191 = add nsw i64 %190, %42
+  %192 = add nsw i64 %190, %56
+  %193 = inttoptr i64 %191 to ptr
+  %194 = load <4 x i64>, ptr %193, align 8
+  %195 = inttoptr i64 %192 to ptr
+  store <4 x i64> %194, ptr %195, align 8
+  %196 = add nuw nsw i64 %188, 4
+  %197 = icmp sgt i64 %196, %5
+  br i1 %197, label %198, label %187
+198:
+  %199 = phi i64 [ %157, %148 ], [ %147, %145 ], [ %186, %187 ]
+  %200 = phi i64 [ 0, %148 ], [ 0, %145 ], [ %188, %187 ]
+  %201 = icmp eq i64 %199, 0
+  br i1 %25, label %210, label %202
+202:
+  %203 = shl nsw i64 %200, 3
+  %204 = add nsw i64 %203, %42
+  %205 = add nsw i64 %203, %56
+  %206 = inttoptr i64 %204 to ptr
+  %207 = load <2 x i64>, ptr %206, align 8
+  %208 = inttoptr i64 %205 to ptr
+  store <2 x i64> %207, ptr %208, align 8
+  %209 = or disjoint i64 %200, 2
+  br label %210
+210:
+  %211 = phi i64 [ %209, %202 ], [ %200, %198 ]
+  br i1 %14, label %219, label %212
+212:
+  %213 = shl i64 %211, 3
+  %214 = add i64 %213, %42
+  %215 = inttoptr i64 %214 to ptr
+  %216 = load i64, ptr %215, align 8
+  %217 = add i64 %213, %56
+  %218 = inttoptr i64 %217 to ptr
+  store i64 %216, ptr %218, align 8
+  br label %219
+219:
+  br i1 %201, label %91, label %83
 }
 define i64 @explore(ptr %0, i64 %1) nounwind {
   %3 = alloca i64, align 8
   %4 = alloca ptr, align 8
   store ptr null, ptr %4, align 8
-  %5 = getelementptr i8, ptr %0, i64 368
-  %6 = getelementptr i8, ptr %0, i64 392
-  %7 = getelementptr i8, ptr %0, i64 120
-  %8 = getelementptr i8, ptr %0, i64 184
-  %9 = getelementptr i8, ptr %0, i64 216
-  %10 = getelementptr i8, ptr %0, i64 168
-  %11 = getelementptr i8, ptr %0, i64 176
-  %12 = getelementptr i8, ptr %0, i64 248
-  %13 = getelementptr i8, ptr %0, i64 232
-  %14 = getelementptr i8, ptr %0, i64 128
-  %15 = getelementptr i8, ptr %0, i64 336
-  %16 = getelementptr i8, ptr %0, i64 400
-  %17 = getelementptr i8, ptr %0, i64 424
-  %18 = getelementptr i8, ptr %0, i64 328
-  %19 = getelementptr i8, ptr %0, i64 288
-  %20 = getelementptr i8, ptr %0, i64 296
-  %21 = getelementptr i8, ptr %0, i64 64
-  %22 = getelementptr i8, ptr %0, i64 344
-  %23 = getelementptr i8, ptr %0, i64 352
-  %24 = getelementptr i8, ptr %0, i64 48
-  %25 = getelementptr i8, ptr %0, i64 384
-  %26 = getelementptr i8, ptr %0, i64 32
-  %27 = getelementptr i8, ptr %0, i64 272
-  %28 = getelementptr i8, ptr %0, i64 280
-  %29 = getelementptr i8, ptr %0, i64 240
-  %30 = getelementptr i8, ptr %0, i64 304
-  %31 = getelementptr i8, ptr %0, i64 432
-  %32 = getelementptr i8, ptr %0, i64 112
-  %33 = getelementptr i8, ptr %0, i64 8
-  %34 = getelementptr i8, ptr %0, i64 256
-  %35 = getelementptr i8, ptr %0, i64 440
-  %36 = getelementptr i8, ptr %0, i64 264
-  %37 = getelementptr i8, ptr %0, i64 96
-  %38 = getelementptr i8, ptr %0, i64 104
-  %39 = getelementptr i8, ptr %0, i64 360
-  %40 = getelementptr i8, ptr %0, i64 448
-  %41 = getelementptr i8, ptr %0, i64 144
-  %42 = getelementptr i8, ptr %0, i64 200
-  %43 = getelementptr i8, ptr %0, i64 192
+  %5 = getelementptr i8, ptr %0, i64 168
+  %6 = getelementptr i8, ptr %0, i64 176
+  %7 = getelementptr i8, ptr %0, i64 368
+  %8 = getelementptr i8, ptr %0, i64 392
+  %9 = getelementptr i8, ptr %0, i64 120
+  %10 = getelementptr i8, ptr %0, i64 248
+  %11 = getelementptr i8, ptr %0, i64 232
+  %12 = getelementptr i8, ptr %0, i64 128
+  %13 = getelementptr i8, ptr %0, i64 336
+  %14 = getelementptr i8, ptr %0, i64 400
+  %15 = getelementptr i8, ptr %0, i64 424
+  %16 = getelementptr i8, ptr %0, i64 328
+  %17 = getelementptr i8, ptr %0, i64 288
+  %18 = getelementptr i8, ptr %0, i64 296
+  %19 = getelementptr i8, ptr %0, i64 64
+  %20 = getelementptr i8, ptr %0, i64 344
+  %21 = getelementptr i8, ptr %0, i64 352
+  %22 = getelementptr i8, ptr %0, i64 48
+  %23 = getelementptr i8, ptr %0, i64 384
+  %24 = getelementptr i8, ptr %0, i64 32
+  %25 = getelementptr i8, ptr %0, i64 272
+  %26 = getelementptr i8, ptr %0, i64 280
+  %27 = getelementptr i8, ptr %0, i64 240
+  %28 = getelementptr i8, ptr %0, i64 304
+  %29 = getelementptr i8, ptr %0, i64 432
+  %30 = getelementptr i8, ptr %0, i64 112
+  %31 = getelementptr i8, ptr %0, i64 8
+  %32 = getelementptr i8, ptr %0, i64 256
+  %33 = getelementptr i8, ptr %0, i64 440
+  %34 = getelementptr i8, ptr %0, i64 264
+  %35 = getelementptr i8, ptr %0, i64 96
+  %36 = getelementptr i8, ptr %0, i64 104
+  %37 = getelementptr i8, ptr %0, i64 360
+  %38 = getelementptr i8, ptr %0, i64 448
+  %39 = getelementptr i8, ptr %0, i64 144
+  %40 = getelementptr i8, ptr %0, i64 200
+  %41 = getelementptr i8, ptr %0, i64 184
+  %42 = getelementptr i8, ptr %0, i64 192
+  %43 = getelementptr i8, ptr %0, i64 216
   %44 = getelementptr i8, ptr %0, i64 376
   %45 = getelementptr i8, ptr %0, i64 208
   br label %46
 46:
-  %47 = load i64, ptr %10, align 8
-  %48 = load i64, ptr %11, align 8
+  %47 = load i64, ptr %5, align 8
+  %48 = load i64, ptr %6, align 8
   %49 = icmp eq i64 %47, %48
   br i1 %49, label %50, label %107
 50:
-  %51 = load i64, ptr %7, align 8
+  %51 = load i64, ptr %9, align 8
   %52 = sub nsw i64 %51, %47
-  %53 = load i64, ptr %42, align 8
+  %53 = load i64, ptr %40, align 8
   %54 = icmp slt i64 %52, %53
-  br i1 %54, label %55, label %2005
+  br i1 %54, label %55, label %1987
 55:
-  %56 = load i64, ptr %23, align 8
+  %56 = load i64, ptr %21, align 8
   %57 = icmp ne i64 %56, 0
   %58 = icmp eq i64 %51, %47
   %59 = or i1 %58, %57
-  br i1 %59, label %2005, label %60
+  br i1 %59, label %1987, label %60
 60:
-  %61 = load i64, ptr %8, align 8
-  %62 = load i64, ptr %43, align 8
+  %61 = load i64, ptr %41, align 8
+  %62 = load i64, ptr %42, align 8
   %63 = icmp eq i64 %61, %62
-  br i1 %63, label %2005, label %64
+  br i1 %63, label %1987, label %64
 64:
-  %65 = load i64, ptr %9, align 8
+  %65 = load i64, ptr %43, align 8
   %66 = icmp eq i64 %65, 16384
-  br i1 %66, label %2005, label %67
+  br i1 %66, label %1987, label %67
 67:
-  %68 = load i64, ptr %6, align 8
+  %68 = load i64, ptr %8, align 8
   %69 = inttoptr i64 %68 to ptr
   %70 = load i64, ptr %69, align 8
   %71 = icmp eq i64 %70, 0
-  br i1 %71, label %72, label %2005
+  br i1 %71, label %72, label %1987
 72:
   %73 = load i64, ptr %44, align 8
-  %74 = load i64, ptr %39, align 8
+  %74 = load i64, ptr %37, align 8
   %75 = inttoptr i64 %73 to ptr
   store i64 %74, ptr %75, align 8
-  %76 = load i64, ptr %15, align 8
+  %76 = load i64, ptr %13, align 8
   %77 = inttoptr i64 %76 to ptr
   %78 = load i64, ptr %77, align 8
   %79 = add i64 %73, 8
   %80 = inttoptr i64 %79 to ptr
   store i64 %78, ptr %80, align 8
-  %81 = load i64, ptr %25, align 8
+  %81 = load i64, ptr %23, align 8
   %82 = icmp slt i64 %81, 1
-  br i1 %82, label %85, label %83
+  br i1 %82, label %96, label %83
 83:
   %84 = add i64 %73, 16
-  br label %96
+  br label %85
 85:
-  %86 = load i64, ptr %45, align 8
-  %87 = load i64, ptr %9, align 8
-  %88 = load i64, ptr %7, align 8
-  %89 = shl i64 %87, 3
-  %90 = add i64 %89, %86
+  %86 = phi i64 [ 0, %83 ], [ %87, %85 ]
+  %87 = add nuw nsw i64 %86, 1
+  %88 = shl i64 %86, 3
+  %89 = load i64, ptr %16, align 8
+  %90 = add i64 %89, %88
   %91 = inttoptr i64 %90 to ptr
-  store i64 %88, ptr %91, align 8
-  %92 = load i64, ptr %9, align 8
-  %93 = add nsw i64 %92, 1
-  store i64 %93, ptr %9, align 8
-  %94 = load i64, ptr %8, align 8
-  %95 = add nsw i64 %94, 1
-  store i64 %95, ptr %8, align 8
-  store i64 %88, ptr %11, align 8
-  br label %2002
+  %92 = load i64, ptr %91, align 8
+  %93 = add i64 %84, %88
+  %94 = inttoptr i64 %93 to ptr
+  store i64 %92, ptr %94, align 8
+  %95 = icmp eq i64 %87, %81
+  br i1 %95, label %96, label %85
 96:
-  %97 = phi i64 [ 0, %83 ], [ %98, %96 ]
-  %98 = add nuw nsw i64 %97, 1
-  %99 = shl i64 %97, 3
-  %100 = load i64, ptr %18, align 8
-  %101 = add i64 %100, %99
+  %97 = load i64, ptr %45, align 8
+  %98 = load i64, ptr %43, align 8
+  %99 = load i64, ptr %9, align 8
+  %100 = shl i64 %98, 3
+  %101 = add i64 %100, %97
   %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
-  %104 = add i64 %84, %99
-  %105 = inttoptr i64 %104 to ptr
-  store i64 %103, ptr %105, align 8
-  %106 = icmp eq i64 %98, %81
-  br i1 %106, label %85, label %96
+  store i64 %99, ptr %102, align 8
+  %103 = load i64, ptr %43, align 8
+  %104 = add nsw i64 %103, 1
+  store i64 %104, ptr %43, align 8
+  %105 = load i64, ptr %41, align 8
+  %106 = add nsw i64 %105, 1
+  store i64 %106, ptr %41, align 8
+  store i64 %99, ptr %6, align 8
+  br label %1984
 107:
-  %108 = load i64, ptr %5, align 8
+  %108 = load i64, ptr %7, align 8
   %109 = icmp slt i64 %108, 1
-  br i1 %109, label %2005, label %110
+  br i1 %109, label %1987, label %110
 110:
-  %111 = load i64, ptr %6, align 8
+  %111 = load i64, ptr %8, align 8
   %112 = inttoptr i64 %111 to ptr
   %113 = load i64, ptr %112, align 8
   %114 = icmp eq i64 %113, 0
-  br i1 %114, label %115, label %2005
+  br i1 %114, label %115, label %1987
 115:
-  %116 = load i64, ptr %7, align 8
-  %117 = load i64, ptr %12, align 8
+  %116 = load i64, ptr %9, align 8
+  %117 = load i64, ptr %10, align 8
   %118 = add nsw i64 %117, %116
-  %119 = load i64, ptr %13, align 8
+  %119 = load i64, ptr %11, align 8
   %120 = add nsw i64 %118, %119
-  %121 = load i64, ptr %14, align 8
+  %121 = load i64, ptr %12, align 8
   %122 = icmp sgt i64 %120, %121
-  br i1 %122, label %2005, label %123
+  br i1 %122, label %1987, label %123
 123:
   store i64 0, ptr %3, align 8
   %124 = load i64, ptr %0, align 8
   %125 = shl nsw i64 %124, 3
-  %126 = load i64, ptr %15, align 8
-  %127 = load i64, ptr %16, align 8
-  %128 = load i64, ptr %17, align 8
-  %129 = load i64, ptr %18, align 8
-  %130 = load i64, ptr %19, align 8
-  %131 = load i64, ptr %20, align 8
-  %132 = icmp slt i64 %47, %48
-  %133 = icmp sgt i64 %117, 0
-  %134 = and i1 %132, %133
-  br i1 %134, label %135, label %429
-135:
-  %136 = inttoptr i64 %126 to ptr
-  %137 = add i64 %126, 8
+  %126 = load i64, ptr %13, align 8
+  %127 = load i64, ptr %14, align 8
+  %128 = load i64, ptr %15, align 8
+  %129 = load i64, ptr %16, align 8
+  %130 = load i64, ptr %17, align 8
+  %131 = load i64, ptr %18, align 8
+  %132 = inttoptr i64 %126 to ptr
+  %133 = add i64 %126, 8
+  %134 = inttoptr i64 %133 to ptr
+  %135 = add i64 %126, 16
+  %136 = inttoptr i64 %135 to ptr
+  %137 = add i64 %126, 24
   %138 = inttoptr i64 %137 to ptr
-  %139 = add i64 %126, 16
-  %140 = inttoptr i64 %139 to ptr
-  %141 = add i64 %126, 24
-  %142 = inttoptr i64 %141 to ptr
-  %143 = inttoptr i64 %127 to ptr
-  %144 = inttoptr i64 %128 to ptr
-  br label %145
-145:
-  %146 = phi i64 [ %1741, %1739 ], [ %47, %135 ]
-  %147 = phi i64 [ %1740, %1739 ], [ 0, %135 ]
-  %148 = phi i64 [ %168, %1739 ], [ 0, %135 ]
-  %149 = phi i64 [ %170, %1739 ], [ 0, %135 ]
-  %150 = load i64, ptr %21, align 8
-  %151 = mul nsw i64 %146, %125
-  %152 = add nsw i64 %150, %151
-  %153 = mul nsw i64 %147, %125
-  %154 = add nsw i64 %153, %130
-  %155 = load i64, ptr %136, align 8
+  %139 = inttoptr i64 %127 to ptr
+  %140 = inttoptr i64 %128 to ptr
+  %141 = icmp slt i64 %47, %48
+  %142 = icmp sgt i64 %117, 0
+  %143 = and i1 %141, %142
+  br i1 %143, label %152, label %427
+144:
+  %145 = add nsw i64 %156, 1
+  %146 = add nsw i64 %395, %155
+  %147 = icmp slt i64 %145, %48
+  %148 = icmp slt i64 %146, %117
+  %149 = select i1 %147, i1 %148, i1 false
+  %150 = icmp slt i64 %173, 4096
+  %151 = select i1 %149, i1 %150, i1 false
+  br i1 %151, label %152, label %427
+152:
+  %153 = phi i64 [ %173, %144 ], [ 0, %123 ]
+  %154 = phi i64 [ %171, %144 ], [ 0, %123 ]
+  %155 = phi i64 [ %146, %144 ], [ 0, %123 ]
+  %156 = phi i64 [ %145, %144 ], [ %47, %123 ]
+  %157 = load i64, ptr %19, align 8
+  %158 = mul nsw i64 %156, %125
+  %159 = add nsw i64 %157, %158
+  %160 = mul nsw i64 %155, %125
+  %161 = add nsw i64 %160, %130
+  %162 = load i64, ptr %132, align 8
+  store i64 0, ptr %134, align 8
+  store i64 0, ptr %136, align 8
   store i64 0, ptr %138, align 8
-  store i64 0, ptr %140, align 8
-  store i64 0, ptr %142, align 8
-  %156 = tail call i64 %143(i64 %152, i64 %154, i64 %119, i64 %129, i64 %126, i64 %128)
-  %157 = icmp sgt i64 %156, %119
-  br i1 %157, label %158, label %162
-158:
-  store i64 %156, ptr %29, align 8
-  %159 = load i64, ptr %6, align 8
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load i64, ptr %160, align 8
-  br label %418
-162:
-  %163 = load i64, ptr %136, align 8
-  %164 = sub nsw i64 %163, %155
-  %165 = load i64, ptr %144, align 8
-  %166 = add nsw i64 %165, %156
-  %167 = add nsw i64 %166, %164
-  %168 = add nsw i64 %167, %148
-  %169 = add nsw i64 %149, 1
-  %170 = add i64 %169, %166
-  %171 = icmp eq i64 %166, 0
-  br i1 %171, label %180, label %172
-172:
-  %173 = load i64, ptr %138, align 8
-  %174 = load i64, ptr %140, align 8
-  %175 = or i64 %174, %173
-  %176 = icmp eq i64 %175, 0
-  br i1 %176, label %177, label %180
-177:
-  %178 = load i64, ptr %142, align 8
-  %179 = icmp sgt i64 %178, 1
-  br i1 %179, label %180, label %330
+  %163 = tail call i64 %139(i64 %159, i64 %161, i64 %119, i64 %129, i64 %126, i64 %128)
+  %164 = icmp sgt i64 %163, %119
+  br i1 %164, label %421, label %165
+165:
+  %166 = load i64, ptr %132, align 8
+  %167 = sub nsw i64 %166, %162
+  %168 = load i64, ptr %140, align 8
+  %169 = add nsw i64 %168, %163
+  %170 = add nsw i64 %169, %167
+  %171 = add nsw i64 %170, %154
+  %172 = add nsw i64 %153, 1
+  %173 = add i64 %172, %169
+  %174 = icmp eq i64 %169, 0
+  br i1 %174, label %183, label %175
+175:
+  %176 = load i64, ptr %134, align 8
+  %177 = load i64, ptr %136, align 8
+  %178 = or i64 %177, %176
+  %179 = icmp eq i64 %178, 0
+  br i1 %179, label %180, label %183
 180:
-  %181 = load i64, ptr %15, align 8
-  %182 = add i64 %181, 8
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i64, ptr %183, align 8
-  %185 = add i64 %181, 24
+  %181 = load i64, ptr %138, align 8
+  %182 = icmp sgt i64 %181, 1
+  br i1 %182, label %183, label %333
+183:
+  %184 = load i64, ptr %13, align 8
+  %185 = add i64 %184, 8
   %186 = inttoptr i64 %185 to ptr
   %187 = load i64, ptr %186, align 8
-  %188 = add i64 %181, 16
+  %188 = add i64 %184, 24
   %189 = inttoptr i64 %188 to ptr
   %190 = load i64, ptr %189, align 8
-  %191 = icmp eq i64 %190, 0
-  br i1 %191, label %328, label %192
-192:
-  %193 = add nsw i64 %146, 1
-  br label %194
-194:
-  %195 = phi i64 [ %235, %233 ], [ 64, %192 ]
-  %196 = phi i64 [ %234, %233 ], [ %190, %192 ]
-  %197 = and i64 %196, 1
-  %198 = icmp eq i64 %197, 0
-  br i1 %198, label %233, label %199
-199:
-  %200 = load i64, ptr %22, align 8
-  %201 = shl i64 %195, 3
-  %202 = add i64 %200, %201
-  %203 = inttoptr i64 %202 to ptr
-  %204 = load i64, ptr %203, align 8
-  %205 = icmp slt i64 %204, 1
-  br i1 %205, label %231, label %206
-206:
-  %207 = add nsw i64 %204, -1
-  %208 = load i64, ptr %21, align 8
-  %209 = load i64, ptr %0, align 8
-  %210 = shl nsw i64 %209, 3
-  %211 = mul nsw i64 %210, %146
-  %212 = add nsw i64 %211, %208
-  %213 = mul nsw i64 %210, %207
-  %214 = add nsw i64 %213, %208
-  %215 = tail call i64 @llvm.smax.i64(i64 %209, i64 0)
-  br label %216
-216:
-  %217 = phi i64 [ 0, %206 ], [ %222, %221 ]
-  %218 = icmp eq i64 %217, %215
-  br i1 %218, label %232, label %221
+  %191 = add i64 %184, 16
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = icmp eq i64 %193, 0
+  br i1 %194, label %331, label %195
+195:
+  %196 = add nsw i64 %156, 1
+  br label %197
+197:
+  %198 = phi i64 [ %193, %195 ], [ %237, %236 ]
+  %199 = phi i64 [ 64, %195 ], [ %238, %236 ]
+  %200 = and i64 %198, 1
+  %201 = icmp eq i64 %200, 0
+  br i1 %201, label %236, label %202
+202:
+  %203 = load i64, ptr %20, align 8
+  %204 = shl i64 %199, 3
+  %205 = add i64 %203, %204
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load i64, ptr %206, align 8
+  %208 = icmp slt i64 %207, 1
+  br i1 %208, label %234, label %209
+209:
+  %210 = add nsw i64 %207, -1
+  %211 = load i64, ptr %19, align 8
+  %212 = load i64, ptr %0, align 8
+  %213 = shl nsw i64 %212, 3
+  %214 = mul nsw i64 %213, %156
+  %215 = add nsw i64 %214, %211
+  %216 = mul nsw i64 %213, %210
+  %217 = add nsw i64 %216, %211
+  %218 = tail call i64 @llvm.smax.i64(i64 %212, i64 0)
+  br label %219
 219:
-  %220 = icmp ult i64 %226, %229
-  br i1 %220, label %231, label %232
-221:
-  %222 = add nuw i64 %217, 1
-  %223 = shl i64 %217, 3
-  %224 = add i64 %212, %223
-  %225 = inttoptr i64 %224 to ptr
-  %226 = load i64, ptr %225, align 8
-  %227 = add i64 %214, %223
+  %220 = phi i64 [ 0, %209 ], [ %225, %224 ]
+  %221 = icmp eq i64 %220, %218
+  br i1 %221, label %235, label %224
+222:
+  %223 = icmp ult i64 %229, %232
+  br i1 %223, label %234, label %235
+224:
+  %225 = add nuw i64 %220, 1
+  %226 = shl i64 %220, 3
+  %227 = add i64 %215, %226
   %228 = inttoptr i64 %227 to ptr
   %229 = load i64, ptr %228, align 8
-  %230 = icmp eq i64 %226, %229
-  br i1 %230, label %216, label %219
-231:
-  store i64 %193, ptr %203, align 8
-  br label %232
-232:
-  store i64 1, ptr %23, align 8
-  br label %233
-233:
-  %234 = ashr i64 %196, 1
-  %235 = add nuw nsw i64 %195, 1
-  %236 = icmp eq i64 %234, 0
-  br i1 %236, label %328, label %194
-237:
-  %238 = icmp slt i64 %184, 1048577
-  %239 = shl i64 %184, 3
-  %240 = add i64 %239, 1024
-  %241 = select i1 %238, i64 %240, i64 8389632
-  %242 = load i64, ptr %22, align 8
-  %243 = add i64 %242, %241
-  %244 = inttoptr i64 %243 to ptr
-  %245 = load i64, ptr %244, align 8
-  %246 = icmp slt i64 %245, 1
-  br i1 %246, label %272, label %247
-247:
-  %248 = add nsw i64 %245, -1
-  %249 = load i64, ptr %21, align 8
-  %250 = load i64, ptr %0, align 8
-  %251 = shl nsw i64 %250, 3
-  %252 = mul nsw i64 %251, %146
-  %253 = add nsw i64 %252, %249
-  %254 = mul nsw i64 %251, %248
-  %255 = add nsw i64 %254, %249
-  %256 = tail call i64 @llvm.smax.i64(i64 %250, i64 0)
-  br label %257
-257:
-  %258 = phi i64 [ 0, %247 ], [ %263, %262 ]
-  %259 = icmp eq i64 %258, %256
-  br i1 %259, label %274, label %262
+  %230 = add i64 %217, %226
+  %231 = inttoptr i64 %230 to ptr
+  %232 = load i64, ptr %231, align 8
+  %233 = icmp eq i64 %229, %232
+  br i1 %233, label %219, label %222
+234:
+  store i64 %196, ptr %206, align 8
+  br label %235
+235:
+  store i64 1, ptr %21, align 8
+  br label %236
+236:
+  %237 = ashr i64 %198, 1
+  %238 = add nuw nsw i64 %199, 1
+  %239 = icmp eq i64 %237, 0
+  br i1 %239, label %331, label %197
+240:
+  %241 = icmp slt i64 %187, 1048577
+  %242 = shl i64 %187, 3
+  %243 = add i64 %242, 1024
+  %244 = select i1 %241, i64 %243, i64 8389632
+  %245 = load i64, ptr %20, align 8
+  %246 = add i64 %245, %244
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load i64, ptr %247, align 8
+  %249 = icmp slt i64 %248, 1
+  br i1 %249, label %275, label %250
+250:
+  %251 = add nsw i64 %248, -1
+  %252 = load i64, ptr %19, align 8
+  %253 = load i64, ptr %0, align 8
+  %254 = shl nsw i64 %253, 3
+  %255 = mul nsw i64 %254, %156
+  %256 = add nsw i64 %255, %252
+  %257 = mul nsw i64 %254, %251
+  %258 = add nsw i64 %257, %252
+  %259 = tail call i64 @llvm.smax.i64(i64 %253, i64 0)
+  br label %260
 260:
-  %261 = icmp ult i64 %267, %270
-  br i1 %261, label %272, label %274
-262:
-  %263 = add nuw i64 %258, 1
-  %264 = shl i64 %258, 3
-  %265 = add i64 %253, %264
-  %266 = inttoptr i64 %265 to ptr
-  %267 = load i64, ptr %266, align 8
-  %268 = add i64 %255, %264
+  %261 = phi i64 [ 0, %250 ], [ %266, %265 ]
+  %262 = icmp eq i64 %261, %259
+  br i1 %262, label %277, label %265
+263:
+  %264 = icmp ult i64 %270, %273
+  br i1 %264, label %275, label %277
+265:
+  %266 = add nuw i64 %261, 1
+  %267 = shl i64 %261, 3
+  %268 = add i64 %256, %267
   %269 = inttoptr i64 %268 to ptr
   %270 = load i64, ptr %269, align 8
-  %271 = icmp eq i64 %267, %270
-  br i1 %271, label %257, label %260
-272:
-  %273 = add nsw i64 %146, 1
-  store i64 %273, ptr %244, align 8
-  br label %274
-274:
-  store i64 1, ptr %23, align 8
-  br label %330
+  %271 = add i64 %258, %267
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load i64, ptr %272, align 8
+  %274 = icmp eq i64 %270, %273
+  br i1 %274, label %260, label %263
 275:
-  %276 = icmp eq i64 %187, 3
-  br i1 %276, label %277, label %286
+  %276 = add nsw i64 %156, 1
+  store i64 %276, ptr %247, align 8
+  br label %277
 277:
-  %278 = load i64, ptr %25, align 8
-  %279 = load i64, ptr %18, align 8
-  %280 = shl i64 %278, 3
-  %281 = add i64 %280, -8
-  %282 = add i64 %281, %279
-  %283 = inttoptr i64 %282 to ptr
-  %284 = load i64, ptr %283, align 8
-  %285 = add nsw i64 %284, 1
-  store i64 %285, ptr %283, align 8
-  br label %330
-286:
-  %287 = load i64, ptr %24, align 8
-  %288 = icmp eq i64 %287, 0
-  br i1 %288, label %330, label %289
+  store i64 1, ptr %21, align 8
+  br label %333
+278:
+  %279 = icmp eq i64 %190, 3
+  br i1 %279, label %280, label %289
+280:
+  %281 = load i64, ptr %23, align 8
+  %282 = load i64, ptr %16, align 8
+  %283 = shl i64 %281, 3
+  %284 = add i64 %283, -8
+  %285 = add i64 %284, %282
+  %286 = inttoptr i64 %285 to ptr
+  %287 = load i64, ptr %286, align 8
+  %288 = add nsw i64 %287, 1
+  store i64 %288, ptr %286, align 8
+  br label %333
 289:
-  %290 = icmp eq i64 %187, 2
-  %291 = sub i64 0, %187
-  %292 = icmp eq i64 %167, %291
-  %293 = select i1 %290, i1 true, i1 %292
-  br i1 %293, label %294, label %330
-294:
-  %295 = load i64, ptr %22, align 8
-  %296 = add i64 %295, 1024
-  %297 = inttoptr i64 %296 to ptr
-  %298 = load i64, ptr %297, align 8
-  %299 = icmp slt i64 %298, 1
-  br i1 %299, label %325, label %300
-300:
-  %301 = add nsw i64 %298, -1
-  %302 = load i64, ptr %21, align 8
-  %303 = load i64, ptr %0, align 8
-  %304 = shl nsw i64 %303, 3
-  %305 = mul nsw i64 %304, %146
-  %306 = add nsw i64 %305, %302
-  %307 = mul nsw i64 %304, %301
-  %308 = add nsw i64 %307, %302
-  %309 = tail call i64 @llvm.smax.i64(i64 %303, i64 0)
-  br label %310
-310:
-  %311 = phi i64 [ 0, %300 ], [ %316, %315 ]
-  %312 = icmp eq i64 %311, %309
-  br i1 %312, label %327, label %315
+  %290 = load i64, ptr %22, align 8
+  %291 = icmp eq i64 %290, 0
+  br i1 %291, label %333, label %292
+292:
+  %293 = icmp eq i64 %190, 2
+  %294 = sub i64 0, %190
+  %295 = icmp eq i64 %170, %294
+  %296 = select i1 %293, i1 true, i1 %295
+  br i1 %296, label %297, label %333
+297:
+  %298 = load i64, ptr %20, align 8
+  %299 = add i64 %298, 1024
+  %300 = inttoptr i64 %299 to ptr
+  %301 = load i64, ptr %300, align 8
+  %302 = icmp slt i64 %301, 1
+  br i1 %302, label %328, label %303
+303:
+  %304 = add nsw i64 %301, -1
+  %305 = load i64, ptr %19, align 8
+  %306 = load i64, ptr %0, align 8
+  %307 = shl nsw i64 %306, 3
+  %308 = mul nsw i64 %307, %156
+  %309 = add nsw i64 %308, %305
+  %310 = mul nsw i64 %307, %304
+  %311 = add nsw i64 %310, %305
+  %312 = tail call i64 @llvm.smax.i64(i64 %306, i64 0)
+  br label %313
 313:
-  %314 = icmp ult i64 %320, %323
-  br i1 %314, label %325, label %327
-315:
-  %316 = add nuw i64 %311, 1
-  %317 = shl i64 %311, 3
-  %318 = add i64 %306, %317
-  %319 = inttoptr i64 %318 to ptr
-  %320 = load i64, ptr %319, align 8
-  %321 = add i64 %308, %317
+  %314 = phi i64 [ 0, %303 ], [ %319, %318 ]
+  %315 = icmp eq i64 %314, %312
+  br i1 %315, label %330, label %318
+316:
+  %317 = icmp ult i64 %323, %326
+  br i1 %317, label %328, label %330
+318:
+  %319 = add nuw i64 %314, 1
+  %320 = shl i64 %314, 3
+  %321 = add i64 %309, %320
   %322 = inttoptr i64 %321 to ptr
   %323 = load i64, ptr %322, align 8
-  %324 = icmp eq i64 %320, %323
-  br i1 %324, label %310, label %313
-325:
-  %326 = add nsw i64 %146, 1
-  store i64 %326, ptr %297, align 8
-  br label %327
-327:
-  store i64 1, ptr %23, align 8
-  br label %330
+  %324 = add i64 %311, %320
+  %325 = inttoptr i64 %324 to ptr
+  %326 = load i64, ptr %325, align 8
+  %327 = icmp eq i64 %323, %326
+  br i1 %327, label %313, label %316
 328:
-  %329 = icmp eq i64 %184, 0
-  br i1 %329, label %275, label %237
+  %329 = add nsw i64 %156, 1
+  store i64 %329, ptr %300, align 8
+  br label %330
 330:
-  %331 = load i64, ptr %26, align 8
-  %332 = icmp eq i64 %331, 0
-  br i1 %332, label %391, label %333
+  store i64 1, ptr %21, align 8
+  br label %333
+331:
+  %332 = icmp eq i64 %187, 0
+  br i1 %332, label %278, label %240
 333:
-  %334 = load i64, ptr %27, align 8
-  %335 = load i64, ptr %28, align 8
-  %336 = load i64, ptr %0, align 8
-  %337 = and i64 %336, 1
-  %338 = icmp eq i64 %337, 0
-  br i1 %338, label %345, label %339
-339:
-  %340 = shl i64 %336, 3
-  %341 = add i64 %152, -8
-  %342 = add i64 %341, %340
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i64, ptr %343, align 8
-  br label %345
-345:
-  %346 = phi i64 [ %344, %339 ], [ -7046029254386353131, %333 ]
-  %347 = icmp slt i64 %336, 2
-  br i1 %347, label %348, label %357
+  %334 = load i64, ptr %24, align 8
+  %335 = icmp eq i64 %334, 0
+  br i1 %335, label %394, label %336
+336:
+  %337 = load i64, ptr %25, align 8
+  %338 = load i64, ptr %26, align 8
+  %339 = load i64, ptr %0, align 8
+  %340 = and i64 %339, 1
+  %341 = icmp eq i64 %340, 0
+  br i1 %341, label %348, label %342
+342:
+  %343 = shl i64 %339, 3
+  %344 = add i64 %159, -8
+  %345 = add i64 %344, %343
+  %346 = inttoptr i64 %345 to ptr
+  %347 = load i64, ptr %346, align 8
+  br label %348
 348:
-  %349 = phi i64 [ %346, %357 ], [ %346, %345 ], [ %389, %367 ]
-  %350 = mul i64 %349, -2960836687051489901
-  %351 = lshr i64 %350, 49
-  %352 = and i64 %351, %335
-  %353 = shl i64 %336, 3
-  %354 = mul i64 %353, %352
-  %355 = add nsw i64 %354, %334
-  %356 = icmp sgt i64 %336, 3
-  br i1 %356, label %1705, label %1716
-357:
-  %358 = add nsw i64 %336, -1
-  %359 = and i64 %358, -9223372036854775807
-  %360 = icmp eq i64 %359, 1
-  %361 = lshr i64 %358, 1
-  %362 = zext i1 %360 to i64
-  %363 = add nuw nsw i64 %361, %362
-  %364 = icmp eq i64 %363, 0
-  br i1 %364, label %348, label %365
-365:
-  %366 = add i64 %152, 8
-  br label %367
-367:
-  %368 = phi i64 [ %346, %365 ], [ %389, %367 ]
-  %369 = phi i64 [ %363, %365 ], [ %371, %367 ]
-  %370 = phi i64 [ 0, %365 ], [ %372, %367 ]
-  %371 = add nsw i64 %369, -1
-  %372 = add nuw i64 %370, 2
-  %373 = shl i64 %370, 3
-  %374 = add i64 %373, %152
-  %375 = inttoptr i64 %374 to ptr
-  %376 = load i64, ptr %375, align 8
-  %377 = xor i64 %376, -2960836687051489901
-  %378 = add i64 %366, %373
-  %379 = inttoptr i64 %378 to ptr
-  %380 = load i64, ptr %379, align 8
-  %381 = add i64 %370, -7046029254386353131
-  %382 = xor i64 %380, %381
-  %383 = zext i64 %377 to i128
-  %384 = zext i64 %382 to i128
-  %385 = mul nuw i128 %384, %383
-  %386 = lshr i128 %385, 64
-  %387 = xor i128 %386, %385
-  %388 = trunc i128 %387 to i64
-  %389 = xor i64 %368, %388
-  %390 = icmp samesign ugt i64 %369, 1
-  br i1 %390, label %367, label %348
-391:
-  %392 = phi i64 [ %1738, %1737 ], [ %156, %330 ]
-  %393 = trunc i64 %146 to i32
-  %394 = insertelement <24 x i32> poison, i32 %393, i64 0
-  %395 = shufflevector <24 x i32> %394, <24 x i32> poison, <24 x i32> zeroinitializer
-  %396 = shl i64 %147, 2
-  %397 = add i64 %396, %131
-  %398 = inttoptr i64 %397 to ptr
-  store <24 x i32> %395, ptr %398, align 4
-  %399 = add i64 %392, -24
-  %400 = icmp slt i64 %399, 1
-  br i1 %400, label %1739, label %401
-401:
-  %402 = urem i64 %399, 24
-  %403 = icmp ne i64 %402, 0
-  %404 = udiv i64 %399, 24
-  %405 = zext i1 %403 to i64
-  %406 = add nuw nsw i64 %404, %405
-  %407 = icmp eq i64 %406, 0
-  br i1 %407, label %1739, label %408
-408:
-  %409 = phi i64 [ %411, %408 ], [ %406, %401 ]
-  %410 = phi i64 [ %412, %408 ], [ 24, %401 ]
-  %411 = add nsw i64 %409, -1
-  %412 = add i64 %410, 24
-  %413 = add nsw i64 %410, %147
-  %414 = shl i64 %413, 2
-  %415 = add i64 %414, %131
-  %416 = inttoptr i64 %415 to ptr
-  store <24 x i32> %395, ptr %416, align 4
-  %417 = icmp samesign ugt i64 %409, 1
-  br i1 %417, label %408, label %1739
-418:
-  %419 = phi i64 [ %161, %158 ], [ %1744, %1739 ]
-  %420 = phi i64 [ %146, %158 ], [ %1741, %1739 ]
-  %421 = phi i64 [ 4, %158 ], [ 0, %1739 ]
-  %422 = phi i64 [ %147, %158 ], [ %1740, %1739 ]
-  %423 = phi i64 [ %148, %158 ], [ %168, %1739 ]
-  %424 = phi i64 [ %149, %158 ], [ %170, %1739 ]
-  %425 = icmp eq i64 %419, 0
-  br i1 %425, label %426, label %428
+  %349 = phi i64 [ %347, %342 ], [ -7046029254386353131, %336 ]
+  %350 = icmp slt i64 %339, 2
+  br i1 %350, label %351, label %360
+351:
+  %352 = phi i64 [ %349, %360 ], [ %349, %348 ], [ %392, %370 ]
+  %353 = mul i64 %352, -2960836687051489901
+  %354 = lshr i64 %353, 49
+  %355 = and i64 %354, %338
+  %356 = shl i64 %339, 3
+  %357 = mul i64 %356, %355
+  %358 = add nsw i64 %357, %337
+  %359 = icmp slt i64 %339, 4
+  br i1 %359, label %1715, label %1704
+360:
+  %361 = add nsw i64 %339, -1
+  %362 = and i64 %361, -9223372036854775807
+  %363 = icmp eq i64 %362, 1
+  %364 = lshr i64 %361, 1
+  %365 = zext i1 %363 to i64
+  %366 = add nuw nsw i64 %364, %365
+  %367 = icmp eq i64 %366, 0
+  br i1 %367, label %351, label %368
+368:
+  %369 = add i64 %159, 8
+  br label %370
+370:
+  %371 = phi i64 [ %349, %368 ], [ %392, %370 ]
+  %372 = phi i64 [ %366, %368 ], [ %374, %370 ]
+  %373 = phi i64 [ 0, %368 ], [ %375, %370 ]
+  %374 = add nsw i64 %372, -1
+  %375 = add nuw i64 %373, 2
+  %376 = shl i64 %373, 3
+  %377 = add i64 %376, %159
+  %378 = inttoptr i64 %377 to ptr
+  %379 = load i64, ptr %378, align 8
+  %380 = xor i64 %379, -2960836687051489901
+  %381 = add i64 %369, %376
+  %382 = inttoptr i64 %381 to ptr
+  %383 = load i64, ptr %382, align 8
+  %384 = add i64 %373, -7046029254386353131
+  %385 = xor i64 %383, %384
+  %386 = zext i64 %380 to i128
+  %387 = zext i64 %385 to i128
+  %388 = mul nuw i128 %387, %386
+  %389 = lshr i128 %388, 64
+  %390 = xor i128 %389, %388
+  %391 = trunc i128 %390 to i64
+  %392 = xor i64 %371, %391
+  %393 = icmp samesign ugt i64 %372, 1
+  br i1 %393, label %370, label %351
+394:
+  %395 = phi i64 [ %1737, %1736 ], [ %163, %333 ]
+  %396 = trunc i64 %156 to i32
+  %397 = insertelement <24 x i32> poison, i32 %396, i64 0
+  %398 = shufflevector <24 x i32> %397, <24 x i32> poison, <24 x i32> zeroinitializer
+  %399 = shl i64 %155, 2
+  %400 = add i64 %399, %131
+  %401 = inttoptr i64 %400 to ptr
+  store <24 x i32> %398, ptr %401, align 4
+  %402 = add i64 %395, -24
+  %403 = icmp slt i64 %402, 1
+  br i1 %403, label %1738, label %404
+404:
+  %405 = urem i64 %402, 24
+  %406 = icmp ne i64 %405, 0
+  %407 = udiv i64 %402, 24
+  %408 = zext i1 %406 to i64
+  %409 = add nuw nsw i64 %407, %408
+  %410 = icmp eq i64 %409, 0
+  br i1 %410, label %1738, label %411
+411:
+  %412 = phi i64 [ %414, %411 ], [ %409, %404 ]
+  %413 = phi i64 [ %415, %411 ], [ 24, %404 ]
+  %414 = add nsw i64 %412, -1
+  %415 = add i64 %413, 24
+  %416 = add nsw i64 %413, %155
+  %417 = shl i64 %416, 2
+  %418 = add i64 %417, %131
+  %419 = inttoptr i64 %418 to ptr
+  store <24 x i32> %398, ptr %419, align 4
+  %420 = icmp samesign ugt i64 %412, 1
+  br i1 %420, label %411, label %1738
+421:
+  store i64 %163, ptr %27, align 8
+  %422 = load i64, ptr %8, align 8
+  %423 = inttoptr i64 %422 to ptr
+  %424 = load i64, ptr %423, align 8
+  %425 = icmp eq i64 %424, 0
+  br i1 %425, label %427, label %426
 426:
-  %427 = load i64, ptr %0, align 8
-  br label %429
-428:
-  store i64 0, ptr %30, align 8
-  br label %1752
-429:
-  %430 = phi i64 [ %427, %426 ], [ %124, %123 ]
-  %431 = phi i64 [ %424, %426 ], [ 0, %123 ]
-  %432 = phi i64 [ %423, %426 ], [ 0, %123 ]
-  %433 = phi i64 [ %422, %426 ], [ 0, %123 ]
-  %434 = phi i64 [ %421, %426 ], [ 0, %123 ]
-  %435 = phi i64 [ %420, %426 ], [ %47, %123 ]
-  %436 = load i64, ptr %31, align 8
-  %437 = icmp slt i64 %436, %430
-  %438 = icmp sgt i64 %430, 4
-  %439 = or i1 %438, %437
-  br i1 %439, label %443, label %440
-440:
-  %441 = load i64, ptr %32, align 8
-  %442 = icmp eq i64 %441, 0
-  br i1 %442, label %675, label %443
-443:
-  %444 = load i64, ptr %34, align 8
-  %445 = load i64, ptr %37, align 8
-  %446 = load i64, ptr %38, align 8
-  %447 = icmp sgt i64 %436, 4
-  %448 = add i64 %436, -5
-  %449 = icmp ult i64 %448, 8
-  %450 = icmp slt i64 %433, 1
-  br i1 %449, label %451, label %457
-451:
-  br i1 %450, label %1699, label %452
-452:
-  %453 = add nsw i64 %436, -4
-  %454 = shl nuw nsw i64 %453, 2
-  %455 = and i64 %454, 9223372036854775800
-  %456 = shl nuw nsw i64 %453, 3
-  br label %606
-457:
-  br i1 %450, label %1699, label %458
-458:
-  %459 = add nsw i64 %436, -1
-  %460 = icmp slt i64 %436, 2
-  %461 = and i64 %459, -9223372036854775807
-  %462 = icmp eq i64 %461, 1
-  %463 = icmp ugt i64 %459, 1
-  %464 = zext i1 %463 to i64
-  %465 = zext i1 %462 to i64
-  %466 = add nuw nsw i64 %465, %464
-  %467 = and i64 %436, 1
-  %468 = icmp eq i64 %467, 0
-  %469 = shl i64 %459, 3
-  %470 = tail call i64 @llvm.usub.sat.i64(i64 %436, i64 12)
-  %471 = icmp sgt i64 %470, 0
-  %472 = shl nsw i64 %470, 3
-  %473 = sub nsw i64 %436, %470
-  %474 = shl i64 %473, 2
-  %475 = and i64 %474, -8
-  %476 = add i64 %475, -16
-  %477 = shl i64 %436, 3
-  %478 = add i64 %477, -32
-  %479 = icmp eq i64 %466, 0
-  %480 = select i1 %460, i1 true, i1 %479
-  br label %651
-481:
-  br i1 %471, label %482, label %524
-482:
-  %483 = phi i64 [ %522, %482 ], [ 0, %481 ]
-  %484 = phi i64 [ %521, %482 ], [ -7046029254386353131, %481 ]
-  %485 = shl nsw i64 %483, 3
-  %486 = add nsw i64 %485, %656
-  %487 = inttoptr i64 %486 to ptr
-  %488 = load <8 x i32>, ptr %487, align 8
-  %489 = add i64 %486, 32
-  %490 = inttoptr i64 %489 to ptr
-  %491 = load <8 x i32>, ptr %490, align 8
-  %492 = add i64 %486, 64
-  %493 = inttoptr i64 %492 to ptr
-  %494 = load <8 x i32>, ptr %493, align 8
-  %495 = add <8 x i32> %488, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %496 = bitcast <8 x i32> %495 to <4 x i64>
-  %497 = bitcast <8 x i32> %495 to <4 x i64>
-  %498 = and <4 x i64> %497, splat (i64 4294967295)
-  %499 = lshr <4 x i64> %496, splat (i64 32)
-  %500 = mul nuw <4 x i64> %498, %499
-  %501 = add <8 x i32> %491, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %502 = bitcast <8 x i32> %501 to <4 x i64>
-  %503 = bitcast <8 x i32> %501 to <4 x i64>
-  %504 = and <4 x i64> %503, splat (i64 4294967295)
-  %505 = lshr <4 x i64> %502, splat (i64 32)
-  %506 = mul nuw <4 x i64> %504, %505
-  %507 = add <8 x i32> %494, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %508 = bitcast <8 x i32> %507 to <4 x i64>
-  %509 = bitcast <8 x i32> %507 to <4 x i64>
-  %510 = and <4 x i64> %509, splat (i64 4294967295)
-  %511 = lshr <4 x i64> %508, splat (i64 32)
-  %512 = mul nuw <4 x i64> %510, %511
-  %513 = add <4 x i64> %506, %500
-  %514 = add <4 x i64> %513, %512
-  %515 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %514)
-  %516 = xor i64 %515, %484
-  %517 = zext i64 %516 to i128
-  %518 = mul nuw i128 %517, 15485907386658061715
-  %519 = lshr i128 %518, 64
-  %520 = xor i128 %519, %518
-  %521 = trunc i128 %520 to i64
-  %522 = add nuw nsw i64 %483, 12
-  %523 = icmp slt i64 %522, %470
-  br i1 %523, label %482, label %524
-524:
-  %525 = phi i64 [ -7046029254386353131, %481 ], [ %521, %482 ]
-  %526 = add nsw i64 %656, %472
-  %527 = inttoptr i64 %526 to ptr
-  %528 = load <8 x i32>, ptr %527, align 8
-  %529 = add i64 %476, %526
-  %530 = inttoptr i64 %529 to ptr
-  %531 = load <8 x i32>, ptr %530, align 8
-  %532 = add i64 %478, %656
-  %533 = inttoptr i64 %532 to ptr
-  %534 = load <8 x i32>, ptr %533, align 8
-  %535 = add <8 x i32> %528, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %536 = bitcast <8 x i32> %535 to <4 x i64>
-  %537 = bitcast <8 x i32> %535 to <4 x i64>
-  %538 = and <4 x i64> %537, splat (i64 4294967295)
-  %539 = lshr <4 x i64> %536, splat (i64 32)
-  %540 = mul nuw <4 x i64> %538, %539
-  %541 = add <8 x i32> %531, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %542 = bitcast <8 x i32> %541 to <4 x i64>
-  %543 = bitcast <8 x i32> %541 to <4 x i64>
-  %544 = and <4 x i64> %543, splat (i64 4294967295)
-  %545 = lshr <4 x i64> %542, splat (i64 32)
-  %546 = mul nuw <4 x i64> %544, %545
-  %547 = add <8 x i32> %534, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %548 = bitcast <8 x i32> %547 to <4 x i64>
-  %549 = bitcast <8 x i32> %547 to <4 x i64>
-  %550 = and <4 x i64> %549, splat (i64 4294967295)
-  %551 = lshr <4 x i64> %548, splat (i64 32)
-  %552 = mul nuw <4 x i64> %550, %551
-  %553 = add <4 x i64> %546, %540
-  %554 = add <4 x i64> %553, %552
-  %555 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %554)
-  %556 = xor i64 %555, %525
-  %557 = zext i64 %556 to i128
-  %558 = mul nuw i128 %557, 15485907386658061715
-  %559 = lshr i128 %558, 64
-  %560 = xor i128 %559, %558
-  %561 = trunc i128 %560 to i64
-  br label %657
-562:
-  br i1 %480, label %563, label %580
+  store i64 0, ptr %28, align 8
+  br label %1743
+427:
+  %428 = phi i64 [ %153, %421 ], [ 0, %123 ], [ %173, %144 ]
+  %429 = phi i64 [ %154, %421 ], [ 0, %123 ], [ %171, %144 ]
+  %430 = phi i64 [ %155, %421 ], [ 0, %123 ], [ %146, %144 ]
+  %431 = phi i64 [ 4, %421 ], [ 0, %123 ], [ 0, %144 ]
+  %432 = phi i64 [ %156, %421 ], [ %47, %123 ], [ %145, %144 ]
+  %433 = load i64, ptr %0, align 8
+  %434 = load i64, ptr %29, align 8
+  %435 = icmp slt i64 %434, %433
+  %436 = icmp sgt i64 %433, 4
+  %437 = or i1 %436, %435
+  br i1 %437, label %441, label %438
+438:
+  %439 = load i64, ptr %30, align 8
+  %440 = icmp eq i64 %439, 0
+  br i1 %440, label %673, label %441
+441:
+  %442 = load i64, ptr %32, align 8
+  %443 = load i64, ptr %35, align 8
+  %444 = load i64, ptr %36, align 8
+  %445 = icmp sgt i64 %434, 4
+  %446 = add i64 %434, -5
+  %447 = icmp ult i64 %446, 8
+  %448 = icmp slt i64 %430, 1
+  br i1 %447, label %449, label %455
+449:
+  br i1 %448, label %1698, label %450
+450:
+  %451 = add nsw i64 %434, -4
+  %452 = shl nuw nsw i64 %451, 2
+  %453 = and i64 %452, 9223372036854775800
+  %454 = shl nuw nsw i64 %451, 3
+  br label %604
+455:
+  br i1 %448, label %1698, label %456
+456:
+  %457 = add nsw i64 %434, -1
+  %458 = icmp slt i64 %434, 2
+  %459 = and i64 %457, -9223372036854775807
+  %460 = icmp eq i64 %459, 1
+  %461 = icmp ugt i64 %457, 1
+  %462 = zext i1 %461 to i64
+  %463 = zext i1 %460 to i64
+  %464 = add nuw nsw i64 %463, %462
+  %465 = and i64 %434, 1
+  %466 = icmp eq i64 %465, 0
+  %467 = shl i64 %457, 3
+  %468 = tail call i64 @llvm.usub.sat.i64(i64 %434, i64 12)
+  %469 = icmp sgt i64 %468, 0
+  %470 = shl nsw i64 %468, 3
+  %471 = sub nsw i64 %434, %468
+  %472 = shl i64 %471, 2
+  %473 = and i64 %472, -8
+  %474 = add i64 %473, -16
+  %475 = shl i64 %434, 3
+  %476 = add i64 %475, -32
+  %477 = icmp eq i64 %464, 0
+  %478 = select i1 %458, i1 true, i1 %477
+  br label %649
+479:
+  br i1 %469, label %480, label %522
+480:
+  %481 = phi i64 [ %519, %480 ], [ -7046029254386353131, %479 ]
+  %482 = phi i64 [ %520, %480 ], [ 0, %479 ]
+  %483 = shl nsw i64 %482, 3
+  %484 = add nsw i64 %483, %654
+  %485 = inttoptr i64 %484 to ptr
+  %486 = load <8 x i32>, ptr %485, align 8
+  %487 = add i64 %484, 32
+  %488 = inttoptr i64 %487 to ptr
+  %489 = load <8 x i32>, ptr %488, align 8
+  %490 = add i64 %484, 64
+  %491 = inttoptr i64 %490 to ptr
+  %492 = load <8 x i32>, ptr %491, align 8
+  %493 = add <8 x i32> %486, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %494 = bitcast <8 x i32> %493 to <4 x i64>
+  %495 = bitcast <8 x i32> %493 to <4 x i64>
+  %496 = and <4 x i64> %495, splat (i64 4294967295)
+  %497 = lshr <4 x i64> %494, splat (i64 32)
+  %498 = mul nuw <4 x i64> %496, %497
+  %499 = add <8 x i32> %489, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %500 = bitcast <8 x i32> %499 to <4 x i64>
+  %501 = bitcast <8 x i32> %499 to <4 x i64>
+  %502 = and <4 x i64> %501, splat (i64 4294967295)
+  %503 = lshr <4 x i64> %500, splat (i64 32)
+  %504 = mul nuw <4 x i64> %502, %503
+  %505 = add <8 x i32> %492, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %506 = bitcast <8 x i32> %505 to <4 x i64>
+  %507 = bitcast <8 x i32> %505 to <4 x i64>
+  %508 = and <4 x i64> %507, splat (i64 4294967295)
+  %509 = lshr <4 x i64> %506, splat (i64 32)
+  %510 = mul nuw <4 x i64> %508, %509
+  %511 = add <4 x i64> %504, %498
+  %512 = add <4 x i64> %511, %510
+  %513 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %512)
+  %514 = xor i64 %513, %481
+  %515 = zext i64 %514 to i128
+  %516 = mul nuw i128 %515, 15485907386658061715
+  %517 = lshr i128 %516, 64
+  %518 = xor i128 %517, %516
+  %519 = trunc i128 %518 to i64
+  %520 = add nuw nsw i64 %482, 12
+  %521 = icmp slt i64 %520, %468
+  br i1 %521, label %480, label %522
+522:
+  %523 = phi i64 [ -7046029254386353131, %479 ], [ %519, %480 ]
+  %524 = add nsw i64 %654, %470
+  %525 = inttoptr i64 %524 to ptr
+  %526 = load <8 x i32>, ptr %525, align 8
+  %527 = add i64 %474, %524
+  %528 = inttoptr i64 %527 to ptr
+  %529 = load <8 x i32>, ptr %528, align 8
+  %530 = add i64 %476, %654
+  %531 = inttoptr i64 %530 to ptr
+  %532 = load <8 x i32>, ptr %531, align 8
+  %533 = add <8 x i32> %526, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %534 = bitcast <8 x i32> %533 to <4 x i64>
+  %535 = bitcast <8 x i32> %533 to <4 x i64>
+  %536 = and <4 x i64> %535, splat (i64 4294967295)
+  %537 = lshr <4 x i64> %534, splat (i64 32)
+  %538 = mul nuw <4 x i64> %536, %537
+  %539 = add <8 x i32> %529, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %540 = bitcast <8 x i32> %539 to <4 x i64>
+  %541 = bitcast <8 x i32> %539 to <4 x i64>
+  %542 = and <4 x i64> %541, splat (i64 4294967295)
+  %543 = lshr <4 x i64> %540, splat (i64 32)
+  %544 = mul nuw <4 x i64> %542, %543
+  %545 = add <8 x i32> %532, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %546 = bitcast <8 x i32> %545 to <4 x i64>
+  %547 = bitcast <8 x i32> %545 to <4 x i64>
+  %548 = and <4 x i64> %547, splat (i64 4294967295)
+  %549 = lshr <4 x i64> %546, splat (i64 32)
+  %550 = mul nuw <4 x i64> %548, %549
+  %551 = add <4 x i64> %544, %538
+  %552 = add <4 x i64> %551, %550
+  %553 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %552)
+  %554 = xor i64 %553, %523
+  %555 = zext i64 %554 to i128
+  %556 = mul nuw i128 %555, 15485907386658061715
+  %557 = lshr i128 %556, 64
+  %558 = xor i128 %557, %556
+  %559 = trunc i128 %558 to i64
+  br label %655
+560:
+  br i1 %478, label %561, label %578
+561:
+  %562 = phi i64 [ -7046029254386353131, %560 ], [ %600, %580 ]
+  br i1 %466, label %568, label %563
 563:
-  %564 = phi i64 [ -7046029254386353131, %562 ], [ %602, %582 ]
-  br i1 %468, label %570, label %565
-565:
-  %566 = add i64 %656, %469
-  %567 = inttoptr i64 %566 to ptr
-  %568 = load i64, ptr %567, align 8
-  %569 = xor i64 %568, %564
-  br label %570
-570:
-  %571 = phi i64 [ %569, %565 ], [ %564, %563 ]
-  %572 = lshr i64 %571, 32
-  %573 = xor i64 %572, %571
-  %574 = mul i64 %573, -2960836687051489901
-  %575 = lshr i64 %574, 32
-  %576 = xor i64 %575, %574
-  %577 = mul i64 %576, -2960836687051489901
-  %578 = lshr i64 %577, 32
-  %579 = xor i64 %578, %577
-  br label %657
+  %564 = add i64 %654, %467
+  %565 = inttoptr i64 %564 to ptr
+  %566 = load i64, ptr %565, align 8
+  %567 = xor i64 %566, %562
+  br label %568
+568:
+  %569 = phi i64 [ %567, %563 ], [ %562, %561 ]
+  %570 = lshr i64 %569, 32
+  %571 = xor i64 %570, %569
+  %572 = mul i64 %571, -2960836687051489901
+  %573 = lshr i64 %572, 32
+  %574 = xor i64 %573, %572
+  %575 = mul i64 %574, -2960836687051489901
+  %576 = lshr i64 %575, 32
+  %577 = xor i64 %576, %575
+  br label %655
+578:
+  %579 = add i64 %654, 8
+  br label %580
 580:
-  %581 = add i64 %656, 8
-  br label %582
-582:
-  %583 = phi i64 [ -7046029254386353131, %580 ], [ %602, %582 ]
-  %584 = phi i64 [ 0, %580 ], [ %587, %582 ]
-  %585 = phi i64 [ %466, %580 ], [ %586, %582 ]
-  %586 = add nsw i64 %585, -1
-  %587 = add nuw nsw i64 %584, 2
-  %588 = shl i64 %584, 3
-  %589 = add i64 %588, %656
-  %590 = inttoptr i64 %589 to ptr
-  %591 = load i64, ptr %590, align 8
-  %592 = xor i64 %591, -2960836687051489901
-  %593 = add i64 %581, %588
-  %594 = inttoptr i64 %593 to ptr
-  %595 = load i64, ptr %594, align 8
-  %596 = xor i64 %595, %583
-  %597 = zext i64 %592 to i128
-  %598 = zext i64 %596 to i128
-  %599 = mul nuw i128 %598, %597
-  %600 = lshr i128 %599, 64
-  %601 = xor i128 %600, %599
-  %602 = trunc i128 %601 to i64
-  %603 = icmp sgt i64 %585, 1
-  br i1 %603, label %582, label %563
+  %581 = phi i64 [ -7046029254386353131, %578 ], [ %600, %580 ]
+  %582 = phi i64 [ 0, %578 ], [ %585, %580 ]
+  %583 = phi i64 [ %464, %578 ], [ %584, %580 ]
+  %584 = add nsw i64 %583, -1
+  %585 = add nuw nsw i64 %582, 2
+  %586 = shl i64 %582, 3
+  %587 = add i64 %586, %654
+  %588 = inttoptr i64 %587 to ptr
+  %589 = load i64, ptr %588, align 8
+  %590 = xor i64 %589, -2960836687051489901
+  %591 = add i64 %579, %586
+  %592 = inttoptr i64 %591 to ptr
+  %593 = load i64, ptr %592, align 8
+  %594 = xor i64 %593, %581
+  %595 = zext i64 %590 to i128
+  %596 = zext i64 %594 to i128
+  %597 = mul nuw i128 %596, %595
+  %598 = lshr i128 %597, 64
+  %599 = xor i128 %598, %597
+  %600 = trunc i128 %599 to i64
+  %601 = icmp sgt i64 %583, 1
+  br i1 %601, label %580, label %561
+602:
+  %603 = sub nsw i64 64, %444
+  br label %661
 604:
-  %605 = sub nsw i64 64, %446
-  br label %663
-606:
-  %607 = phi i64 [ 0, %452 ], [ %608, %606 ]
-  %608 = add nuw nsw i64 %607, 1
-  %609 = shl i64 %607, 3
-  %610 = mul nsw i64 %609, %430
-  %611 = add nsw i64 %610, %130
-  %612 = inttoptr i64 %611 to ptr
-  %613 = load <8 x i32>, ptr %612, align 8
-  %614 = add i64 %611, %455
-  %615 = inttoptr i64 %614 to ptr
-  %616 = load <8 x i32>, ptr %615, align 8
-  %617 = add i64 %611, %456
-  %618 = inttoptr i64 %617 to ptr
-  %619 = load <8 x i32>, ptr %618, align 8
-  %620 = add <8 x i32> %613, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %621 = bitcast <8 x i32> %620 to <4 x i64>
-  %622 = bitcast <8 x i32> %620 to <4 x i64>
-  %623 = and <4 x i64> %622, splat (i64 4294967295)
-  %624 = lshr <4 x i64> %621, splat (i64 32)
-  %625 = mul nuw <4 x i64> %623, %624
-  %626 = add <8 x i32> %616, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %627 = bitcast <8 x i32> %626 to <4 x i64>
-  %628 = bitcast <8 x i32> %626 to <4 x i64>
-  %629 = and <4 x i64> %628, splat (i64 4294967295)
-  %630 = lshr <4 x i64> %627, splat (i64 32)
-  %631 = mul nuw <4 x i64> %629, %630
-  %632 = add <8 x i32> %619, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %633 = bitcast <8 x i32> %632 to <4 x i64>
-  %634 = bitcast <8 x i32> %632 to <4 x i64>
-  %635 = and <4 x i64> %634, splat (i64 4294967295)
-  %636 = lshr <4 x i64> %633, splat (i64 32)
-  %637 = mul nuw <4 x i64> %635, %636
-  %638 = add <4 x i64> %631, %625
-  %639 = add <4 x i64> %638, %637
-  %640 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %639)
-  %641 = xor i64 %640, -7046029254386353131
-  %642 = zext i64 %641 to i128
-  %643 = mul nuw i128 %642, 15485907386658061715
-  %644 = lshr i128 %643, 64
-  %645 = xor i128 %644, %643
-  %646 = trunc i128 %645 to i64
-  %647 = or i64 %646, 4294967296
-  %648 = add i64 %609, %444
-  %649 = inttoptr i64 %648 to ptr
-  store i64 %647, ptr %649, align 8
-  %650 = icmp eq i64 %608, %433
-  br i1 %650, label %604, label %606
-651:
-  %652 = phi i64 [ 0, %458 ], [ %653, %657 ]
-  %653 = add nuw nsw i64 %652, 1
-  %654 = shl i64 %652, 3
-  %655 = mul nsw i64 %654, %430
-  %656 = add nsw i64 %655, %130
-  br i1 %447, label %481, label %562
-657:
-  %658 = phi i64 [ %561, %524 ], [ %579, %570 ]
-  %659 = or i64 %658, 4294967296
-  %660 = add i64 %654, %444
-  %661 = inttoptr i64 %660 to ptr
-  store i64 %659, ptr %661, align 8
-  %662 = icmp eq i64 %653, %433
-  br i1 %662, label %604, label %651
-663:
-  %664 = phi i64 [ 0, %604 ], [ %665, %663 ]
-  %665 = add nuw nsw i64 %664, 1
-  %666 = shl i64 %664, 3
-  %667 = add i64 %666, %444
-  %668 = inttoptr i64 %667 to ptr
-  %669 = load i64, ptr %668, align 8
-  %670 = lshr i64 %669, %605
-  %671 = shl nsw i64 %670, 6
-  %672 = add nsw i64 %671, %445
-  %673 = inttoptr i64 %672 to ptr
-  tail call void @llvm.prefetch.p0(ptr %673, i32 0, i32 3, i32 1)
-  %674 = icmp eq i64 %665, %433
-  br i1 %674, label %1699, label %663
-675:
-  %676 = load i64, ptr %33, align 8
-  %677 = icmp eq i64 %127, %676
-  br i1 %677, label %682, label %678
-678:
-  %679 = load i64, ptr %26, align 8
-  %680 = icmp eq i64 %679, 0
-  %681 = select i1 %680, i64 %435, i64 %47
-  br label %682
-682:
-  %683 = phi i64 [ %47, %675 ], [ %681, %678 ]
+  %605 = phi i64 [ 0, %450 ], [ %606, %604 ]
+  %606 = add nuw nsw i64 %605, 1
+  %607 = shl i64 %605, 3
+  %608 = mul nsw i64 %607, %433
+  %609 = add nsw i64 %608, %130
+  %610 = inttoptr i64 %609 to ptr
+  %611 = load <8 x i32>, ptr %610, align 8
+  %612 = add i64 %609, %453
+  %613 = inttoptr i64 %612 to ptr
+  %614 = load <8 x i32>, ptr %613, align 8
+  %615 = add i64 %609, %454
+  %616 = inttoptr i64 %615 to ptr
+  %617 = load <8 x i32>, ptr %616, align 8
+  %618 = add <8 x i32> %611, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %619 = bitcast <8 x i32> %618 to <4 x i64>
+  %620 = bitcast <8 x i32> %618 to <4 x i64>
+  %621 = and <4 x i64> %620, splat (i64 4294967295)
+  %622 = lshr <4 x i64> %619, splat (i64 32)
+  %623 = mul nuw <4 x i64> %621, %622
+  %624 = add <8 x i32> %614, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %625 = bitcast <8 x i32> %624 to <4 x i64>
+  %626 = bitcast <8 x i32> %624 to <4 x i64>
+  %627 = and <4 x i64> %626, splat (i64 4294967295)
+  %628 = lshr <4 x i64> %625, splat (i64 32)
+  %629 = mul nuw <4 x i64> %627, %628
+  %630 = add <8 x i32> %617, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %631 = bitcast <8 x i32> %630 to <4 x i64>
+  %632 = bitcast <8 x i32> %630 to <4 x i64>
+  %633 = and <4 x i64> %632, splat (i64 4294967295)
+  %634 = lshr <4 x i64> %631, splat (i64 32)
+  %635 = mul nuw <4 x i64> %633, %634
+  %636 = add <4 x i64> %629, %623
+  %637 = add <4 x i64> %636, %635
+  %638 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %637)
+  %639 = xor i64 %638, -7046029254386353131
+  %640 = zext i64 %639 to i128
+  %641 = mul nuw i128 %640, 15485907386658061715
+  %642 = lshr i128 %641, 64
+  %643 = xor i128 %642, %641
+  %644 = trunc i128 %643 to i64
+  %645 = or i64 %644, 4294967296
+  %646 = add i64 %607, %442
+  %647 = inttoptr i64 %646 to ptr
+  store i64 %645, ptr %647, align 8
+  %648 = icmp eq i64 %606, %430
+  br i1 %648, label %602, label %604
+649:
+  %650 = phi i64 [ 0, %456 ], [ %651, %655 ]
+  %651 = add nuw nsw i64 %650, 1
+  %652 = shl i64 %650, 3
+  %653 = mul nsw i64 %652, %433
+  %654 = add nsw i64 %653, %130
+  br i1 %445, label %479, label %560
+655:
+  %656 = phi i64 [ %559, %522 ], [ %577, %568 ]
+  %657 = or i64 %656, 4294967296
+  %658 = add i64 %652, %442
+  %659 = inttoptr i64 %658 to ptr
+  store i64 %657, ptr %659, align 8
+  %660 = icmp eq i64 %651, %430
+  br i1 %660, label %602, label %649
+661:
+  %662 = phi i64 [ 0, %602 ], [ %663, %661 ]
+  %663 = add nuw nsw i64 %662, 1
+  %664 = shl i64 %662, 3
+  %665 = add i64 %664, %442
+  %666 = inttoptr i64 %665 to ptr
+  %667 = load i64, ptr %666, align 8
+  %668 = lshr i64 %667, %603
+  %669 = shl nsw i64 %668, 6
+  %670 = add nsw i64 %669, %443
+  %671 = inttoptr i64 %670 to ptr
+  tail call void @llvm.prefetch.p0(ptr %671, i32 0, i32 3, i32 1)
+  %672 = icmp eq i64 %663, %430
+  br i1 %672, label %1698, label %661
+673:
+  %674 = load i64, ptr %31, align 8
+  %675 = icmp eq i64 %127, %674
+  br i1 %675, label %680, label %676
+676:
+  %677 = load i64, ptr %24, align 8
+  %678 = icmp eq i64 %677, 0
+  %679 = select i1 %678, i64 %432, i64 %47
+  br label %680
+680:
+  %681 = phi i64 [ %47, %673 ], [ %679, %676 ]
+  %682 = load i64, ptr %32, align 8
+  %683 = load i64, ptr %33, align 8
   %684 = load i64, ptr %34, align 8
-  %685 = load i64, ptr %35, align 8
-  %686 = load i64, ptr %36, align 8
-  %687 = load i64, ptr %28, align 8
-  switch i64 %430, label %1363 [
-    i64 1, label %688
-    i64 2, label %811
-    i64 3, label %974
-    i64 4, label %1163
+  %685 = load i64, ptr %26, align 8
+  switch i64 %433, label %1361 [
+    i64 1, label %686
+    i64 2, label %809
+    i64 3, label %972
+    i64 4, label %1161
   ]
-688:
-  %689 = load i64, ptr %21, align 8
-  %690 = load i64, ptr %37, align 8
-  %691 = load i64, ptr %38, align 8
-  %692 = sub i64 %435, %683
-  %693 = icmp slt i64 %692, 1
-  br i1 %693, label %694, label %741
+686:
+  %687 = load i64, ptr %19, align 8
+  %688 = load i64, ptr %35, align 8
+  %689 = load i64, ptr %36, align 8
+  %690 = sub i64 %432, %681
+  %691 = icmp slt i64 %690, 1
+  br i1 %691, label %692, label %739
+692:
+  %693 = icmp sgt i64 %430, 0
+  br i1 %693, label %755, label %1698
 694:
-  %695 = icmp sgt i64 %433, 0
-  br i1 %695, label %757, label %1699
-696:
-  %697 = icmp eq i64 %809, 0
-  br i1 %697, label %738, label %698
-698:
-  %699 = phi i64 [ %736, %698 ], [ %782, %696 ]
-  %700 = phi i64 [ %704, %698 ], [ %809, %696 ]
-  %701 = tail call i64 @llvm.cttz.i64(i64 %700, i1 true)
-  %702 = add nsw i64 %701, %784
-  %703 = add nsw i64 %700, -1
-  %704 = and i64 %703, %700
-  %705 = shl nsw i64 %702, 3
-  %706 = add nsw i64 %705, %130
-  %707 = inttoptr i64 %706 to ptr
-  %708 = load i64, ptr %707, align 8
-  %709 = xor i64 %708, -7046029254386353131
-  %710 = lshr i64 %709, 32
-  %711 = xor i64 %710, %709
-  %712 = mul i64 %711, -2960836687051489901
-  %713 = lshr i64 %712, 32
-  %714 = xor i64 %713, %712
-  %715 = mul i64 %714, -2960836687051489901
-  %716 = lshr i64 %715, 32
-  %717 = xor i64 %716, %715
-  %718 = or i64 %717, 4294967296
-  %719 = shl i64 %699, 3
-  %720 = add i64 %719, %684
-  %721 = inttoptr i64 %720 to ptr
-  store i64 %718, ptr %721, align 8
-  %722 = lshr i64 %718, %780
-  %723 = shl nsw i64 %722, 6
-  %724 = add nsw i64 %723, %690
-  %725 = inttoptr i64 %724 to ptr
-  tail call void @llvm.prefetch.p0(ptr %725, i32 0, i32 3, i32 1)
-  %726 = add nsw i64 %719, %130
-  %727 = load i64, ptr %707, align 8
-  %728 = inttoptr i64 %726 to ptr
-  store i64 %727, ptr %728, align 8
-  %729 = shl i64 %702, 2
-  %730 = add i64 %729, %131
-  %731 = inttoptr i64 %730 to ptr
-  %732 = load i32, ptr %731, align 4
-  %733 = shl i64 %699, 2
-  %734 = add i64 %733, %131
-  %735 = inttoptr i64 %734 to ptr
-  store i32 %732, ptr %735, align 4
-  %736 = add nsw i64 %699, 1
-  %737 = icmp eq i64 %704, 0
-  br i1 %737, label %738, label %698
-738:
-  %739 = phi i64 [ %782, %696 ], [ %782, %781 ], [ %736, %698 ]
-  %740 = icmp samesign ugt i64 %783, 1
-  br i1 %740, label %781, label %1699
-741:
-  %742 = phi i64 [ %744, %741 ], [ %692, %688 ]
-  %743 = phi i64 [ %745, %741 ], [ %683, %688 ]
-  %744 = add nsw i64 %742, -1
-  %745 = add i64 %743, 1
-  %746 = shl nsw i64 %743, 3
-  %747 = add nsw i64 %746, %689
-  %748 = inttoptr i64 %747 to ptr
-  %749 = load i64, ptr %748, align 8
-  %750 = mul i64 %749, -2960836687051489901
-  %751 = lshr i64 %750, 49
-  %752 = and i64 %751, %687
-  %753 = shl nuw nsw i64 %752, 3
-  %754 = add nsw i64 %753, %686
-  %755 = inttoptr i64 %754 to ptr
-  store i64 %749, ptr %755, align 8
-  %756 = icmp samesign ugt i64 %742, 1
-  br i1 %756, label %741, label %694
-757:
-  %758 = phi i64 [ %759, %757 ], [ 0, %694 ]
-  %759 = add nuw nsw i64 %758, 1
-  %760 = shl i64 %758, 3
-  %761 = add nsw i64 %760, %130
-  %762 = inttoptr i64 %761 to ptr
-  %763 = load i64, ptr %762, align 8
-  %764 = mul i64 %763, -2960836687051489901
-  %765 = lshr i64 %764, 49
-  %766 = and i64 %765, %687
-  %767 = shl nuw nsw i64 %766, 3
-  %768 = add nsw i64 %767, %686
-  %769 = add i64 %760, %685
-  %770 = inttoptr i64 %769 to ptr
-  store i64 %768, ptr %770, align 8
-  %771 = icmp eq i64 %433, %759
-  br i1 %771, label %772, label %757
-772:
-  %773 = urem i64 %433, 60
-  %774 = icmp ne i64 %773, 0
-  %775 = udiv i64 %433, 60
-  %776 = zext i1 %774 to i64
-  %777 = add nuw nsw i64 %775, %776
-  %778 = icmp eq i64 %777, 0
-  br i1 %778, label %1699, label %779
+  %695 = phi i64 [ %780, %697 ], [ %780, %779 ], [ %737, %699 ]
+  %696 = icmp samesign ugt i64 %781, 1
+  br i1 %696, label %779, label %1698
+697:
+  %698 = icmp eq i64 %807, 0
+  br i1 %698, label %694, label %699
+699:
+  %700 = phi i64 [ %705, %699 ], [ %807, %697 ]
+  %701 = phi i64 [ %737, %699 ], [ %780, %697 ]
+  %702 = tail call i64 @llvm.cttz.i64(i64 %700, i1 true)
+  %703 = add nsw i64 %702, %782
+  %704 = add nsw i64 %700, -1
+  %705 = and i64 %704, %700
+  %706 = shl nsw i64 %703, 3
+  %707 = add nsw i64 %706, %130
+  %708 = inttoptr i64 %707 to ptr
+  %709 = load i64, ptr %708, align 8
+  %710 = xor i64 %709, -7046029254386353131
+  %711 = lshr i64 %710, 32
+  %712 = xor i64 %711, %710
+  %713 = mul i64 %712, -2960836687051489901
+  %714 = lshr i64 %713, 32
+  %715 = xor i64 %714, %713
+  %716 = mul i64 %715, -2960836687051489901
+  %717 = lshr i64 %716, 32
+  %718 = xor i64 %717, %716
+  %719 = or i64 %718, 4294967296
+  %720 = shl i64 %701, 3
+  %721 = add i64 %720, %682
+  %722 = inttoptr i64 %721 to ptr
+  store i64 %719, ptr %722, align 8
+  %723 = lshr i64 %719, %778
+  %724 = shl nsw i64 %723, 6
+  %725 = add nsw i64 %724, %688
+  %726 = inttoptr i64 %725 to ptr
+  tail call void @llvm.prefetch.p0(ptr %726, i32 0, i32 3, i32 1)
+  %727 = add nsw i64 %720, %130
+  %728 = load i64, ptr %708, align 8
+  %729 = inttoptr i64 %727 to ptr
+  store i64 %728, ptr %729, align 8
+  %730 = shl i64 %703, 2
+  %731 = add i64 %730, %131
+  %732 = inttoptr i64 %731 to ptr
+  %733 = load i32, ptr %732, align 4
+  %734 = shl i64 %701, 2
+  %735 = add i64 %734, %131
+  %736 = inttoptr i64 %735 to ptr
+  store i32 %733, ptr %736, align 4
+  %737 = add nsw i64 %701, 1
+  %738 = icmp eq i64 %705, 0
+  br i1 %738, label %694, label %699
+739:
+  %740 = phi i64 [ %742, %739 ], [ %690, %686 ]
+  %741 = phi i64 [ %743, %739 ], [ %681, %686 ]
+  %742 = add nsw i64 %740, -1
+  %743 = add i64 %741, 1
+  %744 = shl nsw i64 %741, 3
+  %745 = add nsw i64 %744, %687
+  %746 = inttoptr i64 %745 to ptr
+  %747 = load i64, ptr %746, align 8
+  %748 = mul i64 %747, -2960836687051489901
+  %749 = lshr i64 %748, 49
+  %750 = and i64 %749, %685
+  %751 = shl nuw nsw i64 %750, 3
+  %752 = add nsw i64 %751, %684
+  %753 = inttoptr i64 %752 to ptr
+  store i64 %747, ptr %753, align 8
+  %754 = icmp samesign ugt i64 %740, 1
+  br i1 %754, label %739, label %692
+755:
+  %756 = phi i64 [ %757, %755 ], [ 0, %692 ]
+  %757 = add nuw nsw i64 %756, 1
+  %758 = shl i64 %756, 3
+  %759 = add nsw i64 %758, %130
+  %760 = inttoptr i64 %759 to ptr
+  %761 = load i64, ptr %760, align 8
+  %762 = mul i64 %761, -2960836687051489901
+  %763 = lshr i64 %762, 49
+  %764 = and i64 %763, %685
+  %765 = shl nuw nsw i64 %764, 3
+  %766 = add nsw i64 %765, %684
+  %767 = add i64 %758, %683
+  %768 = inttoptr i64 %767 to ptr
+  store i64 %766, ptr %768, align 8
+  %769 = icmp eq i64 %430, %757
+  br i1 %769, label %770, label %755
+770:
+  %771 = urem i64 %430, 60
+  %772 = icmp ne i64 %771, 0
+  %773 = udiv i64 %430, 60
+  %774 = zext i1 %772 to i64
+  %775 = add nuw nsw i64 %773, %774
+  %776 = icmp eq i64 %775, 0
+  br i1 %776, label %1698, label %777
+777:
+  %778 = sub nsw i64 64, %689
+  br label %779
 779:
-  %780 = sub nsw i64 64, %691
-  br label %781
-781:
-  %782 = phi i64 [ 0, %779 ], [ %739, %738 ]
-  %783 = phi i64 [ %777, %779 ], [ %785, %738 ]
-  %784 = phi i64 [ 0, %779 ], [ %786, %738 ]
-  %785 = add nsw i64 %783, -1
-  %786 = add i64 %784, 60
-  %787 = tail call i64 @llvm.smin.i64(i64 %786, i64 %433)
-  %788 = sub i64 %787, %784
-  %789 = icmp slt i64 %788, 1
-  br i1 %789, label %738, label %790
-790:
-  %791 = phi i64 [ %809, %790 ], [ 0, %781 ]
-  %792 = phi i64 [ %794, %790 ], [ %788, %781 ]
-  %793 = phi i64 [ %795, %790 ], [ %784, %781 ]
-  %794 = add nsw i64 %792, -1
-  %795 = add i64 %793, 1
-  %796 = shl i64 %793, 3
-  %797 = add i64 %796, %685
-  %798 = inttoptr i64 %797 to ptr
-  %799 = load i64, ptr %798, align 8
-  %800 = add nsw i64 %796, %130
-  %801 = inttoptr i64 %800 to ptr
+  %780 = phi i64 [ 0, %777 ], [ %695, %694 ]
+  %781 = phi i64 [ %775, %777 ], [ %783, %694 ]
+  %782 = phi i64 [ 0, %777 ], [ %784, %694 ]
+  %783 = add nsw i64 %781, -1
+  %784 = add i64 %782, 60
+  %785 = tail call i64 @llvm.smin.i64(i64 %784, i64 %430)
+  %786 = sub i64 %785, %782
+  %787 = icmp slt i64 %786, 1
+  br i1 %787, label %694, label %788
+788:
+  %789 = phi i64 [ %807, %788 ], [ 0, %779 ]
+  %790 = phi i64 [ %792, %788 ], [ %786, %779 ]
+  %791 = phi i64 [ %793, %788 ], [ %782, %779 ]
+  %792 = add nsw i64 %790, -1
+  %793 = add i64 %791, 1
+  %794 = shl i64 %791, 3
+  %795 = add i64 %794, %683
+  %796 = inttoptr i64 %795 to ptr
+  %797 = load i64, ptr %796, align 8
+  %798 = add nsw i64 %794, %130
+  %799 = inttoptr i64 %798 to ptr
+  %800 = load i64, ptr %799, align 8
+  %801 = inttoptr i64 %797 to ptr
   %802 = load i64, ptr %801, align 8
-  %803 = inttoptr i64 %799 to ptr
-  %804 = load i64, ptr %803, align 8
-  %805 = icmp ne i64 %802, %804
-  %806 = zext i1 %805 to i64
-  store i64 %802, ptr %803, align 8
-  %807 = sub nsw i64 %793, %784
-  %808 = shl nuw i64 %806, %807
-  %809 = or i64 %808, %791
-  %810 = icmp samesign ugt i64 %792, 1
-  br i1 %810, label %790, label %696
-811:
-  %812 = load i64, ptr %21, align 8
-  %813 = load i64, ptr %37, align 8
-  %814 = load i64, ptr %38, align 8
-  %815 = sub i64 %435, %683
-  %816 = icmp slt i64 %815, 1
-  br i1 %816, label %817, label %875
+  %803 = icmp ne i64 %800, %802
+  %804 = zext i1 %803 to i64
+  store i64 %800, ptr %801, align 8
+  %805 = sub nsw i64 %791, %782
+  %806 = shl nuw i64 %804, %805
+  %807 = or i64 %806, %789
+  %808 = icmp samesign ugt i64 %790, 1
+  br i1 %808, label %788, label %697
+809:
+  %810 = load i64, ptr %19, align 8
+  %811 = load i64, ptr %35, align 8
+  %812 = load i64, ptr %36, align 8
+  %813 = sub i64 %432, %681
+  %814 = icmp slt i64 %813, 1
+  br i1 %814, label %815, label %873
+815:
+  %816 = icmp sgt i64 %430, 0
+  br i1 %816, label %902, label %1698
 817:
-  %818 = icmp sgt i64 %433, 0
-  br i1 %818, label %904, label %1699
-819:
-  %820 = icmp eq i64 %972, 0
-  br i1 %820, label %872, label %821
-821:
-  %822 = phi i64 [ %870, %821 ], [ %942, %819 ]
-  %823 = phi i64 [ %842, %821 ], [ %972, %819 ]
-  %824 = tail call i64 @llvm.cttz.i64(i64 %823, i1 true)
-  %825 = add nsw i64 %824, %944
-  %826 = shl nsw i64 %825, 4
-  %827 = add nsw i64 %826, %130
-  %828 = add i64 %827, 8
-  %829 = inttoptr i64 %827 to ptr
-  %830 = load i64, ptr %829, align 8
-  %831 = xor i64 %830, -2960836687051489901
-  %832 = inttoptr i64 %828 to ptr
-  %833 = load i64, ptr %832, align 8
-  %834 = xor i64 %833, -7046029254386353131
-  %835 = zext i64 %831 to i128
-  %836 = zext i64 %834 to i128
-  %837 = mul nuw i128 %836, %835
-  %838 = lshr i128 %837, 64
-  %839 = xor i128 %838, %837
-  %840 = trunc i128 %839 to i64
-  %841 = add nsw i64 %823, -1
-  %842 = and i64 %841, %823
-  %843 = lshr i64 %840, 32
-  %844 = xor i64 %843, %840
-  %845 = mul i64 %844, -2960836687051489901
-  %846 = lshr i64 %845, 32
-  %847 = xor i64 %846, %845
-  %848 = mul i64 %847, -2960836687051489901
-  %849 = lshr i64 %848, 32
-  %850 = xor i64 %849, %848
-  %851 = or i64 %850, 4294967296
-  %852 = shl i64 %822, 3
-  %853 = add i64 %852, %684
-  %854 = inttoptr i64 %853 to ptr
-  store i64 %851, ptr %854, align 8
-  %855 = lshr i64 %851, %940
-  %856 = shl nsw i64 %855, 6
-  %857 = add nsw i64 %856, %813
-  %858 = inttoptr i64 %857 to ptr
-  tail call void @llvm.prefetch.p0(ptr %858, i32 0, i32 3, i32 1)
-  %859 = shl nsw i64 %822, 4
-  %860 = add nsw i64 %859, %130
-  %861 = load <2 x i64>, ptr %829, align 8
-  %862 = inttoptr i64 %860 to ptr
-  store <2 x i64> %861, ptr %862, align 8
-  %863 = shl i64 %825, 2
-  %864 = add i64 %863, %131
-  %865 = inttoptr i64 %864 to ptr
-  %866 = load i32, ptr %865, align 4
-  %867 = shl i64 %822, 2
-  %868 = add i64 %867, %131
-  %869 = inttoptr i64 %868 to ptr
-  store i32 %866, ptr %869, align 4
-  %870 = add nsw i64 %822, 1
-  %871 = icmp eq i64 %842, 0
-  br i1 %871, label %872, label %821
-872:
-  %873 = phi i64 [ %942, %819 ], [ %942, %941 ], [ %870, %821 ]
-  %874 = icmp samesign ugt i64 %943, 1
-  br i1 %874, label %941, label %1699
-875:
-  %876 = phi i64 [ %894, %875 ], [ %815, %811 ]
-  %877 = phi i64 [ %895, %875 ], [ %683, %811 ]
-  %878 = shl nsw i64 %877, 4
-  %879 = add nsw i64 %878, %812
-  %880 = add i64 %879, 8
-  %881 = inttoptr i64 %879 to ptr
-  %882 = load i64, ptr %881, align 8
-  %883 = xor i64 %882, -2960836687051489901
-  %884 = inttoptr i64 %880 to ptr
-  %885 = load i64, ptr %884, align 8
-  %886 = xor i64 %885, -7046029254386353131
-  %887 = zext i64 %883 to i128
-  %888 = zext i64 %886 to i128
-  %889 = mul nuw i128 %888, %887
-  %890 = lshr i128 %889, 64
-  %891 = xor i128 %890, %889
-  %892 = trunc i128 %891 to i64
-  %893 = xor i64 %892, -7046029254386353131
-  %894 = add nsw i64 %876, -1
-  %895 = add i64 %877, 1
-  %896 = mul i64 %893, -2960836687051489901
-  %897 = lshr i64 %896, 49
-  %898 = and i64 %897, %687
-  %899 = shl nuw nsw i64 %898, 4
-  %900 = add nsw i64 %899, %686
-  %901 = load <2 x i64>, ptr %881, align 8
-  %902 = inttoptr i64 %900 to ptr
-  store <2 x i64> %901, ptr %902, align 8
-  %903 = icmp samesign ugt i64 %876, 1
-  br i1 %903, label %875, label %817
-904:
-  %905 = phi i64 [ %922, %904 ], [ 0, %817 ]
-  %906 = shl nsw i64 %905, 4
-  %907 = add nsw i64 %906, %130
-  %908 = add i64 %907, 8
-  %909 = inttoptr i64 %907 to ptr
-  %910 = load i64, ptr %909, align 8
-  %911 = xor i64 %910, -2960836687051489901
-  %912 = inttoptr i64 %908 to ptr
-  %913 = load i64, ptr %912, align 8
-  %914 = xor i64 %913, -7046029254386353131
-  %915 = zext i64 %911 to i128
-  %916 = zext i64 %914 to i128
-  %917 = mul nuw i128 %916, %915
-  %918 = lshr i128 %917, 64
-  %919 = xor i128 %918, %917
-  %920 = trunc i128 %919 to i64
-  %921 = xor i64 %920, -7046029254386353131
-  %922 = add nuw nsw i64 %905, 1
-  %923 = mul i64 %921, -2960836687051489901
-  %924 = lshr i64 %923, 49
-  %925 = and i64 %924, %687
-  %926 = shl nuw nsw i64 %925, 4
-  %927 = add nsw i64 %926, %686
-  %928 = shl i64 %905, 3
-  %929 = add i64 %928, %685
-  %930 = inttoptr i64 %929 to ptr
-  store i64 %927, ptr %930, align 8
-  %931 = icmp eq i64 %433, %922
-  br i1 %931, label %932, label %904
-932:
-  %933 = urem i64 %433, 60
-  %934 = icmp ne i64 %933, 0
-  %935 = udiv i64 %433, 60
-  %936 = zext i1 %934 to i64
-  %937 = add nuw nsw i64 %935, %936
-  %938 = icmp eq i64 %937, 0
-  br i1 %938, label %1699, label %939
+  %818 = phi i64 [ %940, %820 ], [ %940, %939 ], [ %871, %822 ]
+  %819 = icmp samesign ugt i64 %941, 1
+  br i1 %819, label %939, label %1698
+820:
+  %821 = icmp eq i64 %970, 0
+  br i1 %821, label %817, label %822
+822:
+  %823 = phi i64 [ %843, %822 ], [ %970, %820 ]
+  %824 = phi i64 [ %871, %822 ], [ %940, %820 ]
+  %825 = tail call i64 @llvm.cttz.i64(i64 %823, i1 true)
+  %826 = add nsw i64 %825, %942
+  %827 = shl nsw i64 %826, 4
+  %828 = add nsw i64 %827, %130
+  %829 = add i64 %828, 8
+  %830 = inttoptr i64 %828 to ptr
+  %831 = load i64, ptr %830, align 8
+  %832 = xor i64 %831, -2960836687051489901
+  %833 = inttoptr i64 %829 to ptr
+  %834 = load i64, ptr %833, align 8
+  %835 = xor i64 %834, -7046029254386353131
+  %836 = zext i64 %832 to i128
+  %837 = zext i64 %835 to i128
+  %838 = mul nuw i128 %837, %836
+  %839 = lshr i128 %838, 64
+  %840 = xor i128 %839, %838
+  %841 = trunc i128 %840 to i64
+  %842 = add nsw i64 %823, -1
+  %843 = and i64 %842, %823
+  %844 = lshr i64 %841, 32
+  %845 = xor i64 %844, %841
+  %846 = mul i64 %845, -2960836687051489901
+  %847 = lshr i64 %846, 32
+  %848 = xor i64 %847, %846
+  %849 = mul i64 %848, -2960836687051489901
+  %850 = lshr i64 %849, 32
+  %851 = xor i64 %850, %849
+  %852 = or i64 %851, 4294967296
+  %853 = shl i64 %824, 3
+  %854 = add i64 %853, %682
+  %855 = inttoptr i64 %854 to ptr
+  store i64 %852, ptr %855, align 8
+  %856 = lshr i64 %852, %938
+  %857 = shl nsw i64 %856, 6
+  %858 = add nsw i64 %857, %811
+  %859 = inttoptr i64 %858 to ptr
+  tail call void @llvm.prefetch.p0(ptr %859, i32 0, i32 3, i32 1)
+  %860 = shl nsw i64 %824, 4
+  %861 = add nsw i64 %860, %130
+  %862 = load <2 x i64>, ptr %830, align 8
+  %863 = inttoptr i64 %861 to ptr
+  store <2 x i64> %862, ptr %863, align 8
+  %864 = shl i64 %826, 2
+  %865 = add i64 %864, %131
+  %866 = inttoptr i64 %865 to ptr
+  %867 = load i32, ptr %866, align 4
+  %868 = shl i64 %824, 2
+  %869 = add i64 %868, %131
+  %870 = inttoptr i64 %869 to ptr
+  store i32 %867, ptr %870, align 4
+  %871 = add nsw i64 %824, 1
+  %872 = icmp eq i64 %843, 0
+  br i1 %872, label %817, label %822
+873:
+  %874 = phi i64 [ %892, %873 ], [ %813, %809 ]
+  %875 = phi i64 [ %893, %873 ], [ %681, %809 ]
+  %876 = shl nsw i64 %875, 4
+  %877 = add nsw i64 %876, %810
+  %878 = add i64 %877, 8
+  %879 = inttoptr i64 %877 to ptr
+  %880 = load i64, ptr %879, align 8
+  %881 = xor i64 %880, -2960836687051489901
+  %882 = inttoptr i64 %878 to ptr
+  %883 = load i64, ptr %882, align 8
+  %884 = xor i64 %883, -7046029254386353131
+  %885 = zext i64 %881 to i128
+  %886 = zext i64 %884 to i128
+  %887 = mul nuw i128 %886, %885
+  %888 = lshr i128 %887, 64
+  %889 = xor i128 %888, %887
+  %890 = trunc i128 %889 to i64
+  %891 = xor i64 %890, -7046029254386353131
+  %892 = add nsw i64 %874, -1
+  %893 = add i64 %875, 1
+  %894 = mul i64 %891, -2960836687051489901
+  %895 = lshr i64 %894, 49
+  %896 = and i64 %895, %685
+  %897 = shl nuw nsw i64 %896, 4
+  %898 = add nsw i64 %897, %684
+  %899 = load <2 x i64>, ptr %879, align 8
+  %900 = inttoptr i64 %898 to ptr
+  store <2 x i64> %899, ptr %900, align 8
+  %901 = icmp samesign ugt i64 %874, 1
+  br i1 %901, label %873, label %815
+902:
+  %903 = phi i64 [ %920, %902 ], [ 0, %815 ]
+  %904 = shl nsw i64 %903, 4
+  %905 = add nsw i64 %904, %130
+  %906 = add i64 %905, 8
+  %907 = inttoptr i64 %905 to ptr
+  %908 = load i64, ptr %907, align 8
+  %909 = xor i64 %908, -2960836687051489901
+  %910 = inttoptr i64 %906 to ptr
+  %911 = load i64, ptr %910, align 8
+  %912 = xor i64 %911, -7046029254386353131
+  %913 = zext i64 %909 to i128
+  %914 = zext i64 %912 to i128
+  %915 = mul nuw i128 %914, %913
+  %916 = lshr i128 %915, 64
+  %917 = xor i128 %916, %915
+  %918 = trunc i128 %917 to i64
+  %919 = xor i64 %918, -7046029254386353131
+  %920 = add nuw nsw i64 %903, 1
+  %921 = mul i64 %919, -2960836687051489901
+  %922 = lshr i64 %921, 49
+  %923 = and i64 %922, %685
+  %924 = shl nuw nsw i64 %923, 4
+  %925 = add nsw i64 %924, %684
+  %926 = shl i64 %903, 3
+  %927 = add i64 %926, %683
+  %928 = inttoptr i64 %927 to ptr
+  store i64 %925, ptr %928, align 8
+  %929 = icmp eq i64 %430, %920
+  br i1 %929, label %930, label %902
+930:
+  %931 = urem i64 %430, 60
+  %932 = icmp ne i64 %931, 0
+  %933 = udiv i64 %430, 60
+  %934 = zext i1 %932 to i64
+  %935 = add nuw nsw i64 %933, %934
+  %936 = icmp eq i64 %935, 0
+  br i1 %936, label %1698, label %937
+937:
+  %938 = sub nsw i64 64, %812
+  br label %939
 939:
-  %940 = sub nsw i64 64, %814
-  br label %941
-941:
-  %942 = phi i64 [ 0, %939 ], [ %873, %872 ]
-  %943 = phi i64 [ %937, %939 ], [ %945, %872 ]
-  %944 = phi i64 [ 0, %939 ], [ %946, %872 ]
-  %945 = add nsw i64 %943, -1
-  %946 = add i64 %944, 60
-  %947 = tail call i64 @llvm.smin.i64(i64 %946, i64 %433)
-  %948 = sub i64 %947, %944
-  %949 = icmp slt i64 %948, 1
-  br i1 %949, label %872, label %950
-950:
-  %951 = phi i64 [ %972, %950 ], [ 0, %941 ]
-  %952 = phi i64 [ %954, %950 ], [ %948, %941 ]
-  %953 = phi i64 [ %955, %950 ], [ %944, %941 ]
-  %954 = add nsw i64 %952, -1
-  %955 = add i64 %953, 1
-  %956 = shl i64 %953, 3
-  %957 = add i64 %956, %685
-  %958 = inttoptr i64 %957 to ptr
-  %959 = load i64, ptr %958, align 8
-  %960 = shl nsw i64 %953, 4
-  %961 = add nsw i64 %960, %130
-  %962 = inttoptr i64 %961 to ptr
+  %940 = phi i64 [ 0, %937 ], [ %818, %817 ]
+  %941 = phi i64 [ %935, %937 ], [ %943, %817 ]
+  %942 = phi i64 [ 0, %937 ], [ %944, %817 ]
+  %943 = add nsw i64 %941, -1
+  %944 = add i64 %942, 60
+  %945 = tail call i64 @llvm.smin.i64(i64 %944, i64 %430)
+  %946 = sub i64 %945, %942
+  %947 = icmp slt i64 %946, 1
+  br i1 %947, label %817, label %948
+948:
+  %949 = phi i64 [ %970, %948 ], [ 0, %939 ]
+  %950 = phi i64 [ %952, %948 ], [ %946, %939 ]
+  %951 = phi i64 [ %953, %948 ], [ %942, %939 ]
+  %952 = add nsw i64 %950, -1
+  %953 = add i64 %951, 1
+  %954 = shl i64 %951, 3
+  %955 = add i64 %954, %683
+  %956 = inttoptr i64 %955 to ptr
+  %957 = load i64, ptr %956, align 8
+  %958 = shl nsw i64 %951, 4
+  %959 = add nsw i64 %958, %130
+  %960 = inttoptr i64 %959 to ptr
+  %961 = load <2 x i64>, ptr %960, align 8
+  %962 = inttoptr i64 %957 to ptr
   %963 = load <2 x i64>, ptr %962, align 8
-  %964 = inttoptr i64 %959 to ptr
-  %965 = load <2 x i64>, ptr %964, align 8
-  %966 = icmp ne <2 x i64> %963, %965
-  %967 = bitcast <2 x i1> %966 to i2
-  %968 = icmp ne i2 %967, 0
-  %969 = zext i1 %968 to i64
-  store <2 x i64> %963, ptr %964, align 8
-  %970 = sub nsw i64 %953, %944
-  %971 = shl nuw i64 %969, %970
-  %972 = or i64 %971, %951
-  %973 = icmp samesign ugt i64 %952, 1
-  br i1 %973, label %950, label %819
-974:
-  %975 = load i64, ptr %21, align 8
-  %976 = load i64, ptr %37, align 8
-  %977 = load i64, ptr %38, align 8
-  %978 = sub i64 %435, %683
-  %979 = icmp slt i64 %978, 1
-  br i1 %979, label %980, label %1045
+  %964 = icmp ne <2 x i64> %961, %963
+  %965 = bitcast <2 x i1> %964 to i2
+  %966 = icmp ne i2 %965, 0
+  %967 = zext i1 %966 to i64
+  store <2 x i64> %961, ptr %962, align 8
+  %968 = sub nsw i64 %951, %942
+  %969 = shl nuw i64 %967, %968
+  %970 = or i64 %969, %949
+  %971 = icmp samesign ugt i64 %950, 1
+  br i1 %971, label %948, label %820
+972:
+  %973 = load i64, ptr %19, align 8
+  %974 = load i64, ptr %35, align 8
+  %975 = load i64, ptr %36, align 8
+  %976 = sub i64 %432, %681
+  %977 = icmp slt i64 %976, 1
+  br i1 %977, label %978, label %1043
+978:
+  %979 = icmp sgt i64 %430, 0
+  br i1 %979, label %1078, label %1698
 980:
-  %981 = icmp sgt i64 %433, 0
-  br i1 %981, label %1080, label %1699
-982:
-  %983 = icmp eq i64 %1161, 0
-  br i1 %983, label %1042, label %984
-984:
-  %985 = phi i64 [ %1040, %984 ], [ %1121, %982 ]
-  %986 = phi i64 [ %1005, %984 ], [ %1161, %982 ]
-  %987 = tail call i64 @llvm.cttz.i64(i64 %986, i1 true)
-  %988 = add nsw i64 %987, %1123
-  %989 = mul nsw i64 %988, 24
-  %990 = add nsw i64 %989, %130
-  %991 = add i64 %990, 8
-  %992 = inttoptr i64 %990 to ptr
-  %993 = load i64, ptr %992, align 8
-  %994 = xor i64 %993, -2960836687051489901
-  %995 = inttoptr i64 %991 to ptr
-  %996 = load i64, ptr %995, align 8
-  %997 = xor i64 %996, -7046029254386353131
-  %998 = zext i64 %994 to i128
-  %999 = zext i64 %997 to i128
-  %1000 = mul nuw i128 %999, %998
-  %1001 = lshr i128 %1000, 64
-  %1002 = xor i128 %1001, %1000
-  %1003 = trunc i128 %1002 to i64
-  %1004 = add nsw i64 %986, -1
-  %1005 = and i64 %1004, %986
-  %1006 = add i64 %990, 16
-  %1007 = inttoptr i64 %1006 to ptr
-  %1008 = load i64, ptr %1007, align 8
-  %1009 = xor i64 %1008, %1003
-  %1010 = lshr i64 %1009, 32
-  %1011 = xor i64 %1010, %1009
-  %1012 = mul i64 %1011, -2960836687051489901
-  %1013 = lshr i64 %1012, 32
-  %1014 = xor i64 %1013, %1012
-  %1015 = mul i64 %1014, -2960836687051489901
-  %1016 = lshr i64 %1015, 32
-  %1017 = xor i64 %1016, %1015
-  %1018 = or i64 %1017, 4294967296
-  %1019 = shl i64 %985, 3
-  %1020 = add i64 %1019, %684
-  %1021 = inttoptr i64 %1020 to ptr
-  store i64 %1018, ptr %1021, align 8
-  %1022 = lshr i64 %1018, %1119
-  %1023 = shl nsw i64 %1022, 6
-  %1024 = add nsw i64 %1023, %976
-  %1025 = inttoptr i64 %1024 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1025, i32 0, i32 3, i32 1)
-  %1026 = mul nsw i64 %985, 24
-  %1027 = add nsw i64 %1026, %130
-  %1028 = load <2 x i64>, ptr %992, align 8
-  %1029 = inttoptr i64 %1027 to ptr
-  store <2 x i64> %1028, ptr %1029, align 8
-  %1030 = load i64, ptr %1007, align 8
-  %1031 = add i64 %1027, 16
-  %1032 = inttoptr i64 %1031 to ptr
-  store i64 %1030, ptr %1032, align 8
-  %1033 = shl i64 %988, 2
-  %1034 = add i64 %1033, %131
-  %1035 = inttoptr i64 %1034 to ptr
-  %1036 = load i32, ptr %1035, align 4
-  %1037 = shl i64 %985, 2
-  %1038 = add i64 %1037, %131
-  %1039 = inttoptr i64 %1038 to ptr
-  store i32 %1036, ptr %1039, align 4
-  %1040 = add nsw i64 %985, 1
-  %1041 = icmp eq i64 %1005, 0
-  br i1 %1041, label %1042, label %984
-1042:
-  %1043 = phi i64 [ %1121, %982 ], [ %1121, %1120 ], [ %1040, %984 ]
-  %1044 = icmp samesign ugt i64 %1122, 1
-  br i1 %1044, label %1120, label %1699
-1045:
-  %1046 = phi i64 [ %1067, %1045 ], [ %978, %974 ]
-  %1047 = phi i64 [ %1068, %1045 ], [ %683, %974 ]
-  %1048 = mul nsw i64 %1047, 24
-  %1049 = add nsw i64 %1048, %975
-  %1050 = add i64 %1049, 16
-  %1051 = inttoptr i64 %1050 to ptr
-  %1052 = load i64, ptr %1051, align 8
-  %1053 = add i64 %1049, 8
-  %1054 = inttoptr i64 %1049 to ptr
-  %1055 = load i64, ptr %1054, align 8
-  %1056 = xor i64 %1055, -2960836687051489901
-  %1057 = inttoptr i64 %1053 to ptr
-  %1058 = load i64, ptr %1057, align 8
-  %1059 = xor i64 %1058, -7046029254386353131
-  %1060 = zext i64 %1056 to i128
-  %1061 = zext i64 %1059 to i128
-  %1062 = mul nuw i128 %1061, %1060
-  %1063 = lshr i128 %1062, 64
-  %1064 = xor i128 %1063, %1062
-  %1065 = trunc i128 %1064 to i64
-  %1066 = xor i64 %1052, %1065
-  %1067 = add nsw i64 %1046, -1
-  %1068 = add i64 %1047, 1
-  %1069 = mul i64 %1066, -2960836687051489901
-  %1070 = lshr i64 %1069, 49
-  %1071 = and i64 %1070, %687
-  %1072 = mul nuw nsw i64 %1071, 24
-  %1073 = add nsw i64 %1072, %686
-  %1074 = load <2 x i64>, ptr %1054, align 8
-  %1075 = inttoptr i64 %1073 to ptr
-  store <2 x i64> %1074, ptr %1075, align 8
-  %1076 = load i64, ptr %1051, align 8
-  %1077 = add i64 %1073, 16
-  %1078 = inttoptr i64 %1077 to ptr
-  store i64 %1076, ptr %1078, align 8
-  %1079 = icmp samesign ugt i64 %1046, 1
-  br i1 %1079, label %1045, label %980
-1080:
-  %1081 = phi i64 [ %1101, %1080 ], [ 0, %980 ]
-  %1082 = mul nuw nsw i64 %1081, 24
-  %1083 = add nsw i64 %1082, %130
-  %1084 = add i64 %1083, 16
-  %1085 = inttoptr i64 %1084 to ptr
-  %1086 = load i64, ptr %1085, align 8
-  %1087 = add i64 %1083, 8
-  %1088 = inttoptr i64 %1083 to ptr
-  %1089 = load i64, ptr %1088, align 8
-  %1090 = xor i64 %1089, -2960836687051489901
-  %1091 = inttoptr i64 %1087 to ptr
-  %1092 = load i64, ptr %1091, align 8
-  %1093 = xor i64 %1092, -7046029254386353131
-  %1094 = zext i64 %1090 to i128
-  %1095 = zext i64 %1093 to i128
-  %1096 = mul nuw i128 %1095, %1094
-  %1097 = lshr i128 %1096, 64
-  %1098 = xor i128 %1097, %1096
-  %1099 = trunc i128 %1098 to i64
-  %1100 = xor i64 %1086, %1099
-  %1101 = add nuw nsw i64 %1081, 1
-  %1102 = mul i64 %1100, -2960836687051489901
-  %1103 = lshr i64 %1102, 49
-  %1104 = and i64 %1103, %687
-  %1105 = mul nuw nsw i64 %1104, 24
-  %1106 = add nsw i64 %1105, %686
-  %1107 = shl i64 %1081, 3
-  %1108 = add i64 %1107, %685
-  %1109 = inttoptr i64 %1108 to ptr
-  store i64 %1106, ptr %1109, align 8
-  %1110 = icmp eq i64 %433, %1101
-  br i1 %1110, label %1111, label %1080
-1111:
-  %1112 = urem i64 %433, 60
-  %1113 = icmp ne i64 %1112, 0
-  %1114 = udiv i64 %433, 60
-  %1115 = zext i1 %1113 to i64
-  %1116 = add nuw nsw i64 %1114, %1115
-  %1117 = icmp eq i64 %1116, 0
-  br i1 %1117, label %1699, label %1118
+  %981 = phi i64 [ %1119, %983 ], [ %1119, %1118 ], [ %1041, %985 ]
+  %982 = icmp samesign ugt i64 %1120, 1
+  br i1 %982, label %1118, label %1698
+983:
+  %984 = icmp eq i64 %1159, 0
+  br i1 %984, label %980, label %985
+985:
+  %986 = phi i64 [ %1006, %985 ], [ %1159, %983 ]
+  %987 = phi i64 [ %1041, %985 ], [ %1119, %983 ]
+  %988 = tail call i64 @llvm.cttz.i64(i64 %986, i1 true)
+  %989 = add nsw i64 %988, %1121
+  %990 = mul nsw i64 %989, 24
+  %991 = add nsw i64 %990, %130
+  %992 = add i64 %991, 8
+  %993 = inttoptr i64 %991 to ptr
+  %994 = load i64, ptr %993, align 8
+  %995 = xor i64 %994, -2960836687051489901
+  %996 = inttoptr i64 %992 to ptr
+  %997 = load i64, ptr %996, align 8
+  %998 = xor i64 %997, -7046029254386353131
+  %999 = zext i64 %995 to i128
+  %1000 = zext i64 %998 to i128
+  %1001 = mul nuw i128 %1000, %999
+  %1002 = lshr i128 %1001, 64
+  %1003 = xor i128 %1002, %1001
+  %1004 = trunc i128 %1003 to i64
+  %1005 = add nsw i64 %986, -1
+  %1006 = and i64 %1005, %986
+  %1007 = add i64 %991, 16
+  %1008 = inttoptr i64 %1007 to ptr
+  %1009 = load i64, ptr %1008, align 8
+  %1010 = xor i64 %1009, %1004
+  %1011 = lshr i64 %1010, 32
+  %1012 = xor i64 %1011, %1010
+  %1013 = mul i64 %1012, -2960836687051489901
+  %1014 = lshr i64 %1013, 32
+  %1015 = xor i64 %1014, %1013
+  %1016 = mul i64 %1015, -2960836687051489901
+  %1017 = lshr i64 %1016, 32
+  %1018 = xor i64 %1017, %1016
+  %1019 = or i64 %1018, 4294967296
+  %1020 = shl i64 %987, 3
+  %1021 = add i64 %1020, %682
+  %1022 = inttoptr i64 %1021 to ptr
+  store i64 %1019, ptr %1022, align 8
+  %1023 = lshr i64 %1019, %1117
+  %1024 = shl nsw i64 %1023, 6
+  %1025 = add nsw i64 %1024, %974
+  %1026 = inttoptr i64 %1025 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1026, i32 0, i32 3, i32 1)
+  %1027 = mul nsw i64 %987, 24
+  %1028 = add nsw i64 %1027, %130
+  %1029 = load <2 x i64>, ptr %993, align 8
+  %1030 = inttoptr i64 %1028 to ptr
+  store <2 x i64> %1029, ptr %1030, align 8
+  %1031 = load i64, ptr %1008, align 8
+  %1032 = add i64 %1028, 16
+  %1033 = inttoptr i64 %1032 to ptr
+  store i64 %1031, ptr %1033, align 8
+  %1034 = shl i64 %989, 2
+  %1035 = add i64 %1034, %131
+  %1036 = inttoptr i64 %1035 to ptr
+  %1037 = load i32, ptr %1036, align 4
+  %1038 = shl i64 %987, 2
+  %1039 = add i64 %1038, %131
+  %1040 = inttoptr i64 %1039 to ptr
+  store i32 %1037, ptr %1040, align 4
+  %1041 = add nsw i64 %987, 1
+  %1042 = icmp eq i64 %1006, 0
+  br i1 %1042, label %980, label %985
+1043:
+  %1044 = phi i64 [ %1065, %1043 ], [ %976, %972 ]
+  %1045 = phi i64 [ %1066, %1043 ], [ %681, %972 ]
+  %1046 = mul nsw i64 %1045, 24
+  %1047 = add nsw i64 %1046, %973
+  %1048 = add i64 %1047, 16
+  %1049 = inttoptr i64 %1048 to ptr
+  %1050 = load i64, ptr %1049, align 8
+  %1051 = add i64 %1047, 8
+  %1052 = inttoptr i64 %1047 to ptr
+  %1053 = load i64, ptr %1052, align 8
+  %1054 = xor i64 %1053, -2960836687051489901
+  %1055 = inttoptr i64 %1051 to ptr
+  %1056 = load i64, ptr %1055, align 8
+  %1057 = xor i64 %1056, -7046029254386353131
+  %1058 = zext i64 %1054 to i128
+  %1059 = zext i64 %1057 to i128
+  %1060 = mul nuw i128 %1059, %1058
+  %1061 = lshr i128 %1060, 64
+  %1062 = xor i128 %1061, %1060
+  %1063 = trunc i128 %1062 to i64
+  %1064 = xor i64 %1050, %1063
+  %1065 = add nsw i64 %1044, -1
+  %1066 = add i64 %1045, 1
+  %1067 = mul i64 %1064, -2960836687051489901
+  %1068 = lshr i64 %1067, 49
+  %1069 = and i64 %1068, %685
+  %1070 = mul nuw nsw i64 %1069, 24
+  %1071 = add nsw i64 %1070, %684
+  %1072 = load <2 x i64>, ptr %1052, align 8
+  %1073 = inttoptr i64 %1071 to ptr
+  store <2 x i64> %1072, ptr %1073, align 8
+  %1074 = load i64, ptr %1049, align 8
+  %1075 = add i64 %1071, 16
+  %1076 = inttoptr i64 %1075 to ptr
+  store i64 %1074, ptr %1076, align 8
+  %1077 = icmp samesign ugt i64 %1044, 1
+  br i1 %1077, label %1043, label %978
+1078:
+  %1079 = phi i64 [ %1099, %1078 ], [ 0, %978 ]
+  %1080 = mul nuw nsw i64 %1079, 24
+  %1081 = add nsw i64 %1080, %130
+  %1082 = add i64 %1081, 16
+  %1083 = inttoptr i64 %1082 to ptr
+  %1084 = load i64, ptr %1083, align 8
+  %1085 = add i64 %1081, 8
+  %1086 = inttoptr i64 %1081 to ptr
+  %1087 = load i64, ptr %1086, align 8
+  %1088 = xor i64 %1087, -2960836687051489901
+  %1089 = inttoptr i64 %1085 to ptr
+  %1090 = load i64, ptr %1089, align 8
+  %1091 = xor i64 %1090, -7046029254386353131
+  %1092 = zext i64 %1088 to i128
+  %1093 = zext i64 %1091 to i128
+  %1094 = mul nuw i128 %1093, %1092
+  %1095 = lshr i128 %1094, 64
+  %1096 = xor i128 %1095, %1094
+  %1097 = trunc i128 %1096 to i64
+  %1098 = xor i64 %1084, %1097
+  %1099 = add nuw nsw i64 %1079, 1
+  %1100 = mul i64 %1098, -2960836687051489901
+  %1101 = lshr i64 %1100, 49
+  %1102 = and i64 %1101, %685
+  %1103 = mul nuw nsw i64 %1102, 24
+  %1104 = add nsw i64 %1103, %684
+  %1105 = shl i64 %1079, 3
+  %1106 = add i64 %1105, %683
+  %1107 = inttoptr i64 %1106 to ptr
+  store i64 %1104, ptr %1107, align 8
+  %1108 = icmp eq i64 %430, %1099
+  br i1 %1108, label %1109, label %1078
+1109:
+  %1110 = urem i64 %430, 60
+  %1111 = icmp ne i64 %1110, 0
+  %1112 = udiv i64 %430, 60
+  %1113 = zext i1 %1111 to i64
+  %1114 = add nuw nsw i64 %1112, %1113
+  %1115 = icmp eq i64 %1114, 0
+  br i1 %1115, label %1698, label %1116
+1116:
+  %1117 = sub nsw i64 64, %975
+  br label %1118
 1118:
-  %1119 = sub nsw i64 64, %977
-  br label %1120
-1120:
-  %1121 = phi i64 [ 0, %1118 ], [ %1043, %1042 ]
-  %1122 = phi i64 [ %1116, %1118 ], [ %1124, %1042 ]
-  %1123 = phi i64 [ 0, %1118 ], [ %1125, %1042 ]
-  %1124 = add nsw i64 %1122, -1
-  %1125 = add i64 %1123, 60
-  %1126 = tail call i64 @llvm.smin.i64(i64 %1125, i64 %433)
-  %1127 = sub i64 %1126, %1123
-  %1128 = icmp slt i64 %1127, 1
-  br i1 %1128, label %1042, label %1129
-1129:
-  %1130 = phi i64 [ %1161, %1129 ], [ 0, %1120 ]
-  %1131 = phi i64 [ %1133, %1129 ], [ %1127, %1120 ]
-  %1132 = phi i64 [ %1134, %1129 ], [ %1123, %1120 ]
-  %1133 = add nsw i64 %1131, -1
-  %1134 = add i64 %1132, 1
-  %1135 = shl i64 %1132, 3
-  %1136 = add i64 %1135, %685
-  %1137 = inttoptr i64 %1136 to ptr
-  %1138 = load i64, ptr %1137, align 8
-  %1139 = mul nsw i64 %1132, 24
-  %1140 = add nsw i64 %1139, %130
-  %1141 = inttoptr i64 %1140 to ptr
+  %1119 = phi i64 [ 0, %1116 ], [ %981, %980 ]
+  %1120 = phi i64 [ %1114, %1116 ], [ %1122, %980 ]
+  %1121 = phi i64 [ 0, %1116 ], [ %1123, %980 ]
+  %1122 = add nsw i64 %1120, -1
+  %1123 = add i64 %1121, 60
+  %1124 = tail call i64 @llvm.smin.i64(i64 %1123, i64 %430)
+  %1125 = sub i64 %1124, %1121
+  %1126 = icmp slt i64 %1125, 1
+  br i1 %1126, label %980, label %1127
+1127:
+  %1128 = phi i64 [ %1159, %1127 ], [ 0, %1118 ]
+  %1129 = phi i64 [ %1131, %1127 ], [ %1125, %1118 ]
+  %1130 = phi i64 [ %1132, %1127 ], [ %1121, %1118 ]
+  %1131 = add nsw i64 %1129, -1
+  %1132 = add i64 %1130, 1
+  %1133 = shl i64 %1130, 3
+  %1134 = add i64 %1133, %683
+  %1135 = inttoptr i64 %1134 to ptr
+  %1136 = load i64, ptr %1135, align 8
+  %1137 = mul nsw i64 %1130, 24
+  %1138 = add nsw i64 %1137, %130
+  %1139 = inttoptr i64 %1138 to ptr
+  %1140 = load <2 x i64>, ptr %1139, align 8
+  %1141 = inttoptr i64 %1136 to ptr
   %1142 = load <2 x i64>, ptr %1141, align 8
-  %1143 = inttoptr i64 %1138 to ptr
-  %1144 = load <2 x i64>, ptr %1143, align 8
-  %1145 = icmp ne <2 x i64> %1142, %1144
-  %1146 = bitcast <2 x i1> %1145 to i2
-  %1147 = add i64 %1140, 16
-  %1148 = inttoptr i64 %1147 to ptr
-  %1149 = load i64, ptr %1148, align 8
-  %1150 = add i64 %1138, 16
-  %1151 = inttoptr i64 %1150 to ptr
-  %1152 = load i64, ptr %1151, align 8
-  %1153 = icmp ne i64 %1149, %1152
-  %1154 = zext i1 %1153 to i2
-  %1155 = or i2 %1154, %1146
-  %1156 = icmp ne i2 %1155, 0
-  %1157 = zext i1 %1156 to i64
-  store <2 x i64> %1142, ptr %1143, align 8
-  %1158 = load i64, ptr %1148, align 8
-  store i64 %1158, ptr %1151, align 8
-  %1159 = sub nsw i64 %1132, %1123
-  %1160 = shl nuw i64 %1157, %1159
-  %1161 = or i64 %1160, %1130
-  %1162 = icmp samesign ugt i64 %1131, 1
-  br i1 %1162, label %1129, label %982
-1163:
-  %1164 = load i64, ptr %21, align 8
-  %1165 = load i64, ptr %37, align 8
-  %1166 = load i64, ptr %38, align 8
-  %1167 = sub i64 %435, %683
-  %1168 = icmp slt i64 %1167, 1
-  br i1 %1168, label %1205, label %1317
-1169:
-  %1170 = add nsw i64 %1318, -1
-  %1171 = add i64 %1319, 1
-  %1172 = mul i64 %1203, -2960836687051489901
-  %1173 = lshr i64 %1172, 49
-  %1174 = and i64 %1173, %687
-  %1175 = shl nuw nsw i64 %1174, 5
-  %1176 = add nsw i64 %1175, %686
-  %1177 = inttoptr i64 %1321 to ptr
-  %1178 = load <4 x i64>, ptr %1177, align 8
-  %1179 = inttoptr i64 %1176 to ptr
-  store <4 x i64> %1178, ptr %1179, align 8
-  %1180 = icmp sgt i64 %1318, 1
-  br i1 %1180, label %1317, label %1205
-1181:
-  %1182 = phi i64 [ -7046029254386353131, %1317 ], [ %1203, %1181 ]
-  %1183 = phi i64 [ 2, %1317 ], [ %1185, %1181 ]
-  %1184 = phi i64 [ 0, %1317 ], [ %1186, %1181 ]
-  %1185 = add nsw i64 %1183, -1
-  %1186 = add nuw nsw i64 %1184, 2
-  %1187 = shl i64 %1184, 3
-  %1188 = add i64 %1187, %1321
-  %1189 = inttoptr i64 %1188 to ptr
-  %1190 = load i64, ptr %1189, align 8
-  %1191 = xor i64 %1190, -2960836687051489901
-  %1192 = add i64 %1322, %1187
-  %1193 = inttoptr i64 %1192 to ptr
-  %1194 = load i64, ptr %1193, align 8
-  %1195 = add nuw nsw i64 %1184, -7046029254386353131
-  %1196 = xor i64 %1194, %1195
-  %1197 = zext i64 %1191 to i128
-  %1198 = zext i64 %1196 to i128
-  %1199 = mul nuw i128 %1198, %1197
-  %1200 = lshr i128 %1199, 64
-  %1201 = xor i128 %1200, %1199
-  %1202 = trunc i128 %1201 to i64
-  %1203 = xor i64 %1182, %1202
-  %1204 = icmp samesign ugt i64 %1183, 1
-  br i1 %1204, label %1181, label %1169
+  %1143 = icmp ne <2 x i64> %1140, %1142
+  %1144 = bitcast <2 x i1> %1143 to i2
+  %1145 = add i64 %1138, 16
+  %1146 = inttoptr i64 %1145 to ptr
+  %1147 = load i64, ptr %1146, align 8
+  %1148 = add i64 %1136, 16
+  %1149 = inttoptr i64 %1148 to ptr
+  %1150 = load i64, ptr %1149, align 8
+  %1151 = icmp ne i64 %1147, %1150
+  %1152 = zext i1 %1151 to i2
+  %1153 = or i2 %1152, %1144
+  %1154 = icmp ne i2 %1153, 0
+  %1155 = zext i1 %1154 to i64
+  store <2 x i64> %1140, ptr %1141, align 8
+  %1156 = load i64, ptr %1146, align 8
+  store i64 %1156, ptr %1149, align 8
+  %1157 = sub nsw i64 %1130, %1121
+  %1158 = shl nuw i64 %1155, %1157
+  %1159 = or i64 %1158, %1128
+  %1160 = icmp samesign ugt i64 %1129, 1
+  br i1 %1160, label %1127, label %983
+1161:
+  %1162 = load i64, ptr %19, align 8
+  %1163 = load i64, ptr %35, align 8
+  %1164 = load i64, ptr %36, align 8
+  %1165 = sub i64 %432, %681
+  %1166 = icmp slt i64 %1165, 1
+  br i1 %1166, label %1203, label %1315
+1167:
+  %1168 = add nsw i64 %1316, -1
+  %1169 = add i64 %1317, 1
+  %1170 = mul i64 %1201, -2960836687051489901
+  %1171 = lshr i64 %1170, 49
+  %1172 = and i64 %1171, %685
+  %1173 = shl nuw nsw i64 %1172, 5
+  %1174 = add nsw i64 %1173, %684
+  %1175 = inttoptr i64 %1319 to ptr
+  %1176 = load <4 x i64>, ptr %1175, align 8
+  %1177 = inttoptr i64 %1174 to ptr
+  store <4 x i64> %1176, ptr %1177, align 8
+  %1178 = icmp sgt i64 %1316, 1
+  br i1 %1178, label %1315, label %1203
+1179:
+  %1180 = phi i64 [ -7046029254386353131, %1315 ], [ %1201, %1179 ]
+  %1181 = phi i64 [ 2, %1315 ], [ %1183, %1179 ]
+  %1182 = phi i64 [ 0, %1315 ], [ %1184, %1179 ]
+  %1183 = add nsw i64 %1181, -1
+  %1184 = add nuw nsw i64 %1182, 2
+  %1185 = shl i64 %1182, 3
+  %1186 = add i64 %1185, %1319
+  %1187 = inttoptr i64 %1186 to ptr
+  %1188 = load i64, ptr %1187, align 8
+  %1189 = xor i64 %1188, -2960836687051489901
+  %1190 = add i64 %1320, %1185
+  %1191 = inttoptr i64 %1190 to ptr
+  %1192 = load i64, ptr %1191, align 8
+  %1193 = add nuw nsw i64 %1182, -7046029254386353131
+  %1194 = xor i64 %1192, %1193
+  %1195 = zext i64 %1189 to i128
+  %1196 = zext i64 %1194 to i128
+  %1197 = mul nuw i128 %1196, %1195
+  %1198 = lshr i128 %1197, 64
+  %1199 = xor i128 %1198, %1197
+  %1200 = trunc i128 %1199 to i64
+  %1201 = xor i64 %1180, %1200
+  %1202 = icmp samesign ugt i64 %1181, 1
+  br i1 %1202, label %1179, label %1167
+1203:
+  %1204 = icmp sgt i64 %430, 0
+  br i1 %1204, label %1321, label %1698
 1205:
-  %1206 = icmp sgt i64 %433, 0
-  br i1 %1206, label %1323, label %1699
-1207:
-  %1208 = add nuw nsw i64 %1324, 1
-  %1209 = mul i64 %1240, -2960836687051489901
-  %1210 = lshr i64 %1209, 49
-  %1211 = and i64 %1210, %687
-  %1212 = shl nuw nsw i64 %1211, 5
-  %1213 = add nsw i64 %1212, %686
-  %1214 = shl i64 %1324, 3
-  %1215 = add i64 %1214, %685
-  %1216 = inttoptr i64 %1215 to ptr
-  store i64 %1213, ptr %1216, align 8
-  %1217 = icmp eq i64 %433, %1208
-  br i1 %1217, label %1242, label %1323
-1218:
-  %1219 = phi i64 [ -7046029254386353131, %1323 ], [ %1240, %1218 ]
-  %1220 = phi i64 [ 2, %1323 ], [ %1222, %1218 ]
-  %1221 = phi i64 [ 0, %1323 ], [ %1223, %1218 ]
-  %1222 = add nsw i64 %1220, -1
-  %1223 = add nuw nsw i64 %1221, 2
-  %1224 = shl i64 %1221, 3
-  %1225 = add i64 %1224, %1326
-  %1226 = inttoptr i64 %1225 to ptr
-  %1227 = load i64, ptr %1226, align 8
-  %1228 = xor i64 %1227, -2960836687051489901
-  %1229 = add i64 %1327, %1224
-  %1230 = inttoptr i64 %1229 to ptr
-  %1231 = load i64, ptr %1230, align 8
-  %1232 = add nuw nsw i64 %1221, -7046029254386353131
-  %1233 = xor i64 %1231, %1232
-  %1234 = zext i64 %1228 to i128
-  %1235 = zext i64 %1233 to i128
-  %1236 = mul nuw i128 %1235, %1234
-  %1237 = lshr i128 %1236, 64
-  %1238 = xor i128 %1237, %1236
-  %1239 = trunc i128 %1238 to i64
-  %1240 = xor i64 %1219, %1239
-  %1241 = icmp samesign ugt i64 %1220, 1
-  br i1 %1241, label %1218, label %1207
-1242:
-  %1243 = urem i64 %433, 60
-  %1244 = icmp ne i64 %1243, 0
-  %1245 = udiv i64 %433, 60
-  %1246 = zext i1 %1244 to i64
-  %1247 = add nuw nsw i64 %1245, %1246
-  %1248 = icmp eq i64 %1247, 0
-  br i1 %1248, label %1699, label %1328
-1249:
-  %1250 = icmp eq i64 %1361, 0
-  br i1 %1250, label %1314, label %1251
-1251:
-  %1252 = phi i64 [ %1290, %1259 ], [ %1331, %1249 ]
-  %1253 = phi i64 [ %1261, %1259 ], [ %1361, %1249 ]
-  %1254 = tail call i64 @llvm.cttz.i64(i64 %1253, i1 true)
-  %1255 = add nsw i64 %1254, %1333
-  %1256 = shl nsw i64 %1255, 5
-  %1257 = add nsw i64 %1256, %130
-  %1258 = add i64 %1257, 8
-  br label %1292
-1259:
-  %1260 = add nsw i64 %1253, -1
-  %1261 = and i64 %1260, %1253
-  %1262 = lshr i64 %1312, 32
-  %1263 = xor i64 %1262, %1312
-  %1264 = mul i64 %1263, -2960836687051489901
-  %1265 = lshr i64 %1264, 32
-  %1266 = xor i64 %1265, %1264
-  %1267 = mul i64 %1266, -2960836687051489901
-  %1268 = lshr i64 %1267, 32
-  %1269 = xor i64 %1268, %1267
-  %1270 = or i64 %1269, 4294967296
-  %1271 = shl i64 %1252, 3
-  %1272 = add i64 %1271, %684
-  %1273 = inttoptr i64 %1272 to ptr
-  store i64 %1270, ptr %1273, align 8
-  %1274 = lshr i64 %1270, %1329
-  %1275 = shl nsw i64 %1274, 6
-  %1276 = add nsw i64 %1275, %1165
-  %1277 = inttoptr i64 %1276 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1277, i32 0, i32 3, i32 1)
-  %1278 = shl nsw i64 %1252, 5
-  %1279 = add nsw i64 %1278, %130
-  %1280 = inttoptr i64 %1257 to ptr
-  %1281 = load <4 x i64>, ptr %1280, align 8
-  %1282 = inttoptr i64 %1279 to ptr
-  store <4 x i64> %1281, ptr %1282, align 8
-  %1283 = shl i64 %1255, 2
-  %1284 = add i64 %1283, %131
-  %1285 = inttoptr i64 %1284 to ptr
-  %1286 = load i32, ptr %1285, align 4
-  %1287 = shl i64 %1252, 2
-  %1288 = add i64 %1287, %131
-  %1289 = inttoptr i64 %1288 to ptr
-  store i32 %1286, ptr %1289, align 4
-  %1290 = add nsw i64 %1252, 1
-  %1291 = icmp eq i64 %1261, 0
-  br i1 %1291, label %1314, label %1251
-1292:
-  %1293 = phi i64 [ -7046029254386353131, %1251 ], [ %1312, %1292 ]
-  %1294 = phi i64 [ 2, %1251 ], [ %1296, %1292 ]
-  %1295 = phi i64 [ 0, %1251 ], [ %1297, %1292 ]
-  %1296 = add nsw i64 %1294, -1
-  %1297 = add nuw nsw i64 %1295, 2
-  %1298 = shl i64 %1295, 3
-  %1299 = add i64 %1298, %1257
-  %1300 = inttoptr i64 %1299 to ptr
-  %1301 = load i64, ptr %1300, align 8
-  %1302 = xor i64 %1301, -2960836687051489901
-  %1303 = add i64 %1258, %1298
-  %1304 = inttoptr i64 %1303 to ptr
-  %1305 = load i64, ptr %1304, align 8
-  %1306 = xor i64 %1305, %1293
-  %1307 = zext i64 %1302 to i128
-  %1308 = zext i64 %1306 to i128
-  %1309 = mul nuw i128 %1308, %1307
-  %1310 = lshr i128 %1309, 64
-  %1311 = xor i128 %1310, %1309
-  %1312 = trunc i128 %1311 to i64
-  %1313 = icmp samesign ugt i64 %1294, 1
-  br i1 %1313, label %1292, label %1259
-1314:
-  %1315 = phi i64 [ %1331, %1249 ], [ %1331, %1330 ], [ %1290, %1259 ]
-  %1316 = icmp sgt i64 %1332, 1
-  br i1 %1316, label %1330, label %1699
-1317:
-  %1318 = phi i64 [ %1170, %1169 ], [ %1167, %1163 ]
-  %1319 = phi i64 [ %1171, %1169 ], [ %683, %1163 ]
-  %1320 = shl nsw i64 %1319, 5
-  %1321 = add nsw i64 %1320, %1164
-  %1322 = add i64 %1321, 8
-  br label %1181
-1323:
-  %1324 = phi i64 [ %1208, %1207 ], [ 0, %1205 ]
-  %1325 = shl nsw i64 %1324, 5
-  %1326 = add nsw i64 %1325, %130
-  %1327 = add i64 %1326, 8
-  br label %1218
+  %1206 = add nuw nsw i64 %1322, 1
+  %1207 = mul i64 %1238, -2960836687051489901
+  %1208 = lshr i64 %1207, 49
+  %1209 = and i64 %1208, %685
+  %1210 = shl nuw nsw i64 %1209, 5
+  %1211 = add nsw i64 %1210, %684
+  %1212 = shl i64 %1322, 3
+  %1213 = add i64 %1212, %683
+  %1214 = inttoptr i64 %1213 to ptr
+  store i64 %1211, ptr %1214, align 8
+  %1215 = icmp eq i64 %430, %1206
+  br i1 %1215, label %1240, label %1321
+1216:
+  %1217 = phi i64 [ -7046029254386353131, %1321 ], [ %1238, %1216 ]
+  %1218 = phi i64 [ 2, %1321 ], [ %1220, %1216 ]
+  %1219 = phi i64 [ 0, %1321 ], [ %1221, %1216 ]
+  %1220 = add nsw i64 %1218, -1
+  %1221 = add nuw nsw i64 %1219, 2
+  %1222 = shl i64 %1219, 3
+  %1223 = add i64 %1222, %1324
+  %1224 = inttoptr i64 %1223 to ptr
+  %1225 = load i64, ptr %1224, align 8
+  %1226 = xor i64 %1225, -2960836687051489901
+  %1227 = add i64 %1325, %1222
+  %1228 = inttoptr i64 %1227 to ptr
+  %1229 = load i64, ptr %1228, align 8
+  %1230 = add nuw nsw i64 %1219, -7046029254386353131
+  %1231 = xor i64 %1229, %1230
+  %1232 = zext i64 %1226 to i128
+  %1233 = zext i64 %1231 to i128
+  %1234 = mul nuw i128 %1233, %1232
+  %1235 = lshr i128 %1234, 64
+  %1236 = xor i128 %1235, %1234
+  %1237 = trunc i128 %1236 to i64
+  %1238 = xor i64 %1217, %1237
+  %1239 = icmp samesign ugt i64 %1218, 1
+  br i1 %1239, label %1216, label %1205
+1240:
+  %1241 = urem i64 %430, 60
+  %1242 = icmp ne i64 %1241, 0
+  %1243 = udiv i64 %430, 60
+  %1244 = zext i1 %1242 to i64
+  %1245 = add nuw nsw i64 %1243, %1244
+  %1246 = icmp eq i64 %1245, 0
+  br i1 %1246, label %1698, label %1326
+1247:
+  %1248 = phi i64 [ %1329, %1250 ], [ %1329, %1328 ], [ %1291, %1260 ]
+  %1249 = icmp sgt i64 %1330, 1
+  br i1 %1249, label %1328, label %1698
+1250:
+  %1251 = icmp eq i64 %1359, 0
+  br i1 %1251, label %1247, label %1252
+1252:
+  %1253 = phi i64 [ %1262, %1260 ], [ %1359, %1250 ]
+  %1254 = phi i64 [ %1291, %1260 ], [ %1329, %1250 ]
+  %1255 = tail call i64 @llvm.cttz.i64(i64 %1253, i1 true)
+  %1256 = add nsw i64 %1255, %1331
+  %1257 = shl nsw i64 %1256, 5
+  %1258 = add nsw i64 %1257, %130
+  %1259 = add i64 %1258, 8
+  br label %1293
+1260:
+  %1261 = add nsw i64 %1253, -1
+  %1262 = and i64 %1261, %1253
+  %1263 = lshr i64 %1313, 32
+  %1264 = xor i64 %1263, %1313
+  %1265 = mul i64 %1264, -2960836687051489901
+  %1266 = lshr i64 %1265, 32
+  %1267 = xor i64 %1266, %1265
+  %1268 = mul i64 %1267, -2960836687051489901
+  %1269 = lshr i64 %1268, 32
+  %1270 = xor i64 %1269, %1268
+  %1271 = or i64 %1270, 4294967296
+  %1272 = shl i64 %1254, 3
+  %1273 = add i64 %1272, %682
+  %1274 = inttoptr i64 %1273 to ptr
+  store i64 %1271, ptr %1274, align 8
+  %1275 = lshr i64 %1271, %1327
+  %1276 = shl nsw i64 %1275, 6
+  %1277 = add nsw i64 %1276, %1163
+  %1278 = inttoptr i64 %1277 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1278, i32 0, i32 3, i32 1)
+  %1279 = shl nsw i64 %1254, 5
+  %1280 = add nsw i64 %1279, %130
+  %1281 = inttoptr i64 %1258 to ptr
+  %1282 = load <4 x i64>, ptr %1281, align 8
+  %1283 = inttoptr i64 %1280 to ptr
+  store <4 x i64> %1282, ptr %1283, align 8
+  %1284 = shl i64 %1256, 2
+  %1285 = add i64 %1284, %131
+  %1286 = inttoptr i64 %1285 to ptr
+  %1287 = load i32, ptr %1286, align 4
+  %1288 = shl i64 %1254, 2
+  %1289 = add i64 %1288, %131
+  %1290 = inttoptr i64 %1289 to ptr
+  store i32 %1287, ptr %1290, align 4
+  %1291 = add nsw i64 %1254, 1
+  %1292 = icmp eq i64 %1262, 0
+  br i1 %1292, label %1247, label %1252
+1293:
+  %1294 = phi i64 [ -7046029254386353131, %1252 ], [ %1313, %1293 ]
+  %1295 = phi i64 [ 2, %1252 ], [ %1297, %1293 ]
+  %1296 = phi i64 [ 0, %1252 ], [ %1298, %1293 ]
+  %1297 = add nsw i64 %1295, -1
+  %1298 = add nuw nsw i64 %1296, 2
+  %1299 = shl i64 %1296, 3
+  %1300 = add i64 %1299, %1258
+  %1301 = inttoptr i64 %1300 to ptr
+  %1302 = load i64, ptr %1301, align 8
+  %1303 = xor i64 %1302, -2960836687051489901
+  %1304 = add i64 %1259, %1299
+  %1305 = inttoptr i64 %1304 to ptr
+  %1306 = load i64, ptr %1305, align 8
+  %1307 = xor i64 %1306, %1294
+  %1308 = zext i64 %1303 to i128
+  %1309 = zext i64 %1307 to i128
+  %1310 = mul nuw i128 %1309, %1308
+  %1311 = lshr i128 %1310, 64
+  %1312 = xor i128 %1311, %1310
+  %1313 = trunc i128 %1312 to i64
+  %1314 = icmp samesign ugt i64 %1295, 1
+  br i1 %1314, label %1293, label %1260
+1315:
+  %1316 = phi i64 [ %1168, %1167 ], [ %1165, %1161 ]
+  %1317 = phi i64 [ %1169, %1167 ], [ %681, %1161 ]
+  %1318 = shl nsw i64 %1317, 5
+  %1319 = add nsw i64 %1318, %1162
+  %1320 = add i64 %1319, 8
+  br label %1179
+1321:
+  %1322 = phi i64 [ %1206, %1205 ], [ 0, %1203 ]
+  %1323 = shl nsw i64 %1322, 5
+  %1324 = add nsw i64 %1323, %130
+  %1325 = add i64 %1324, 8
+  br label %1216
+1326:
+  %1327 = sub nsw i64 64, %1164
+  br label %1328
 1328:
-  %1329 = sub nsw i64 64, %1166
-  br label %1330
-1330:
-  %1331 = phi i64 [ 0, %1328 ], [ %1315, %1314 ]
-  %1332 = phi i64 [ %1247, %1328 ], [ %1334, %1314 ]
-  %1333 = phi i64 [ 0, %1328 ], [ %1335, %1314 ]
-  %1334 = add nsw i64 %1332, -1
-  %1335 = add i64 %1333, 60
-  %1336 = tail call i64 @llvm.smin.i64(i64 %1335, i64 %433)
-  %1337 = sub i64 %1336, %1333
-  %1338 = icmp slt i64 %1337, 1
-  br i1 %1338, label %1314, label %1339
-1339:
-  %1340 = phi i64 [ %1361, %1339 ], [ 0, %1330 ]
-  %1341 = phi i64 [ %1343, %1339 ], [ %1337, %1330 ]
-  %1342 = phi i64 [ %1344, %1339 ], [ %1333, %1330 ]
-  %1343 = add nsw i64 %1341, -1
-  %1344 = add i64 %1342, 1
-  %1345 = shl i64 %1342, 3
-  %1346 = add i64 %1345, %685
-  %1347 = inttoptr i64 %1346 to ptr
-  %1348 = load i64, ptr %1347, align 8
-  %1349 = shl nsw i64 %1342, 5
-  %1350 = add nsw i64 %1349, %130
-  %1351 = inttoptr i64 %1350 to ptr
+  %1329 = phi i64 [ 0, %1326 ], [ %1248, %1247 ]
+  %1330 = phi i64 [ %1245, %1326 ], [ %1332, %1247 ]
+  %1331 = phi i64 [ 0, %1326 ], [ %1333, %1247 ]
+  %1332 = add nsw i64 %1330, -1
+  %1333 = add i64 %1331, 60
+  %1334 = tail call i64 @llvm.smin.i64(i64 %1333, i64 %430)
+  %1335 = sub i64 %1334, %1331
+  %1336 = icmp slt i64 %1335, 1
+  br i1 %1336, label %1247, label %1337
+1337:
+  %1338 = phi i64 [ %1359, %1337 ], [ 0, %1328 ]
+  %1339 = phi i64 [ %1341, %1337 ], [ %1335, %1328 ]
+  %1340 = phi i64 [ %1342, %1337 ], [ %1331, %1328 ]
+  %1341 = add nsw i64 %1339, -1
+  %1342 = add i64 %1340, 1
+  %1343 = shl i64 %1340, 3
+  %1344 = add i64 %1343, %683
+  %1345 = inttoptr i64 %1344 to ptr
+  %1346 = load i64, ptr %1345, align 8
+  %1347 = shl nsw i64 %1340, 5
+  %1348 = add nsw i64 %1347, %130
+  %1349 = inttoptr i64 %1348 to ptr
+  %1350 = load <4 x i64>, ptr %1349, align 8
+  %1351 = inttoptr i64 %1346 to ptr
   %1352 = load <4 x i64>, ptr %1351, align 8
-  %1353 = inttoptr i64 %1348 to ptr
-  %1354 = load <4 x i64>, ptr %1353, align 8
-  %1355 = icmp ne <4 x i64> %1352, %1354
-  %1356 = bitcast <4 x i1> %1355 to i4
-  %1357 = icmp ne i4 %1356, 0
-  %1358 = zext i1 %1357 to i64
-  store <4 x i64> %1352, ptr %1353, align 8
-  %1359 = sub nsw i64 %1342, %1333
-  %1360 = shl nuw i64 %1358, %1359
-  %1361 = or i64 %1360, %1340
-  %1362 = icmp samesign ugt i64 %1341, 1
-  br i1 %1362, label %1339, label %1249
-1363:
-  %1364 = shl i64 %430, 3
-  %1365 = load i64, ptr %21, align 8
-  %1366 = load i64, ptr %37, align 8
-  %1367 = load i64, ptr %38, align 8
-  %1368 = sub i64 %435, %683
-  %1369 = icmp slt i64 %1368, 1
-  br i1 %1369, label %1387, label %1370
-1370:
-  %1371 = and i64 %430, 1
-  %1372 = icmp eq i64 %1371, 0
-  %1373 = add nsw i64 %1364, -8
-  %1374 = and i64 %430, 2
-  %1375 = icmp eq i64 %1374, 0
-  br label %1595
-1376:
-  %1377 = add i64 %1373, %1601
-  %1378 = inttoptr i64 %1377 to ptr
-  %1379 = load i64, ptr %1378, align 8
-  %1380 = mul i64 %1379, -2960836687051489901
-  %1381 = lshr i64 %1380, 49
-  br label %1382
-1382:
-  %1383 = phi i64 [ %1381, %1376 ], [ 9861, %1595 ]
-  %1384 = and i64 %1383, %687
-  %1385 = mul i64 %1384, %1364
-  %1386 = add nsw i64 %1385, %686
-  br i1 %1375, label %1606, label %1602
+  %1353 = icmp ne <4 x i64> %1350, %1352
+  %1354 = bitcast <4 x i1> %1353 to i4
+  %1355 = icmp ne i4 %1354, 0
+  %1356 = zext i1 %1355 to i64
+  store <4 x i64> %1350, ptr %1351, align 8
+  %1357 = sub nsw i64 %1340, %1331
+  %1358 = shl nuw i64 %1356, %1357
+  %1359 = or i64 %1358, %1338
+  %1360 = icmp samesign ugt i64 %1339, 1
+  br i1 %1360, label %1337, label %1250
+1361:
+  %1362 = shl i64 %433, 3
+  %1363 = load i64, ptr %19, align 8
+  %1364 = load i64, ptr %35, align 8
+  %1365 = load i64, ptr %36, align 8
+  %1366 = sub i64 %432, %681
+  %1367 = icmp slt i64 %1366, 1
+  br i1 %1367, label %1385, label %1368
+1368:
+  %1369 = and i64 %433, 1
+  %1370 = icmp eq i64 %1369, 0
+  %1371 = add nsw i64 %1362, -8
+  %1372 = and i64 %433, 2
+  %1373 = icmp eq i64 %1372, 0
+  br label %1593
+1374:
+  %1375 = add i64 %1371, %1599
+  %1376 = inttoptr i64 %1375 to ptr
+  %1377 = load i64, ptr %1376, align 8
+  %1378 = mul i64 %1377, -2960836687051489901
+  %1379 = lshr i64 %1378, 49
+  br label %1380
+1380:
+  %1381 = phi i64 [ %1379, %1374 ], [ 9861, %1593 ]
+  %1382 = and i64 %1381, %685
+  %1383 = mul i64 %1382, %1362
+  %1384 = add nsw i64 %1383, %684
+  br i1 %1373, label %1604, label %1600
+1385:
+  %1386 = icmp sgt i64 %430, 0
+  br i1 %1386, label %1387, label %1698
 1387:
-  %1388 = icmp sgt i64 %433, 0
-  br i1 %1388, label %1389, label %1699
-1389:
-  %1390 = and i64 %430, 1
-  %1391 = icmp eq i64 %1390, 0
-  %1392 = add nsw i64 %1364, -8
-  %1393 = icmp slt i64 %430, 2
-  %1394 = add nsw i64 %430, -1
-  %1395 = and i64 %1394, -9223372036854775807
-  %1396 = icmp eq i64 %1395, 1
-  %1397 = lshr i64 %1394, 1
-  %1398 = zext i1 %1396 to i64
-  %1399 = add nuw nsw i64 %1397, %1398
-  %1400 = icmp eq i64 %1399, 0
-  %1401 = select i1 %1393, i1 true, i1 %1400
-  br label %1616
-1402:
-  %1403 = add i64 %1620, %1392
-  %1404 = inttoptr i64 %1403 to ptr
-  %1405 = load i64, ptr %1404, align 8
-  br label %1406
+  %1388 = and i64 %433, 1
+  %1389 = icmp eq i64 %1388, 0
+  %1390 = add nsw i64 %1362, -8
+  %1391 = icmp slt i64 %433, 2
+  %1392 = add nsw i64 %433, -1
+  %1393 = and i64 %1392, -9223372036854775807
+  %1394 = icmp eq i64 %1393, 1
+  %1395 = lshr i64 %1392, 1
+  %1396 = zext i1 %1394 to i64
+  %1397 = add nuw nsw i64 %1395, %1396
+  %1398 = icmp eq i64 %1397, 0
+  %1399 = select i1 %1391, i1 true, i1 %1398
+  br label %1614
+1400:
+  %1401 = add i64 %1618, %1390
+  %1402 = inttoptr i64 %1401 to ptr
+  %1403 = load i64, ptr %1402, align 8
+  br label %1404
+1404:
+  %1405 = phi i64 [ %1403, %1400 ], [ -7046029254386353131, %1614 ]
+  br i1 %1399, label %1406, label %1417
 1406:
-  %1407 = phi i64 [ %1405, %1402 ], [ -7046029254386353131, %1616 ]
-  br i1 %1401, label %1408, label %1419
-1408:
-  %1409 = phi i64 [ %1407, %1406 ], [ %1443, %1421 ]
-  %1410 = mul i64 %1409, -2960836687051489901
-  %1411 = lshr i64 %1410, 49
-  %1412 = and i64 %1411, %687
-  %1413 = mul i64 %1412, %1364
-  %1414 = add nsw i64 %1413, %686
-  %1415 = shl i64 %1617, 3
-  %1416 = add i64 %1415, %685
-  %1417 = inttoptr i64 %1416 to ptr
-  store i64 %1414, ptr %1417, align 8
-  %1418 = icmp eq i64 %1618, %433
-  br i1 %1418, label %1445, label %1616
+  %1407 = phi i64 [ %1405, %1404 ], [ %1441, %1419 ]
+  %1408 = mul i64 %1407, -2960836687051489901
+  %1409 = lshr i64 %1408, 49
+  %1410 = and i64 %1409, %685
+  %1411 = mul i64 %1410, %1362
+  %1412 = add nsw i64 %1411, %684
+  %1413 = shl i64 %1615, 3
+  %1414 = add i64 %1413, %683
+  %1415 = inttoptr i64 %1414 to ptr
+  store i64 %1412, ptr %1415, align 8
+  %1416 = icmp eq i64 %1616, %430
+  br i1 %1416, label %1443, label %1614
+1417:
+  %1418 = add i64 %1618, 8
+  br label %1419
 1419:
-  %1420 = add i64 %1620, 8
-  br label %1421
-1421:
-  %1422 = phi i64 [ %1407, %1419 ], [ %1443, %1421 ]
-  %1423 = phi i64 [ %1399, %1419 ], [ %1425, %1421 ]
-  %1424 = phi i64 [ 0, %1419 ], [ %1426, %1421 ]
-  %1425 = add nsw i64 %1423, -1
-  %1426 = add nuw i64 %1424, 2
-  %1427 = shl i64 %1424, 3
-  %1428 = add i64 %1427, %1620
-  %1429 = inttoptr i64 %1428 to ptr
-  %1430 = load i64, ptr %1429, align 8
-  %1431 = xor i64 %1430, -2960836687051489901
-  %1432 = add i64 %1420, %1427
-  %1433 = inttoptr i64 %1432 to ptr
-  %1434 = load i64, ptr %1433, align 8
-  %1435 = add i64 %1424, -7046029254386353131
-  %1436 = xor i64 %1434, %1435
-  %1437 = zext i64 %1431 to i128
-  %1438 = zext i64 %1436 to i128
-  %1439 = mul nuw i128 %1438, %1437
-  %1440 = lshr i128 %1439, 64
-  %1441 = xor i128 %1440, %1439
-  %1442 = trunc i128 %1441 to i64
-  %1443 = xor i64 %1422, %1442
-  %1444 = icmp sgt i64 %1423, 1
-  br i1 %1444, label %1421, label %1408
-1445:
-  %1446 = urem i64 %433, 60
-  %1447 = icmp ne i64 %1446, 0
-  %1448 = udiv i64 %433, 60
-  %1449 = zext i1 %1447 to i64
-  %1450 = add nuw nsw i64 %1448, %1449
-  %1451 = icmp eq i64 %1450, 0
-  br i1 %1451, label %1699, label %1621
-1452:
-  %1453 = phi i64 [ 0, %1621 ], [ %1593, %1592 ]
-  %1454 = phi i64 [ %1450, %1621 ], [ %1456, %1592 ]
-  %1455 = phi i64 [ 0, %1621 ], [ %1457, %1592 ]
-  %1456 = add nsw i64 %1454, -1
-  %1457 = add i64 %1455, 60
-  %1458 = tail call i64 @llvm.smin.i64(i64 %1457, i64 %433)
-  %1459 = sub i64 %1458, %1455
-  %1460 = icmp slt i64 %1459, 1
-  br i1 %1460, label %1592, label %1634
-1461:
-  br i1 %1626, label %1517, label %1462
+  %1420 = phi i64 [ %1405, %1417 ], [ %1441, %1419 ]
+  %1421 = phi i64 [ %1397, %1417 ], [ %1423, %1419 ]
+  %1422 = phi i64 [ 0, %1417 ], [ %1424, %1419 ]
+  %1423 = add nsw i64 %1421, -1
+  %1424 = add nuw i64 %1422, 2
+  %1425 = shl i64 %1422, 3
+  %1426 = add i64 %1425, %1618
+  %1427 = inttoptr i64 %1426 to ptr
+  %1428 = load i64, ptr %1427, align 8
+  %1429 = xor i64 %1428, -2960836687051489901
+  %1430 = add i64 %1418, %1425
+  %1431 = inttoptr i64 %1430 to ptr
+  %1432 = load i64, ptr %1431, align 8
+  %1433 = add i64 %1422, -7046029254386353131
+  %1434 = xor i64 %1432, %1433
+  %1435 = zext i64 %1429 to i128
+  %1436 = zext i64 %1434 to i128
+  %1437 = mul nuw i128 %1436, %1435
+  %1438 = lshr i128 %1437, 64
+  %1439 = xor i128 %1438, %1437
+  %1440 = trunc i128 %1439 to i64
+  %1441 = xor i64 %1420, %1440
+  %1442 = icmp sgt i64 %1421, 1
+  br i1 %1442, label %1419, label %1406
+1443:
+  %1444 = urem i64 %430, 60
+  %1445 = icmp ne i64 %1444, 0
+  %1446 = udiv i64 %430, 60
+  %1447 = zext i1 %1445 to i64
+  %1448 = add nuw nsw i64 %1446, %1447
+  %1449 = icmp eq i64 %1448, 0
+  br i1 %1449, label %1698, label %1619
+1450:
+  %1451 = phi i64 [ %1454, %1462 ], [ %1454, %1453 ], [ %1696, %1688 ]
+  %1452 = icmp sgt i64 %1455, 1
+  br i1 %1452, label %1453, label %1698
+1453:
+  %1454 = phi i64 [ 0, %1619 ], [ %1451, %1450 ]
+  %1455 = phi i64 [ %1448, %1619 ], [ %1457, %1450 ]
+  %1456 = phi i64 [ 0, %1619 ], [ %1458, %1450 ]
+  %1457 = add nsw i64 %1455, -1
+  %1458 = add i64 %1456, 60
+  %1459 = tail call i64 @llvm.smin.i64(i64 %1458, i64 %430)
+  %1460 = sub i64 %1459, %1456
+  %1461 = icmp slt i64 %1460, 1
+  br i1 %1461, label %1450, label %1633
 1462:
-  %1463 = phi i64 [ %1493, %1462 ], [ 0, %1461 ]
-  %1464 = phi i64 [ %1492, %1462 ], [ 0, %1461 ]
-  %1465 = shl nsw i64 %1463, 3
-  %1466 = add nsw i64 %1465, %1645
-  %1467 = add nsw i64 %1465, %1643
-  %1468 = inttoptr i64 %1466 to ptr
-  %1469 = load <4 x i64>, ptr %1468, align 8
-  %1470 = add i64 %1466, 32
-  %1471 = inttoptr i64 %1470 to ptr
+  %1463 = icmp eq i64 %1577, 0
+  br i1 %1463, label %1450, label %1579
+1464:
+  br i1 %1624, label %1465, label %1520
+1465:
+  %1466 = phi i64 [ %1495, %1465 ], [ 0, %1464 ]
+  %1467 = phi i64 [ %1496, %1465 ], [ 0, %1464 ]
+  %1468 = shl nsw i64 %1467, 3
+  %1469 = add nsw i64 %1468, %1644
+  %1470 = add nsw i64 %1468, %1642
+  %1471 = inttoptr i64 %1469 to ptr
   %1472 = load <4 x i64>, ptr %1471, align 8
-  %1473 = add i64 %1466, 64
+  %1473 = add i64 %1469, 32
   %1474 = inttoptr i64 %1473 to ptr
   %1475 = load <4 x i64>, ptr %1474, align 8
-  %1476 = inttoptr i64 %1467 to ptr
-  %1477 = load <4 x i64>, ptr %1476, align 8
-  %1478 = add i64 %1467, 32
-  %1479 = inttoptr i64 %1478 to ptr
+  %1476 = add i64 %1469, 64
+  %1477 = inttoptr i64 %1476 to ptr
+  %1478 = load <4 x i64>, ptr %1477, align 8
+  %1479 = inttoptr i64 %1470 to ptr
   %1480 = load <4 x i64>, ptr %1479, align 8
-  %1481 = add i64 %1467, 64
+  %1481 = add i64 %1470, 32
   %1482 = inttoptr i64 %1481 to ptr
   %1483 = load <4 x i64>, ptr %1482, align 8
-  %1484 = icmp ne <4 x i64> %1469, %1477
-  %1485 = icmp ne <4 x i64> %1472, %1480
-  %1486 = or <4 x i1> %1484, %1485
-  %1487 = icmp ne <4 x i64> %1475, %1483
-  %1488 = or <4 x i1> %1486, %1487
-  %1489 = bitcast <4 x i1> %1488 to i4
-  %1490 = icmp ne i4 %1489, 0
-  %1491 = zext i1 %1490 to i64
-  %1492 = or i64 %1464, %1491
-  %1493 = add nuw nsw i64 %1463, 12
-  %1494 = icmp slt i64 %1493, %1625
-  br i1 %1494, label %1462, label %1517
-1495:
-  br i1 %1624, label %1504, label %1496
-1496:
-  %1497 = inttoptr i64 %1645 to ptr
-  %1498 = load <2 x i64>, ptr %1497, align 8
-  %1499 = inttoptr i64 %1643 to ptr
-  %1500 = load <2 x i64>, ptr %1499, align 8
-  %1501 = icmp ne <2 x i64> %1498, %1500
-  %1502 = bitcast <2 x i1> %1501 to i2
-  %1503 = zext i2 %1502 to i64
-  br label %1504
-1504:
-  %1505 = phi i64 [ 16, %1496 ], [ 0, %1495 ]
-  %1506 = phi i64 [ %1503, %1496 ], [ 0, %1495 ]
-  br i1 %1391, label %1549, label %1507
+  %1484 = add i64 %1470, 64
+  %1485 = inttoptr i64 %1484 to ptr
+  %1486 = load <4 x i64>, ptr %1485, align 8
+  %1487 = icmp ne <4 x i64> %1472, %1480
+  %1488 = icmp ne <4 x i64> %1475, %1483
+  %1489 = or <4 x i1> %1487, %1488
+  %1490 = icmp ne <4 x i64> %1478, %1486
+  %1491 = or <4 x i1> %1489, %1490
+  %1492 = bitcast <4 x i1> %1491 to i4
+  %1493 = icmp ne i4 %1492, 0
+  %1494 = zext i1 %1493 to i64
+  %1495 = or i64 %1466, %1494
+  %1496 = add nuw nsw i64 %1467, 12
+  %1497 = icmp slt i64 %1496, %1623
+  br i1 %1497, label %1465, label %1520
+1498:
+  br i1 %1622, label %1507, label %1499
+1499:
+  %1500 = inttoptr i64 %1644 to ptr
+  %1501 = load <2 x i64>, ptr %1500, align 8
+  %1502 = inttoptr i64 %1642 to ptr
+  %1503 = load <2 x i64>, ptr %1502, align 8
+  %1504 = icmp ne <2 x i64> %1501, %1503
+  %1505 = bitcast <2 x i1> %1504 to i2
+  %1506 = zext i2 %1505 to i64
+  br label %1507
 1507:
-  %1508 = add i64 %1505, %1645
-  %1509 = inttoptr i64 %1508 to ptr
-  %1510 = load i64, ptr %1509, align 8
-  %1511 = add i64 %1505, %1643
+  %1508 = phi i64 [ 16, %1499 ], [ 0, %1498 ]
+  %1509 = phi i64 [ %1506, %1499 ], [ 0, %1498 ]
+  br i1 %1389, label %1552, label %1510
+1510:
+  %1511 = add i64 %1508, %1644
   %1512 = inttoptr i64 %1511 to ptr
   %1513 = load i64, ptr %1512, align 8
-  %1514 = icmp ne i64 %1510, %1513
-  %1515 = zext i1 %1514 to i64
-  %1516 = or i64 %1506, %1515
-  br label %1549
-1517:
-  %1518 = phi i64 [ 0, %1461 ], [ %1492, %1462 ]
-  %1519 = add nsw i64 %1645, %1627
-  %1520 = add nsw i64 %1643, %1627
-  %1521 = inttoptr i64 %1519 to ptr
-  %1522 = load <4 x i64>, ptr %1521, align 8
-  %1523 = add i64 %1519, %1631
-  %1524 = inttoptr i64 %1523 to ptr
+  %1514 = add i64 %1508, %1642
+  %1515 = inttoptr i64 %1514 to ptr
+  %1516 = load i64, ptr %1515, align 8
+  %1517 = icmp ne i64 %1513, %1516
+  %1518 = zext i1 %1517 to i64
+  %1519 = or i64 %1509, %1518
+  br label %1552
+1520:
+  %1521 = phi i64 [ 0, %1464 ], [ %1495, %1465 ]
+  %1522 = add nsw i64 %1644, %1625
+  %1523 = add nsw i64 %1642, %1625
+  %1524 = inttoptr i64 %1522 to ptr
   %1525 = load <4 x i64>, ptr %1524, align 8
-  %1526 = add i64 %1519, %1632
+  %1526 = add i64 %1522, %1629
   %1527 = inttoptr i64 %1526 to ptr
   %1528 = load <4 x i64>, ptr %1527, align 8
-  %1529 = inttoptr i64 %1520 to ptr
-  %1530 = load <4 x i64>, ptr %1529, align 8
-  %1531 = add i64 %1520, %1631
-  %1532 = inttoptr i64 %1531 to ptr
+  %1529 = add i64 %1522, %1630
+  %1530 = inttoptr i64 %1529 to ptr
+  %1531 = load <4 x i64>, ptr %1530, align 8
+  %1532 = inttoptr i64 %1523 to ptr
   %1533 = load <4 x i64>, ptr %1532, align 8
-  %1534 = add i64 %1520, %1632
+  %1534 = add i64 %1523, %1629
   %1535 = inttoptr i64 %1534 to ptr
   %1536 = load <4 x i64>, ptr %1535, align 8
-  %1537 = inttoptr i64 %1645 to ptr
-  %1538 = load <4 x i64>, ptr %1537, align 8
-  %1539 = inttoptr i64 %1643 to ptr
-  store <4 x i64> %1538, ptr %1539, align 8
-  %1540 = icmp ne <4 x i64> %1522, %1530
-  %1541 = icmp ne <4 x i64> %1525, %1533
-  %1542 = or <4 x i1> %1540, %1541
-  %1543 = icmp ne <4 x i64> %1528, %1536
-  %1544 = or <4 x i1> %1542, %1543
-  %1545 = bitcast <4 x i1> %1544 to i4
-  %1546 = icmp ne i4 %1545, 0
-  %1547 = zext i1 %1546 to i64
-  %1548 = or i64 %1518, %1547
-  br label %1549
-1549:
-  %1550 = phi i64 [ %1516, %1507 ], [ %1506, %1504 ], [ %1548, %1517 ]
-  %1551 = phi i64 [ 0, %1507 ], [ 0, %1504 ], [ 4, %1517 ]
-  %1552 = icmp ne i64 %1550, 0
-  %1553 = zext i1 %1552 to i64
-  br i1 %1624, label %1562, label %1554
-1554:
-  %1555 = shl nuw nsw i64 %1551, 3
-  %1556 = add nsw i64 %1555, %1645
-  %1557 = add nsw i64 %1555, %1643
-  %1558 = inttoptr i64 %1556 to ptr
-  %1559 = load <2 x i64>, ptr %1558, align 8
-  %1560 = inttoptr i64 %1557 to ptr
-  store <2 x i64> %1559, ptr %1560, align 8
-  %1561 = or disjoint i64 %1551, 2
-  br label %1562
-1562:
-  %1563 = phi i64 [ %1561, %1554 ], [ %1551, %1549 ]
-  br i1 %1391, label %1571, label %1564
-1564:
-  %1565 = shl nuw nsw i64 %1563, 3
-  %1566 = add i64 %1565, %1645
-  %1567 = inttoptr i64 %1566 to ptr
-  %1568 = load i64, ptr %1567, align 8
-  %1569 = add i64 %1565, %1643
+  %1537 = add i64 %1523, %1630
+  %1538 = inttoptr i64 %1537 to ptr
+  %1539 = load <4 x i64>, ptr %1538, align 8
+  %1540 = inttoptr i64 %1644 to ptr
+  %1541 = load <4 x i64>, ptr %1540, align 8
+  %1542 = inttoptr i64 %1642 to ptr
+  store <4 x i64> %1541, ptr %1542, align 8
+  %1543 = icmp ne <4 x i64> %1525, %1533
+  %1544 = icmp ne <4 x i64> %1528, %1536
+  %1545 = or <4 x i1> %1543, %1544
+  %1546 = icmp ne <4 x i64> %1531, %1539
+  %1547 = or <4 x i1> %1545, %1546
+  %1548 = bitcast <4 x i1> %1547 to i4
+  %1549 = icmp ne i4 %1548, 0
+  %1550 = zext i1 %1549 to i64
+  %1551 = or i64 %1521, %1550
+  br label %1552
+1552:
+  %1553 = phi i64 [ %1519, %1510 ], [ %1509, %1507 ], [ %1551, %1520 ]
+  %1554 = phi i64 [ 0, %1510 ], [ 0, %1507 ], [ 4, %1520 ]
+  %1555 = icmp ne i64 %1553, 0
+  %1556 = zext i1 %1555 to i64
+  br i1 %1622, label %1565, label %1557
+1557:
+  %1558 = shl nuw nsw i64 %1554, 3
+  %1559 = add nsw i64 %1558, %1644
+  %1560 = add nsw i64 %1558, %1642
+  %1561 = inttoptr i64 %1559 to ptr
+  %1562 = load <2 x i64>, ptr %1561, align 8
+  %1563 = inttoptr i64 %1560 to ptr
+  store <2 x i64> %1562, ptr %1563, align 8
+  %1564 = or disjoint i64 %1554, 2
+  br label %1565
+1565:
+  %1566 = phi i64 [ %1564, %1557 ], [ %1554, %1552 ]
+  br i1 %1389, label %1574, label %1567
+1567:
+  %1568 = shl nuw nsw i64 %1566, 3
+  %1569 = add i64 %1568, %1644
   %1570 = inttoptr i64 %1569 to ptr
-  store i64 %1568, ptr %1570, align 8
-  br label %1571
-1571:
-  %1572 = sub nsw i64 %1637, %1455
-  %1573 = shl nuw i64 %1553, %1572
-  %1574 = or i64 %1573, %1635
-  %1575 = icmp samesign ugt i64 %1636, 1
-  br i1 %1575, label %1634, label %1576
-1576:
-  %1577 = icmp eq i64 %1574, 0
-  br i1 %1577, label %1592, label %1578
-1578:
-  %1579 = phi i64 [ %1584, %1689 ], [ %1574, %1576 ]
-  %1580 = phi i64 [ %1697, %1689 ], [ %1453, %1576 ]
-  %1581 = tail call i64 @llvm.cttz.i64(i64 %1579, i1 true)
-  %1582 = add nsw i64 %1581, %1455
-  %1583 = add nsw i64 %1579, -1
-  %1584 = and i64 %1583, %1579
-  %1585 = mul nsw i64 %1582, %1364
-  %1586 = add nsw i64 %1585, %130
-  br i1 %1391, label %1646, label %1587
-1587:
-  %1588 = add i64 %1586, %1392
-  %1589 = inttoptr i64 %1588 to ptr
-  %1590 = load i64, ptr %1589, align 8
-  %1591 = xor i64 %1590, -7046029254386353131
-  br label %1646
-1592:
-  %1593 = phi i64 [ %1453, %1576 ], [ %1453, %1452 ], [ %1697, %1689 ]
-  %1594 = icmp sgt i64 %1454, 1
-  br i1 %1594, label %1452, label %1699
-1595:
-  %1596 = phi i64 [ %1368, %1370 ], [ %1598, %1614 ]
-  %1597 = phi i64 [ %683, %1370 ], [ %1599, %1614 ]
-  %1598 = add nsw i64 %1596, -1
-  %1599 = add i64 %1597, 1
-  %1600 = mul nsw i64 %1597, %1364
-  %1601 = add nsw i64 %1600, %1365
-  br i1 %1372, label %1382, label %1376
-1602:
-  %1603 = inttoptr i64 %1601 to ptr
-  %1604 = load <2 x i64>, ptr %1603, align 8
-  %1605 = inttoptr i64 %1386 to ptr
-  store <2 x i64> %1604, ptr %1605, align 8
-  br label %1606
+  %1571 = load i64, ptr %1570, align 8
+  %1572 = add i64 %1568, %1642
+  %1573 = inttoptr i64 %1572 to ptr
+  store i64 %1571, ptr %1573, align 8
+  br label %1574
+1574:
+  %1575 = sub nsw i64 %1636, %1456
+  %1576 = shl nuw i64 %1556, %1575
+  %1577 = or i64 %1576, %1634
+  %1578 = icmp samesign ugt i64 %1635, 1
+  br i1 %1578, label %1633, label %1462
+1579:
+  %1580 = phi i64 [ %1696, %1688 ], [ %1454, %1462 ]
+  %1581 = phi i64 [ %1585, %1688 ], [ %1577, %1462 ]
+  %1582 = tail call i64 @llvm.cttz.i64(i64 %1581, i1 true)
+  %1583 = add nsw i64 %1582, %1456
+  %1584 = add nsw i64 %1581, -1
+  %1585 = and i64 %1584, %1581
+  %1586 = mul nsw i64 %1583, %1362
+  %1587 = add nsw i64 %1586, %130
+  br i1 %1389, label %1645, label %1588
+1588:
+  %1589 = add i64 %1587, %1390
+  %1590 = inttoptr i64 %1589 to ptr
+  %1591 = load i64, ptr %1590, align 8
+  %1592 = xor i64 %1591, -7046029254386353131
+  br label %1645
+1593:
+  %1594 = phi i64 [ %1366, %1368 ], [ %1596, %1612 ]
+  %1595 = phi i64 [ %681, %1368 ], [ %1597, %1612 ]
+  %1596 = add nsw i64 %1594, -1
+  %1597 = add i64 %1595, 1
+  %1598 = mul nsw i64 %1595, %1362
+  %1599 = add nsw i64 %1598, %1363
+  br i1 %1370, label %1380, label %1374
+1600:
+  %1601 = inttoptr i64 %1599 to ptr
+  %1602 = load <2 x i64>, ptr %1601, align 8
+  %1603 = inttoptr i64 %1384 to ptr
+  store <2 x i64> %1602, ptr %1603, align 8
+  br label %1604
+1604:
+  %1605 = phi i64 [ 16, %1600 ], [ 0, %1380 ]
+  br i1 %1370, label %1612, label %1606
 1606:
-  %1607 = phi i64 [ 16, %1602 ], [ 0, %1382 ]
-  br i1 %1372, label %1614, label %1608
-1608:
-  %1609 = add i64 %1607, %1601
-  %1610 = inttoptr i64 %1609 to ptr
-  %1611 = load i64, ptr %1610, align 8
-  %1612 = add i64 %1607, %1386
-  %1613 = inttoptr i64 %1612 to ptr
-  store i64 %1611, ptr %1613, align 8
-  br label %1614
+  %1607 = add i64 %1605, %1599
+  %1608 = inttoptr i64 %1607 to ptr
+  %1609 = load i64, ptr %1608, align 8
+  %1610 = add i64 %1605, %1384
+  %1611 = inttoptr i64 %1610 to ptr
+  store i64 %1609, ptr %1611, align 8
+  br label %1612
+1612:
+  %1613 = icmp samesign ugt i64 %1594, 1
+  br i1 %1613, label %1593, label %1385
 1614:
-  %1615 = icmp samesign ugt i64 %1596, 1
-  br i1 %1615, label %1595, label %1387
-1616:
-  %1617 = phi i64 [ 0, %1389 ], [ %1618, %1408 ]
-  %1618 = add nuw nsw i64 %1617, 1
-  %1619 = mul nsw i64 %1617, %1364
-  %1620 = add nsw i64 %1619, %130
-  br i1 %1391, label %1406, label %1402
-1621:
-  %1622 = icmp sgt i64 %430, 3
-  %1623 = and i64 %430, 2
-  %1624 = icmp eq i64 %1623, 0
-  %1625 = tail call i64 @llvm.usub.sat.i64(i64 %430, i64 12)
-  %1626 = icmp ult i64 %430, 13
-  %1627 = shl nsw i64 %1625, 3
-  %1628 = sub nsw i64 %430, %1625
-  %1629 = add nsw i64 %1628, -4
-  %1630 = shl i64 %1629, 2
-  %1631 = and i64 %1630, -8
-  %1632 = shl i64 %1629, 3
-  %1633 = sub nsw i64 64, %1367
-  br label %1452
-1634:
-  %1635 = phi i64 [ %1574, %1571 ], [ 0, %1452 ]
-  %1636 = phi i64 [ %1638, %1571 ], [ %1459, %1452 ]
-  %1637 = phi i64 [ %1639, %1571 ], [ %1455, %1452 ]
-  %1638 = add nsw i64 %1636, -1
-  %1639 = add i64 %1637, 1
-  %1640 = shl i64 %1637, 3
-  %1641 = add i64 %1640, %685
-  %1642 = inttoptr i64 %1641 to ptr
-  %1643 = load i64, ptr %1642, align 8
-  %1644 = mul nsw i64 %1637, %1364
-  %1645 = add nsw i64 %1644, %130
-  br i1 %1622, label %1461, label %1495
-1646:
-  %1647 = phi i64 [ %1591, %1587 ], [ -7046029254386353131, %1578 ]
-  %1648 = lshr i64 %1647, 32
-  %1649 = xor i64 %1648, %1647
-  %1650 = mul i64 %1649, -2960836687051489901
-  %1651 = lshr i64 %1650, 32
-  %1652 = xor i64 %1651, %1650
-  %1653 = mul i64 %1652, -2960836687051489901
-  %1654 = lshr i64 %1653, 32
-  %1655 = xor i64 %1654, %1653
-  %1656 = or i64 %1655, 4294967296
-  %1657 = shl i64 %1580, 3
-  %1658 = add i64 %1657, %684
-  %1659 = inttoptr i64 %1658 to ptr
-  store i64 %1656, ptr %1659, align 8
-  %1660 = lshr i64 %1656, %1633
-  %1661 = shl nsw i64 %1660, 6
-  %1662 = add nsw i64 %1661, %1366
-  %1663 = inttoptr i64 %1662 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1663, i32 0, i32 3, i32 1)
-  %1664 = mul nsw i64 %1580, %1364
-  %1665 = add nsw i64 %1664, %130
-  br i1 %1622, label %1666, label %1670
-1666:
-  %1667 = inttoptr i64 %1586 to ptr
-  %1668 = load <4 x i64>, ptr %1667, align 8
-  %1669 = inttoptr i64 %1665 to ptr
-  store <4 x i64> %1668, ptr %1669, align 8
-  br label %1670
-1670:
-  %1671 = phi i64 [ 0, %1646 ], [ 4, %1666 ]
-  br i1 %1624, label %1680, label %1672
-1672:
-  %1673 = shl nuw nsw i64 %1671, 3
-  %1674 = add nsw i64 %1673, %1586
-  %1675 = add nsw i64 %1673, %1665
-  %1676 = inttoptr i64 %1674 to ptr
-  %1677 = load <2 x i64>, ptr %1676, align 8
-  %1678 = inttoptr i64 %1675 to ptr
-  store <2 x i64> %1677, ptr %1678, align 8
-  %1679 = or disjoint i64 %1671, 2
-  br label %1680
-1680:
-  %1681 = phi i64 [ %1679, %1672 ], [ %1671, %1670 ]
-  br i1 %1391, label %1689, label %1682
-1682:
-  %1683 = shl nuw nsw i64 %1681, 3
-  %1684 = add i64 %1683, %1586
-  %1685 = inttoptr i64 %1684 to ptr
-  %1686 = load i64, ptr %1685, align 8
-  %1687 = add i64 %1683, %1665
-  %1688 = inttoptr i64 %1687 to ptr
-  store i64 %1686, ptr %1688, align 8
-  br label %1689
-1689:
-  %1690 = shl i64 %1582, 2
-  %1691 = add i64 %1690, %131
-  %1692 = inttoptr i64 %1691 to ptr
-  %1693 = load i32, ptr %1692, align 4
-  %1694 = shl i64 %1580, 2
-  %1695 = add i64 %1694, %131
-  %1696 = inttoptr i64 %1695 to ptr
-  store i32 %1693, ptr %1696, align 4
-  %1697 = add nsw i64 %1580, 1
-  %1698 = icmp eq i64 %1584, 0
-  br i1 %1698, label %1592, label %1578
-1699:
-  %1700 = phi i64 [ 0, %1387 ], [ %873, %872 ], [ %433, %451 ], [ %739, %738 ], [ %1043, %1042 ], [ 0, %772 ], [ 0, %694 ], [ 0, %932 ], [ 0, %817 ], [ 0, %1111 ], [ 0, %980 ], [ 0, %1242 ], [ 0, %1205 ], [ %433, %457 ], [ 0, %1445 ], [ %433, %663 ], [ %1593, %1592 ], [ %1315, %1314 ]
-  store i64 %1700, ptr %30, align 8
-  store i64 %435, ptr %10, align 8
-  %1701 = load i64, ptr %5, align 8
-  %1702 = sub nsw i64 %1701, %431
-  store i64 %1702, ptr %5, align 8
-  %1703 = load i64, ptr %39, align 8
-  %1704 = add nsw i64 %1703, %432
-  store i64 %1704, ptr %39, align 8
-  br label %1752
-1705:
-  %1706 = phi i64 [ %1713, %1705 ], [ 0, %348 ]
+  %1615 = phi i64 [ 0, %1387 ], [ %1616, %1406 ]
+  %1616 = add nuw nsw i64 %1615, 1
+  %1617 = mul nsw i64 %1615, %1362
+  %1618 = add nsw i64 %1617, %130
+  br i1 %1389, label %1404, label %1400
+1619:
+  %1620 = icmp sgt i64 %433, 3
+  %1621 = and i64 %433, 2
+  %1622 = icmp eq i64 %1621, 0
+  %1623 = tail call i64 @llvm.usub.sat.i64(i64 %433, i64 12)
+  %1624 = icmp sgt i64 %1623, 0
+  %1625 = shl nsw i64 %1623, 3
+  %1626 = sub nsw i64 %433, %1623
+  %1627 = add nsw i64 %1626, -4
+  %1628 = shl i64 %1627, 2
+  %1629 = and i64 %1628, -8
+  %1630 = shl i64 %1627, 3
+  %1631 = icmp slt i64 %433, 4
+  %1632 = sub nsw i64 64, %1365
+  br label %1453
+1633:
+  %1634 = phi i64 [ %1577, %1574 ], [ 0, %1453 ]
+  %1635 = phi i64 [ %1637, %1574 ], [ %1460, %1453 ]
+  %1636 = phi i64 [ %1638, %1574 ], [ %1456, %1453 ]
+  %1637 = add nsw i64 %1635, -1
+  %1638 = add i64 %1636, 1
+  %1639 = shl i64 %1636, 3
+  %1640 = add i64 %1639, %683
+  %1641 = inttoptr i64 %1640 to ptr
+  %1642 = load i64, ptr %1641, align 8
+  %1643 = mul nsw i64 %1636, %1362
+  %1644 = add nsw i64 %1643, %130
+  br i1 %1620, label %1464, label %1498
+1645:
+  %1646 = phi i64 [ %1592, %1588 ], [ -7046029254386353131, %1579 ]
+  %1647 = lshr i64 %1646, 32
+  %1648 = xor i64 %1647, %1646
+  %1649 = mul i64 %1648, -2960836687051489901
+  %1650 = lshr i64 %1649, 32
+  %1651 = xor i64 %1650, %1649
+  %1652 = mul i64 %1651, -2960836687051489901
+  %1653 = lshr i64 %1652, 32
+  %1654 = xor i64 %1653, %1652
+  %1655 = or i64 %1654, 4294967296
+  %1656 = shl i64 %1580, 3
+  %1657 = add i64 %1656, %682
+  %1658 = inttoptr i64 %1657 to ptr
+  store i64 %1655, ptr %1658, align 8
+  %1659 = lshr i64 %1655, %1632
+  %1660 = shl nsw i64 %1659, 6
+  %1661 = add nsw i64 %1660, %1364
+  %1662 = inttoptr i64 %1661 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1662, i32 0, i32 3, i32 1)
+  %1663 = mul nsw i64 %1580, %1362
+  %1664 = add nsw i64 %1663, %130
+  br i1 %1631, label %1669, label %1665
+1665:
+  %1666 = inttoptr i64 %1587 to ptr
+  %1667 = load <4 x i64>, ptr %1666, align 8
+  %1668 = inttoptr i64 %1664 to ptr
+  store <4 x i64> %1667, ptr %1668, align 8
+  br label %1669
+1669:
+  %1670 = phi i64 [ 0, %1645 ], [ 4, %1665 ]
+  br i1 %1622, label %1679, label %1671
+1671:
+  %1672 = shl nuw nsw i64 %1670, 3
+  %1673 = add nsw i64 %1672, %1587
+  %1674 = add nsw i64 %1672, %1664
+  %1675 = inttoptr i64 %1673 to ptr
+  %1676 = load <2 x i64>, ptr %1675, align 8
+  %1677 = inttoptr i64 %1674 to ptr
+  store <2 x i64> %1676, ptr %1677, align 8
+  %1678 = or disjoint i64 %1670, 2
+  br label %1679
+1679:
+  %1680 = phi i64 [ %1678, %1671 ], [ %1670, %1669 ]
+  br i1 %1389, label %1688, label %1681
+1681:
+  %1682 = shl nuw nsw i64 %1680, 3
+  %1683 = add i64 %1682, %1587
+  %1684 = inttoptr i64 %1683 to ptr
+  %1685 = load i64, ptr %1684, align 8
+  %1686 = add i64 %1682, %1664
+  %1687 = inttoptr i64 %1686 to ptr
+  store i64 %1685, ptr %1687, align 8
+  br label %1688
+1688:
+  %1689 = shl i64 %1583, 2
+  %1690 = add i64 %1689, %131
+  %1691 = inttoptr i64 %1690 to ptr
+  %1692 = load i32, ptr %1691, align 4
+  %1693 = shl i64 %1580, 2
+  %1694 = add i64 %1693, %131
+  %1695 = inttoptr i64 %1694 to ptr
+  store i32 %1692, ptr %1695, align 4
+  %1696 = add nsw i64 %1580, 1
+  %1697 = icmp eq i64 %1585, 0
+  br i1 %1697, label %1450, label %1579
+1698:
+  %1699 = phi i64 [ 0, %1385 ], [ %818, %817 ], [ %430, %449 ], [ %695, %694 ], [ %981, %980 ], [ 0, %770 ], [ 0, %692 ], [ 0, %930 ], [ 0, %815 ], [ 0, %1109 ], [ 0, %978 ], [ 0, %1240 ], [ 0, %1203 ], [ %430, %455 ], [ 0, %1443 ], [ %430, %661 ], [ %1451, %1450 ], [ %1248, %1247 ]
+  store i64 %1699, ptr %28, align 8
+  store i64 %432, ptr %5, align 8
+  %1700 = load i64, ptr %7, align 8
+  %1701 = sub nsw i64 %1700, %428
+  store i64 %1701, ptr %7, align 8
+  %1702 = load i64, ptr %37, align 8
+  %1703 = add nsw i64 %1702, %429
+  store i64 %1703, ptr %37, align 8
+  br label %1743
+1704:
+  %1705 = phi i64 [ %1713, %1704 ], [ 4, %351 ]
+  %1706 = phi i64 [ %1705, %1704 ], [ 0, %351 ]
   %1707 = shl nsw i64 %1706, 3
-  %1708 = add nsw i64 %1707, %152
-  %1709 = add nsw i64 %1707, %355
+  %1708 = add nsw i64 %1707, %159
+  %1709 = add nsw i64 %1707, %358
   %1710 = inttoptr i64 %1708 to ptr
   %1711 = load <4 x i64>, ptr %1710, align 8
   %1712 = inttoptr i64 %1709 to ptr
   store <4 x i64> %1711, ptr %1712, align 8
-  %1713 = add nuw nsw i64 %1706, 4
-  %1714 = add nuw nsw i64 %1706, 8
-  %1715 = icmp sgt i64 %1714, %336
-  br i1 %1715, label %1716, label %1705
-1716:
-  %1717 = phi i64 [ 0, %348 ], [ %1713, %1705 ]
-  %1718 = and i64 %336, 2
-  %1719 = icmp eq i64 %1718, 0
-  br i1 %1719, label %1728, label %1720
-1720:
-  %1721 = shl nsw i64 %1717, 3
-  %1722 = add nsw i64 %1721, %152
-  %1723 = add nsw i64 %1721, %355
-  %1724 = inttoptr i64 %1722 to ptr
-  %1725 = load <2 x i64>, ptr %1724, align 8
-  %1726 = inttoptr i64 %1723 to ptr
-  store <2 x i64> %1725, ptr %1726, align 8
-  %1727 = add nsw i64 %1717, 2
-  br label %1728
-1728:
-  %1729 = phi i64 [ %1727, %1720 ], [ %1717, %1716 ]
-  br i1 %338, label %1737, label %1730
-1730:
-  %1731 = shl i64 %1729, 3
-  %1732 = add i64 %1731, %152
-  %1733 = inttoptr i64 %1732 to ptr
-  %1734 = load i64, ptr %1733, align 8
-  %1735 = add i64 %1731, %355
-  %1736 = inttoptr i64 %1735 to ptr
-  store i64 %1734, ptr %1736, align 8
-  br label %1737
-1737:
+  %1713 = add nuw nsw i64 %1705, 4
+  %1714 = icmp sgt i64 %1713, %339
+  br i1 %1714, label %1715, label %1704
+1715:
+  %1716 = phi i64 [ 0, %351 ], [ %1705, %1704 ]
+  %1717 = and i64 %339, 2
+  %1718 = icmp eq i64 %1717, 0
+  br i1 %1718, label %1727, label %1719
+1719:
+  %1720 = shl nsw i64 %1716, 3
+  %1721 = add nsw i64 %1720, %159
+  %1722 = add nsw i64 %1720, %358
+  %1723 = inttoptr i64 %1721 to ptr
+  %1724 = load <2 x i64>, ptr %1723, align 8
+  %1725 = inttoptr i64 %1722 to ptr
+  store <2 x i64> %1724, ptr %1725, align 8
+  %1726 = or disjoint i64 %1716, 2
+  br label %1727
+1727:
+  %1728 = phi i64 [ %1726, %1719 ], [ %1716, %1715 ]
+  br i1 %341, label %1736, label %1729
+1729:
+  %1730 = shl i64 %1728, 3
+  %1731 = add i64 %1730, %159
+  %1732 = inttoptr i64 %1731 to ptr
+  %1733 = load i64, ptr %1732, align 8
+  %1734 = add i64 %1730, %358
+  %1735 = inttoptr i64 %1734 to ptr
+  store i64 %1733, ptr %1735, align 8
+  br label %1736
+1736:
   store i64 0, ptr %3, align 8
-  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %154, i64 %156)
-  %1738 = load i64, ptr %3, align 8
-  br label %391
-1739:
-  %1740 = add nsw i64 %392, %147
-  %1741 = add nsw i64 %146, 1
-  %1742 = load i64, ptr %6, align 8
-  %1743 = inttoptr i64 %1742 to ptr
-  %1744 = load i64, ptr %1743, align 8
-  %1745 = icmp eq i64 %1744, 0
-  %1746 = icmp slt i64 %1741, %48
-  %1747 = select i1 %1745, i1 %1746, i1 false
-  %1748 = icmp slt i64 %1740, %117
-  %1749 = select i1 %1747, i1 %1748, i1 false
-  %1750 = icmp slt i64 %170, 4096
-  %1751 = select i1 %1749, i1 %1750, i1 false
-  br i1 %1751, label %145, label %418
-1752:
-  %1753 = phi i64 [ %1700, %1699 ], [ 0, %428 ]
-  %1754 = phi i64 [ %434, %1699 ], [ 1, %428 ]
-  %1755 = load i64, ptr %19, align 8
-  %1756 = load i64, ptr %20, align 8
+  call fastcc void @1(ptr %3, ptr nonnull %0, i64 %161, i64 %163)
+  %1737 = load i64, ptr %3, align 8
+  br label %394
+1738:
+  %1739 = load i64, ptr %8, align 8
+  %1740 = inttoptr i64 %1739 to ptr
+  %1741 = load i64, ptr %1740, align 8
+  %1742 = icmp eq i64 %1741, 0
+  br i1 %1742, label %144, label %426
+1743:
+  %1744 = phi i64 [ %1699, %1698 ], [ 0, %426 ]
+  %1745 = phi i64 [ %431, %1698 ], [ 1, %426 ]
+  %1746 = load i64, ptr %17, align 8
+  %1747 = load i64, ptr %18, align 8
   store ptr null, ptr %4, align 8
-  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %1755, i64 %1756, i64 %1753)
-  %1757 = load i64, ptr %32, align 8
-  %1758 = icmp eq i64 %1757, 0
-  br i1 %1758, label %1999, label %1759
-1759:
-  %1760 = load i64, ptr %10, align 8
-  %1761 = load i64, ptr %30, align 8
-  %1762 = inttoptr i64 %1757 to ptr
+  call fastcc void @0(ptr %4, ptr nonnull %0, i64 %1746, i64 %1747, i64 %1744)
+  %1748 = load i64, ptr %30, align 8
+  %1749 = icmp eq i64 %1748, 0
+  br i1 %1749, label %1981, label %1750
+1750:
+  %1751 = load i64, ptr %5, align 8
+  %1752 = load i64, ptr %28, align 8
+  %1753 = inttoptr i64 %1748 to ptr
+  %1754 = load i64, ptr %1753, align 8
+  %1755 = add i64 %1748, 128
+  %1756 = inttoptr i64 %1755 to ptr
+  %1757 = atomicrmw add ptr %1756, i64 %1752 acq_rel, align 8
+  %1758 = add nsw i64 %1757, %1752
+  %1759 = sub nsw i64 %1751, %1754
+  %1760 = tail call i64 @llvm.smax.i64(i64 %1759, i64 %1758)
+  %1761 = add i64 %1748, 8
+  %1762 = inttoptr i64 %1761 to ptr
   %1763 = load i64, ptr %1762, align 8
-  %1764 = add i64 %1757, 128
-  %1765 = inttoptr i64 %1764 to ptr
-  %1766 = atomicrmw add ptr %1765, i64 %1761 acq_rel, align 8
-  %1767 = add nsw i64 %1766, %1761
-  %1768 = sub nsw i64 %1760, %1763
-  %1769 = tail call i64 @llvm.smax.i64(i64 %1768, i64 %1767)
-  %1770 = add i64 %1757, 8
-  %1771 = inttoptr i64 %1770 to ptr
-  %1772 = load i64, ptr %1771, align 8
-  %1773 = icmp sgt i64 %1769, %1772
-  br i1 %1773, label %1999, label %1774
-1774:
-  %1775 = sub i64 %1760, %47
-  %1776 = icmp slt i64 %1775, 1
-  br i1 %1776, label %1975, label %1777
-1777:
-  %1778 = add i64 %1757, 16
-  %1779 = inttoptr i64 %1778 to ptr
-  %1780 = add i64 %1757, 24
+  %1764 = icmp sgt i64 %1760, %1763
+  br i1 %1764, label %1981, label %1765
+1765:
+  %1766 = sub i64 %1751, %47
+  %1767 = icmp slt i64 %1766, 1
+  br i1 %1767, label %1956, label %1768
+1768:
+  %1769 = add i64 %1748, 16
+  %1770 = inttoptr i64 %1769 to ptr
+  %1771 = add i64 %1748, 24
+  %1772 = inttoptr i64 %1771 to ptr
+  %1773 = add i64 %1748, 32
+  %1774 = inttoptr i64 %1773 to ptr
+  br label %1960
+1775:
+  %1776 = phi i64 [ %1979, %1968 ], [ %1961, %1960 ]
+  %1777 = phi i64 [ %1978, %1968 ], [ %1962, %1960 ]
+  %1778 = load i64, ptr %18, align 8
+  %1779 = shl i64 %1776, 2
+  %1780 = add i64 %1778, %1779
   %1781 = inttoptr i64 %1780 to ptr
-  %1782 = add i64 %1757, 32
-  %1783 = inttoptr i64 %1782 to ptr
-  %1784 = add i64 %1761, -1
-  br label %1979
+  %1782 = load i32, ptr %1781, align 4
+  %1783 = zext i32 %1782 to i64
+  %1784 = icmp eq i64 %1964, %1783
+  br i1 %1784, label %1785, label %1941
 1785:
-  %1786 = load i64, ptr %20, align 8
-  %1787 = shl i64 %1980, 2
-  %1788 = add i64 %1786, %1787
-  %1789 = inttoptr i64 %1788 to ptr
-  %1790 = load i32, ptr %1789, align 4
-  %1791 = zext i32 %1790 to i64
-  %1792 = icmp eq i64 %1983, %1791
-  br i1 %1792, label %1793, label %1960
-1793:
-  %1794 = phi i64 [ %1997, %1951 ], [ %1981, %1785 ]
-  %1795 = phi i64 [ %1952, %1951 ], [ %1980, %1785 ]
-  %1796 = load i64, ptr %19, align 8
-  %1797 = load i64, ptr %0, align 8
-  %1798 = shl i64 %1795, 3
-  %1799 = mul i64 %1797, %1798
-  %1800 = add nsw i64 %1799, %1796
-  %1801 = load i64, ptr %34, align 8
-  %1802 = add i64 %1801, %1798
-  %1803 = inttoptr i64 %1802 to ptr
-  %1804 = load i64, ptr %1803, align 8
-  %1805 = load i64, ptr %40, align 8
-  %1806 = add i64 %1805, %1798
-  %1807 = inttoptr i64 %1806 to ptr
-  %1808 = load i64, ptr %1807, align 8
-  %1809 = inttoptr i64 %1808 to ptr
-  %1810 = load atomic i64, ptr %1809 acquire, align 8
-  %1811 = and i64 %1810, 4294967295
-  %1812 = icmp eq i64 %1811, 0
-  br i1 %1812, label %1987, label %1813
-1813:
-  %1814 = inttoptr i64 %1800 to ptr
-  br label %1815
+  %1786 = load i64, ptr %17, align 8
+  %1787 = load i64, ptr %0, align 8
+  %1788 = shl i64 %1776, 3
+  %1789 = mul i64 %1787, %1788
+  %1790 = add nsw i64 %1789, %1786
+  %1791 = load i64, ptr %32, align 8
+  %1792 = add i64 %1791, %1788
+  %1793 = inttoptr i64 %1792 to ptr
+  %1794 = load i64, ptr %1793, align 8
+  %1795 = load i64, ptr %38, align 8
+  %1796 = add i64 %1795, %1788
+  %1797 = inttoptr i64 %1796 to ptr
+  %1798 = load i64, ptr %1797, align 8
+  %1799 = inttoptr i64 %1798 to ptr
+  %1800 = load atomic i64, ptr %1799 acquire, align 8
+  %1801 = and i64 %1800, 4294967295
+  %1802 = icmp eq i64 %1801, 0
+  br i1 %1802, label %1968, label %1803
+1803:
+  %1804 = inttoptr i64 %1790 to ptr
+  br label %1805
+1805:
+  %1806 = phi i64 [ %1801, %1803 ], [ %1840, %1829 ]
+  %1807 = phi i64 [ %1800, %1803 ], [ %1839, %1829 ]
+  %1808 = phi i64 [ %1798, %1803 ], [ %1837, %1829 ]
+  %1809 = xor i64 %1807, %1794
+  %1810 = icmp ult i64 %1809, 4294967296
+  br i1 %1810, label %1811, label %1829
+1811:
+  %1812 = load i64, ptr %0, align 8
+  %1813 = shl nsw i64 %1812, 3
+  %1814 = icmp samesign ult i64 %1806, 4026531841
+  br i1 %1814, label %1815, label %1820
 1815:
-  %1816 = phi i64 [ %1811, %1813 ], [ %1850, %1839 ]
-  %1817 = phi i64 [ %1810, %1813 ], [ %1849, %1839 ]
-  %1818 = phi i64 [ %1808, %1813 ], [ %1847, %1839 ]
-  %1819 = xor i64 %1817, %1804
-  %1820 = icmp ult i64 %1819, 4294967296
-  br i1 %1820, label %1821, label %1839
-1821:
-  %1822 = load i64, ptr %0, align 8
-  %1823 = shl nsw i64 %1822, 3
-  %1824 = icmp samesign ult i64 %1816, 4026531841
-  br i1 %1824, label %1825, label %1830
+  %1816 = load i64, ptr %19, align 8
+  %1817 = add nsw i64 %1806, -1
+  %1818 = mul nsw i64 %1813, %1817
+  %1819 = add nsw i64 %1816, %1818
+  br label %1825
+1820:
+  %1821 = add nsw i64 %1806, -4026531841
+  %1822 = add nsw i64 %1813, 8
+  %1823 = mul nsw i64 %1822, %1821
+  %1824 = add nsw i64 %1823, 8
+  br label %1825
 1825:
-  %1826 = load i64, ptr %21, align 8
-  %1827 = add nsw i64 %1816, -1
-  %1828 = mul nsw i64 %1823, %1827
-  %1829 = add nsw i64 %1826, %1828
-  br label %1835
-1830:
-  %1831 = add nsw i64 %1816, -4026531841
-  %1832 = add nsw i64 %1823, 8
-  %1833 = mul nsw i64 %1832, %1831
-  %1834 = add nsw i64 %1833, 8
-  br label %1835
-1835:
-  %1836 = phi i64 [ %1829, %1825 ], [ %1834, %1830 ]
-  %1837 = load i64, ptr %31, align 8
-  %1838 = icmp sgt i64 %1837, 3
-  br i1 %1838, label %1852, label %1923
-1839:
-  %1840 = load i64, ptr %37, align 8
-  %1841 = add nsw i64 %1818, 8
-  %1842 = sub i64 %1841, %1840
-  %1843 = load i64, ptr %38, align 8
-  %1844 = shl i64 64, %1843
-  %1845 = add nsw i64 %1844, -1
-  %1846 = and i64 %1845, %1842
-  %1847 = add nsw i64 %1846, %1840
-  %1848 = inttoptr i64 %1847 to ptr
-  %1849 = load atomic i64, ptr %1848 acquire, align 8
-  %1850 = and i64 %1849, 4294967295
-  %1851 = icmp eq i64 %1850, 0
-  br i1 %1851, label %1987, label %1815
-1852:
-  %1853 = tail call i64 @llvm.usub.sat.i64(i64 %1837, i64 12)
-  %1854 = icmp samesign ult i64 %1837, 13
-  br i1 %1854, label %1888, label %1855
-1855:
-  %1856 = phi i64 [ %1886, %1855 ], [ 0, %1852 ]
-  %1857 = phi i64 [ %1885, %1855 ], [ 0, %1852 ]
-  %1858 = shl nsw i64 %1856, 3
-  %1859 = add nsw i64 %1858, %1836
-  %1860 = add nsw i64 %1858, %1800
-  %1861 = inttoptr i64 %1859 to ptr
-  %1862 = load <4 x i64>, ptr %1861, align 8
-  %1863 = add i64 %1859, 32
-  %1864 = inttoptr i64 %1863 to ptr
-  %1865 = load <4 x i64>, ptr %1864, align 8
-  %1866 = add i64 %1859, 64
-  %1867 = inttoptr i64 %1866 to ptr
-  %1868 = load <4 x i64>, ptr %1867, align 8
-  %1869 = inttoptr i64 %1860 to ptr
-  %1870 = load <4 x i64>, ptr %1869, align 8
-  %1871 = add i64 %1860, 32
-  %1872 = inttoptr i64 %1871 to ptr
-  %1873 = load <4 x i64>, ptr %1872, align 8
-  %1874 = add i64 %1860, 64
-  %1875 = inttoptr i64 %1874 to ptr
-  %1876 = load <4 x i64>, ptr %1875, align 8
-  %1877 = icmp ne <4 x i64> %1862, %1870
-  %1878 = icmp ne <4 x i64> %1865, %1873
-  %1879 = or <4 x i1> %1877, %1878
-  %1880 = icmp ne <4 x i64> %1868, %1876
-  %1881 = or <4 x i1> %1879, %1880
-  %1882 = bitcast <4 x i1> %1881 to i4
-  %1883 = icmp ne i4 %1882, 0
-  %1884 = zext i1 %1883 to i64
-  %1885 = or i64 %1857, %1884
-  %1886 = add nuw nsw i64 %1856, 12
-  %1887 = icmp slt i64 %1886, %1853
-  br i1 %1887, label %1855, label %1888
-1888:
-  %1889 = phi i64 [ 0, %1852 ], [ %1885, %1855 ]
-  %1890 = shl nsw i64 %1853, 3
-  %1891 = add nsw i64 %1890, %1836
-  %1892 = add nsw i64 %1890, %1800
-  %1893 = sub nsw i64 %1837, %1853
-  %1894 = add nsw i64 %1893, -4
-  %1895 = inttoptr i64 %1891 to ptr
-  %1896 = load <4 x i64>, ptr %1895, align 8
-  %1897 = shl i64 %1894, 2
-  %1898 = and i64 %1897, -8
-  %1899 = add i64 %1898, %1891
-  %1900 = inttoptr i64 %1899 to ptr
-  %1901 = load <4 x i64>, ptr %1900, align 8
-  %1902 = shl i64 %1894, 3
-  %1903 = add i64 %1902, %1891
-  %1904 = inttoptr i64 %1903 to ptr
-  %1905 = load <4 x i64>, ptr %1904, align 8
-  %1906 = inttoptr i64 %1892 to ptr
-  %1907 = load <4 x i64>, ptr %1906, align 8
-  %1908 = add i64 %1898, %1892
-  %1909 = inttoptr i64 %1908 to ptr
-  %1910 = load <4 x i64>, ptr %1909, align 8
-  %1911 = add i64 %1902, %1892
-  %1912 = inttoptr i64 %1911 to ptr
-  %1913 = load <4 x i64>, ptr %1912, align 8
-  %1914 = icmp ne <4 x i64> %1896, %1907
-  %1915 = icmp ne <4 x i64> %1901, %1910
-  %1916 = or <4 x i1> %1914, %1915
-  %1917 = icmp ne <4 x i64> %1905, %1913
-  %1918 = or <4 x i1> %1916, %1917
-  %1919 = bitcast <4 x i1> %1918 to i4
-  %1920 = icmp ne i4 %1919, 0
-  %1921 = zext i1 %1920 to i64
-  %1922 = or i64 %1889, %1921
-  br label %1948
+  %1826 = phi i64 [ %1819, %1815 ], [ %1824, %1820 ]
+  %1827 = load i64, ptr %29, align 8
+  %1828 = icmp sgt i64 %1827, 3
+  br i1 %1828, label %1842, label %1913
+1829:
+  %1830 = load i64, ptr %35, align 8
+  %1831 = add nsw i64 %1808, 8
+  %1832 = sub i64 %1831, %1830
+  %1833 = load i64, ptr %36, align 8
+  %1834 = shl i64 64, %1833
+  %1835 = add nsw i64 %1834, -1
+  %1836 = and i64 %1835, %1832
+  %1837 = add nsw i64 %1836, %1830
+  %1838 = inttoptr i64 %1837 to ptr
+  %1839 = load atomic i64, ptr %1838 acquire, align 8
+  %1840 = and i64 %1839, 4294967295
+  %1841 = icmp eq i64 %1840, 0
+  br i1 %1841, label %1968, label %1805
+1842:
+  %1843 = tail call i64 @llvm.usub.sat.i64(i64 %1827, i64 12)
+  %1844 = icmp samesign ult i64 %1827, 13
+  br i1 %1844, label %1878, label %1845
+1845:
+  %1846 = phi i64 [ %1875, %1845 ], [ 0, %1842 ]
+  %1847 = phi i64 [ %1876, %1845 ], [ 0, %1842 ]
+  %1848 = shl nsw i64 %1847, 3
+  %1849 = add nsw i64 %1848, %1826
+  %1850 = add nsw i64 %1848, %1790
+  %1851 = inttoptr i64 %1849 to ptr
+  %1852 = load <4 x i64>, ptr %1851, align 8
+  %1853 = add i64 %1849, 32
+  %1854 = inttoptr i64 %1853 to ptr
+  %1855 = load <4 x i64>, ptr %1854, align 8
+  %1856 = add i64 %1849, 64
+  %1857 = inttoptr i64 %1856 to ptr
+  %1858 = load <4 x i64>, ptr %1857, align 8
+  %1859 = inttoptr i64 %1850 to ptr
+  %1860 = load <4 x i64>, ptr %1859, align 8
+  %1861 = add i64 %1850, 32
+  %1862 = inttoptr i64 %1861 to ptr
+  %1863 = load <4 x i64>, ptr %1862, align 8
+  %1864 = add i64 %1850, 64
+  %1865 = inttoptr i64 %1864 to ptr
+  %1866 = load <4 x i64>, ptr %1865, align 8
+  %1867 = icmp ne <4 x i64> %1852, %1860
+  %1868 = icmp ne <4 x i64> %1855, %1863
+  %1869 = or <4 x i1> %1867, %1868
+  %1870 = icmp ne <4 x i64> %1858, %1866
+  %1871 = or <4 x i1> %1869, %1870
+  %1872 = bitcast <4 x i1> %1871 to i4
+  %1873 = icmp ne i4 %1872, 0
+  %1874 = zext i1 %1873 to i64
+  %1875 = or i64 %1846, %1874
+  %1876 = add nuw nsw i64 %1847, 12
+  %1877 = icmp slt i64 %1876, %1843
+  br i1 %1877, label %1845, label %1878
+1878:
+  %1879 = phi i64 [ 0, %1842 ], [ %1875, %1845 ]
+  %1880 = shl nsw i64 %1843, 3
+  %1881 = add nsw i64 %1880, %1826
+  %1882 = add nsw i64 %1880, %1790
+  %1883 = sub nsw i64 %1827, %1843
+  %1884 = add nsw i64 %1883, -4
+  %1885 = inttoptr i64 %1881 to ptr
+  %1886 = load <4 x i64>, ptr %1885, align 8
+  %1887 = shl i64 %1884, 2
+  %1888 = and i64 %1887, -8
+  %1889 = add i64 %1888, %1881
+  %1890 = inttoptr i64 %1889 to ptr
+  %1891 = load <4 x i64>, ptr %1890, align 8
+  %1892 = shl i64 %1884, 3
+  %1893 = add i64 %1892, %1881
+  %1894 = inttoptr i64 %1893 to ptr
+  %1895 = load <4 x i64>, ptr %1894, align 8
+  %1896 = inttoptr i64 %1882 to ptr
+  %1897 = load <4 x i64>, ptr %1896, align 8
+  %1898 = add i64 %1888, %1882
+  %1899 = inttoptr i64 %1898 to ptr
+  %1900 = load <4 x i64>, ptr %1899, align 8
+  %1901 = add i64 %1892, %1882
+  %1902 = inttoptr i64 %1901 to ptr
+  %1903 = load <4 x i64>, ptr %1902, align 8
+  %1904 = icmp ne <4 x i64> %1886, %1897
+  %1905 = icmp ne <4 x i64> %1891, %1900
+  %1906 = or <4 x i1> %1904, %1905
+  %1907 = icmp ne <4 x i64> %1895, %1903
+  %1908 = or <4 x i1> %1906, %1907
+  %1909 = bitcast <4 x i1> %1908 to i4
+  %1910 = icmp ne i4 %1909, 0
+  %1911 = zext i1 %1910 to i64
+  %1912 = or i64 %1879, %1911
+  br label %1938
+1913:
+  %1914 = and i64 %1827, 2
+  %1915 = icmp eq i64 %1914, 0
+  br i1 %1915, label %1923, label %1916
+1916:
+  %1917 = inttoptr i64 %1826 to ptr
+  %1918 = load <2 x i64>, ptr %1917, align 8
+  %1919 = load <2 x i64>, ptr %1804, align 8
+  %1920 = icmp ne <2 x i64> %1918, %1919
+  %1921 = bitcast <2 x i1> %1920 to i2
+  %1922 = zext i2 %1921 to i64
+  br label %1923
 1923:
-  %1924 = and i64 %1837, 2
-  %1925 = icmp eq i64 %1924, 0
-  br i1 %1925, label %1933, label %1926
-1926:
-  %1927 = inttoptr i64 %1836 to ptr
-  %1928 = load <2 x i64>, ptr %1927, align 8
-  %1929 = load <2 x i64>, ptr %1814, align 8
-  %1930 = icmp ne <2 x i64> %1928, %1929
-  %1931 = bitcast <2 x i1> %1930 to i2
-  %1932 = zext i2 %1931 to i64
-  br label %1933
-1933:
-  %1934 = phi i64 [ 16, %1926 ], [ 0, %1923 ]
-  %1935 = phi i64 [ %1932, %1926 ], [ 0, %1923 ]
-  %1936 = and i64 %1837, 1
-  %1937 = icmp eq i64 %1936, 0
-  br i1 %1937, label %1948, label %1938
+  %1924 = phi i64 [ 16, %1916 ], [ 0, %1913 ]
+  %1925 = phi i64 [ %1922, %1916 ], [ 0, %1913 ]
+  %1926 = and i64 %1827, 1
+  %1927 = icmp eq i64 %1926, 0
+  br i1 %1927, label %1938, label %1928
+1928:
+  %1929 = add i64 %1924, %1826
+  %1930 = inttoptr i64 %1929 to ptr
+  %1931 = load i64, ptr %1930, align 8
+  %1932 = add i64 %1924, %1790
+  %1933 = inttoptr i64 %1932 to ptr
+  %1934 = load i64, ptr %1933, align 8
+  %1935 = icmp ne i64 %1931, %1934
+  %1936 = zext i1 %1935 to i64
+  %1937 = or i64 %1925, %1936
+  br label %1938
 1938:
-  %1939 = add i64 %1934, %1836
-  %1940 = inttoptr i64 %1939 to ptr
-  %1941 = load i64, ptr %1940, align 8
-  %1942 = add i64 %1934, %1800
-  %1943 = inttoptr i64 %1942 to ptr
-  %1944 = load i64, ptr %1943, align 8
-  %1945 = icmp ne i64 %1941, %1944
-  %1946 = zext i1 %1945 to i64
-  %1947 = or i64 %1935, %1946
-  br label %1948
-1948:
-  %1949 = phi i64 [ %1922, %1888 ], [ %1947, %1938 ], [ %1935, %1933 ]
-  %1950 = icmp eq i64 %1949, 0
-  br i1 %1950, label %1987, label %1839
-1951:
-  %1952 = add i64 %1795, 1
-  %1953 = load i64, ptr %20, align 8
-  %1954 = shl i64 %1952, 2
-  %1955 = add i64 %1953, %1954
-  %1956 = inttoptr i64 %1955 to ptr
-  %1957 = load i32, ptr %1956, align 4
-  %1958 = zext i32 %1957 to i64
-  %1959 = icmp eq i64 %1983, %1958
-  br i1 %1959, label %1793, label %1960
+  %1939 = phi i64 [ %1912, %1878 ], [ %1937, %1928 ], [ %1925, %1923 ]
+  %1940 = icmp eq i64 %1939, 0
+  br i1 %1940, label %1968, label %1829
+1941:
+  %1942 = phi i64 [ %1962, %1960 ], [ %1777, %1775 ], [ %1978, %1968 ]
+  %1943 = phi i64 [ %1961, %1960 ], [ %1776, %1775 ], [ %1752, %1968 ]
+  %1944 = load i64, ptr %1772, align 8
+  %1945 = sub nsw i64 %1964, %1754
+  %1946 = trunc i64 %1962 to i32
+  %1947 = shl i64 %1945, 2
+  %1948 = add i64 %1944, %1947
+  %1949 = inttoptr i64 %1948 to ptr
+  store i32 %1946, ptr %1949, align 4
+  %1950 = load i64, ptr %1774, align 8
+  %1951 = sub nsw i64 %1942, %1962
+  %1952 = trunc i64 %1951 to i32
+  %1953 = add i64 %1950, %1947
+  %1954 = inttoptr i64 %1953 to ptr
+  store i32 %1952, ptr %1954, align 4
+  %1955 = icmp sgt i64 %1963, 1
+  br i1 %1955, label %1960, label %1956
+1956:
+  %1957 = add i64 %1748, 136
+  %1958 = inttoptr i64 %1957 to ptr
+  %1959 = atomicrmw add ptr %1958, i64 %1766 acq_rel, align 8
+  br label %1981
 1960:
-  %1961 = phi i64 [ %1981, %1785 ], [ %1981, %1979 ], [ %1997, %1951 ], [ %1997, %1987 ]
-  %1962 = phi i64 [ %1980, %1785 ], [ %1980, %1979 ], [ %1761, %1987 ], [ %1952, %1951 ]
-  %1963 = load i64, ptr %1781, align 8
-  %1964 = sub nsw i64 %1983, %1763
-  %1965 = trunc i64 %1981 to i32
-  %1966 = shl i64 %1964, 2
-  %1967 = add i64 %1963, %1966
-  %1968 = inttoptr i64 %1967 to ptr
-  store i32 %1965, ptr %1968, align 4
-  %1969 = load i64, ptr %1783, align 8
-  %1970 = sub nsw i64 %1961, %1981
-  %1971 = trunc i64 %1970 to i32
-  %1972 = add i64 %1969, %1966
-  %1973 = inttoptr i64 %1972 to ptr
-  store i32 %1971, ptr %1973, align 4
-  %1974 = icmp sgt i64 %1982, 1
-  br i1 %1974, label %1979, label %1975
-1975:
-  %1976 = add i64 %1757, 136
-  %1977 = inttoptr i64 %1976 to ptr
-  %1978 = atomicrmw add ptr %1977, i64 %1775 acq_rel, align 8
-  br label %1999
-1979:
-  %1980 = phi i64 [ 0, %1777 ], [ %1962, %1960 ]
-  %1981 = phi i64 [ %1766, %1777 ], [ %1961, %1960 ]
-  %1982 = phi i64 [ %1775, %1777 ], [ %1984, %1960 ]
-  %1983 = phi i64 [ %47, %1777 ], [ %1985, %1960 ]
-  %1984 = add nsw i64 %1982, -1
-  %1985 = add i64 %1983, 1
-  %1986 = icmp slt i64 %1980, %1761
-  br i1 %1986, label %1785, label %1960
+  %1961 = phi i64 [ 0, %1768 ], [ %1943, %1941 ]
+  %1962 = phi i64 [ %1757, %1768 ], [ %1942, %1941 ]
+  %1963 = phi i64 [ %1766, %1768 ], [ %1965, %1941 ]
+  %1964 = phi i64 [ %47, %1768 ], [ %1966, %1941 ]
+  %1965 = add nsw i64 %1963, -1
+  %1966 = add i64 %1964, 1
+  %1967 = icmp slt i64 %1961, %1752
+  br i1 %1967, label %1775, label %1941
+1968:
+  %1969 = phi i64 [ %1800, %1785 ], [ %1839, %1829 ], [ %1807, %1938 ]
+  %1970 = phi i64 [ 0, %1785 ], [ 0, %1829 ], [ %1806, %1938 ]
+  %1971 = load i64, ptr %1770, align 8
+  %1972 = trunc i64 %1969 to i32
+  %1973 = shl i64 %1777, 2
+  %1974 = add i64 %1971, %1973
+  %1975 = inttoptr i64 %1974 to ptr
+  store i32 %1972, ptr %1975, align 4
+  %1976 = icmp ne i64 %1970, %1966
+  %1977 = zext i1 %1976 to i64
+  %1978 = add nsw i64 %1777, %1977
+  %1979 = add i64 %1776, 1
+  %1980 = icmp eq i64 %1979, %1752
+  br i1 %1980, label %1941, label %1775
+1981:
+  %1982 = load i64, ptr %39, align 8
+  %1983 = icmp eq i64 %1982, 0
+  br i1 %1983, label %1984, label %1987
+1984:
+  %1985 = phi i64 [ 0, %96 ], [ %1745, %1981 ]
+  %1986 = icmp eq i64 %1985, 0
+  br i1 %1986, label %46, label %1987
 1987:
-  %1988 = phi i64 [ %1810, %1793 ], [ %1817, %1948 ], [ %1849, %1839 ]
-  %1989 = phi i64 [ 0, %1793 ], [ %1816, %1948 ], [ 0, %1839 ]
-  %1990 = load i64, ptr %1779, align 8
-  %1991 = trunc i64 %1988 to i32
-  %1992 = shl i64 %1794, 2
-  %1993 = add i64 %1990, %1992
-  %1994 = inttoptr i64 %1993 to ptr
-  store i32 %1991, ptr %1994, align 4
-  %1995 = icmp ne i64 %1989, %1985
-  %1996 = zext i1 %1995 to i64
-  %1997 = add nsw i64 %1794, %1996
-  %1998 = icmp eq i64 %1795, %1784
-  br i1 %1998, label %1960, label %1951
-1999:
-  %2000 = load i64, ptr %41, align 8
-  %2001 = icmp eq i64 %2000, 0
-  br i1 %2001, label %2002, label %2005
-2002:
-  %2003 = phi i64 [ 0, %85 ], [ %1754, %1999 ]
-  %2004 = icmp eq i64 %2003, 0
-  br i1 %2004, label %46, label %2005
-2005:
-  %2006 = phi i64 [ %2003, %2002 ], [ 2, %50 ], [ 2, %55 ], [ 2, %60 ], [ 2, %64 ], [ 2, %67 ], [ 3, %115 ], [ 1, %107 ], [ 5, %1999 ], [ 1, %110 ]
-  ret i64 %2006
+  %1988 = phi i64 [ %1985, %1984 ], [ 2, %50 ], [ 2, %55 ], [ 2, %60 ], [ 2, %64 ], [ 2, %67 ], [ 3, %115 ], [ 1, %107 ], [ 5, %1981 ], [ 1, %110 ]
+  ret i64 %1988
 }
 define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -4873,9 +4834,9 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
 65:
   br i1 %27, label %66, label %99
 66:
-  %67 = phi i64 [ %97, %66 ], [ 0, %65 ]
-  %68 = phi i64 [ %96, %66 ], [ 0, %65 ]
-  %69 = shl nsw i64 %67, 3
+  %67 = phi i64 [ %96, %66 ], [ 0, %65 ]
+  %68 = phi i64 [ %97, %66 ], [ 0, %65 ]
+  %69 = shl nsw i64 %68, 3
   %70 = add nsw i64 %69, %153
   %71 = add nsw i64 %69, %3
   %72 = inttoptr i64 %70 to ptr
@@ -4902,8 +4863,8 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %93 = bitcast <4 x i1> %92 to i4
   %94 = icmp ne i4 %93, 0
   %95 = zext i1 %94 to i64
-  %96 = or i64 %68, %95
-  %97 = add nuw nsw i64 %67, 12
+  %96 = or i64 %67, %95
+  %97 = add nuw nsw i64 %68, 12
   %98 = icmp slt i64 %97, %26
   br i1 %98, label %66, label %99
 99:
@@ -4973,7 +4934,7 @@ define i64 @predecessor(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %156 = icmp eq i64 %155, 0
   br i1 %156, label %157, label %62
 157:
-  %158 = phi i64 [ -1, %4 ], [ -2, %52 ], [ %144, %154 ], [ -1, %143 ], [ -1, %40 ]
+  %158 = phi i64 [ -1, %4 ], [ %144, %154 ], [ -2, %52 ], [ -1, %143 ], [ -1, %40 ]
   ret i64 %158
 }
 define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
@@ -5068,9 +5029,9 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
 82:
   br i1 %28, label %83, label %116
 83:
-  %84 = phi i64 [ %114, %83 ], [ 0, %82 ]
-  %85 = phi i64 [ %113, %83 ], [ 0, %82 ]
-  %86 = shl nsw i64 %84, 3
+  %84 = phi i64 [ %113, %83 ], [ 0, %82 ]
+  %85 = phi i64 [ %114, %83 ], [ 0, %82 ]
+  %86 = shl nsw i64 %85, 3
   %87 = add nsw i64 %86, %174
   %88 = add nsw i64 %86, %4
   %89 = inttoptr i64 %87 to ptr
@@ -5097,8 +5058,8 @@ define i64 @least_predecessor(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) no
   %110 = bitcast <4 x i1> %109 to i4
   %111 = icmp ne i4 %110, 0
   %112 = zext i1 %111 to i64
-  %113 = or i64 %85, %112
-  %114 = add nuw nsw i64 %84, 12
+  %113 = or i64 %84, %112
+  %114 = add nuw nsw i64 %85, 12
   %115 = icmp slt i64 %114, %27
   br i1 %115, label %83, label %116
 116:
@@ -5183,313 +5144,310 @@ define i64 @absorb(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %7 = getelementptr i8, ptr %0, i64 248
   %8 = load i64, ptr %7, align 8
   %9 = getelementptr i8, ptr %0, i64 312
-  %10 = load i64, ptr %9, align 8
-  %11 = icmp slt i64 %10, %4
-  br i1 %11, label %12, label %283
-12:
-  %13 = getelementptr i8, ptr %0, i64 392
-  %14 = getelementptr i8, ptr %0, i64 120
-  %15 = getelementptr i8, ptr %0, i64 128
-  %16 = getelementptr i8, ptr %0, i64 432
-  %17 = getelementptr i8, ptr %0, i64 256
-  %18 = getelementptr i8, ptr %0, i64 96
-  %19 = getelementptr i8, ptr %0, i64 104
-  %20 = getelementptr i8, ptr %0, i64 144
-  br label %21
-21:
-  %22 = phi i64 [ %10, %12 ], [ %280, %47 ]
-  %23 = load i64, ptr %13, align 8
+  %10 = getelementptr i8, ptr %0, i64 392
+  %11 = getelementptr i8, ptr %0, i64 120
+  %12 = getelementptr i8, ptr %0, i64 128
+  %13 = getelementptr i8, ptr %0, i64 432
+  %14 = getelementptr i8, ptr %0, i64 256
+  %15 = getelementptr i8, ptr %0, i64 96
+  %16 = getelementptr i8, ptr %0, i64 104
+  %17 = getelementptr i8, ptr %0, i64 144
+  %18 = load i64, ptr %9, align 8
+  br label %19
+19:
+  %20 = phi i64 [ %278, %273 ], [ %18, %5 ]
+  %21 = icmp slt i64 %20, %4
+  br i1 %21, label %22, label %281
+22:
+  %23 = load i64, ptr %10, align 8
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
   %26 = icmp eq i64 %25, 0
-  br i1 %26, label %27, label %283
+  br i1 %26, label %27, label %281
 27:
-  %28 = load i64, ptr %14, align 8
+  %28 = load i64, ptr %11, align 8
   %29 = add nsw i64 %28, %8
-  %30 = load i64, ptr %15, align 8
+  %30 = load i64, ptr %12, align 8
   %31 = icmp sgt i64 %29, %30
-  br i1 %31, label %283, label %32
+  br i1 %31, label %281, label %32
 32:
-  %33 = sub i64 %4, %22
+  %33 = sub i64 %4, %20
   %34 = tail call i64 @llvm.smin.i64(i64 %33, i64 %8)
   %35 = load i64, ptr %0, align 8
-  %36 = shl i64 %22, 3
+  %36 = shl i64 %20, 3
   %37 = mul i64 %36, %35
   %38 = add nsw i64 %37, %2
-  %39 = load i64, ptr %16, align 8
-  %40 = load i64, ptr %17, align 8
-  %41 = load i64, ptr %18, align 8
-  %42 = load i64, ptr %19, align 8
+  %39 = load i64, ptr %13, align 8
+  %40 = load i64, ptr %14, align 8
+  %41 = load i64, ptr %15, align 8
+  %42 = load i64, ptr %16, align 8
   %43 = icmp sgt i64 %39, 4
   %44 = add i64 %39, -5
   %45 = icmp ult i64 %44, 8
   %46 = icmp slt i64 %34, 1
-  br i1 %45, label %49, label %55
+  br i1 %45, label %47, label %53
 47:
-  %48 = icmp slt i64 %280, %4
-  br i1 %48, label %21, label %283
-49:
-  br i1 %46, label %275, label %50
-50:
-  %51 = add nsw i64 %39, -4
-  %52 = shl nuw nsw i64 %51, 2
-  %53 = and i64 %52, 9223372036854775800
-  %54 = shl nuw nsw i64 %51, 3
-  br label %204
-55:
-  br i1 %46, label %275, label %56
-56:
-  %57 = add nsw i64 %39, -1
-  %58 = icmp slt i64 %39, 2
-  %59 = and i64 %57, -9223372036854775807
-  %60 = icmp eq i64 %59, 1
-  %61 = icmp ugt i64 %57, 1
-  %62 = zext i1 %61 to i64
-  %63 = zext i1 %60 to i64
-  %64 = add nuw nsw i64 %63, %62
-  %65 = and i64 %39, 1
-  %66 = icmp eq i64 %65, 0
-  %67 = shl i64 %57, 3
-  %68 = tail call i64 @llvm.usub.sat.i64(i64 %39, i64 12)
-  %69 = icmp sgt i64 %68, 0
-  %70 = shl nsw i64 %68, 3
-  %71 = sub nsw i64 %39, %68
-  %72 = shl i64 %71, 2
-  %73 = and i64 %72, -8
-  %74 = add i64 %73, -16
-  %75 = shl i64 %39, 3
-  %76 = add i64 %75, -32
-  %77 = icmp eq i64 %64, 0
-  %78 = select i1 %58, i1 true, i1 %77
-  br label %249
-79:
-  br i1 %69, label %80, label %122
-80:
-  %81 = phi i64 [ %120, %80 ], [ 0, %79 ]
-  %82 = phi i64 [ %119, %80 ], [ -7046029254386353131, %79 ]
-  %83 = shl nsw i64 %81, 3
-  %84 = add nsw i64 %83, %254
-  %85 = inttoptr i64 %84 to ptr
-  %86 = load <8 x i32>, ptr %85, align 8
-  %87 = add i64 %84, 32
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load <8 x i32>, ptr %88, align 8
-  %90 = add i64 %84, 64
-  %91 = inttoptr i64 %90 to ptr
-  %92 = load <8 x i32>, ptr %91, align 8
-  %93 = add <8 x i32> %86, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %94 = bitcast <8 x i32> %93 to <4 x i64>
-  %95 = bitcast <8 x i32> %93 to <4 x i64>
-  %96 = and <4 x i64> %95, splat (i64 4294967295)
-  %97 = lshr <4 x i64> %94, splat (i64 32)
-  %98 = mul nuw <4 x i64> %96, %97
-  %99 = add <8 x i32> %89, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %100 = bitcast <8 x i32> %99 to <4 x i64>
-  %101 = bitcast <8 x i32> %99 to <4 x i64>
-  %102 = and <4 x i64> %101, splat (i64 4294967295)
-  %103 = lshr <4 x i64> %100, splat (i64 32)
-  %104 = mul nuw <4 x i64> %102, %103
-  %105 = add <8 x i32> %92, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %106 = bitcast <8 x i32> %105 to <4 x i64>
-  %107 = bitcast <8 x i32> %105 to <4 x i64>
-  %108 = and <4 x i64> %107, splat (i64 4294967295)
-  %109 = lshr <4 x i64> %106, splat (i64 32)
-  %110 = mul nuw <4 x i64> %108, %109
-  %111 = add <4 x i64> %104, %98
-  %112 = add <4 x i64> %111, %110
-  %113 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %112)
-  %114 = xor i64 %113, %82
-  %115 = zext i64 %114 to i128
-  %116 = mul nuw i128 %115, 15485907386658061715
-  %117 = lshr i128 %116, 64
-  %118 = xor i128 %117, %116
-  %119 = trunc i128 %118 to i64
-  %120 = add nuw nsw i64 %81, 12
-  %121 = icmp slt i64 %120, %68
-  br i1 %121, label %80, label %122
-122:
-  %123 = phi i64 [ -7046029254386353131, %79 ], [ %119, %80 ]
-  %124 = add nsw i64 %254, %70
-  %125 = inttoptr i64 %124 to ptr
-  %126 = load <8 x i32>, ptr %125, align 8
-  %127 = add i64 %74, %124
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load <8 x i32>, ptr %128, align 8
-  %130 = add i64 %76, %254
-  %131 = inttoptr i64 %130 to ptr
-  %132 = load <8 x i32>, ptr %131, align 8
-  %133 = add <8 x i32> %126, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %134 = bitcast <8 x i32> %133 to <4 x i64>
-  %135 = bitcast <8 x i32> %133 to <4 x i64>
-  %136 = and <4 x i64> %135, splat (i64 4294967295)
-  %137 = lshr <4 x i64> %134, splat (i64 32)
-  %138 = mul nuw <4 x i64> %136, %137
-  %139 = add <8 x i32> %129, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %140 = bitcast <8 x i32> %139 to <4 x i64>
-  %141 = bitcast <8 x i32> %139 to <4 x i64>
-  %142 = and <4 x i64> %141, splat (i64 4294967295)
-  %143 = lshr <4 x i64> %140, splat (i64 32)
-  %144 = mul nuw <4 x i64> %142, %143
-  %145 = add <8 x i32> %132, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %146 = bitcast <8 x i32> %145 to <4 x i64>
-  %147 = bitcast <8 x i32> %145 to <4 x i64>
-  %148 = and <4 x i64> %147, splat (i64 4294967295)
-  %149 = lshr <4 x i64> %146, splat (i64 32)
-  %150 = mul nuw <4 x i64> %148, %149
-  %151 = add <4 x i64> %144, %138
-  %152 = add <4 x i64> %151, %150
-  %153 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %152)
-  %154 = xor i64 %153, %123
-  %155 = zext i64 %154 to i128
-  %156 = mul nuw i128 %155, 15485907386658061715
-  %157 = lshr i128 %156, 64
-  %158 = xor i128 %157, %156
-  %159 = trunc i128 %158 to i64
-  br label %255
-160:
-  br i1 %78, label %161, label %178
+  br i1 %46, label %273, label %48
+48:
+  %49 = add nsw i64 %39, -4
+  %50 = shl nuw nsw i64 %49, 2
+  %51 = and i64 %50, 9223372036854775800
+  %52 = shl nuw nsw i64 %49, 3
+  br label %202
+53:
+  br i1 %46, label %273, label %54
+54:
+  %55 = add nsw i64 %39, -1
+  %56 = icmp slt i64 %39, 2
+  %57 = and i64 %55, -9223372036854775807
+  %58 = icmp eq i64 %57, 1
+  %59 = icmp ugt i64 %55, 1
+  %60 = zext i1 %59 to i64
+  %61 = zext i1 %58 to i64
+  %62 = add nuw nsw i64 %61, %60
+  %63 = and i64 %39, 1
+  %64 = icmp eq i64 %63, 0
+  %65 = shl i64 %55, 3
+  %66 = tail call i64 @llvm.usub.sat.i64(i64 %39, i64 12)
+  %67 = icmp sgt i64 %66, 0
+  %68 = shl nsw i64 %66, 3
+  %69 = sub nsw i64 %39, %66
+  %70 = shl i64 %69, 2
+  %71 = and i64 %70, -8
+  %72 = add i64 %71, -16
+  %73 = shl i64 %39, 3
+  %74 = add i64 %73, -32
+  %75 = icmp eq i64 %62, 0
+  %76 = select i1 %56, i1 true, i1 %75
+  br label %247
+77:
+  br i1 %67, label %78, label %120
+78:
+  %79 = phi i64 [ %117, %78 ], [ -7046029254386353131, %77 ]
+  %80 = phi i64 [ %118, %78 ], [ 0, %77 ]
+  %81 = shl nsw i64 %80, 3
+  %82 = add nsw i64 %81, %252
+  %83 = inttoptr i64 %82 to ptr
+  %84 = load <8 x i32>, ptr %83, align 8
+  %85 = add i64 %82, 32
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load <8 x i32>, ptr %86, align 8
+  %88 = add i64 %82, 64
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load <8 x i32>, ptr %89, align 8
+  %91 = add <8 x i32> %84, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %92 = bitcast <8 x i32> %91 to <4 x i64>
+  %93 = bitcast <8 x i32> %91 to <4 x i64>
+  %94 = and <4 x i64> %93, splat (i64 4294967295)
+  %95 = lshr <4 x i64> %92, splat (i64 32)
+  %96 = mul nuw <4 x i64> %94, %95
+  %97 = add <8 x i32> %87, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %98 = bitcast <8 x i32> %97 to <4 x i64>
+  %99 = bitcast <8 x i32> %97 to <4 x i64>
+  %100 = and <4 x i64> %99, splat (i64 4294967295)
+  %101 = lshr <4 x i64> %98, splat (i64 32)
+  %102 = mul nuw <4 x i64> %100, %101
+  %103 = add <8 x i32> %90, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %104 = bitcast <8 x i32> %103 to <4 x i64>
+  %105 = bitcast <8 x i32> %103 to <4 x i64>
+  %106 = and <4 x i64> %105, splat (i64 4294967295)
+  %107 = lshr <4 x i64> %104, splat (i64 32)
+  %108 = mul nuw <4 x i64> %106, %107
+  %109 = add <4 x i64> %102, %96
+  %110 = add <4 x i64> %109, %108
+  %111 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %110)
+  %112 = xor i64 %111, %79
+  %113 = zext i64 %112 to i128
+  %114 = mul nuw i128 %113, 15485907386658061715
+  %115 = lshr i128 %114, 64
+  %116 = xor i128 %115, %114
+  %117 = trunc i128 %116 to i64
+  %118 = add nuw nsw i64 %80, 12
+  %119 = icmp slt i64 %118, %66
+  br i1 %119, label %78, label %120
+120:
+  %121 = phi i64 [ -7046029254386353131, %77 ], [ %117, %78 ]
+  %122 = add nsw i64 %252, %68
+  %123 = inttoptr i64 %122 to ptr
+  %124 = load <8 x i32>, ptr %123, align 8
+  %125 = add i64 %72, %122
+  %126 = inttoptr i64 %125 to ptr
+  %127 = load <8 x i32>, ptr %126, align 8
+  %128 = add i64 %74, %252
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load <8 x i32>, ptr %129, align 8
+  %131 = add <8 x i32> %124, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %132 = bitcast <8 x i32> %131 to <4 x i64>
+  %133 = bitcast <8 x i32> %131 to <4 x i64>
+  %134 = and <4 x i64> %133, splat (i64 4294967295)
+  %135 = lshr <4 x i64> %132, splat (i64 32)
+  %136 = mul nuw <4 x i64> %134, %135
+  %137 = add <8 x i32> %127, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %138 = bitcast <8 x i32> %137 to <4 x i64>
+  %139 = bitcast <8 x i32> %137 to <4 x i64>
+  %140 = and <4 x i64> %139, splat (i64 4294967295)
+  %141 = lshr <4 x i64> %138, splat (i64 32)
+  %142 = mul nuw <4 x i64> %140, %141
+  %143 = add <8 x i32> %130, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %144 = bitcast <8 x i32> %143 to <4 x i64>
+  %145 = bitcast <8 x i32> %143 to <4 x i64>
+  %146 = and <4 x i64> %145, splat (i64 4294967295)
+  %147 = lshr <4 x i64> %144, splat (i64 32)
+  %148 = mul nuw <4 x i64> %146, %147
+  %149 = add <4 x i64> %142, %136
+  %150 = add <4 x i64> %149, %148
+  %151 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %150)
+  %152 = xor i64 %151, %121
+  %153 = zext i64 %152 to i128
+  %154 = mul nuw i128 %153, 15485907386658061715
+  %155 = lshr i128 %154, 64
+  %156 = xor i128 %155, %154
+  %157 = trunc i128 %156 to i64
+  br label %253
+158:
+  br i1 %76, label %159, label %176
+159:
+  %160 = phi i64 [ -7046029254386353131, %158 ], [ %198, %178 ]
+  br i1 %64, label %166, label %161
 161:
-  %162 = phi i64 [ -7046029254386353131, %160 ], [ %200, %180 ]
-  br i1 %66, label %168, label %163
-163:
-  %164 = add i64 %254, %67
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = xor i64 %166, %162
-  br label %168
-168:
-  %169 = phi i64 [ %167, %163 ], [ %162, %161 ]
-  %170 = lshr i64 %169, 32
-  %171 = xor i64 %170, %169
-  %172 = mul i64 %171, -2960836687051489901
-  %173 = lshr i64 %172, 32
-  %174 = xor i64 %173, %172
-  %175 = mul i64 %174, -2960836687051489901
-  %176 = lshr i64 %175, 32
-  %177 = xor i64 %176, %175
-  br label %255
+  %162 = add i64 %252, %65
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i64, ptr %163, align 8
+  %165 = xor i64 %164, %160
+  br label %166
+166:
+  %167 = phi i64 [ %165, %161 ], [ %160, %159 ]
+  %168 = lshr i64 %167, 32
+  %169 = xor i64 %168, %167
+  %170 = mul i64 %169, -2960836687051489901
+  %171 = lshr i64 %170, 32
+  %172 = xor i64 %171, %170
+  %173 = mul i64 %172, -2960836687051489901
+  %174 = lshr i64 %173, 32
+  %175 = xor i64 %174, %173
+  br label %253
+176:
+  %177 = add i64 %252, 8
+  br label %178
 178:
-  %179 = add i64 %254, 8
-  br label %180
-180:
-  %181 = phi i64 [ -7046029254386353131, %178 ], [ %200, %180 ]
-  %182 = phi i64 [ 0, %178 ], [ %185, %180 ]
-  %183 = phi i64 [ %64, %178 ], [ %184, %180 ]
-  %184 = add nsw i64 %183, -1
-  %185 = add nuw nsw i64 %182, 2
-  %186 = shl i64 %182, 3
-  %187 = add i64 %186, %254
-  %188 = inttoptr i64 %187 to ptr
-  %189 = load i64, ptr %188, align 8
-  %190 = xor i64 %189, -2960836687051489901
-  %191 = add i64 %179, %186
-  %192 = inttoptr i64 %191 to ptr
-  %193 = load i64, ptr %192, align 8
-  %194 = xor i64 %193, %181
-  %195 = zext i64 %190 to i128
-  %196 = zext i64 %194 to i128
-  %197 = mul nuw i128 %196, %195
-  %198 = lshr i128 %197, 64
-  %199 = xor i128 %198, %197
-  %200 = trunc i128 %199 to i64
-  %201 = icmp sgt i64 %183, 1
-  br i1 %201, label %180, label %161
+  %179 = phi i64 [ -7046029254386353131, %176 ], [ %198, %178 ]
+  %180 = phi i64 [ 0, %176 ], [ %183, %178 ]
+  %181 = phi i64 [ %62, %176 ], [ %182, %178 ]
+  %182 = add nsw i64 %181, -1
+  %183 = add nuw nsw i64 %180, 2
+  %184 = shl i64 %180, 3
+  %185 = add i64 %184, %252
+  %186 = inttoptr i64 %185 to ptr
+  %187 = load i64, ptr %186, align 8
+  %188 = xor i64 %187, -2960836687051489901
+  %189 = add i64 %177, %184
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = xor i64 %191, %179
+  %193 = zext i64 %188 to i128
+  %194 = zext i64 %192 to i128
+  %195 = mul nuw i128 %194, %193
+  %196 = lshr i128 %195, 64
+  %197 = xor i128 %196, %195
+  %198 = trunc i128 %197 to i64
+  %199 = icmp sgt i64 %181, 1
+  br i1 %199, label %178, label %159
+200:
+  %201 = sub nsw i64 64, %42
+  br label %259
 202:
-  %203 = sub nsw i64 64, %42
-  br label %261
-204:
-  %205 = phi i64 [ 0, %50 ], [ %206, %204 ]
-  %206 = add nuw nsw i64 %205, 1
-  %207 = shl i64 %205, 3
-  %208 = mul nsw i64 %207, %35
-  %209 = add nsw i64 %208, %38
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load <8 x i32>, ptr %210, align 8
-  %212 = add i64 %209, %53
-  %213 = inttoptr i64 %212 to ptr
-  %214 = load <8 x i32>, ptr %213, align 8
-  %215 = add i64 %209, %54
-  %216 = inttoptr i64 %215 to ptr
-  %217 = load <8 x i32>, ptr %216, align 8
-  %218 = add <8 x i32> %211, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %219 = bitcast <8 x i32> %218 to <4 x i64>
-  %220 = bitcast <8 x i32> %218 to <4 x i64>
-  %221 = and <4 x i64> %220, splat (i64 4294967295)
-  %222 = lshr <4 x i64> %219, splat (i64 32)
-  %223 = mul nuw <4 x i64> %221, %222
-  %224 = add <8 x i32> %214, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %225 = bitcast <8 x i32> %224 to <4 x i64>
-  %226 = bitcast <8 x i32> %224 to <4 x i64>
-  %227 = and <4 x i64> %226, splat (i64 4294967295)
-  %228 = lshr <4 x i64> %225, splat (i64 32)
-  %229 = mul nuw <4 x i64> %227, %228
-  %230 = add <8 x i32> %217, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %231 = bitcast <8 x i32> %230 to <4 x i64>
-  %232 = bitcast <8 x i32> %230 to <4 x i64>
-  %233 = and <4 x i64> %232, splat (i64 4294967295)
-  %234 = lshr <4 x i64> %231, splat (i64 32)
-  %235 = mul nuw <4 x i64> %233, %234
-  %236 = add <4 x i64> %229, %223
-  %237 = add <4 x i64> %236, %235
-  %238 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %237)
-  %239 = xor i64 %238, -7046029254386353131
-  %240 = zext i64 %239 to i128
-  %241 = mul nuw i128 %240, 15485907386658061715
-  %242 = lshr i128 %241, 64
-  %243 = xor i128 %242, %241
-  %244 = trunc i128 %243 to i64
-  %245 = or i64 %244, 4294967296
-  %246 = add i64 %207, %40
-  %247 = inttoptr i64 %246 to ptr
-  store i64 %245, ptr %247, align 8
-  %248 = icmp eq i64 %206, %34
-  br i1 %248, label %202, label %204
-249:
-  %250 = phi i64 [ 0, %56 ], [ %251, %255 ]
-  %251 = add nuw nsw i64 %250, 1
-  %252 = shl i64 %250, 3
-  %253 = mul nsw i64 %252, %35
-  %254 = add nsw i64 %253, %38
-  br i1 %43, label %79, label %160
-255:
-  %256 = phi i64 [ %159, %122 ], [ %177, %168 ]
-  %257 = or i64 %256, 4294967296
-  %258 = add i64 %252, %40
-  %259 = inttoptr i64 %258 to ptr
-  store i64 %257, ptr %259, align 8
-  %260 = icmp eq i64 %251, %34
-  br i1 %260, label %202, label %249
-261:
-  %262 = phi i64 [ 0, %202 ], [ %263, %261 ]
-  %263 = add nuw nsw i64 %262, 1
-  %264 = shl i64 %262, 3
-  %265 = add i64 %264, %40
-  %266 = inttoptr i64 %265 to ptr
-  %267 = load i64, ptr %266, align 8
-  %268 = lshr i64 %267, %203
-  %269 = shl nsw i64 %268, 6
-  %270 = add nsw i64 %269, %41
-  %271 = inttoptr i64 %270 to ptr
-  tail call void @llvm.prefetch.p0(ptr %271, i32 0, i32 3, i32 1)
-  %272 = icmp eq i64 %263, %34
-  br i1 %272, label %273, label %261
+  %203 = phi i64 [ 0, %48 ], [ %204, %202 ]
+  %204 = add nuw nsw i64 %203, 1
+  %205 = shl i64 %203, 3
+  %206 = mul nsw i64 %205, %35
+  %207 = add nsw i64 %206, %38
+  %208 = inttoptr i64 %207 to ptr
+  %209 = load <8 x i32>, ptr %208, align 8
+  %210 = add i64 %207, %51
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load <8 x i32>, ptr %211, align 8
+  %213 = add i64 %207, %52
+  %214 = inttoptr i64 %213 to ptr
+  %215 = load <8 x i32>, ptr %214, align 8
+  %216 = add <8 x i32> %209, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %217 = bitcast <8 x i32> %216 to <4 x i64>
+  %218 = bitcast <8 x i32> %216 to <4 x i64>
+  %219 = and <4 x i64> %218, splat (i64 4294967295)
+  %220 = lshr <4 x i64> %217, splat (i64 32)
+  %221 = mul nuw <4 x i64> %219, %220
+  %222 = add <8 x i32> %212, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %223 = bitcast <8 x i32> %222 to <4 x i64>
+  %224 = bitcast <8 x i32> %222 to <4 x i64>
+  %225 = and <4 x i64> %224, splat (i64 4294967295)
+  %226 = lshr <4 x i64> %223, splat (i64 32)
+  %227 = mul nuw <4 x i64> %225, %226
+  %228 = add <8 x i32> %215, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %229 = bitcast <8 x i32> %228 to <4 x i64>
+  %230 = bitcast <8 x i32> %228 to <4 x i64>
+  %231 = and <4 x i64> %230, splat (i64 4294967295)
+  %232 = lshr <4 x i64> %229, splat (i64 32)
+  %233 = mul nuw <4 x i64> %231, %232
+  %234 = add <4 x i64> %227, %221
+  %235 = add <4 x i64> %234, %233
+  %236 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %235)
+  %237 = xor i64 %236, -7046029254386353131
+  %238 = zext i64 %237 to i128
+  %239 = mul nuw i128 %238, 15485907386658061715
+  %240 = lshr i128 %239, 64
+  %241 = xor i128 %240, %239
+  %242 = trunc i128 %241 to i64
+  %243 = or i64 %242, 4294967296
+  %244 = add i64 %205, %40
+  %245 = inttoptr i64 %244 to ptr
+  store i64 %243, ptr %245, align 8
+  %246 = icmp eq i64 %204, %34
+  br i1 %246, label %200, label %202
+247:
+  %248 = phi i64 [ 0, %54 ], [ %249, %253 ]
+  %249 = add nuw nsw i64 %248, 1
+  %250 = shl i64 %248, 3
+  %251 = mul nsw i64 %250, %35
+  %252 = add nsw i64 %251, %38
+  br i1 %43, label %77, label %158
+253:
+  %254 = phi i64 [ %157, %120 ], [ %175, %166 ]
+  %255 = or i64 %254, 4294967296
+  %256 = add i64 %250, %40
+  %257 = inttoptr i64 %256 to ptr
+  store i64 %255, ptr %257, align 8
+  %258 = icmp eq i64 %249, %34
+  br i1 %258, label %200, label %247
+259:
+  %260 = phi i64 [ 0, %200 ], [ %261, %259 ]
+  %261 = add nuw nsw i64 %260, 1
+  %262 = shl i64 %260, 3
+  %263 = add i64 %262, %40
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load i64, ptr %264, align 8
+  %266 = lshr i64 %265, %201
+  %267 = shl nsw i64 %266, 6
+  %268 = add nsw i64 %267, %41
+  %269 = inttoptr i64 %268 to ptr
+  tail call void @llvm.prefetch.p0(ptr %269, i32 0, i32 3, i32 1)
+  %270 = icmp eq i64 %261, %34
+  br i1 %270, label %271, label %259
+271:
+  %272 = load i64, ptr %9, align 8
+  br label %273
 273:
-  %274 = load i64, ptr %9, align 8
-  br label %275
-275:
-  %276 = phi i64 [ %274, %273 ], [ %22, %55 ], [ %22, %49 ]
-  %277 = shl nsw i64 %276, 2
-  %278 = add nsw i64 %277, %3
-  call fastcc void @0(ptr %6, ptr nonnull %0, i64 %38, i64 %278, i64 %34)
-  %279 = load i64, ptr %9, align 8
-  %280 = add nsw i64 %279, %34
-  store i64 %280, ptr %9, align 8
-  %281 = load i64, ptr %20, align 8
-  %282 = icmp eq i64 %281, 0
-  br i1 %282, label %47, label %283
-283:
-  %284 = phi i64 [ 0, %5 ], [ 0, %47 ], [ 1, %21 ], [ 3, %27 ], [ 5, %275 ]
-  ret i64 %284
+  %274 = phi i64 [ %272, %271 ], [ %20, %53 ], [ %20, %47 ]
+  %275 = shl nsw i64 %274, 2
+  %276 = add nsw i64 %275, %3
+  call fastcc void @0(ptr %6, ptr nonnull %0, i64 %38, i64 %276, i64 %34)
+  %277 = load i64, ptr %9, align 8
+  %278 = add nsw i64 %277, %34
+  store i64 %278, ptr %9, align 8
+  %279 = load i64, ptr %17, align 8
+  %280 = icmp eq i64 %279, 0
+  br i1 %280, label %19, label %281
+281:
+  %282 = phi i64 [ 5, %273 ], [ 3, %27 ], [ 1, %22 ], [ 0, %19 ]
+  ret i64 %282
 }
 define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 432
@@ -5501,9 +5459,9 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %9 = icmp samesign ult i64 %5, 13
   br i1 %9, label %52, label %10
 10:
-  %11 = phi i64 [ %49, %10 ], [ -7046029254386353131, %7 ]
-  %12 = phi i64 [ %50, %10 ], [ 0, %7 ]
-  %13 = shl nsw i64 %12, 3
+  %11 = phi i64 [ %50, %10 ], [ 0, %7 ]
+  %12 = phi i64 [ %49, %10 ], [ -7046029254386353131, %7 ]
+  %13 = shl nsw i64 %11, 3
   %14 = add nsw i64 %13, %2
   %15 = inttoptr i64 %14 to ptr
   %16 = load <8 x i32>, ptr %15, align 8
@@ -5534,13 +5492,13 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %41 = add <4 x i64> %34, %28
   %42 = add <4 x i64> %41, %40
   %43 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %42)
-  %44 = xor i64 %43, %11
+  %44 = xor i64 %43, %12
   %45 = zext i64 %44 to i128
   %46 = mul nuw i128 %45, 15485907386658061715
   %47 = lshr i128 %46, 64
   %48 = xor i128 %47, %46
   %49 = trunc i128 %48 to i64
-  %50 = add nuw nsw i64 %12, 12
+  %50 = add nuw nsw i64 %11, 12
   %51 = icmp slt i64 %50, %8
   br i1 %51, label %10, label %52
 52:
@@ -5715,8 +5673,8 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %211 = load i64, ptr %180, align 8
   br label %212
 212:
-  %213 = phi i64 [ %370, %368 ], [ %210, %209 ]
-  %214 = tail call i64 @llvm.cttz.i64(i64 %213, i1 false)
+  %213 = phi i64 [ %210, %209 ], [ %370, %368 ]
+  %214 = tail call i64 @llvm.cttz.i64(i64 %213, i1 true)
   %215 = shl nuw nsw i64 %214, 3
   %216 = add nsw i64 %215, %202
   %217 = inttoptr i64 %216 to ptr
@@ -5735,9 +5693,9 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
 228:
   br i1 %190, label %229, label %262
 229:
-  %230 = phi i64 [ %260, %229 ], [ 0, %228 ]
-  %231 = phi i64 [ %259, %229 ], [ 0, %228 ]
-  %232 = shl nsw i64 %230, 3
+  %230 = phi i64 [ %259, %229 ], [ 0, %228 ]
+  %231 = phi i64 [ %260, %229 ], [ 0, %228 ]
+  %232 = shl nsw i64 %231, 3
   %233 = add nsw i64 %232, %227
   %234 = add nsw i64 %232, %2
   %235 = inttoptr i64 %233 to ptr
@@ -5764,8 +5722,8 @@ define i64 @lookup(ptr %0, i64 %1, i64 %2) nounwind {
   %256 = bitcast <4 x i1> %255 to i4
   %257 = icmp ne i4 %256, 0
   %258 = zext i1 %257 to i64
-  %259 = or i64 %231, %258
-  %260 = add nuw nsw i64 %230, 12
+  %259 = or i64 %230, %258
+  %260 = add nuw nsw i64 %231, 12
   %261 = icmp slt i64 %260, %163
   br i1 %261, label %229, label %262
 262:

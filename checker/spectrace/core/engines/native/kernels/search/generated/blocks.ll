@@ -1,447 +1,390 @@
-; made from 8f6cc3d83f23eb07228cf95aabc898b35837a22babba58f952128153cf018192
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 09f6f86caa838796236f77fa5cd50802dba8d05a645e6d8e31701c79da03c8f2
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3
   %7 = add i64 %2, -1
   %8 = icmp slt i64 %7, 1
-  br i1 %8, label %178, label %9
+  br i1 %8, label %150, label %9
 9:
   %10 = tail call i64 @llvm.smax.i64(i64 %3, i64 0)
-  %11 = icmp sgt i64 %3, 3
+  %11 = icmp slt i64 %3, 4
   %12 = and i64 %3, 2
   %13 = icmp eq i64 %12, 0
   %14 = and i64 %3, 1
   %15 = icmp eq i64 %14, 0
-  br label %16
+  br label %153
 16:
-  %17 = phi i64 [ 1, %9 ], [ %18, %176 ]
-  %18 = add nuw i64 %17, 1
-  %19 = mul nsw i64 %17, %6
-  %20 = add nsw i64 %19, %1
-  %21 = add nsw i64 %17, -1
-  %22 = mul nsw i64 %21, %6
-  %23 = add nsw i64 %22, %1
-  br label %24
-24:
-  %25 = phi i64 [ 0, %16 ], [ %30, %29 ]
-  %26 = icmp eq i64 %25, %10
-  br i1 %26, label %176, label %29
-27:
-  %28 = icmp ult i64 %34, %37
-  br i1 %28, label %39, label %176
-29:
-  %30 = add nuw i64 %25, 1
-  %31 = shl i64 %25, 3
-  %32 = add i64 %31, %20
-  %33 = inttoptr i64 %32 to ptr
-  %34 = load i64, ptr %33, align 8
-  %35 = add i64 %31, %23
-  %36 = inttoptr i64 %35 to ptr
-  %37 = load i64, ptr %36, align 8
-  %38 = icmp eq i64 %34, %37
-  br i1 %38, label %24, label %27
-39:
-  br i1 %11, label %40, label %51
-40:
-  %41 = phi i64 [ %48, %40 ], [ 0, %39 ]
-  %42 = shl nsw i64 %41, 3
-  %43 = add nsw i64 %42, %20
-  %44 = add nsw i64 %42, %4
-  %45 = inttoptr i64 %43 to ptr
-  %46 = load <4 x i64>, ptr %45, align 8
-  %47 = inttoptr i64 %44 to ptr
-  store <4 x i64> %46, ptr %47, align 8
-  %48 = add nuw nsw i64 %41, 4
-  %49 = add nuw nsw i64 %41, 8
-  %50 = icmp sgt i64 %49, %3
-  br i1 %50, label %51, label %40
-51:
-  %52 = phi i64 [ 0, %39 ], [ %48, %40 ]
-  br i1 %13, label %61, label %53
+  %17 = phi i64 [ 0, %153 ], [ %23, %22 ]
+  %18 = icmp eq i64 %17, %10
+  br i1 %18, label %151, label %22
+19:
+  %20 = icmp ult i64 %27, %30
+  br i1 %20, label %21, label %151
+21:
+  br i1 %11, label %43, label %32
+22:
+  %23 = add nuw i64 %17, 1
+  %24 = shl i64 %17, 3
+  %25 = add i64 %24, %157
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i64, ptr %26, align 8
+  %28 = add i64 %160, %24
+  %29 = inttoptr i64 %28 to ptr
+  %30 = load i64, ptr %29, align 8
+  %31 = icmp eq i64 %27, %30
+  br i1 %31, label %16, label %19
+32:
+  %33 = phi i64 [ %41, %32 ], [ 4, %21 ]
+  %34 = phi i64 [ %33, %32 ], [ 0, %21 ]
+  %35 = shl nsw i64 %34, 3
+  %36 = add nsw i64 %35, %157
+  %37 = add nsw i64 %35, %4
+  %38 = inttoptr i64 %36 to ptr
+  %39 = load <4 x i64>, ptr %38, align 8
+  %40 = inttoptr i64 %37 to ptr
+  store <4 x i64> %39, ptr %40, align 8
+  %41 = add nuw nsw i64 %33, 4
+  %42 = icmp sgt i64 %41, %3
+  br i1 %42, label %43, label %32
+43:
+  %44 = phi i64 [ 0, %21 ], [ %33, %32 ]
+  br i1 %13, label %53, label %45
+45:
+  %46 = shl nsw i64 %44, 3
+  %47 = add nsw i64 %46, %157
+  %48 = add nsw i64 %46, %4
+  %49 = inttoptr i64 %47 to ptr
+  %50 = load <2 x i64>, ptr %49, align 8
+  %51 = inttoptr i64 %48 to ptr
+  store <2 x i64> %50, ptr %51, align 8
+  %52 = or disjoint i64 %44, 2
+  br label %53
 53:
-  %54 = shl nsw i64 %52, 3
-  %55 = add nsw i64 %54, %20
-  %56 = add nsw i64 %54, %4
-  %57 = inttoptr i64 %55 to ptr
-  %58 = load <2 x i64>, ptr %57, align 8
-  %59 = inttoptr i64 %56 to ptr
-  store <2 x i64> %58, ptr %59, align 8
-  %60 = add nsw i64 %52, 2
-  br label %61
-61:
-  %62 = phi i64 [ %60, %53 ], [ %52, %51 ]
-  br i1 %15, label %70, label %63
+  %54 = phi i64 [ %52, %45 ], [ %44, %43 ]
+  br i1 %15, label %62, label %55
+55:
+  %56 = shl i64 %54, 3
+  %57 = add i64 %56, %157
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i64, ptr %58, align 8
+  %60 = add i64 %56, %4
+  %61 = inttoptr i64 %60 to ptr
+  store i64 %59, ptr %61, align 8
+  br label %62
+62:
+  br label %63
 63:
-  %64 = shl i64 %62, 3
-  %65 = add i64 %64, %20
-  %66 = inttoptr i64 %65 to ptr
-  %67 = load i64, ptr %66, align 8
-  %68 = add i64 %64, %4
-  %69 = inttoptr i64 %68 to ptr
-  store i64 %67, ptr %69, align 8
-  br label %70
-70:
-  br label %71
+  %64 = phi i64 [ %65, %161 ], [ %154, %62 ]
+  %65 = add nsw i64 %64, -1
+  %66 = mul nsw i64 %65, %6
+  %67 = add nsw i64 %66, %1
+  br label %68
+68:
+  %69 = phi i64 [ 0, %63 ], [ %74, %73 ]
+  %70 = icmp eq i64 %69, %10
+  br i1 %70, label %116, label %73
 71:
-  %72 = phi i64 [ %77, %76 ], [ 0, %70 ]
-  %73 = icmp eq i64 %72, %10
-  br i1 %73, label %142, label %76
-74:
-  %75 = icmp ult i64 %81, %84
-  br i1 %75, label %86, label %142
-76:
-  %77 = add nuw i64 %72, 1
-  %78 = shl i64 %72, 3
-  %79 = add i64 %78, %4
+  %72 = icmp ult i64 %78, %81
+  br i1 %72, label %83, label %116
+73:
+  %74 = add nuw i64 %69, 1
+  %75 = shl i64 %69, 3
+  %76 = add i64 %75, %4
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  %79 = add i64 %75, %67
   %80 = inttoptr i64 %79 to ptr
   %81 = load i64, ptr %80, align 8
-  %82 = add i64 %78, %23
-  %83 = inttoptr i64 %82 to ptr
-  %84 = load i64, ptr %83, align 8
-  %85 = icmp eq i64 %81, %84
-  br i1 %85, label %71, label %74
+  %82 = icmp eq i64 %78, %81
+  br i1 %82, label %68, label %71
+83:
+  %84 = mul nsw i64 %64, %6
+  %85 = add nsw i64 %84, %1
+  br i1 %11, label %97, label %86
 86:
-  %87 = phi i64 [ %88, %130 ], [ %17, %74 ]
-  %88 = add nsw i64 %87, -1
-  %89 = mul nsw i64 %88, %6
-  %90 = add nsw i64 %89, %1
-  %91 = mul nsw i64 %87, %6
-  %92 = add nsw i64 %91, %1
-  br i1 %11, label %93, label %104
-93:
-  %94 = phi i64 [ %101, %93 ], [ 0, %86 ]
-  %95 = shl nsw i64 %94, 3
-  %96 = add nsw i64 %95, %90
-  %97 = add nsw i64 %95, %92
-  %98 = inttoptr i64 %96 to ptr
-  %99 = load <4 x i64>, ptr %98, align 8
-  %100 = inttoptr i64 %97 to ptr
-  store <4 x i64> %99, ptr %100, align 8
-  %101 = add nuw nsw i64 %94, 4
-  %102 = add nuw nsw i64 %94, 8
-  %103 = icmp sgt i64 %102, %3
-  br i1 %103, label %104, label %93
-104:
-  %105 = phi i64 [ 0, %86 ], [ %101, %93 ]
-  br i1 %13, label %114, label %106
-106:
-  %107 = shl nsw i64 %105, 3
-  %108 = add nsw i64 %107, %90
-  %109 = add nsw i64 %107, %92
-  %110 = inttoptr i64 %108 to ptr
-  %111 = load <2 x i64>, ptr %110, align 8
-  %112 = inttoptr i64 %109 to ptr
-  store <2 x i64> %111, ptr %112, align 8
-  %113 = add nsw i64 %105, 2
-  br label %114
-114:
-  %115 = phi i64 [ %113, %106 ], [ %105, %104 ]
-  br i1 %15, label %179, label %116
+  %87 = phi i64 [ %95, %86 ], [ 4, %83 ]
+  %88 = phi i64 [ %87, %86 ], [ 0, %83 ]
+  %89 = shl nsw i64 %88, 3
+  %90 = add nsw i64 %89, %67
+  %91 = add nsw i64 %89, %85
+  %92 = inttoptr i64 %90 to ptr
+  %93 = load <4 x i64>, ptr %92, align 8
+  %94 = inttoptr i64 %91 to ptr
+  store <4 x i64> %93, ptr %94, align 8
+  %95 = add nuw nsw i64 %87, 4
+  %96 = icmp sgt i64 %95, %3
+  br i1 %96, label %97, label %86
+97:
+  %98 = phi i64 [ 0, %83 ], [ %87, %86 ]
+  br i1 %13, label %107, label %99
+99:
+  %100 = shl nsw i64 %98, 3
+  %101 = add nsw i64 %100, %67
+  %102 = add nsw i64 %100, %85
+  %103 = inttoptr i64 %101 to ptr
+  %104 = load <2 x i64>, ptr %103, align 8
+  %105 = inttoptr i64 %102 to ptr
+  store <2 x i64> %104, ptr %105, align 8
+  %106 = or disjoint i64 %98, 2
+  br label %107
+107:
+  %108 = phi i64 [ %106, %99 ], [ %98, %97 ]
+  br i1 %15, label %161, label %109
+109:
+  %110 = shl i64 %108, 3
+  %111 = add i64 %110, %67
+  %112 = inttoptr i64 %111 to ptr
+  %113 = load i64, ptr %112, align 8
+  %114 = add i64 %110, %85
+  %115 = inttoptr i64 %114 to ptr
+  store i64 %113, ptr %115, align 8
+  br label %161
 116:
-  %117 = shl i64 %115, 3
-  %118 = add i64 %117, %90
-  %119 = inttoptr i64 %118 to ptr
-  %120 = load i64, ptr %119, align 8
-  %121 = add i64 %117, %92
-  %122 = inttoptr i64 %121 to ptr
-  store i64 %120, ptr %122, align 8
-  br label %179
-123:
-  %124 = add nsw i64 %87, -2
-  %125 = mul nsw i64 %124, %6
-  %126 = add nsw i64 %125, %1
-  br label %127
-127:
-  %128 = phi i64 [ 0, %123 ], [ %133, %132 ]
-  %129 = icmp eq i64 %128, %10
-  br i1 %129, label %142, label %132
-130:
-  %131 = icmp ult i64 %137, %140
-  br i1 %131, label %86, label %142
-132:
-  %133 = add nuw i64 %128, 1
-  %134 = shl i64 %128, 3
-  %135 = add i64 %134, %4
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load i64, ptr %136, align 8
-  %138 = add i64 %126, %134
-  %139 = inttoptr i64 %138 to ptr
-  %140 = load i64, ptr %139, align 8
-  %141 = icmp eq i64 %137, %140
-  br i1 %141, label %127, label %130
-142:
-  %143 = phi i64 [ %88, %127 ], [ %88, %130 ], [ %17, %74 ], [ 0, %179 ], [ %17, %71 ]
-  %144 = mul nsw i64 %143, %6
-  %145 = add nsw i64 %144, %1
-  br i1 %11, label %146, label %157
-146:
-  %147 = phi i64 [ %154, %146 ], [ 0, %142 ]
-  %148 = shl nsw i64 %147, 3
-  %149 = add nsw i64 %148, %4
-  %150 = add nsw i64 %148, %145
-  %151 = inttoptr i64 %149 to ptr
-  %152 = load <4 x i64>, ptr %151, align 8
-  %153 = inttoptr i64 %150 to ptr
-  store <4 x i64> %152, ptr %153, align 8
-  %154 = add nuw nsw i64 %147, 4
-  %155 = add nuw nsw i64 %147, 8
-  %156 = icmp sgt i64 %155, %3
-  br i1 %156, label %157, label %146
-157:
-  %158 = phi i64 [ 0, %142 ], [ %154, %146 ]
-  br i1 %13, label %167, label %159
-159:
-  %160 = shl nsw i64 %158, 3
-  %161 = add nsw i64 %160, %4
-  %162 = add nsw i64 %160, %145
-  %163 = inttoptr i64 %161 to ptr
-  %164 = load <2 x i64>, ptr %163, align 8
-  %165 = inttoptr i64 %162 to ptr
-  store <2 x i64> %164, ptr %165, align 8
-  %166 = add nsw i64 %158, 2
-  br label %167
-167:
-  %168 = phi i64 [ %166, %159 ], [ %158, %157 ]
-  br i1 %15, label %176, label %169
-169:
-  %170 = shl i64 %168, 3
-  %171 = add i64 %170, %4
-  %172 = inttoptr i64 %171 to ptr
-  %173 = load i64, ptr %172, align 8
-  %174 = add i64 %170, %145
-  %175 = inttoptr i64 %174 to ptr
-  store i64 %173, ptr %175, align 8
-  br label %176
-176:
-  %177 = icmp eq i64 %18, %2
-  br i1 %177, label %178, label %16
-178:
+  %117 = phi i64 [ %64, %68 ], [ 0, %161 ], [ %64, %71 ]
+  %118 = mul nsw i64 %117, %6
+  %119 = add nsw i64 %118, %1
+  br i1 %11, label %131, label %120
+120:
+  %121 = phi i64 [ %129, %120 ], [ 4, %116 ]
+  %122 = phi i64 [ %121, %120 ], [ 0, %116 ]
+  %123 = shl nsw i64 %122, 3
+  %124 = add nsw i64 %123, %4
+  %125 = add nsw i64 %123, %119
+  %126 = inttoptr i64 %124 to ptr
+  %127 = load <4 x i64>, ptr %126, align 8
+  %128 = inttoptr i64 %125 to ptr
+  store <4 x i64> %127, ptr %128, align 8
+  %129 = add nuw nsw i64 %121, 4
+  %130 = icmp sgt i64 %129, %3
+  br i1 %130, label %131, label %120
+131:
+  %132 = phi i64 [ 0, %116 ], [ %121, %120 ]
+  br i1 %13, label %141, label %133
+133:
+  %134 = shl nsw i64 %132, 3
+  %135 = add nsw i64 %134, %4
+  %136 = add nsw i64 %134, %119
+  %137 = inttoptr i64 %135 to ptr
+  %138 = load <2 x i64>, ptr %137, align 8
+  %139 = inttoptr i64 %136 to ptr
+  store <2 x i64> %138, ptr %139, align 8
+  %140 = or disjoint i64 %132, 2
+  br label %141
+141:
+  %142 = phi i64 [ %140, %133 ], [ %132, %131 ]
+  br i1 %15, label %151, label %143
+143:
+  %144 = shl i64 %142, 3
+  %145 = add i64 %144, %4
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i64, ptr %146, align 8
+  %148 = add i64 %144, %119
+  %149 = inttoptr i64 %148 to ptr
+  store i64 %147, ptr %149, align 8
+  br label %151
+150:
   store ptr null, ptr %0, align 8
   ret void
-179:
-  %180 = icmp sgt i64 %87, 1
-  br i1 %180, label %123, label %142
-}
-define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, ptr %5, ptr %6) nounwind {
-  br label %62
-8:
-  %9 = shl nsw i64 %3, 3
-  %10 = and i64 %4, -8
-  %11 = add i64 %10, %1
-  %12 = shl i64 %4, 3
-  %13 = and i64 %12, 56
-  %14 = xor i64 %13, 56
-  br label %67
-15:
-  %16 = inttoptr i64 %11 to ptr
-  %17 = load i64, ptr %16, align 8
-  %18 = lshr i64 %17, %14
-  %19 = and i64 %18, 255
-  %20 = getelementptr i64, ptr %5, i64 %19
-  %21 = load i64, ptr %20, align 8
-  %22 = icmp eq i64 %21, %2
-  br i1 %22, label %23, label %80
-23:
-  %24 = phi i8 [ 0, %15 ], [ 1, %60 ]
-  store i8 %24, ptr %0, align 1
-  ret void
-25:
-  %26 = icmp slt i64 %3, 1
-  br label %89
-27:
-  %28 = phi i64 [ %57, %53 ], [ %93, %89 ]
-  %29 = mul nsw i64 %28, %9
-  %30 = add nsw i64 %29, %1
-  %31 = add i64 %30, %10
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i64, ptr %32, align 8
-  %34 = lshr i64 %33, %14
-  %35 = and i64 %34, 255
-  %36 = icmp eq i64 %35, %90
-  br i1 %36, label %53, label %37
-37:
-  %38 = getelementptr i64, ptr %6, i64 %35
-  %39 = load i64, ptr %38, align 8
-  %40 = mul nsw i64 %39, %9
-  %41 = add nsw i64 %40, %1
-  br i1 %26, label %53, label %42
-42:
-  %43 = phi i64 [ %44, %42 ], [ 0, %37 ]
-  %44 = add nuw nsw i64 %43, 1
-  %45 = shl i64 %43, 3
-  %46 = add i64 %45, %30
-  %47 = inttoptr i64 %46 to ptr
-  %48 = load i64, ptr %47, align 8
-  %49 = add i64 %41, %45
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load i64, ptr %50, align 8
-  store i64 %51, ptr %47, align 8
-  store i64 %48, ptr %50, align 8
-  %52 = icmp eq i64 %3, %44
-  br i1 %52, label %53, label %42
-53:
-  %54 = getelementptr i64, ptr %6, i64 %35
-  %55 = load i64, ptr %54, align 8
-  %56 = add nsw i64 %55, 1
-  store i64 %56, ptr %54, align 8
-  %57 = load i64, ptr %92, align 8
-  %58 = load i64, ptr %94, align 8
-  %59 = icmp slt i64 %57, %58
-  br i1 %59, label %27, label %60
-60:
-  %61 = icmp eq i64 %91, 256
-  br i1 %61, label %23, label %89
-62:
-  %63 = phi i64 [ 0, %7 ], [ %64, %62 ]
-  %64 = add nuw nsw i64 %63, 1
-  %65 = getelementptr i64, ptr %5, i64 %63
-  store i64 0, ptr %65, align 8
-  %66 = icmp eq i64 %64, 256
-  br i1 %66, label %8, label %62
-67:
-  %68 = phi i64 [ 0, %8 ], [ %69, %67 ]
-  %69 = add nuw nsw i64 %68, 1
-  %70 = mul nsw i64 %68, %9
-  %71 = add i64 %11, %70
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i64, ptr %72, align 8
-  %74 = lshr i64 %73, %14
-  %75 = and i64 %74, 255
-  %76 = getelementptr i64, ptr %5, i64 %75
-  %77 = load i64, ptr %76, align 8
-  %78 = add nsw i64 %77, 1
-  store i64 %78, ptr %76, align 8
-  %79 = icmp eq i64 %69, %2
-  br i1 %79, label %15, label %67
-80:
-  %81 = phi i64 [ %87, %80 ], [ 0, %15 ]
-  %82 = phi i64 [ %83, %80 ], [ 0, %15 ]
-  %83 = add nuw nsw i64 %82, 1
-  %84 = getelementptr i64, ptr %6, i64 %82
-  store i64 %81, ptr %84, align 8
-  %85 = getelementptr i64, ptr %5, i64 %82
-  %86 = load i64, ptr %85, align 8
-  %87 = add nsw i64 %86, %81
-  store i64 %87, ptr %85, align 8
-  %88 = icmp eq i64 %83, 256
-  br i1 %88, label %25, label %80
-89:
-  %90 = phi i64 [ 0, %25 ], [ %91, %60 ]
-  %91 = add nuw nsw i64 %90, 1
-  %92 = getelementptr i64, ptr %6, i64 %90
-  %93 = load i64, ptr %92, align 8
-  %94 = getelementptr i64, ptr %5, i64 %90
-  %95 = load i64, ptr %94, align 8
-  %96 = icmp slt i64 %93, %95
-  br i1 %96, label %27, label %60
+151:
+  %152 = icmp eq i64 %155, %2
+  br i1 %152, label %150, label %153
+153:
+  %154 = phi i64 [ 1, %9 ], [ %155, %151 ]
+  %155 = add nuw i64 %154, 1
+  %156 = mul nsw i64 %154, %6
+  %157 = add nsw i64 %156, %1
+  %158 = add nsw i64 %154, -1
+  %159 = mul nsw i64 %158, %6
+  %160 = add nsw i64 %159, %1
+  br label %16
+161:
+  %162 = icmp sgt i64 %64, 1
+  br i1 %162, label %63, label %116
 }
 define noundef i64 @sort(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, i64 %6, ptr initializes((0, 24)) %7, i64 %8, i64 %9) nounwind {
   %11 = alloca ptr, align 8
-  %12 = alloca i8, align 1
-  %13 = alloca i8, align 1
-  %14 = alloca ptr, align 8
-  %15 = shl i64 %2, 3
+  %12 = alloca ptr, align 8
+  %13 = shl i64 %2, 3
   store i64 0, ptr %7, align 8
-  %16 = getelementptr i8, ptr %7, i64 8
-  store i64 %1, ptr %16, align 8
-  %17 = getelementptr i8, ptr %7, i64 16
-  store i64 0, ptr %17, align 8
-  %18 = getelementptr i64, ptr %4, i64 %6
-  %19 = add i64 %15, -1
-  br label %20
-20:
-  %21 = phi i64 [ 1, %10 ], [ %75, %74 ]
-  %22 = add nsw i64 %21, -1
-  %23 = icmp sgt i64 %21, 0
-  %24 = select i1 %23, i64 0, i64 %8
-  %25 = add i64 %24, %22
-  %26 = mul i64 %25, %9
-  %27 = getelementptr i64, ptr %7, i64 %26
+  %14 = getelementptr i8, ptr %7, i64 8
+  store i64 %1, ptr %14, align 8
+  %15 = getelementptr i8, ptr %7, i64 16
+  store i64 0, ptr %15, align 8
+  %16 = getelementptr i64, ptr %4, i64 %6
+  %17 = icmp slt i64 %2, 1
+  br label %18
+18:
+  %19 = phi i64 [ 1, %10 ], [ %144, %143 ]
+  %20 = add nsw i64 %19, -1
+  %21 = icmp sgt i64 %19, 0
+  %22 = select i1 %21, i64 0, i64 %8
+  %23 = add i64 %22, %20
+  %24 = mul i64 %23, %9
+  %25 = getelementptr i64, ptr %7, i64 %24
+  %26 = load i64, ptr %25, align 8
+  %27 = getelementptr i8, ptr %25, i64 8
   %28 = load i64, ptr %27, align 8
-  %29 = getelementptr i8, ptr %27, i64 8
-  %30 = load i64, ptr %29, align 8
-  %31 = getelementptr i8, ptr %27, i64 16
-  %32 = load i64, ptr %31, align 8
-  %33 = mul nsw i64 %28, %15
-  %34 = add nsw i64 %33, %0
-  %35 = icmp slt i64 %30, 25
-  br i1 %35, label %36, label %37
+  %29 = mul nsw i64 %26, %13
+  %30 = add nsw i64 %29, %0
+  %31 = icmp slt i64 %28, 25
+  br i1 %31, label %36, label %32
+32:
+  %33 = getelementptr i8, ptr %25, i64 16
+  %34 = load i64, ptr %33, align 8
+  %35 = icmp slt i64 %34, %13
+  br i1 %35, label %37, label %120
 36:
-  call fastcc void @0(ptr %11, i64 %34, i64 %30, i64 %2, i64 %3)
-  br label %76
+  call fastcc void @0(ptr %11, i64 %30, i64 %28, i64 %2, i64 %3)
+  br label %143
 37:
-  %38 = icmp slt i64 %32, %15
-  br i1 %38, label %39, label %49
-39:
-  store i8 0, ptr %12, align 1
-  call fastcc void @1(ptr %12, i64 %34, i64 %30, i64 %2, i64 %32, ptr %4, ptr %18)
-  %40 = load i8, ptr %12, align 1
-  %41 = icmp eq i8 %40, 0
-  br i1 %41, label %42, label %49
-42:
-  %43 = phi i64 [ %44, %46 ], [ %32, %39 ]
-  %44 = add nsw i64 %43, 1
-  %45 = icmp eq i64 %43, %19
-  br i1 %45, label %49, label %46
-46:
-  store i8 0, ptr %13, align 1
-  call fastcc void @1(ptr %13, i64 %34, i64 %30, i64 %2, i64 %44, ptr %4, ptr %18)
-  %47 = load i8, ptr %13, align 1
-  %48 = icmp eq i8 %47, 0
-  br i1 %48, label %42, label %49
-49:
-  %50 = phi i64 [ %32, %39 ], [ %32, %37 ], [ %44, %42 ], [ %44, %46 ]
-  %51 = icmp eq i64 %50, %15
-  br i1 %51, label %76, label %52
+  %38 = phi i64 [ %118, %117 ], [ %34, %32 ]
+  tail call void @llvm.memset.p0.i64(ptr noundef nonnull align 8 dereferenceable(2048) %4, i8 0, i64 2048, i1 false)
+  %39 = and i64 %38, -8
+  %40 = add i64 %39, %30
+  %41 = shl i64 %38, 3
+  %42 = and i64 %41, 56
+  %43 = xor i64 %42, 56
+  br label %87
+44:
+  %45 = inttoptr i64 %40 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = lshr i64 %46, %43
+  %48 = and i64 %47, 255
+  %49 = getelementptr i64, ptr %4, i64 %48
+  %50 = load i64, ptr %49, align 8
+  %51 = icmp eq i64 %50, %28
+  br i1 %51, label %117, label %100
 52:
-  %53 = add nsw i64 %50, 1
-  br label %78
+  %53 = icmp eq i64 %111, 256
+  br i1 %53, label %120, label %109
 54:
-  %55 = add nsw i64 %79, %28
-  %56 = icmp slt i64 %80, 0
-  %57 = select i1 %56, i64 %8, i64 0
-  %58 = add i64 %57, %80
-  %59 = mul i64 %58, %9
-  %60 = getelementptr i64, ptr %7, i64 %59
-  store i64 %55, ptr %60, align 8
-  %61 = getelementptr i8, ptr %60, i64 8
-  store i64 %85, ptr %61, align 8
-  %62 = getelementptr i8, ptr %60, i64 16
-  store i64 %53, ptr %62, align 8
-  %63 = add nsw i64 %80, 1
-  br label %69
+  %55 = phi i64 [ %84, %80 ], [ %114, %109 ]
+  %56 = mul nsw i64 %55, %13
+  %57 = add nsw i64 %56, %30
+  %58 = add i64 %57, %39
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  %61 = lshr i64 %60, %43
+  %62 = and i64 %61, 255
+  %63 = icmp eq i64 %62, %110
+  br i1 %63, label %80, label %64
 64:
-  %65 = icmp sgt i64 %85, 1
-  br i1 %65, label %66, label %69
-66:
-  %67 = mul nsw i64 %79, %15
-  %68 = add nsw i64 %67, %34
-  call fastcc void @0(ptr %14, i64 %68, i64 %85, i64 %2, i64 %3)
-  br label %69
+  %65 = getelementptr i64, ptr %16, i64 %62
+  %66 = load i64, ptr %65, align 8
+  %67 = mul nsw i64 %66, %13
+  %68 = add nsw i64 %67, %30
+  br i1 %17, label %80, label %69
 69:
-  %70 = phi i64 [ %63, %54 ], [ %80, %64 ], [ %80, %66 ]
-  %71 = icmp eq i64 %82, 256
-  br i1 %71, label %72, label %78
-72:
-  %73 = icmp eq i64 %70, 0
-  br i1 %73, label %87, label %74
-74:
-  %75 = phi i64 [ %70, %72 ], [ %22, %76 ]
-  br label %20
-76:
-  %77 = icmp eq i64 %22, 0
-  br i1 %77, label %87, label %74
-78:
-  %79 = phi i64 [ 0, %52 ], [ %84, %69 ]
-  %80 = phi i64 [ %22, %52 ], [ %70, %69 ]
-  %81 = phi i64 [ 0, %52 ], [ %82, %69 ]
-  %82 = add nuw nsw i64 %81, 1
-  %83 = getelementptr i64, ptr %4, i64 %81
-  %84 = load i64, ptr %83, align 8
-  %85 = sub nsw i64 %84, %79
-  %86 = icmp sgt i64 %85, 24
-  br i1 %86, label %54, label %64
+  %70 = phi i64 [ %71, %69 ], [ 0, %64 ]
+  %71 = add nuw nsw i64 %70, 1
+  %72 = shl i64 %70, 3
+  %73 = add i64 %72, %57
+  %74 = inttoptr i64 %73 to ptr
+  %75 = load i64, ptr %74, align 8
+  %76 = add i64 %68, %72
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  store i64 %78, ptr %74, align 8
+  store i64 %75, ptr %77, align 8
+  %79 = icmp eq i64 %2, %71
+  br i1 %79, label %80, label %69
+80:
+  %81 = getelementptr i64, ptr %16, i64 %62
+  %82 = load i64, ptr %81, align 8
+  %83 = add nsw i64 %82, 1
+  store i64 %83, ptr %81, align 8
+  %84 = load i64, ptr %112, align 8
+  %85 = load i64, ptr %113, align 8
+  %86 = icmp slt i64 %84, %85
+  br i1 %86, label %54, label %52
 87:
+  %88 = phi i64 [ 0, %37 ], [ %89, %87 ]
+  %89 = add nuw nsw i64 %88, 1
+  %90 = mul nsw i64 %88, %13
+  %91 = add i64 %90, %40
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = lshr i64 %93, %43
+  %95 = and i64 %94, 255
+  %96 = getelementptr i64, ptr %4, i64 %95
+  %97 = load i64, ptr %96, align 8
+  %98 = add nsw i64 %97, 1
+  store i64 %98, ptr %96, align 8
+  %99 = icmp eq i64 %89, %28
+  br i1 %99, label %44, label %87
+100:
+  %101 = phi i64 [ %107, %100 ], [ 0, %44 ]
+  %102 = phi i64 [ %103, %100 ], [ 0, %44 ]
+  %103 = add nuw nsw i64 %102, 1
+  %104 = getelementptr i64, ptr %16, i64 %102
+  store i64 %101, ptr %104, align 8
+  %105 = getelementptr i64, ptr %4, i64 %102
+  %106 = load i64, ptr %105, align 8
+  %107 = add nsw i64 %106, %101
+  store i64 %107, ptr %105, align 8
+  %108 = icmp eq i64 %103, 256
+  br i1 %108, label %109, label %100
+109:
+  %110 = phi i64 [ %111, %52 ], [ 0, %100 ]
+  %111 = add nuw nsw i64 %110, 1
+  %112 = getelementptr i64, ptr %16, i64 %110
+  %113 = getelementptr i64, ptr %4, i64 %110
+  %114 = load i64, ptr %112, align 8
+  %115 = load i64, ptr %113, align 8
+  %116 = icmp slt i64 %114, %115
+  br i1 %116, label %54, label %52
+117:
+  %118 = add i64 %38, 1
+  %119 = icmp eq i64 %118, %13
+  br i1 %119, label %143, label %37
+120:
+  %121 = phi i64 [ %34, %32 ], [ %38, %52 ]
+  %122 = icmp eq i64 %121, %13
+  br i1 %122, label %143, label %123
+123:
+  %124 = add nsw i64 %121, 1
+  br label %146
+125:
+  %126 = add nsw i64 %147, %26
+  %127 = icmp slt i64 %148, 0
+  %128 = select i1 %127, i64 %8, i64 0
+  %129 = add i64 %128, %148
+  %130 = mul i64 %129, %9
+  %131 = getelementptr i64, ptr %7, i64 %130
+  store i64 %126, ptr %131, align 8
+  %132 = getelementptr i8, ptr %131, i64 8
+  store i64 %153, ptr %132, align 8
+  %133 = getelementptr i8, ptr %131, i64 16
+  store i64 %124, ptr %133, align 8
+  %134 = add nsw i64 %148, 1
+  br label %140
+135:
+  %136 = icmp sgt i64 %153, 1
+  br i1 %136, label %137, label %140
+137:
+  %138 = mul nsw i64 %147, %13
+  %139 = add nsw i64 %138, %30
+  call fastcc void @0(ptr %12, i64 %139, i64 %153, i64 %2, i64 %3)
+  br label %140
+140:
+  %141 = phi i64 [ %134, %125 ], [ %148, %135 ], [ %148, %137 ]
+  %142 = icmp eq i64 %150, 256
+  br i1 %142, label %143, label %146
+143:
+  %144 = phi i64 [ %20, %36 ], [ %20, %120 ], [ %141, %140 ], [ %20, %117 ]
+  %145 = icmp eq i64 %144, 0
+  br i1 %145, label %155, label %18
+146:
+  %147 = phi i64 [ 0, %123 ], [ %152, %140 ]
+  %148 = phi i64 [ %20, %123 ], [ %141, %140 ]
+  %149 = phi i64 [ 0, %123 ], [ %150, %140 ]
+  %150 = add nuw nsw i64 %149, 1
+  %151 = getelementptr i64, ptr %4, i64 %149
+  %152 = load i64, ptr %151, align 8
+  %153 = sub nsw i64 %152, %147
+  %154 = icmp sgt i64 %153, 24
+  br i1 %154, label %125, label %135
+155:
   ret i64 0
 }
 define i64 @count_less(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -452,8 +395,8 @@ define i64 @count_less(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %8 = tail call i64 @llvm.smax.i64(i64 %2, i64 0)
   br label %9
 9:
-  %10 = phi i64 [ %37, %35 ], [ 0, %6 ]
-  %11 = phi i64 [ %36, %35 ], [ %1, %6 ]
+  %10 = phi i64 [ %1, %6 ], [ %36, %35 ]
+  %11 = phi i64 [ 0, %6 ], [ %37, %35 ]
   %12 = add nuw nsw i64 %11, %10
   %13 = lshr i64 %12, 1
   %14 = mul nsw i64 %7, %13
@@ -478,12 +421,12 @@ define i64 @count_less(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %30 = icmp uge i64 %24, %27
   %31 = freeze i1 %30
   %32 = add nuw nsw i64 %13, 1
-  %33 = select i1 %31, i64 %13, i64 %11
-  %34 = select i1 %31, i64 %10, i64 %32
+  %33 = select i1 %31, i64 %13, i64 %10
+  %34 = select i1 %31, i64 %11, i64 %32
   br label %35
 35:
   %36 = phi i64 [ %33, %29 ], [ %13, %16 ]
-  %37 = phi i64 [ %34, %29 ], [ %10, %16 ]
+  %37 = phi i64 [ %34, %29 ], [ %11, %16 ]
   %38 = icmp slt i64 %37, %36
   br i1 %38, label %9, label %39
 39:
@@ -496,59 +439,59 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %9 = icmp sgt i64 %1, 0
   %10 = icmp sgt i64 %3, 0
   %11 = select i1 %9, i1 %10, i1 false
-  br i1 %8, label %12, label %39
+  br i1 %8, label %20, label %12
 12:
   br i1 %11, label %13, label %144
 13:
-  %14 = phi i64 [ %31, %13 ], [ 0, %12 ]
-  %15 = phi i64 [ %34, %13 ], [ 0, %12 ]
-  %16 = phi i64 [ %35, %13 ], [ 0, %12 ]
-  %17 = shl i64 %14, 3
-  %18 = add i64 %17, %0
-  %19 = inttoptr i64 %18 to ptr
-  %20 = load i64, ptr %19, align 8
-  %21 = shl i64 %15, 3
-  %22 = add i64 %21, %2
-  %23 = inttoptr i64 %22 to ptr
-  %24 = load i64, ptr %23, align 8
-  %25 = tail call i64 @llvm.umin.i64(i64 %20, i64 %24)
-  %26 = shl i64 %16, 3
-  %27 = add i64 %26, %5
-  %28 = inttoptr i64 %27 to ptr
-  store i64 %25, ptr %28, align 8
-  %29 = icmp ule i64 %20, %24
-  %30 = zext i1 %29 to i64
-  %31 = add nuw nsw i64 %14, %30
-  %32 = icmp ule i64 %24, %20
-  %33 = zext i1 %32 to i64
-  %34 = add nuw nsw i64 %15, %33
-  %35 = add nuw nsw i64 %16, 1
-  %36 = icmp slt i64 %31, %1
-  %37 = icmp slt i64 %34, %3
-  %38 = select i1 %36, i1 %37, i1 false
-  br i1 %38, label %13, label %144
-39:
-  br i1 %11, label %40, label %144
-40:
-  %41 = tail call i64 @llvm.smax.i64(i64 %4, i64 0)
-  %42 = icmp sgt i64 %4, 3
-  %43 = and i64 %4, 2
-  %44 = icmp eq i64 %43, 0
-  %45 = and i64 %4, 1
-  %46 = icmp eq i64 %45, 0
+  %14 = tail call i64 @llvm.smax.i64(i64 %4, i64 0)
+  %15 = icmp slt i64 %4, 4
+  %16 = and i64 %4, 2
+  %17 = icmp eq i64 %16, 0
+  %18 = and i64 %4, 1
+  %19 = icmp eq i64 %18, 0
   br label %47
+20:
+  br i1 %11, label %21, label %144
+21:
+  %22 = phi i64 [ %43, %21 ], [ 0, %20 ]
+  %23 = phi i64 [ %42, %21 ], [ 0, %20 ]
+  %24 = phi i64 [ %39, %21 ], [ 0, %20 ]
+  %25 = shl i64 %24, 3
+  %26 = add i64 %25, %0
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i64, ptr %27, align 8
+  %29 = shl i64 %23, 3
+  %30 = add i64 %29, %2
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = tail call i64 @llvm.umin.i64(i64 %28, i64 %32)
+  %34 = shl i64 %22, 3
+  %35 = add i64 %34, %5
+  %36 = inttoptr i64 %35 to ptr
+  store i64 %33, ptr %36, align 8
+  %37 = icmp ule i64 %28, %32
+  %38 = zext i1 %37 to i64
+  %39 = add nuw nsw i64 %24, %38
+  %40 = icmp ule i64 %32, %28
+  %41 = zext i1 %40 to i64
+  %42 = add nuw nsw i64 %23, %41
+  %43 = add nuw nsw i64 %22, 1
+  %44 = icmp slt i64 %39, %1
+  %45 = icmp slt i64 %42, %3
+  %46 = select i1 %44, i1 %45, i1 false
+  br i1 %46, label %21, label %144
 47:
-  %48 = phi i64 [ %139, %137 ], [ 0, %40 ]
-  %49 = phi i64 [ %138, %137 ], [ 0, %40 ]
-  %50 = phi i64 [ %140, %137 ], [ 0, %40 ]
-  %51 = mul nsw i64 %48, %7
+  %48 = phi i64 [ 0, %13 ], [ %140, %137 ]
+  %49 = phi i64 [ 0, %13 ], [ %138, %137 ]
+  %50 = phi i64 [ 0, %13 ], [ %139, %137 ]
+  %51 = mul nsw i64 %50, %7
   %52 = add nsw i64 %51, %0
   %53 = mul nsw i64 %49, %7
   %54 = add nsw i64 %53, %2
   br label %55
 55:
   %56 = phi i64 [ 0, %47 ], [ %61, %60 ]
-  %57 = icmp eq i64 %56, %41
+  %57 = icmp eq i64 %56, %14
   br i1 %57, label %103, label %60
 58:
   %59 = icmp ult i64 %65, %68
@@ -565,25 +508,25 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %69 = icmp eq i64 %65, %68
   br i1 %69, label %55, label %58
 70:
-  %71 = mul nsw i64 %50, %7
+  %71 = mul nsw i64 %48, %7
   %72 = add nsw i64 %71, %5
-  br i1 %42, label %73, label %84
+  br i1 %15, label %84, label %73
 73:
-  %74 = phi i64 [ %81, %73 ], [ 0, %70 ]
-  %75 = shl nsw i64 %74, 3
-  %76 = add nsw i64 %75, %52
-  %77 = add nsw i64 %75, %72
-  %78 = inttoptr i64 %76 to ptr
-  %79 = load <4 x i64>, ptr %78, align 8
-  %80 = inttoptr i64 %77 to ptr
-  store <4 x i64> %79, ptr %80, align 8
-  %81 = add nuw nsw i64 %74, 4
-  %82 = add nuw nsw i64 %74, 8
+  %74 = phi i64 [ %82, %73 ], [ 4, %70 ]
+  %75 = phi i64 [ %74, %73 ], [ 0, %70 ]
+  %76 = shl nsw i64 %75, 3
+  %77 = add nsw i64 %76, %52
+  %78 = add nsw i64 %76, %72
+  %79 = inttoptr i64 %77 to ptr
+  %80 = load <4 x i64>, ptr %79, align 8
+  %81 = inttoptr i64 %78 to ptr
+  store <4 x i64> %80, ptr %81, align 8
+  %82 = add nuw nsw i64 %74, 4
   %83 = icmp sgt i64 %82, %4
   br i1 %83, label %84, label %73
 84:
-  %85 = phi i64 [ 0, %70 ], [ %81, %73 ]
-  br i1 %44, label %94, label %86
+  %85 = phi i64 [ 0, %70 ], [ %74, %73 ]
+  br i1 %17, label %94, label %86
 86:
   %87 = shl nsw i64 %85, 3
   %88 = add nsw i64 %87, %52
@@ -592,11 +535,11 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %91 = load <2 x i64>, ptr %90, align 8
   %92 = inttoptr i64 %89 to ptr
   store <2 x i64> %91, ptr %92, align 8
-  %93 = add nsw i64 %85, 2
+  %93 = or disjoint i64 %85, 2
   br label %94
 94:
   %95 = phi i64 [ %93, %86 ], [ %85, %84 ]
-  br i1 %46, label %228, label %96
+  br i1 %19, label %228, label %96
 96:
   %97 = shl i64 %95, 3
   %98 = add i64 %97, %52
@@ -607,25 +550,25 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   store i64 %100, ptr %102, align 8
   br label %228
 103:
-  %104 = mul nsw i64 %50, %7
+  %104 = mul nsw i64 %48, %7
   %105 = add nsw i64 %104, %5
-  br i1 %42, label %106, label %117
+  br i1 %15, label %117, label %106
 106:
-  %107 = phi i64 [ %114, %106 ], [ 0, %103 ]
-  %108 = shl nsw i64 %107, 3
-  %109 = add nsw i64 %108, %54
-  %110 = add nsw i64 %108, %105
-  %111 = inttoptr i64 %109 to ptr
-  %112 = load <4 x i64>, ptr %111, align 8
-  %113 = inttoptr i64 %110 to ptr
-  store <4 x i64> %112, ptr %113, align 8
-  %114 = add nuw nsw i64 %107, 4
-  %115 = add nuw nsw i64 %107, 8
+  %107 = phi i64 [ %115, %106 ], [ 4, %103 ]
+  %108 = phi i64 [ %107, %106 ], [ 0, %103 ]
+  %109 = shl nsw i64 %108, 3
+  %110 = add nsw i64 %109, %54
+  %111 = add nsw i64 %109, %105
+  %112 = inttoptr i64 %110 to ptr
+  %113 = load <4 x i64>, ptr %112, align 8
+  %114 = inttoptr i64 %111 to ptr
+  store <4 x i64> %113, ptr %114, align 8
+  %115 = add nuw nsw i64 %107, 4
   %116 = icmp sgt i64 %115, %4
   br i1 %116, label %117, label %106
 117:
-  %118 = phi i64 [ 0, %103 ], [ %114, %106 ]
-  br i1 %44, label %127, label %119
+  %118 = phi i64 [ 0, %103 ], [ %107, %106 ]
+  br i1 %17, label %127, label %119
 119:
   %120 = shl nsw i64 %118, 3
   %121 = add nsw i64 %120, %54
@@ -634,11 +577,11 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %124 = load <2 x i64>, ptr %123, align 8
   %125 = inttoptr i64 %122 to ptr
   store <2 x i64> %124, ptr %125, align 8
-  %126 = add nsw i64 %118, 2
+  %126 = or disjoint i64 %118, 2
   br label %127
 127:
   %128 = phi i64 [ %126, %119 ], [ %118, %117 ]
-  br i1 %46, label %129, label %130
+  br i1 %19, label %129, label %130
 129:
   br label %230
 130:
@@ -653,20 +596,20 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
 137:
   %138 = phi i64 [ %49, %228 ], [ %249, %246 ]
   %139 = phi i64 [ %229, %228 ], [ %248, %246 ]
-  %140 = add nuw nsw i64 %50, 1
+  %140 = add nuw nsw i64 %48, 1
   %141 = icmp slt i64 %139, %1
   %142 = icmp slt i64 %138, %3
   %143 = select i1 %141, i1 %142, i1 false
   br i1 %143, label %47, label %144
 144:
-  %145 = phi i64 [ 0, %39 ], [ 0, %12 ], [ %31, %13 ], [ %139, %137 ]
-  %146 = phi i64 [ 0, %39 ], [ 0, %12 ], [ %34, %13 ], [ %138, %137 ]
-  %147 = phi i64 [ 0, %39 ], [ 0, %12 ], [ %35, %13 ], [ %140, %137 ]
+  %145 = phi i64 [ %39, %21 ], [ 0, %20 ], [ 0, %12 ], [ %139, %137 ]
+  %146 = phi i64 [ %42, %21 ], [ 0, %20 ], [ 0, %12 ], [ %138, %137 ]
+  %147 = phi i64 [ %43, %21 ], [ 0, %20 ], [ 0, %12 ], [ %140, %137 ]
   %148 = sub i64 %1, %145
   %149 = icmp slt i64 %148, 1
   br i1 %149, label %187, label %150
 150:
-  %151 = icmp sgt i64 %4, 3
+  %151 = icmp slt i64 %4, 4
   %152 = and i64 %4, 2
   %153 = icmp eq i64 %152, 0
   %154 = and i64 %4, 1
@@ -674,20 +617,20 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %156 = add i64 %148, %147
   br label %250
 157:
-  %158 = phi i64 [ %165, %157 ], [ 0, %250 ]
-  %159 = shl nsw i64 %158, 3
-  %160 = add nsw i64 %159, %255
-  %161 = add nsw i64 %159, %257
-  %162 = inttoptr i64 %160 to ptr
-  %163 = load <4 x i64>, ptr %162, align 8
-  %164 = inttoptr i64 %161 to ptr
-  store <4 x i64> %163, ptr %164, align 8
-  %165 = add nuw nsw i64 %158, 4
-  %166 = add nuw nsw i64 %158, 8
+  %158 = phi i64 [ %166, %157 ], [ 4, %250 ]
+  %159 = phi i64 [ %158, %157 ], [ 0, %250 ]
+  %160 = shl nsw i64 %159, 3
+  %161 = add nsw i64 %160, %255
+  %162 = add nsw i64 %160, %257
+  %163 = inttoptr i64 %161 to ptr
+  %164 = load <4 x i64>, ptr %163, align 8
+  %165 = inttoptr i64 %162 to ptr
+  store <4 x i64> %164, ptr %165, align 8
+  %166 = add nuw nsw i64 %158, 4
   %167 = icmp sgt i64 %166, %4
   br i1 %167, label %168, label %157
 168:
-  %169 = phi i64 [ 0, %250 ], [ %165, %157 ]
+  %169 = phi i64 [ 0, %250 ], [ %158, %157 ]
   br i1 %153, label %178, label %170
 170:
   %171 = shl nsw i64 %169, 3
@@ -697,7 +640,7 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %175 = load <2 x i64>, ptr %174, align 8
   %176 = inttoptr i64 %173 to ptr
   store <2 x i64> %175, ptr %176, align 8
-  %177 = add nsw i64 %169, 2
+  %177 = or disjoint i64 %169, 2
   br label %178
 178:
   %179 = phi i64 [ %177, %170 ], [ %169, %168 ]
@@ -717,7 +660,7 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %190 = icmp slt i64 %189, 1
   br i1 %190, label %272, label %191
 191:
-  %192 = icmp sgt i64 %4, 3
+  %192 = icmp slt i64 %4, 4
   %193 = and i64 %4, 2
   %194 = icmp eq i64 %193, 0
   %195 = and i64 %4, 1
@@ -725,20 +668,20 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %197 = add i64 %189, %188
   br label %261
 198:
-  %199 = phi i64 [ %206, %198 ], [ 0, %261 ]
-  %200 = shl nsw i64 %199, 3
-  %201 = add nsw i64 %200, %266
-  %202 = add nsw i64 %200, %268
-  %203 = inttoptr i64 %201 to ptr
-  %204 = load <4 x i64>, ptr %203, align 8
-  %205 = inttoptr i64 %202 to ptr
-  store <4 x i64> %204, ptr %205, align 8
-  %206 = add nuw nsw i64 %199, 4
-  %207 = add nuw nsw i64 %199, 8
+  %199 = phi i64 [ %207, %198 ], [ 4, %261 ]
+  %200 = phi i64 [ %199, %198 ], [ 0, %261 ]
+  %201 = shl nsw i64 %200, 3
+  %202 = add nsw i64 %201, %266
+  %203 = add nsw i64 %201, %268
+  %204 = inttoptr i64 %202 to ptr
+  %205 = load <4 x i64>, ptr %204, align 8
+  %206 = inttoptr i64 %203 to ptr
+  store <4 x i64> %205, ptr %206, align 8
+  %207 = add nuw nsw i64 %199, 4
   %208 = icmp sgt i64 %207, %4
   br i1 %208, label %209, label %198
 209:
-  %210 = phi i64 [ 0, %261 ], [ %206, %198 ]
+  %210 = phi i64 [ 0, %261 ], [ %199, %198 ]
   br i1 %194, label %219, label %211
 211:
   %212 = shl nsw i64 %210, 3
@@ -748,7 +691,7 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %216 = load <2 x i64>, ptr %215, align 8
   %217 = inttoptr i64 %214 to ptr
   store <2 x i64> %216, ptr %217, align 8
-  %218 = add nsw i64 %210, 2
+  %218 = or disjoint i64 %210, 2
   br label %219
 219:
   %220 = phi i64 [ %218, %211 ], [ %210, %209 ]
@@ -763,11 +706,11 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   store i64 %225, ptr %227, align 8
   br label %269
 228:
-  %229 = add nsw i64 %48, 1
+  %229 = add nsw i64 %50, 1
   br label %137
 230:
   %231 = phi i64 [ %237, %236 ], [ 0, %129 ]
-  %232 = icmp eq i64 %231, %41
+  %232 = icmp eq i64 %231, %14
   br i1 %232, label %246, label %236
 233:
   %234 = icmp uge i64 %241, %244
@@ -786,7 +729,7 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   br i1 %245, label %230, label %233
 246:
   %247 = phi i64 [ %235, %233 ], [ 1, %230 ]
-  %248 = add nsw i64 %247, %48
+  %248 = add nsw i64 %247, %50
   %249 = add nsw i64 %49, 1
   br label %137
 250:
@@ -797,7 +740,7 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %255 = add nsw i64 %254, %0
   %256 = mul nsw i64 %251, %7
   %257 = add nsw i64 %256, %5
-  br i1 %151, label %157, label %168
+  br i1 %151, label %168, label %157
 258:
   %259 = add i64 %251, 1
   %260 = icmp eq i64 %259, %156
@@ -810,7 +753,7 @@ define i64 @merge(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %266 = add nsw i64 %265, %2
   %267 = mul nsw i64 %262, %7
   %268 = add nsw i64 %267, %5
-  br i1 %192, label %198, label %209
+  br i1 %192, label %209, label %198
 269:
   %270 = add i64 %262, 1
   %271 = icmp eq i64 %270, %197
@@ -844,7 +787,7 @@ define i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %24 = icmp sgt i64 %23, 0
   br i1 %24, label %25, label %10
 25:
-  %26 = icmp sgt i64 %2, 3
+  %26 = icmp slt i64 %2, 4
   %27 = and i64 %2, 2
   %28 = icmp eq i64 %27, 0
   %29 = and i64 %2, 1
@@ -918,22 +861,22 @@ define i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   br i1 %86, label %56, label %49
 87:
   %88 = phi i64 [ %47, %33 ], [ %76, %74 ]
-  br i1 %26, label %89, label %100
+  br i1 %26, label %100, label %89
 89:
-  %90 = phi i64 [ %97, %89 ], [ 0, %87 ]
-  %91 = shl nsw i64 %90, 3
-  %92 = add nsw i64 %91, %43
-  %93 = add nsw i64 %91, %35
-  %94 = inttoptr i64 %92 to ptr
-  %95 = load <4 x i64>, ptr %94, align 8
-  %96 = inttoptr i64 %93 to ptr
-  store <4 x i64> %95, ptr %96, align 8
-  %97 = add nuw nsw i64 %90, 4
-  %98 = add nuw nsw i64 %90, 8
+  %90 = phi i64 [ %98, %89 ], [ 4, %87 ]
+  %91 = phi i64 [ %90, %89 ], [ 0, %87 ]
+  %92 = shl nsw i64 %91, 3
+  %93 = add nsw i64 %92, %43
+  %94 = add nsw i64 %92, %35
+  %95 = inttoptr i64 %93 to ptr
+  %96 = load <4 x i64>, ptr %95, align 8
+  %97 = inttoptr i64 %94 to ptr
+  store <4 x i64> %96, ptr %97, align 8
+  %98 = add nuw nsw i64 %90, 4
   %99 = icmp sgt i64 %98, %2
   br i1 %99, label %100, label %89
 100:
-  %101 = phi i64 [ 0, %87 ], [ %97, %89 ]
+  %101 = phi i64 [ 0, %87 ], [ %90, %89 ]
   br i1 %28, label %110, label %102
 102:
   %103 = shl nsw i64 %101, 3
@@ -943,7 +886,7 @@ define i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %107 = load <2 x i64>, ptr %106, align 8
   %108 = inttoptr i64 %105 to ptr
   store <2 x i64> %107, ptr %108, align 8
-  %109 = add nsw i64 %101, 2
+  %109 = or disjoint i64 %101, 2
   br label %110
 110:
   %111 = phi i64 [ %109, %102 ], [ %101, %100 ]
@@ -963,22 +906,22 @@ define i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %122 = mul nsw i64 %121, %7
   %123 = add nsw i64 %122, %0
   %124 = add nsw i64 %35, %7
-  br i1 %26, label %125, label %136
+  br i1 %26, label %136, label %125
 125:
-  %126 = phi i64 [ %133, %125 ], [ 0, %119 ]
-  %127 = shl nsw i64 %126, 3
-  %128 = add nsw i64 %127, %123
-  %129 = add nsw i64 %127, %124
-  %130 = inttoptr i64 %128 to ptr
-  %131 = load <4 x i64>, ptr %130, align 8
-  %132 = inttoptr i64 %129 to ptr
-  store <4 x i64> %131, ptr %132, align 8
-  %133 = add nuw nsw i64 %126, 4
-  %134 = add nuw nsw i64 %126, 8
+  %126 = phi i64 [ %134, %125 ], [ 4, %119 ]
+  %127 = phi i64 [ %126, %125 ], [ 0, %119 ]
+  %128 = shl nsw i64 %127, 3
+  %129 = add nsw i64 %128, %123
+  %130 = add nsw i64 %128, %124
+  %131 = inttoptr i64 %129 to ptr
+  %132 = load <4 x i64>, ptr %131, align 8
+  %133 = inttoptr i64 %130 to ptr
+  store <4 x i64> %132, ptr %133, align 8
+  %134 = add nuw nsw i64 %126, 4
   %135 = icmp sgt i64 %134, %2
   br i1 %135, label %136, label %125
 136:
-  %137 = phi i64 [ 0, %119 ], [ %133, %125 ]
+  %137 = phi i64 [ 0, %119 ], [ %126, %125 ]
   br i1 %28, label %146, label %138
 138:
   %139 = shl nsw i64 %137, 3
@@ -988,7 +931,7 @@ define i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %143 = load <2 x i64>, ptr %142, align 8
   %144 = inttoptr i64 %141 to ptr
   store <2 x i64> %143, ptr %144, align 8
-  %145 = add nsw i64 %137, 2
+  %145 = or disjoint i64 %137, 2
   br label %146
 146:
   %147 = phi i64 [ %145, %138 ], [ %137, %136 ]
@@ -1021,7 +964,7 @@ define i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %167 = phi i64 [ undef, %6 ], [ %12, %10 ]
   ret i64 %167
 }
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = mul i64 %3, %2
   %7 = add nsw i64 %6, 1
   %8 = ashr i64 %7, 1
@@ -1130,7 +1073,7 @@ define i64 @unpack(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %25 = add i64 %12, %24
   %26 = mul nsw i64 %8, %16
   %27 = add nsw i64 %26, %5
-  call fastcc void @2(ptr %7, i64 %25, i64 %22, i64 %4, i64 %27)
+  call fastcc void @1(ptr %7, i64 %25, i64 %22, i64 %4, i64 %27)
   %28 = add nsw i64 %22, %16
   %29 = add nsw i64 %13, %15
   %30 = icmp samesign ugt i64 %17, 1
@@ -1277,8 +1220,8 @@ define i64 @candidate_blocks(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nou
 48:
   br i1 %16, label %49, label %79
 49:
-  %50 = phi i64 [ %77, %75 ], [ 0, %48 ]
-  %51 = phi i64 [ %76, %75 ], [ %4, %48 ]
+  %50 = phi i64 [ %76, %75 ], [ %4, %48 ]
+  %51 = phi i64 [ %77, %75 ], [ 0, %48 ]
   %52 = add nuw nsw i64 %51, %50
   %53 = lshr i64 %52, 1
   %54 = mul nsw i64 %53, %7
@@ -1303,12 +1246,12 @@ define i64 @candidate_blocks(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nou
   %70 = icmp uge i64 %64, %67
   %71 = freeze i1 %70
   %72 = add nuw nsw i64 %53, 1
-  %73 = select i1 %71, i64 %53, i64 %51
-  %74 = select i1 %71, i64 %50, i64 %72
+  %73 = select i1 %71, i64 %53, i64 %50
+  %74 = select i1 %71, i64 %51, i64 %72
   br label %75
 75:
   %76 = phi i64 [ %73, %69 ], [ %53, %56 ]
-  %77 = phi i64 [ %74, %69 ], [ %50, %56 ]
+  %77 = phi i64 [ %74, %69 ], [ %51, %56 ]
   %78 = icmp slt i64 %77, %76
   br i1 %78, label %49, label %79
 79:
@@ -1345,7 +1288,7 @@ define i64 @candidate_blocks(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nou
   %104 = add nsw i64 %109, 1
   br label %105
 105:
-  %106 = phi i64 [ %109, %20 ], [ %109, %36 ], [ %109, %88 ], [ %104, %100 ], [ %109, %79 ]
+  %106 = phi i64 [ %109, %20 ], [ %109, %79 ], [ %104, %100 ], [ %109, %36 ], [ %109, %88 ]
   %107 = icmp eq i64 %111, %1
   br i1 %107, label %115, label %108
 108:
@@ -1364,7 +1307,7 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %11 = alloca ptr, align 8
   %12 = shl nsw i64 %4, 3
   %13 = icmp slt i64 %3, 1
-  br i1 %13, label %342, label %14
+  br i1 %13, label %343, label %14
 14:
   %15 = shl nsw i64 %4, 4
   %16 = sub i64 %0, %1
@@ -1387,8 +1330,8 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %33 = add nsw i64 %15, 24
   br label %34
 34:
-  %35 = phi i64 [ %2, %14 ], [ %340, %339 ]
-  %36 = phi i64 [ %3, %14 ], [ %37, %339 ]
+  %35 = phi i64 [ %2, %14 ], [ %341, %340 ]
+  %36 = phi i64 [ %3, %14 ], [ %37, %340 ]
   %37 = add nsw i64 %36, -1
   %38 = add nsw i64 %35, %15
   %39 = add i64 %38, 16
@@ -1397,11 +1340,11 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %42 = inttoptr i64 %38 to ptr
   %43 = load i64, ptr %42, align 8
   %44 = add i64 %16, %43
-  call fastcc void @2(ptr %11, i64 %44, i64 %41, i64 %4, i64 %9)
+  call fastcc void @1(ptr %11, i64 %44, i64 %41, i64 %4, i64 %9)
   br i1 %17, label %45, label %107
 45:
-  %46 = phi i64 [ %73, %71 ], [ 0, %34 ]
-  %47 = phi i64 [ %72, %71 ], [ %6, %34 ]
+  %46 = phi i64 [ %72, %71 ], [ %6, %34 ]
+  %47 = phi i64 [ %73, %71 ], [ 0, %34 ]
   %48 = add nuw nsw i64 %47, %46
   %49 = lshr i64 %48, 1
   %50 = mul nsw i64 %49, %12
@@ -1426,20 +1369,20 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %66 = icmp uge i64 %60, %63
   %67 = freeze i1 %66
   %68 = add nuw nsw i64 %49, 1
-  %69 = select i1 %67, i64 %49, i64 %47
-  %70 = select i1 %67, i64 %46, i64 %68
+  %69 = select i1 %67, i64 %49, i64 %46
+  %70 = select i1 %67, i64 %47, i64 %68
   br label %71
 71:
   %72 = phi i64 [ %69, %65 ], [ %49, %52 ]
-  %73 = phi i64 [ %70, %65 ], [ %46, %52 ]
+  %73 = phi i64 [ %70, %65 ], [ %47, %52 ]
   %74 = icmp slt i64 %73, %72
   br i1 %74, label %45, label %75
 75:
   %76 = add nsw i64 %35, %12
   br label %77
 77:
-  %78 = phi i64 [ %105, %103 ], [ 0, %75 ]
-  %79 = phi i64 [ %104, %103 ], [ %6, %75 ]
+  %78 = phi i64 [ %6, %75 ], [ %104, %103 ]
+  %79 = phi i64 [ 0, %75 ], [ %105, %103 ]
   %80 = add nuw nsw i64 %79, %78
   %81 = lshr i64 %80, 1
   %82 = mul nsw i64 %81, %12
@@ -1464,12 +1407,12 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %98 = icmp uge i64 %92, %95
   %99 = freeze i1 %98
   %100 = add nuw nsw i64 %81, 1
-  %101 = select i1 %99, i64 %81, i64 %79
-  %102 = select i1 %99, i64 %78, i64 %100
+  %101 = select i1 %99, i64 %81, i64 %78
+  %102 = select i1 %99, i64 %79, i64 %100
   br label %103
 103:
   %104 = phi i64 [ %101, %97 ], [ %81, %84 ]
-  %105 = phi i64 [ %102, %97 ], [ %78, %84 ]
+  %105 = phi i64 [ %102, %97 ], [ %79, %84 ]
   %106 = icmp slt i64 %105, %104
   br i1 %106, label %77, label %107
 107:
@@ -1481,22 +1424,22 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %113 = sub nsw i64 %112, %108
   %114 = shl nsw i64 %41, 4
   %115 = icmp sgt i64 %113, %114
-  br i1 %115, label %116, label %210
+  br i1 %115, label %116, label %208
 116:
   %117 = icmp slt i64 %41, 1
-  br i1 %117, label %339, label %296
+  br i1 %117, label %340, label %297
 118:
-  %119 = mul nsw i64 %334, %12
+  %119 = mul nsw i64 %335, %12
   %120 = add nsw i64 %119, %5
   br i1 %20, label %121, label %184
 121:
   br i1 %26, label %122, label %155
 122:
-  %123 = phi i64 [ %152, %122 ], [ 0, %121 ]
-  %124 = phi i64 [ %153, %122 ], [ 0, %121 ]
-  %125 = shl nsw i64 %124, 3
+  %123 = phi i64 [ %153, %122 ], [ 0, %121 ]
+  %124 = phi i64 [ %152, %122 ], [ 0, %121 ]
+  %125 = shl nsw i64 %123, 3
   %126 = add nsw i64 %125, %120
-  %127 = add nsw i64 %125, %301
+  %127 = add nsw i64 %125, %302
   %128 = inttoptr i64 %126 to ptr
   %129 = load <4 x i64>, ptr %128, align 8
   %130 = add i64 %126, 32
@@ -1521,14 +1464,14 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %149 = bitcast <4 x i1> %148 to i4
   %150 = icmp ne i4 %149, 0
   %151 = zext i1 %150 to i64
-  %152 = or i64 %123, %151
-  %153 = add nuw nsw i64 %124, 12
+  %152 = or i64 %124, %151
+  %153 = add nuw nsw i64 %123, 12
   %154 = icmp slt i64 %153, %25
   br i1 %154, label %122, label %155
 155:
   %156 = phi i64 [ 0, %121 ], [ %152, %122 ]
   %157 = add nsw i64 %120, %27
-  %158 = add nsw i64 %301, %27
+  %158 = add nsw i64 %302, %27
   %159 = inttoptr i64 %157 to ptr
   %160 = load <4 x i64>, ptr %159, align 8
   %161 = add i64 %157, %31
@@ -1554,13 +1497,13 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %181 = icmp ne i4 %180, 0
   %182 = zext i1 %181 to i64
   %183 = or i64 %156, %182
-  br label %336
+  br label %337
 184:
   br i1 %22, label %193, label %185
 185:
   %186 = inttoptr i64 %120 to ptr
   %187 = load <2 x i64>, ptr %186, align 8
-  %188 = inttoptr i64 %301 to ptr
+  %188 = inttoptr i64 %302 to ptr
   %189 = load <2 x i64>, ptr %188, align 8
   %190 = icmp ne <2 x i64> %187, %189
   %191 = bitcast <2 x i1> %190 to i2
@@ -1569,80 +1512,80 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
 193:
   %194 = phi i64 [ %192, %185 ], [ 0, %184 ]
   %195 = phi i64 [ 16, %185 ], [ 0, %184 ]
-  br i1 %24, label %336, label %196
+  br i1 %24, label %337, label %196
 196:
   %197 = add i64 %195, %120
   %198 = inttoptr i64 %197 to ptr
   %199 = load i64, ptr %198, align 8
-  %200 = add i64 %195, %301
+  %200 = add i64 %195, %302
   %201 = inttoptr i64 %200 to ptr
   %202 = load i64, ptr %201, align 8
   %203 = icmp ne i64 %199, %202
   %204 = zext i1 %203 to i64
   %205 = or i64 %194, %204
-  br label %336
+  br label %337
 206:
-  %207 = getelementptr i8, ptr %7, i64 %334
+  %207 = getelementptr i8, ptr %7, i64 %335
   store i8 1, ptr %207, align 1
-  br label %208
+  br label %295
 208:
-  %209 = icmp eq i64 %299, %41
-  br i1 %209, label %339, label %296
+  %209 = icmp slt i64 %108, %112
+  br i1 %19, label %211, label %210
 210:
-  %211 = icmp slt i64 %108, %112
-  br i1 %19, label %212, label %241
+  br i1 %209, label %240, label %340
+211:
+  br i1 %209, label %212, label %340
 212:
-  br i1 %211, label %213, label %339
-213:
-  %214 = phi i64 [ %234, %236 ], [ %108, %212 ]
-  %215 = phi i64 [ %239, %236 ], [ 0, %212 ]
-  %216 = shl i64 %214, 3
-  %217 = add i64 %216, %5
-  %218 = inttoptr i64 %217 to ptr
-  %219 = load i64, ptr %218, align 8
-  %220 = shl i64 %215, 3
-  %221 = add i64 %220, %9
-  %222 = inttoptr i64 %221 to ptr
-  %223 = load i64, ptr %222, align 8
-  %224 = icmp slt i64 %214, 0
-  %225 = select i1 %224, i64 %8, i64 0
-  %226 = getelementptr i8, ptr %7, i64 %214
-  %227 = getelementptr i8, ptr %226, i64 %225
-  %228 = load i8, ptr %227, align 1
-  %229 = icmp eq i64 %219, %223
-  %230 = zext i1 %229 to i8
-  %231 = or i8 %228, %230
-  store i8 %231, ptr %227, align 1
-  %232 = icmp ule i64 %219, %223
-  %233 = zext i1 %232 to i64
-  %234 = add nsw i64 %214, %233
-  %235 = icmp slt i64 %234, %112
-  br i1 %235, label %236, label %339
-236:
-  %237 = icmp ule i64 %223, %219
-  %238 = zext i1 %237 to i64
-  %239 = add nuw nsw i64 %215, %238
-  %240 = icmp slt i64 %239, %41
-  br i1 %240, label %213, label %339
-241:
-  br i1 %211, label %242, label %339
-242:
-  %243 = phi i64 [ %293, %292 ], [ %108, %241 ]
-  %244 = phi i64 [ %294, %292 ], [ 0, %241 ]
-  %245 = mul nsw i64 %243, %12
+  %213 = phi i64 [ %238, %216 ], [ 0, %211 ]
+  %214 = phi i64 [ %235, %216 ], [ %108, %211 ]
+  %215 = icmp slt i64 %213, %41
+  br i1 %215, label %216, label %340
+216:
+  %217 = shl i64 %214, 3
+  %218 = add i64 %217, %5
+  %219 = inttoptr i64 %218 to ptr
+  %220 = load i64, ptr %219, align 8
+  %221 = shl i64 %213, 3
+  %222 = add i64 %221, %9
+  %223 = inttoptr i64 %222 to ptr
+  %224 = load i64, ptr %223, align 8
+  %225 = icmp slt i64 %214, 0
+  %226 = select i1 %225, i64 %8, i64 0
+  %227 = getelementptr i8, ptr %7, i64 %214
+  %228 = getelementptr i8, ptr %227, i64 %226
+  %229 = load i8, ptr %228, align 1
+  %230 = icmp eq i64 %220, %224
+  %231 = zext i1 %230 to i8
+  %232 = or i8 %229, %231
+  store i8 %232, ptr %228, align 1
+  %233 = icmp ule i64 %220, %224
+  %234 = zext i1 %233 to i64
+  %235 = add nsw i64 %214, %234
+  %236 = icmp ule i64 %224, %220
+  %237 = zext i1 %236 to i64
+  %238 = add nuw nsw i64 %213, %237
+  %239 = icmp slt i64 %235, %112
+  br i1 %239, label %212, label %340
+240:
+  %241 = phi i64 [ %292, %291 ], [ 0, %210 ]
+  %242 = phi i64 [ %293, %291 ], [ %108, %210 ]
+  %243 = icmp slt i64 %241, %41
+  br i1 %243, label %244, label %340
+244:
+  %245 = mul nsw i64 %242, %12
   %246 = add nsw i64 %245, %5
-  %247 = mul nsw i64 %244, %12
+  %247 = mul nsw i64 %241, %12
   %248 = add nsw i64 %247, %9
   br label %249
 249:
-  %250 = phi i64 [ 0, %242 ], [ %256, %255 ]
+  %250 = phi i64 [ 0, %244 ], [ %256, %255 ]
   %251 = icmp eq i64 %250, %18
   br i1 %251, label %254, label %255
 252:
   %253 = icmp ult i64 %260, %263
-  br i1 %253, label %288, label %254
+  br i1 %253, label %265, label %254
 254:
-  br label %265
+  br label %267
 255:
   %256 = add nuw i64 %250, 1
   %257 = shl i64 %250, 3
@@ -1655,100 +1598,102 @@ define noundef i64 @mark_known(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i
   %264 = icmp eq i64 %260, %263
   br i1 %264, label %249, label %252
 265:
-  %266 = phi i64 [ %271, %270 ], [ 0, %254 ]
-  %267 = icmp eq i64 %266, %18
-  br i1 %267, label %282, label %270
-268:
-  %269 = icmp ult i64 %275, %278
-  br i1 %269, label %280, label %282
+  %266 = add nsw i64 %242, 1
+  br label %291
+267:
+  %268 = phi i64 [ %273, %272 ], [ 0, %254 ]
+  %269 = icmp eq i64 %268, %18
+  br i1 %269, label %284, label %272
 270:
-  %271 = add nuw i64 %266, 1
-  %272 = shl i64 %266, 3
-  %273 = add i64 %272, %248
-  %274 = inttoptr i64 %273 to ptr
-  %275 = load i64, ptr %274, align 8
-  %276 = add i64 %272, %246
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load i64, ptr %277, align 8
-  %279 = icmp eq i64 %275, %278
-  br i1 %279, label %265, label %268
-280:
-  %281 = add nsw i64 %244, 1
-  br label %292
+  %271 = icmp ult i64 %277, %280
+  br i1 %271, label %282, label %284
+272:
+  %273 = add nuw i64 %268, 1
+  %274 = shl i64 %268, 3
+  %275 = add i64 %274, %248
+  %276 = inttoptr i64 %275 to ptr
+  %277 = load i64, ptr %276, align 8
+  %278 = add i64 %274, %246
+  %279 = inttoptr i64 %278 to ptr
+  %280 = load i64, ptr %279, align 8
+  %281 = icmp eq i64 %277, %280
+  br i1 %281, label %267, label %270
 282:
-  %283 = icmp slt i64 %243, 0
-  %284 = select i1 %283, i64 %8, i64 0
-  %285 = getelementptr i8, ptr %7, i64 %243
-  %286 = getelementptr i8, ptr %285, i64 %284
-  store i8 1, ptr %286, align 1
-  %287 = add nsw i64 %244, 1
-  br label %288
-288:
-  %289 = phi i64 [ %287, %282 ], [ %244, %252 ]
-  %290 = add nsw i64 %243, 1
-  %291 = icmp slt i64 %290, %112
-  br i1 %291, label %292, label %339
-292:
-  %293 = phi i64 [ %243, %280 ], [ %290, %288 ]
-  %294 = phi i64 [ %281, %280 ], [ %289, %288 ]
-  %295 = icmp slt i64 %294, %41
-  br i1 %295, label %242, label %339
-296:
-  %297 = phi i64 [ %334, %208 ], [ %108, %116 ]
-  %298 = phi i64 [ %299, %208 ], [ 0, %116 ]
-  %299 = add nuw nsw i64 %298, 1
-  %300 = mul nsw i64 %298, %12
-  %301 = add nsw i64 %300, %9
-  %302 = icmp slt i64 %297, %112
-  br i1 %302, label %303, label %333
-303:
-  %304 = phi i64 [ %331, %329 ], [ %297, %296 ]
-  %305 = phi i64 [ %330, %329 ], [ %112, %296 ]
-  %306 = add nuw nsw i64 %305, %304
-  %307 = lshr i64 %306, 1
-  %308 = mul nsw i64 %307, %12
-  %309 = add nsw i64 %308, %5
-  br label %310
-310:
-  %311 = phi i64 [ 0, %303 ], [ %314, %313 ]
-  %312 = icmp eq i64 %311, %18
-  br i1 %312, label %329, label %313
-313:
-  %314 = add nuw i64 %311, 1
-  %315 = shl i64 %311, 3
-  %316 = add i64 %309, %315
-  %317 = inttoptr i64 %316 to ptr
-  %318 = load i64, ptr %317, align 8
-  %319 = add i64 %315, %301
-  %320 = inttoptr i64 %319 to ptr
-  %321 = load i64, ptr %320, align 8
-  %322 = icmp eq i64 %318, %321
-  br i1 %322, label %310, label %323
-323:
-  %324 = icmp uge i64 %318, %321
-  %325 = freeze i1 %324
-  %326 = add nuw nsw i64 %307, 1
-  %327 = select i1 %325, i64 %307, i64 %305
-  %328 = select i1 %325, i64 %304, i64 %326
-  br label %329
-329:
-  %330 = phi i64 [ %327, %323 ], [ %307, %310 ]
-  %331 = phi i64 [ %328, %323 ], [ %304, %310 ]
-  %332 = icmp slt i64 %331, %330
-  br i1 %332, label %303, label %333
-333:
-  %334 = phi i64 [ %297, %296 ], [ %331, %329 ]
-  %335 = icmp slt i64 %334, %112
-  br i1 %335, label %118, label %208
-336:
-  %337 = phi i64 [ %183, %155 ], [ %205, %196 ], [ %194, %193 ]
-  %338 = icmp eq i64 %337, 0
-  br i1 %338, label %206, label %208
-339:
-  %340 = add nsw i64 %33, %35
-  %341 = icmp sgt i64 %36, 1
-  br i1 %341, label %34, label %342
-342:
+  %283 = add nsw i64 %241, 1
+  br label %291
+284:
+  %285 = icmp slt i64 %242, 0
+  %286 = select i1 %285, i64 %8, i64 0
+  %287 = getelementptr i8, ptr %7, i64 %242
+  %288 = getelementptr i8, ptr %287, i64 %286
+  store i8 1, ptr %288, align 1
+  %289 = add nsw i64 %242, 1
+  %290 = add nsw i64 %241, 1
+  br label %291
+291:
+  %292 = phi i64 [ %241, %265 ], [ %283, %282 ], [ %290, %284 ]
+  %293 = phi i64 [ %266, %265 ], [ %242, %282 ], [ %289, %284 ]
+  %294 = icmp slt i64 %293, %112
+  br i1 %294, label %240, label %340
+295:
+  %296 = icmp eq i64 %300, %41
+  br i1 %296, label %340, label %297
+297:
+  %298 = phi i64 [ %335, %295 ], [ %108, %116 ]
+  %299 = phi i64 [ %300, %295 ], [ 0, %116 ]
+  %300 = add nuw nsw i64 %299, 1
+  %301 = mul nsw i64 %299, %12
+  %302 = add nsw i64 %301, %9
+  %303 = icmp slt i64 %298, %112
+  br i1 %303, label %304, label %334
+304:
+  %305 = phi i64 [ %331, %330 ], [ %112, %297 ]
+  %306 = phi i64 [ %332, %330 ], [ %298, %297 ]
+  %307 = add nuw nsw i64 %306, %305
+  %308 = lshr i64 %307, 1
+  %309 = mul nsw i64 %308, %12
+  %310 = add nsw i64 %309, %5
+  br label %311
+311:
+  %312 = phi i64 [ 0, %304 ], [ %315, %314 ]
+  %313 = icmp eq i64 %312, %18
+  br i1 %313, label %330, label %314
+314:
+  %315 = add nuw i64 %312, 1
+  %316 = shl i64 %312, 3
+  %317 = add i64 %310, %316
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i64, ptr %318, align 8
+  %320 = add i64 %316, %302
+  %321 = inttoptr i64 %320 to ptr
+  %322 = load i64, ptr %321, align 8
+  %323 = icmp eq i64 %319, %322
+  br i1 %323, label %311, label %324
+324:
+  %325 = icmp uge i64 %319, %322
+  %326 = freeze i1 %325
+  %327 = add nuw nsw i64 %308, 1
+  %328 = select i1 %326, i64 %308, i64 %305
+  %329 = select i1 %326, i64 %306, i64 %327
+  br label %330
+330:
+  %331 = phi i64 [ %328, %324 ], [ %308, %311 ]
+  %332 = phi i64 [ %329, %324 ], [ %306, %311 ]
+  %333 = icmp slt i64 %332, %331
+  br i1 %333, label %304, label %334
+334:
+  %335 = phi i64 [ %298, %297 ], [ %332, %330 ]
+  %336 = icmp slt i64 %335, %112
+  br i1 %336, label %118, label %295
+337:
+  %338 = phi i64 [ %183, %155 ], [ %205, %196 ], [ %194, %193 ]
+  %339 = icmp eq i64 %338, 0
+  br i1 %339, label %206, label %295
+340:
+  %341 = add nsw i64 %33, %35
+  %342 = icmp sgt i64 %36, 1
+  br i1 %342, label %34, label %343
+343:
   ret i64 0
 }
 define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {
@@ -1756,27 +1701,27 @@ define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {
   %7 = icmp slt i64 %1, 1
   br i1 %7, label %59, label %8
 8:
-  %9 = icmp sgt i64 %2, 3
+  %9 = icmp slt i64 %2, 4
   %10 = and i64 %2, 2
   %11 = icmp eq i64 %10, 0
   %12 = and i64 %2, 1
   %13 = icmp eq i64 %12, 0
   br label %44
 14:
-  %15 = phi i64 [ %22, %14 ], [ 0, %44 ]
-  %16 = shl nsw i64 %15, 3
-  %17 = add nsw i64 %16, %49
-  %18 = add nsw i64 %16, %51
-  %19 = inttoptr i64 %17 to ptr
-  %20 = load <4 x i64>, ptr %19, align 8
-  %21 = inttoptr i64 %18 to ptr
-  store <4 x i64> %20, ptr %21, align 8
-  %22 = add nuw nsw i64 %15, 4
-  %23 = add nuw nsw i64 %15, 8
+  %15 = phi i64 [ %23, %14 ], [ 4, %44 ]
+  %16 = phi i64 [ %15, %14 ], [ 0, %44 ]
+  %17 = shl nsw i64 %16, 3
+  %18 = add nsw i64 %17, %49
+  %19 = add nsw i64 %17, %51
+  %20 = inttoptr i64 %18 to ptr
+  %21 = load <4 x i64>, ptr %20, align 8
+  %22 = inttoptr i64 %19 to ptr
+  store <4 x i64> %21, ptr %22, align 8
+  %23 = add nuw nsw i64 %15, 4
   %24 = icmp sgt i64 %23, %2
   br i1 %24, label %25, label %14
 25:
-  %26 = phi i64 [ 0, %44 ], [ %22, %14 ]
+  %26 = phi i64 [ 0, %44 ], [ %15, %14 ]
   br i1 %11, label %35, label %27
 27:
   %28 = shl nsw i64 %26, 3
@@ -1786,7 +1731,7 @@ define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {
   %32 = load <2 x i64>, ptr %31, align 8
   %33 = inttoptr i64 %30 to ptr
   store <2 x i64> %32, ptr %33, align 8
-  %34 = add nsw i64 %26, 2
+  %34 = or disjoint i64 %26, 2
   br label %35
 35:
   %36 = phi i64 [ %34, %27 ], [ %26, %25 ]
@@ -1808,7 +1753,7 @@ define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {
   %49 = add nsw i64 %48, %0
   %50 = mul nsw i64 %45, %6
   %51 = add nsw i64 %50, %0
-  br i1 %9, label %14, label %25
+  br i1 %9, label %25, label %14
 52:
   %53 = getelementptr i8, ptr %3, i64 %46
   %54 = load i8, ptr %53, align 1
@@ -1822,6 +1767,7 @@ define i64 @drop(i64 %0, i64 %1, i64 %2, ptr readonly %3, i64 %4) nounwind {
   ret i64 %60
 }
 declare i64 @llvm.smax.i64(i64, i64)
+declare void @llvm.memset.p0.i64(ptr writeonly, i8, i64, i1 immarg)
 declare i64 @llvm.umin.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.usub.sat.i64(i64, i64)

@@ -1,5 +1,5 @@
-; made from f449c29795f9cb49815ee3bfdf4c08356661442f493f898296815bdce27fef3f
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from dc26ab94cf051cb2b4757c2d5ff73993cc16e702d41c324ae5b5c2732f5fb96e
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = sub i64 %6, %5
@@ -107,9 +107,9 @@ define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %101 = icmp samesign ult i64 %49, 13
   br i1 %101, label %135, label %102
 102:
-  %103 = phi i64 [ %132, %102 ], [ 0, %99 ]
-  %104 = phi i64 [ %133, %102 ], [ 0, %99 ]
-  %105 = shl nsw i64 %104, 3
+  %103 = phi i64 [ %133, %102 ], [ 0, %99 ]
+  %104 = phi i64 [ %132, %102 ], [ 0, %99 ]
+  %105 = shl nsw i64 %103, 3
   %106 = add nsw i64 %105, %97
   %107 = add nsw i64 %105, %46
   %108 = inttoptr i64 %106 to ptr
@@ -136,8 +136,8 @@ define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %129 = bitcast <4 x i1> %128 to i4
   %130 = icmp ne i4 %129, 0
   %131 = zext i1 %130 to i64
-  %132 = or i64 %103, %131
-  %133 = add nuw nsw i64 %104, 12
+  %132 = or i64 %104, %131
+  %133 = add nuw nsw i64 %103, 12
   %134 = icmp slt i64 %133, %100
   br i1 %134, label %102, label %135
 135:
@@ -219,9 +219,9 @@ define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %204 = icmp samesign ult i64 %49, 13
   br i1 %204, label %247, label %205
 205:
-  %206 = phi i64 [ %245, %205 ], [ 0, %202 ]
-  %207 = phi i64 [ %244, %205 ], [ -7046029254386353131, %202 ]
-  %208 = shl nsw i64 %206, 3
+  %206 = phi i64 [ %244, %205 ], [ -7046029254386353131, %202 ]
+  %207 = phi i64 [ %245, %205 ], [ 0, %202 ]
+  %208 = shl nsw i64 %207, 3
   %209 = add nsw i64 %208, %46
   %210 = inttoptr i64 %209 to ptr
   %211 = load <8 x i32>, ptr %210, align 8
@@ -252,13 +252,13 @@ define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %236 = add <4 x i64> %229, %223
   %237 = add <4 x i64> %236, %235
   %238 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %237)
-  %239 = xor i64 %238, %207
+  %239 = xor i64 %238, %206
   %240 = zext i64 %239 to i128
   %241 = mul nuw i128 %240, 15485907386658061715
   %242 = lshr i128 %241, 64
   %243 = xor i128 %242, %241
   %244 = trunc i128 %243 to i64
-  %245 = add nuw nsw i64 %206, 12
+  %245 = add nuw nsw i64 %207, 12
   %246 = icmp slt i64 %245, %203
   br i1 %246, label %205, label %247
 247:
@@ -423,7 +423,7 @@ define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   br label %396
 396:
   %397 = phi i64 [ %490, %488 ], [ %395, %394 ]
-  %398 = tail call i64 @llvm.cttz.i64(i64 %397, i1 false)
+  %398 = tail call i64 @llvm.cttz.i64(i64 %397, i1 true)
   %399 = shl nuw nsw i64 %398, 3
   %400 = add i64 %399, %387
   %401 = inttoptr i64 %400 to ptr
@@ -436,9 +436,9 @@ define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
 407:
   br i1 %376, label %408, label %441
 408:
-  %409 = phi i64 [ %439, %408 ], [ 0, %407 ]
-  %410 = phi i64 [ %438, %408 ], [ 0, %407 ]
-  %411 = shl nsw i64 %409, 3
+  %409 = phi i64 [ %438, %408 ], [ 0, %407 ]
+  %410 = phi i64 [ %439, %408 ], [ 0, %407 ]
+  %411 = shl nsw i64 %410, 3
   %412 = add nsw i64 %411, %406
   %413 = add nsw i64 %411, %46
   %414 = inttoptr i64 %412 to ptr
@@ -465,8 +465,8 @@ define i64 @place_edges(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %435 = bitcast <4 x i1> %434 to i4
   %436 = icmp ne i4 %435, 0
   %437 = zext i1 %436 to i64
-  %438 = or i64 %410, %437
-  %439 = add nuw nsw i64 %409, 12
+  %438 = or i64 %409, %437
+  %439 = add nuw nsw i64 %410, 12
   %440 = icmp slt i64 %439, %358
   br i1 %440, label %408, label %441
 441:

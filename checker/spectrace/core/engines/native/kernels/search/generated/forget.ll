@@ -1,5 +1,5 @@
-; made from b2e914809ac90b119fc2b98332783ce623727d8e10827dd47d15eed4019c61ee
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 9205f8e75acf55c6045b5b832392328fbabe7cc10c5b6de27c35570d0e6cdb33
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
   %5 = load i64, ptr %4, align 8
@@ -164,7 +164,7 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %143 = xor i64 %142, -1
   %144 = and i64 %138, %143
   %145 = icmp eq i64 %144, 0
-  br i1 %145, label %233, label %146
+  br i1 %145, label %230, label %146
 146:
   %147 = add i64 %491, 32
   %148 = inttoptr i64 %147 to ptr
@@ -222,7 +222,7 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %196 = shl nuw i64 1, %195
   %197 = and i64 %194, %196
   %198 = icmp eq i64 %197, 0
-  br i1 %198, label %230, label %199
+  br i1 %198, label %284, label %199
 199:
   br i1 %292, label %200, label %202
 200:
@@ -260,79 +260,79 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   br label %349
 228:
   %229 = add nsw i64 %288, 1
-  br label %230
+  br label %284
 230:
-  %231 = phi i64 [ %229, %228 ], [ %288, %188 ], [ %288, %347 ]
-  %232 = icmp eq i64 %290, %144
-  br i1 %232, label %233, label %287
-233:
-  %234 = phi i64 [ 0, %127 ], [ %231, %230 ]
-  %235 = sub i64 %144, %234
-  %236 = icmp slt i64 %235, 1
-  br i1 %236, label %282, label %237
-237:
-  %238 = add i64 %491, 32
-  %239 = inttoptr i64 %238 to ptr
-  %240 = add i64 %491, 48
-  %241 = inttoptr i64 %240 to ptr
-  %242 = add i64 %491, 24
-  %243 = inttoptr i64 %242 to ptr
-  %244 = icmp slt i64 %494, 1
+  %231 = phi i64 [ 0, %127 ], [ %285, %284 ]
+  %232 = sub i64 %144, %231
+  %233 = icmp slt i64 %232, 1
+  br i1 %233, label %279, label %234
+234:
+  %235 = add i64 %491, 32
+  %236 = inttoptr i64 %235 to ptr
+  %237 = add i64 %491, 48
+  %238 = inttoptr i64 %237 to ptr
+  %239 = add i64 %491, 24
+  %240 = inttoptr i64 %239 to ptr
+  %241 = icmp slt i64 %494, 1
   br label %368
-245:
-  %246 = icmp eq i64 %370, %144
-  br i1 %246, label %282, label %368
-247:
-  %248 = load i64, ptr %243, align 8
-  %249 = load i64, ptr %493, align 8
-  %250 = mul nsw i64 %249, %369
-  %251 = add nsw i64 %250, %248
-  br label %276
-252:
-  %253 = load i64, ptr %239, align 8
-  %254 = icmp ne i64 %369, -9223372036854775808
-  %255 = icmp ne i64 %371, -1
-  %256 = or i1 %254, %255
-  br i1 %256, label %257, label %271
-257:
-  %258 = srem i64 %369, %371
-  %259 = xor i64 %258, %371
-  %260 = icmp slt i64 %259, 0
-  %261 = icmp ne i64 %258, 0
-  %262 = and i1 %261, %260
-  %263 = select i1 %262, i64 %371, i64 0
-  %264 = add i64 %263, %258
-  %265 = load i64, ptr %241, align 8
-  %266 = mul nsw i64 %264, %265
-  %267 = add nsw i64 %266, %253
-  %268 = sdiv i64 %369, %371
-  %269 = sext i1 %262 to i64
-  %270 = add i64 %268, %269
-  br label %271
-271:
-  %272 = phi i64 [ %267, %257 ], [ %253, %252 ]
-  %273 = phi i64 [ %270, %257 ], [ 0, %252 ]
-  %274 = load i64, ptr %243, align 8
-  %275 = add nsw i64 %274, %273
-  br label %276
+242:
+  %243 = icmp eq i64 %370, %144
+  br i1 %243, label %279, label %368
+244:
+  %245 = load i64, ptr %240, align 8
+  %246 = load i64, ptr %493, align 8
+  %247 = mul nsw i64 %246, %369
+  %248 = add nsw i64 %247, %245
+  br label %273
+249:
+  %250 = load i64, ptr %236, align 8
+  %251 = icmp ne i64 %369, -9223372036854775808
+  %252 = icmp ne i64 %371, -1
+  %253 = or i1 %251, %252
+  br i1 %253, label %254, label %268
+254:
+  %255 = srem i64 %369, %371
+  %256 = xor i64 %255, %371
+  %257 = icmp slt i64 %256, 0
+  %258 = icmp ne i64 %255, 0
+  %259 = and i1 %258, %257
+  %260 = select i1 %259, i64 %371, i64 0
+  %261 = add i64 %260, %255
+  %262 = load i64, ptr %238, align 8
+  %263 = mul nsw i64 %261, %262
+  %264 = add nsw i64 %263, %250
+  %265 = sdiv i64 %369, %371
+  %266 = sext i1 %259 to i64
+  %267 = add i64 %265, %266
+  br label %268
+268:
+  %269 = phi i64 [ %264, %254 ], [ %250, %249 ]
+  %270 = phi i64 [ %267, %254 ], [ 0, %249 ]
+  %271 = load i64, ptr %240, align 8
+  %272 = add nsw i64 %271, %270
+  br label %273
+273:
+  %274 = phi i64 [ 0, %244 ], [ %269, %268 ]
+  %275 = phi i64 [ %248, %244 ], [ %272, %268 ]
+  br i1 %241, label %242, label %276
 276:
-  %277 = phi i64 [ 0, %247 ], [ %272, %271 ]
-  %278 = phi i64 [ %251, %247 ], [ %275, %271 ]
-  br i1 %244, label %245, label %279
-279:
-  %280 = shl i64 %128, %277
-  %281 = xor i64 %280, -1
+  %277 = shl i64 %128, %274
+  %278 = xor i64 %277, -1
   br label %373
-282:
-  %283 = load i64, ptr %136, align 8
-  %284 = shl i64 %235, %133
-  %285 = sub i64 %283, %284
-  store i64 %285, ptr %136, align 8
-  %286 = icmp eq i64 %488, %115
-  br i1 %286, label %499, label %486
+279:
+  %280 = load i64, ptr %136, align 8
+  %281 = shl i64 %232, %133
+  %282 = sub i64 %280, %281
+  store i64 %282, ptr %136, align 8
+  %283 = icmp eq i64 %488, %115
+  br i1 %283, label %499, label %486
+284:
+  %285 = phi i64 [ %229, %228 ], [ %288, %347 ], [ %288, %188 ]
+  %286 = icmp eq i64 %290, %144
+  br i1 %286, label %230, label %287
 287:
-  %288 = phi i64 [ 0, %146 ], [ %231, %230 ]
-  %289 = phi i64 [ 0, %146 ], [ %290, %230 ]
+  %288 = phi i64 [ 0, %146 ], [ %285, %284 ]
+  %289 = phi i64 [ 0, %146 ], [ %290, %284 ]
   %290 = add nuw nsw i64 %289, 1
   %291 = load i64, ptr %496, align 8
   %292 = icmp eq i64 %291, 0
@@ -401,7 +401,7 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   br i1 %344, label %309, label %320
 347:
   %348 = icmp sgt i64 %306, 0
-  br i1 %348, label %188, label %230
+  br i1 %348, label %188, label %284
 349:
   %350 = phi i64 [ 0, %225 ], [ %351, %349 ]
   %351 = add nuw nsw i64 %350, 1
@@ -424,23 +424,23 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %367 = icmp eq i64 %494, %351
   br i1 %367, label %228, label %349
 368:
-  %369 = phi i64 [ %234, %237 ], [ %370, %245 ]
+  %369 = phi i64 [ %231, %234 ], [ %370, %242 ]
   %370 = add i64 %369, 1
   %371 = load i64, ptr %496, align 8
   %372 = icmp eq i64 %371, 0
-  br i1 %372, label %247, label %252
+  br i1 %372, label %244, label %249
 373:
-  %374 = phi i64 [ 0, %279 ], [ %375, %373 ]
+  %374 = phi i64 [ 0, %276 ], [ %375, %373 ]
   %375 = add nuw nsw i64 %374, 1
-  %376 = add nsw i64 %374, %278
+  %376 = add nsw i64 %374, %275
   %377 = shl i64 %376, 3
   %378 = add i64 %377, %1
   %379 = inttoptr i64 %378 to ptr
   %380 = load i64, ptr %379, align 8
-  %381 = and i64 %380, %281
+  %381 = and i64 %380, %278
   store i64 %381, ptr %379, align 8
   %382 = icmp eq i64 %494, %375
-  br i1 %382, label %245, label %373
+  br i1 %382, label %242, label %373
 383:
   %384 = phi i1 [ false, %429 ], [ %404, %96 ], [ false, %430 ], [ %404, %456 ]
   %385 = icmp eq i64 %406, %17
@@ -563,7 +563,7 @@ define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %485 = icmp eq i64 %470, %5
   br i1 %485, label %110, label %468
 486:
-  %487 = phi i64 [ 0, %117 ], [ %488, %282 ]
+  %487 = phi i64 [ 0, %117 ], [ %488, %279 ]
   %488 = add nuw nsw i64 %487, 1
   %489 = mul nuw nsw i64 %487, 80
   %490 = load i64, ptr %120, align 8
@@ -653,9 +653,9 @@ define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
 73:
   br i1 %32, label %74, label %107
 74:
-  %75 = phi i64 [ %105, %74 ], [ 0, %73 ]
-  %76 = phi i64 [ %104, %74 ], [ 0, %73 ]
-  %77 = shl nsw i64 %75, 3
+  %75 = phi i64 [ %104, %74 ], [ 0, %73 ]
+  %76 = phi i64 [ %105, %74 ], [ 0, %73 ]
+  %77 = shl nsw i64 %76, 3
   %78 = add nsw i64 %77, %15
   %79 = add nsw i64 %77, %49
   %80 = inttoptr i64 %78 to ptr
@@ -682,8 +682,8 @@ define i64 @first_stuck(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5,
   %101 = bitcast <4 x i1> %100 to i4
   %102 = icmp ne i4 %101, 0
   %103 = zext i1 %102 to i64
-  %104 = or i64 %76, %103
-  %105 = add nuw nsw i64 %75, 12
+  %104 = or i64 %75, %103
+  %105 = add nuw nsw i64 %76, 12
   %106 = icmp slt i64 %105, %31
   br i1 %106, label %74, label %107
 107:

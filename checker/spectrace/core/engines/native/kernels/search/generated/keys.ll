@@ -1,5 +1,5 @@
-; made from be3514c6c53c3b147a5147aba72d26eb1c2b171172773dfb515d2a934f4a4703
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 59ba3890e7cfd4f8abc8f9231cfceb563bdc62bf62c73d321799f6b09feaf981
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @hash_records(i64 %0, ptr readonly %1, i64 %2, ptr writeonly %3, i64 %4) nounwind {
   %6 = icmp slt i64 %4, 1
   br i1 %6, label %65, label %45

@@ -1,5 +1,5 @@
-; made from 663a8ae3b5b4df093fcc9ebea00bbf61e8272ce108cf854867283128e370b42d
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 44fcffa0ff22d1d9ba8932a6ce443b676976c2fde0e451db4ea2465c39467edd
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 16
   %6 = inttoptr i64 %5 to ptr
@@ -19,23 +19,23 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %17 = add i64 %1, 296
   %18 = inttoptr i64 %17 to ptr
   %19 = load i64, ptr %18, align 8
-  %20 = icmp sgt i64 %16, 3
-  br i1 %20, label %21, label %32
+  %20 = icmp slt i64 %16, 4
+  br i1 %20, label %32, label %21
 21:
-  %22 = phi i64 [ %29, %21 ], [ 0, %14 ]
-  %23 = shl nsw i64 %22, 3
-  %24 = add nsw i64 %23, %3
-  %25 = add nsw i64 %23, %19
-  %26 = inttoptr i64 %24 to ptr
-  %27 = load <4 x i64>, ptr %26, align 8
-  %28 = inttoptr i64 %25 to ptr
-  store <4 x i64> %27, ptr %28, align 8
-  %29 = add nuw nsw i64 %22, 4
-  %30 = add nuw nsw i64 %22, 8
+  %22 = phi i64 [ %30, %21 ], [ 4, %14 ]
+  %23 = phi i64 [ %22, %21 ], [ 0, %14 ]
+  %24 = shl nsw i64 %23, 3
+  %25 = add nsw i64 %24, %3
+  %26 = add nsw i64 %24, %19
+  %27 = inttoptr i64 %25 to ptr
+  %28 = load <4 x i64>, ptr %27, align 8
+  %29 = inttoptr i64 %26 to ptr
+  store <4 x i64> %28, ptr %29, align 8
+  %30 = add nuw nsw i64 %22, 4
   %31 = icmp sgt i64 %30, %16
   br i1 %31, label %32, label %21
 32:
-  %33 = phi i64 [ 0, %14 ], [ %29, %21 ]
+  %33 = phi i64 [ 0, %14 ], [ %22, %21 ]
   %34 = and i64 %16, 2
   %35 = icmp eq i64 %34, 0
   br i1 %35, label %44, label %36
@@ -47,7 +47,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %41 = load <2 x i64>, ptr %40, align 8
   %42 = inttoptr i64 %39 to ptr
   store <2 x i64> %41, ptr %42, align 8
-  %43 = add nsw i64 %33, 2
+  %43 = or disjoint i64 %33, 2
   br label %44
 44:
   %45 = phi i64 [ %43, %36 ], [ %33, %32 ]
@@ -66,22 +66,22 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 55:
   %56 = shl nsw i64 %16, 3
   %57 = add nsw i64 %19, %56
-  br i1 %20, label %58, label %69
+  br i1 %20, label %69, label %58
 58:
-  %59 = phi i64 [ %66, %58 ], [ 0, %55 ]
-  %60 = shl nsw i64 %59, 3
-  %61 = add nsw i64 %60, %2
-  %62 = add nsw i64 %60, %57
-  %63 = inttoptr i64 %61 to ptr
-  %64 = load <4 x i64>, ptr %63, align 8
-  %65 = inttoptr i64 %62 to ptr
-  store <4 x i64> %64, ptr %65, align 8
-  %66 = add nuw nsw i64 %59, 4
-  %67 = add nuw nsw i64 %59, 8
+  %59 = phi i64 [ %67, %58 ], [ 4, %55 ]
+  %60 = phi i64 [ %59, %58 ], [ 0, %55 ]
+  %61 = shl nsw i64 %60, 3
+  %62 = add nsw i64 %61, %2
+  %63 = add nsw i64 %61, %57
+  %64 = inttoptr i64 %62 to ptr
+  %65 = load <4 x i64>, ptr %64, align 8
+  %66 = inttoptr i64 %63 to ptr
+  store <4 x i64> %65, ptr %66, align 8
+  %67 = add nuw nsw i64 %59, 4
   %68 = icmp sgt i64 %67, %16
   br i1 %68, label %69, label %58
 69:
-  %70 = phi i64 [ 0, %55 ], [ %66, %58 ]
+  %70 = phi i64 [ 0, %55 ], [ %59, %58 ]
   br i1 %35, label %79, label %71
 71:
   %72 = shl nsw i64 %70, 3
@@ -91,7 +91,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %76 = load <2 x i64>, ptr %75, align 8
   %77 = inttoptr i64 %74 to ptr
   store <2 x i64> %76, ptr %77, align 8
-  %78 = add nsw i64 %70, 2
+  %78 = or disjoint i64 %70, 2
   br label %79
 79:
   %80 = phi i64 [ %78, %71 ], [ %70, %69 ]
@@ -172,23 +172,23 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %24 = inttoptr i64 %23 to ptr
   %25 = load i64, ptr %24, align 8
   %26 = mul nsw i64 %13, %10
-  %27 = icmp sgt i64 %26, 3
-  br i1 %27, label %28, label %39
+  %27 = icmp slt i64 %26, 4
+  br i1 %27, label %39, label %28
 28:
-  %29 = phi i64 [ %36, %28 ], [ 0, %4 ]
-  %30 = shl nsw i64 %29, 3
-  %31 = add nsw i64 %30, %22
-  %32 = add nsw i64 %30, %25
-  %33 = inttoptr i64 %31 to ptr
-  %34 = load <4 x i64>, ptr %33, align 8
-  %35 = inttoptr i64 %32 to ptr
-  store <4 x i64> %34, ptr %35, align 8
-  %36 = add nuw nsw i64 %29, 4
-  %37 = add nuw nsw i64 %29, 8
+  %29 = phi i64 [ %37, %28 ], [ 4, %4 ]
+  %30 = phi i64 [ %29, %28 ], [ 0, %4 ]
+  %31 = shl nsw i64 %30, 3
+  %32 = add nsw i64 %31, %22
+  %33 = add nsw i64 %31, %25
+  %34 = inttoptr i64 %32 to ptr
+  %35 = load <4 x i64>, ptr %34, align 8
+  %36 = inttoptr i64 %33 to ptr
+  store <4 x i64> %35, ptr %36, align 8
+  %37 = add nuw nsw i64 %29, 4
   %38 = icmp sgt i64 %37, %26
   br i1 %38, label %39, label %28
 39:
-  %40 = phi i64 [ 0, %4 ], [ %36, %28 ]
+  %40 = phi i64 [ 0, %4 ], [ %29, %28 ]
   %41 = and i64 %26, 2
   %42 = icmp eq i64 %41, 0
   br i1 %42, label %51, label %43
@@ -200,7 +200,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %48 = load <2 x i64>, ptr %47, align 8
   %49 = inttoptr i64 %46 to ptr
   store <2 x i64> %48, ptr %49, align 8
-  %50 = add nsw i64 %40, 2
+  %50 = or disjoint i64 %40, 2
   br label %51
 51:
   %52 = phi i64 [ %50, %43 ], [ %40, %39 ]
@@ -218,7 +218,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br label %62
 62:
   %63 = icmp eq i64 %3, 0
-  %64 = icmp sgt i64 %10, 3
+  %64 = icmp slt i64 %10, 4
   %65 = and i64 %10, 2
   %66 = icmp eq i64 %65, 0
   %67 = and i64 %10, 1
@@ -229,521 +229,522 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %72 = add i64 %1, 96
   %73 = inttoptr i64 %72 to ptr
   %74 = shl nsw i64 %10, 3
-  %75 = inttoptr i64 %19 to ptr
-  %76 = tail call i64 @llvm.usub.sat.i64(i64 %10, i64 12)
-  %77 = icmp samesign ult i64 %10, 13
-  %78 = shl nsw i64 %76, 3
-  %79 = add nsw i64 %19, %78
-  %80 = sub nsw i64 %10, %76
-  %81 = add nsw i64 %80, -4
-  %82 = inttoptr i64 %79 to ptr
-  %83 = shl i64 %81, 2
-  %84 = and i64 %83, -8
-  %85 = add i64 %84, %79
-  %86 = inttoptr i64 %85 to ptr
-  %87 = shl i64 %81, 3
-  %88 = add i64 %87, %79
-  %89 = inttoptr i64 %88 to ptr
-  %90 = add i64 %1, 8
-  %91 = inttoptr i64 %90 to ptr
-  %92 = add i64 %74, 32
-  %93 = inttoptr i64 %2 to ptr
-  %94 = inttoptr i64 %16 to ptr
-  %95 = add nsw i64 %78, %2
-  %96 = add nsw i64 %78, %16
-  %97 = inttoptr i64 %95 to ptr
-  %98 = add i64 %84, %95
-  %99 = inttoptr i64 %98 to ptr
-  %100 = add i64 %87, %95
-  %101 = inttoptr i64 %100 to ptr
-  %102 = inttoptr i64 %96 to ptr
-  %103 = add i64 %84, %96
-  %104 = inttoptr i64 %103 to ptr
-  %105 = add i64 %87, %96
-  %106 = inttoptr i64 %105 to ptr
-  %107 = add i64 %1, 24
-  %108 = inttoptr i64 %107 to ptr
-  %109 = add i64 %1, 304
-  %110 = inttoptr i64 %109 to ptr
-  %111 = add i64 %1, 32
-  %112 = inttoptr i64 %111 to ptr
-  br label %113
-113:
-  %114 = phi i64 [ 32, %62 ], [ %442, %436 ]
-  %115 = phi i1 [ %63, %62 ], [ false, %436 ]
-  %116 = icmp eq i64 %114, 0
-  br i1 %116, label %244, label %441
-117:
-  br i1 %64, label %118, label %175
+  %75 = icmp sgt i64 %10, 3
+  %76 = inttoptr i64 %19 to ptr
+  %77 = tail call i64 @llvm.usub.sat.i64(i64 %10, i64 12)
+  %78 = icmp samesign ult i64 %10, 13
+  %79 = shl nsw i64 %77, 3
+  %80 = add nsw i64 %19, %79
+  %81 = sub nsw i64 %10, %77
+  %82 = add nsw i64 %81, -4
+  %83 = inttoptr i64 %80 to ptr
+  %84 = shl i64 %82, 2
+  %85 = and i64 %84, -8
+  %86 = add i64 %85, %80
+  %87 = inttoptr i64 %86 to ptr
+  %88 = shl i64 %82, 3
+  %89 = add i64 %88, %80
+  %90 = inttoptr i64 %89 to ptr
+  %91 = add i64 %1, 8
+  %92 = inttoptr i64 %91 to ptr
+  %93 = add i64 %74, 32
+  %94 = inttoptr i64 %2 to ptr
+  %95 = inttoptr i64 %16 to ptr
+  %96 = add nsw i64 %79, %2
+  %97 = add nsw i64 %79, %16
+  %98 = inttoptr i64 %96 to ptr
+  %99 = add i64 %85, %96
+  %100 = inttoptr i64 %99 to ptr
+  %101 = add i64 %88, %96
+  %102 = inttoptr i64 %101 to ptr
+  %103 = inttoptr i64 %97 to ptr
+  %104 = add i64 %85, %97
+  %105 = inttoptr i64 %104 to ptr
+  %106 = add i64 %88, %97
+  %107 = inttoptr i64 %106 to ptr
+  %108 = add i64 %1, 24
+  %109 = inttoptr i64 %108 to ptr
+  %110 = add i64 %1, 304
+  %111 = inttoptr i64 %110 to ptr
+  %112 = add i64 %1, 32
+  %113 = inttoptr i64 %112 to ptr
+  br label %114
+114:
+  %115 = phi i64 [ 32, %62 ], [ %443, %437 ]
+  %116 = phi i1 [ %63, %62 ], [ false, %437 ]
+  %117 = icmp eq i64 %115, 0
+  br i1 %117, label %245, label %442
 118:
-  br i1 %77, label %152, label %119
+  br i1 %75, label %119, label %176
 119:
-  %120 = phi i64 [ %149, %119 ], [ 0, %118 ]
-  %121 = phi i64 [ %150, %119 ], [ 0, %118 ]
-  %122 = shl nsw i64 %121, 3
-  %123 = add nsw i64 %122, %19
-  %124 = add nsw i64 %122, %506
-  %125 = inttoptr i64 %123 to ptr
-  %126 = load <4 x i64>, ptr %125, align 8
-  %127 = add i64 %123, 32
-  %128 = inttoptr i64 %127 to ptr
-  %129 = load <4 x i64>, ptr %128, align 8
-  %130 = add i64 %123, 64
-  %131 = inttoptr i64 %130 to ptr
-  %132 = load <4 x i64>, ptr %131, align 8
-  %133 = inttoptr i64 %124 to ptr
-  %134 = load <4 x i64>, ptr %133, align 8
-  %135 = add i64 %124, 32
-  %136 = inttoptr i64 %135 to ptr
-  %137 = load <4 x i64>, ptr %136, align 8
-  %138 = add i64 %124, 64
-  %139 = inttoptr i64 %138 to ptr
-  %140 = load <4 x i64>, ptr %139, align 8
-  %141 = icmp ne <4 x i64> %126, %134
-  %142 = icmp ne <4 x i64> %129, %137
-  %143 = or <4 x i1> %141, %142
-  %144 = icmp ne <4 x i64> %132, %140
-  %145 = or <4 x i1> %143, %144
-  %146 = bitcast <4 x i1> %145 to i4
-  %147 = icmp ne i4 %146, 0
-  %148 = zext i1 %147 to i64
-  %149 = or i64 %120, %148
-  %150 = add nuw nsw i64 %121, 12
-  %151 = icmp slt i64 %150, %76
-  br i1 %151, label %119, label %152
-152:
-  %153 = phi i64 [ 0, %118 ], [ %149, %119 ]
-  %154 = add nsw i64 %506, %78
-  %155 = load <4 x i64>, ptr %82, align 8
-  %156 = load <4 x i64>, ptr %86, align 8
-  %157 = load <4 x i64>, ptr %89, align 8
-  %158 = inttoptr i64 %154 to ptr
-  %159 = load <4 x i64>, ptr %158, align 8
-  %160 = add i64 %154, %84
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load <4 x i64>, ptr %161, align 8
-  %163 = add i64 %154, %87
-  %164 = inttoptr i64 %163 to ptr
-  %165 = load <4 x i64>, ptr %164, align 8
-  %166 = icmp ne <4 x i64> %155, %159
-  %167 = icmp ne <4 x i64> %156, %162
-  %168 = or <4 x i1> %166, %167
-  %169 = icmp ne <4 x i64> %157, %165
-  %170 = or <4 x i1> %168, %169
-  %171 = bitcast <4 x i1> %170 to i4
-  %172 = icmp ne i4 %171, 0
-  %173 = zext i1 %172 to i64
-  %174 = or i64 %153, %173
-  br label %196
-175:
-  br i1 %66, label %183, label %176
+  br i1 %78, label %153, label %120
+120:
+  %121 = phi i64 [ %151, %120 ], [ 0, %119 ]
+  %122 = phi i64 [ %150, %120 ], [ 0, %119 ]
+  %123 = shl nsw i64 %121, 3
+  %124 = add nsw i64 %123, %19
+  %125 = add nsw i64 %123, %507
+  %126 = inttoptr i64 %124 to ptr
+  %127 = load <4 x i64>, ptr %126, align 8
+  %128 = add i64 %124, 32
+  %129 = inttoptr i64 %128 to ptr
+  %130 = load <4 x i64>, ptr %129, align 8
+  %131 = add i64 %124, 64
+  %132 = inttoptr i64 %131 to ptr
+  %133 = load <4 x i64>, ptr %132, align 8
+  %134 = inttoptr i64 %125 to ptr
+  %135 = load <4 x i64>, ptr %134, align 8
+  %136 = add i64 %125, 32
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load <4 x i64>, ptr %137, align 8
+  %139 = add i64 %125, 64
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load <4 x i64>, ptr %140, align 8
+  %142 = icmp ne <4 x i64> %127, %135
+  %143 = icmp ne <4 x i64> %130, %138
+  %144 = or <4 x i1> %142, %143
+  %145 = icmp ne <4 x i64> %133, %141
+  %146 = or <4 x i1> %144, %145
+  %147 = bitcast <4 x i1> %146 to i4
+  %148 = icmp ne i4 %147, 0
+  %149 = zext i1 %148 to i64
+  %150 = or i64 %122, %149
+  %151 = add nuw nsw i64 %121, 12
+  %152 = icmp slt i64 %151, %77
+  br i1 %152, label %120, label %153
+153:
+  %154 = phi i64 [ 0, %119 ], [ %150, %120 ]
+  %155 = add nsw i64 %507, %79
+  %156 = load <4 x i64>, ptr %83, align 8
+  %157 = load <4 x i64>, ptr %87, align 8
+  %158 = load <4 x i64>, ptr %90, align 8
+  %159 = inttoptr i64 %155 to ptr
+  %160 = load <4 x i64>, ptr %159, align 8
+  %161 = add i64 %155, %85
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load <4 x i64>, ptr %162, align 8
+  %164 = add i64 %155, %88
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load <4 x i64>, ptr %165, align 8
+  %167 = icmp ne <4 x i64> %156, %160
+  %168 = icmp ne <4 x i64> %157, %163
+  %169 = or <4 x i1> %167, %168
+  %170 = icmp ne <4 x i64> %158, %166
+  %171 = or <4 x i1> %169, %170
+  %172 = bitcast <4 x i1> %171 to i4
+  %173 = icmp ne i4 %172, 0
+  %174 = zext i1 %173 to i64
+  %175 = or i64 %154, %174
+  br label %197
 176:
-  %177 = load <2 x i64>, ptr %75, align 8
-  %178 = inttoptr i64 %506 to ptr
-  %179 = load <2 x i64>, ptr %178, align 8
-  %180 = icmp ne <2 x i64> %177, %179
-  %181 = bitcast <2 x i1> %180 to i2
-  %182 = zext i2 %181 to i64
-  br label %183
-183:
-  %184 = phi i64 [ %182, %176 ], [ 0, %175 ]
-  %185 = phi i64 [ 16, %176 ], [ 0, %175 ]
-  br i1 %68, label %196, label %186
-186:
-  %187 = add i64 %185, %19
-  %188 = inttoptr i64 %187 to ptr
-  %189 = load i64, ptr %188, align 8
-  %190 = add i64 %185, %506
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
-  %193 = icmp ne i64 %189, %192
-  %194 = zext i1 %193 to i64
-  %195 = or i64 %184, %194
-  br label %196
-196:
-  %197 = phi i64 [ %174, %152 ], [ %195, %186 ], [ %184, %183 ]
-  %198 = icmp eq i64 %197, 0
-  br i1 %198, label %439, label %199
-199:
-  br i1 %64, label %200, label %211
+  br i1 %66, label %184, label %177
+177:
+  %178 = load <2 x i64>, ptr %76, align 8
+  %179 = inttoptr i64 %507 to ptr
+  %180 = load <2 x i64>, ptr %179, align 8
+  %181 = icmp ne <2 x i64> %178, %180
+  %182 = bitcast <2 x i1> %181 to i2
+  %183 = zext i2 %182 to i64
+  br label %184
+184:
+  %185 = phi i64 [ %183, %177 ], [ 0, %176 ]
+  %186 = phi i64 [ 16, %177 ], [ 0, %176 ]
+  br i1 %68, label %197, label %187
+187:
+  %188 = add i64 %186, %19
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i64, ptr %189, align 8
+  %191 = add i64 %186, %507
+  %192 = inttoptr i64 %191 to ptr
+  %193 = load i64, ptr %192, align 8
+  %194 = icmp ne i64 %190, %193
+  %195 = zext i1 %194 to i64
+  %196 = or i64 %185, %195
+  br label %197
+197:
+  %198 = phi i64 [ %175, %153 ], [ %196, %187 ], [ %185, %184 ]
+  %199 = icmp eq i64 %198, 0
+  br i1 %199, label %440, label %200
 200:
-  %201 = phi i64 [ %208, %200 ], [ 0, %199 ]
-  %202 = shl nsw i64 %201, 3
-  %203 = add nsw i64 %202, %19
-  %204 = add nsw i64 %202, %506
-  %205 = inttoptr i64 %203 to ptr
-  %206 = load <4 x i64>, ptr %205, align 8
-  %207 = inttoptr i64 %204 to ptr
-  store <4 x i64> %206, ptr %207, align 8
-  %208 = add nuw nsw i64 %201, 4
-  %209 = add nuw nsw i64 %201, 8
-  %210 = icmp sgt i64 %209, %10
-  br i1 %210, label %211, label %200
-211:
-  %212 = phi i64 [ 0, %199 ], [ %208, %200 ]
-  br i1 %66, label %221, label %213
-213:
-  %214 = shl nsw i64 %212, 3
-  %215 = add nsw i64 %214, %19
-  %216 = add nsw i64 %214, %506
-  %217 = inttoptr i64 %215 to ptr
-  %218 = load <2 x i64>, ptr %217, align 8
-  %219 = inttoptr i64 %216 to ptr
-  store <2 x i64> %218, ptr %219, align 8
-  %220 = add nsw i64 %212, 2
-  br label %221
-221:
-  %222 = phi i64 [ %220, %213 ], [ %212, %211 ]
-  br i1 %68, label %230, label %223
-223:
-  %224 = shl i64 %222, 3
-  %225 = add i64 %224, %19
-  %226 = inttoptr i64 %225 to ptr
-  %227 = load i64, ptr %226, align 8
-  %228 = add i64 %224, %506
-  %229 = inttoptr i64 %228 to ptr
-  store i64 %227, ptr %229, align 8
-  br label %230
-230:
-  %231 = load i64, ptr %71, align 8
-  %232 = add nsw i64 %231, %477
-  %233 = inttoptr i64 %232 to ptr
-  %234 = load i64, ptr %233, align 8
-  %235 = or i64 %234, 4
+  br i1 %64, label %212, label %201
+201:
+  %202 = phi i64 [ %210, %201 ], [ 4, %200 ]
+  %203 = phi i64 [ %202, %201 ], [ 0, %200 ]
+  %204 = shl nsw i64 %203, 3
+  %205 = add nsw i64 %204, %19
+  %206 = add nsw i64 %204, %507
+  %207 = inttoptr i64 %205 to ptr
+  %208 = load <4 x i64>, ptr %207, align 8
+  %209 = inttoptr i64 %206 to ptr
+  store <4 x i64> %208, ptr %209, align 8
+  %210 = add nuw nsw i64 %202, 4
+  %211 = icmp sgt i64 %210, %10
+  br i1 %211, label %212, label %201
+212:
+  %213 = phi i64 [ 0, %200 ], [ %202, %201 ]
+  br i1 %66, label %222, label %214
+214:
+  %215 = shl nsw i64 %213, 3
+  %216 = add nsw i64 %215, %19
+  %217 = add nsw i64 %215, %507
+  %218 = inttoptr i64 %216 to ptr
+  %219 = load <2 x i64>, ptr %218, align 8
+  %220 = inttoptr i64 %217 to ptr
+  store <2 x i64> %219, ptr %220, align 8
+  %221 = or disjoint i64 %213, 2
+  br label %222
+222:
+  %223 = phi i64 [ %221, %214 ], [ %213, %212 ]
+  br i1 %68, label %231, label %224
+224:
+  %225 = shl i64 %223, 3
+  %226 = add i64 %225, %19
+  %227 = inttoptr i64 %226 to ptr
+  %228 = load i64, ptr %227, align 8
+  %229 = add i64 %225, %507
+  %230 = inttoptr i64 %229 to ptr
+  store i64 %228, ptr %230, align 8
+  br label %231
+231:
+  %232 = load i64, ptr %71, align 8
+  %233 = add nsw i64 %232, %478
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i64, ptr %234, align 8
+  %236 = or i64 %235, 4
   store i64 0, ptr %6, align 8
-  call fastcc void @3(ptr %6, i64 %1, i64 %19, i64 %235)
-  %236 = load i64, ptr %6, align 8
-  %237 = add i64 %236, 16
-  %238 = inttoptr i64 %237 to ptr
-  %239 = load i64, ptr %238, align 8
-  %240 = icmp sgt i64 %239, 0
-  br i1 %240, label %507, label %241
-241:
-  %242 = phi i64 [ %514, %507 ], [ %239, %230 ]
-  %243 = icmp eq i64 %242, 0
-  br i1 %243, label %439, label %244
-244:
-  %245 = phi i64 [ %242, %241 ], [ -2, %113 ], [ 0, %436 ]
-  store i64 %245, ptr %0, align 8
+  call fastcc void @3(ptr %6, i64 %1, i64 %19, i64 %236)
+  %237 = load i64, ptr %6, align 8
+  %238 = add i64 %237, 16
+  %239 = inttoptr i64 %238 to ptr
+  %240 = load i64, ptr %239, align 8
+  %241 = icmp sgt i64 %240, 0
+  br i1 %241, label %508, label %242
+242:
+  %243 = phi i64 [ %515, %508 ], [ %240, %231 ]
+  %244 = icmp eq i64 %243, 0
+  br i1 %244, label %440, label %245
+245:
+  %246 = phi i64 [ %243, %242 ], [ -2, %114 ], [ 0, %437 ]
+  store i64 %246, ptr %0, align 8
   ret void
-246:
-  br i1 %64, label %247, label %298
 247:
-  br i1 %77, label %281, label %248
+  br i1 %75, label %248, label %299
 248:
-  %249 = phi i64 [ %278, %248 ], [ 0, %247 ]
-  %250 = phi i64 [ %279, %248 ], [ 0, %247 ]
-  %251 = shl nsw i64 %250, 3
-  %252 = add nsw i64 %251, %2
-  %253 = add nsw i64 %251, %16
-  %254 = inttoptr i64 %252 to ptr
-  %255 = load <4 x i64>, ptr %254, align 8
-  %256 = add i64 %252, 32
-  %257 = inttoptr i64 %256 to ptr
-  %258 = load <4 x i64>, ptr %257, align 8
-  %259 = add i64 %252, 64
-  %260 = inttoptr i64 %259 to ptr
-  %261 = load <4 x i64>, ptr %260, align 8
-  %262 = inttoptr i64 %253 to ptr
-  %263 = load <4 x i64>, ptr %262, align 8
-  %264 = add i64 %253, 32
-  %265 = inttoptr i64 %264 to ptr
-  %266 = load <4 x i64>, ptr %265, align 8
-  %267 = add i64 %253, 64
-  %268 = inttoptr i64 %267 to ptr
-  %269 = load <4 x i64>, ptr %268, align 8
-  %270 = icmp ne <4 x i64> %255, %263
-  %271 = icmp ne <4 x i64> %258, %266
-  %272 = or <4 x i1> %270, %271
-  %273 = icmp ne <4 x i64> %261, %269
-  %274 = or <4 x i1> %272, %273
-  %275 = bitcast <4 x i1> %274 to i4
-  %276 = icmp ne i4 %275, 0
-  %277 = zext i1 %276 to i64
-  %278 = or i64 %249, %277
-  %279 = add nuw nsw i64 %250, 12
-  %280 = icmp slt i64 %279, %76
-  br i1 %280, label %248, label %281
-281:
-  %282 = phi i64 [ 0, %247 ], [ %278, %248 ]
-  %283 = load <4 x i64>, ptr %97, align 8
-  %284 = load <4 x i64>, ptr %99, align 8
-  %285 = load <4 x i64>, ptr %101, align 8
+  br i1 %78, label %282, label %249
+249:
+  %250 = phi i64 [ %280, %249 ], [ 0, %248 ]
+  %251 = phi i64 [ %279, %249 ], [ 0, %248 ]
+  %252 = shl nsw i64 %250, 3
+  %253 = add nsw i64 %252, %2
+  %254 = add nsw i64 %252, %16
+  %255 = inttoptr i64 %253 to ptr
+  %256 = load <4 x i64>, ptr %255, align 8
+  %257 = add i64 %253, 32
+  %258 = inttoptr i64 %257 to ptr
+  %259 = load <4 x i64>, ptr %258, align 8
+  %260 = add i64 %253, 64
+  %261 = inttoptr i64 %260 to ptr
+  %262 = load <4 x i64>, ptr %261, align 8
+  %263 = inttoptr i64 %254 to ptr
+  %264 = load <4 x i64>, ptr %263, align 8
+  %265 = add i64 %254, 32
+  %266 = inttoptr i64 %265 to ptr
+  %267 = load <4 x i64>, ptr %266, align 8
+  %268 = add i64 %254, 64
+  %269 = inttoptr i64 %268 to ptr
+  %270 = load <4 x i64>, ptr %269, align 8
+  %271 = icmp ne <4 x i64> %256, %264
+  %272 = icmp ne <4 x i64> %259, %267
+  %273 = or <4 x i1> %271, %272
+  %274 = icmp ne <4 x i64> %262, %270
+  %275 = or <4 x i1> %273, %274
+  %276 = bitcast <4 x i1> %275 to i4
+  %277 = icmp ne i4 %276, 0
+  %278 = zext i1 %277 to i64
+  %279 = or i64 %251, %278
+  %280 = add nuw nsw i64 %250, 12
+  %281 = icmp slt i64 %280, %77
+  br i1 %281, label %249, label %282
+282:
+  %283 = phi i64 [ 0, %248 ], [ %279, %249 ]
+  %284 = load <4 x i64>, ptr %98, align 8
+  %285 = load <4 x i64>, ptr %100, align 8
   %286 = load <4 x i64>, ptr %102, align 8
-  %287 = load <4 x i64>, ptr %104, align 8
-  %288 = load <4 x i64>, ptr %106, align 8
-  %289 = icmp ne <4 x i64> %283, %286
+  %287 = load <4 x i64>, ptr %103, align 8
+  %288 = load <4 x i64>, ptr %105, align 8
+  %289 = load <4 x i64>, ptr %107, align 8
   %290 = icmp ne <4 x i64> %284, %287
-  %291 = or <4 x i1> %289, %290
-  %292 = icmp ne <4 x i64> %285, %288
-  %293 = or <4 x i1> %291, %292
-  %294 = bitcast <4 x i1> %293 to i4
-  %295 = icmp ne i4 %294, 0
-  %296 = zext i1 %295 to i64
-  %297 = or i64 %282, %296
-  br label %318
-298:
-  br i1 %66, label %305, label %299
+  %291 = icmp ne <4 x i64> %285, %288
+  %292 = or <4 x i1> %290, %291
+  %293 = icmp ne <4 x i64> %286, %289
+  %294 = or <4 x i1> %292, %293
+  %295 = bitcast <4 x i1> %294 to i4
+  %296 = icmp ne i4 %295, 0
+  %297 = zext i1 %296 to i64
+  %298 = or i64 %283, %297
+  br label %319
 299:
-  %300 = load <2 x i64>, ptr %93, align 8
+  br i1 %66, label %306, label %300
+300:
   %301 = load <2 x i64>, ptr %94, align 8
-  %302 = icmp ne <2 x i64> %300, %301
-  %303 = bitcast <2 x i1> %302 to i2
-  %304 = zext i2 %303 to i64
-  br label %305
-305:
-  %306 = phi i64 [ %304, %299 ], [ 0, %298 ]
-  %307 = phi i64 [ 16, %299 ], [ 0, %298 ]
-  br i1 %68, label %318, label %308
-308:
-  %309 = add i64 %307, %2
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load i64, ptr %310, align 8
-  %312 = add i64 %307, %16
-  %313 = inttoptr i64 %312 to ptr
-  %314 = load i64, ptr %313, align 8
-  %315 = icmp ne i64 %311, %314
-  %316 = zext i1 %315 to i64
-  %317 = or i64 %306, %316
-  br label %318
-318:
-  %319 = phi i64 [ %297, %281 ], [ %317, %308 ], [ %306, %305 ]
-  %320 = icmp eq i64 %319, 0
-  br i1 %320, label %364, label %321
-321:
+  %302 = load <2 x i64>, ptr %95, align 8
+  %303 = icmp ne <2 x i64> %301, %302
+  %304 = bitcast <2 x i1> %303 to i2
+  %305 = zext i2 %304 to i64
+  br label %306
+306:
+  %307 = phi i64 [ %305, %300 ], [ 0, %299 ]
+  %308 = phi i64 [ 16, %300 ], [ 0, %299 ]
+  br i1 %68, label %319, label %309
+309:
+  %310 = add i64 %308, %2
+  %311 = inttoptr i64 %310 to ptr
+  %312 = load i64, ptr %311, align 8
+  %313 = add i64 %308, %16
+  %314 = inttoptr i64 %313 to ptr
+  %315 = load i64, ptr %314, align 8
+  %316 = icmp ne i64 %312, %315
+  %317 = zext i1 %316 to i64
+  %318 = or i64 %307, %317
+  br label %319
+319:
+  %320 = phi i64 [ %298, %282 ], [ %318, %309 ], [ %307, %306 ]
+  %321 = icmp eq i64 %320, 0
+  br i1 %321, label %365, label %322
+322:
   call fastcc void @2(ptr %8, i64 %1, i64 %2)
-  %322 = load i64, ptr %108, align 8
-  %323 = load i64, ptr %110, align 8
-  %324 = load i64, ptr %112, align 8
-  %325 = inttoptr i64 %322 to ptr
-  %326 = tail call i64 %325(i64 %2, i64 %323, i64 %324)
-  %327 = load i64, ptr %110, align 8
-  %328 = load i64, ptr %9, align 8
-  %329 = icmp sgt i64 %328, 3
-  br i1 %329, label %330, label %341
-330:
-  %331 = phi i64 [ %338, %330 ], [ 0, %321 ]
-  %332 = shl nsw i64 %331, 3
-  %333 = add nsw i64 %332, %327
-  %334 = add nsw i64 %332, %2
-  %335 = inttoptr i64 %333 to ptr
-  %336 = load <4 x i64>, ptr %335, align 8
-  %337 = inttoptr i64 %334 to ptr
-  store <4 x i64> %336, ptr %337, align 8
-  %338 = add nuw nsw i64 %331, 4
-  %339 = add nuw nsw i64 %331, 8
-  %340 = icmp sgt i64 %339, %328
-  br i1 %340, label %341, label %330
-341:
-  %342 = phi i64 [ 0, %321 ], [ %338, %330 ]
-  %343 = and i64 %328, 2
-  %344 = icmp eq i64 %343, 0
-  br i1 %344, label %353, label %345
-345:
-  %346 = shl nsw i64 %342, 3
-  %347 = add nsw i64 %346, %327
-  %348 = add nsw i64 %346, %2
-  %349 = inttoptr i64 %347 to ptr
-  %350 = load <2 x i64>, ptr %349, align 8
-  %351 = inttoptr i64 %348 to ptr
-  store <2 x i64> %350, ptr %351, align 8
-  %352 = add nsw i64 %342, 2
-  br label %353
-353:
-  %354 = phi i64 [ %352, %345 ], [ %342, %341 ]
-  %355 = and i64 %328, 1
-  %356 = icmp eq i64 %355, 0
-  br i1 %356, label %364, label %357
-357:
-  %358 = shl i64 %354, 3
-  %359 = add i64 %358, %327
-  %360 = inttoptr i64 %359 to ptr
-  %361 = load i64, ptr %360, align 8
-  %362 = add i64 %358, %2
-  %363 = inttoptr i64 %362 to ptr
-  store i64 %361, ptr %363, align 8
-  br label %364
-364:
-  br i1 %64, label %365, label %416
+  %323 = load i64, ptr %109, align 8
+  %324 = load i64, ptr %111, align 8
+  %325 = load i64, ptr %113, align 8
+  %326 = inttoptr i64 %323 to ptr
+  %327 = tail call i64 %326(i64 %2, i64 %324, i64 %325)
+  %328 = load i64, ptr %111, align 8
+  %329 = load i64, ptr %9, align 8
+  %330 = icmp slt i64 %329, 4
+  br i1 %330, label %342, label %331
+331:
+  %332 = phi i64 [ %340, %331 ], [ 4, %322 ]
+  %333 = phi i64 [ %332, %331 ], [ 0, %322 ]
+  %334 = shl nsw i64 %333, 3
+  %335 = add nsw i64 %334, %328
+  %336 = add nsw i64 %334, %2
+  %337 = inttoptr i64 %335 to ptr
+  %338 = load <4 x i64>, ptr %337, align 8
+  %339 = inttoptr i64 %336 to ptr
+  store <4 x i64> %338, ptr %339, align 8
+  %340 = add nuw nsw i64 %332, 4
+  %341 = icmp sgt i64 %340, %329
+  br i1 %341, label %342, label %331
+342:
+  %343 = phi i64 [ 0, %322 ], [ %332, %331 ]
+  %344 = and i64 %329, 2
+  %345 = icmp eq i64 %344, 0
+  br i1 %345, label %354, label %346
+346:
+  %347 = shl nsw i64 %343, 3
+  %348 = add nsw i64 %347, %328
+  %349 = add nsw i64 %347, %2
+  %350 = inttoptr i64 %348 to ptr
+  %351 = load <2 x i64>, ptr %350, align 8
+  %352 = inttoptr i64 %349 to ptr
+  store <2 x i64> %351, ptr %352, align 8
+  %353 = or disjoint i64 %343, 2
+  br label %354
+354:
+  %355 = phi i64 [ %353, %346 ], [ %343, %342 ]
+  %356 = and i64 %329, 1
+  %357 = icmp eq i64 %356, 0
+  br i1 %357, label %365, label %358
+358:
+  %359 = shl i64 %355, 3
+  %360 = add i64 %359, %328
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i64, ptr %361, align 8
+  %363 = add i64 %359, %2
+  %364 = inttoptr i64 %363 to ptr
+  store i64 %362, ptr %364, align 8
+  br label %365
 365:
-  br i1 %77, label %399, label %366
+  br i1 %75, label %366, label %417
 366:
-  %367 = phi i64 [ %396, %366 ], [ 0, %365 ]
-  %368 = phi i64 [ %397, %366 ], [ 0, %365 ]
-  %369 = shl nsw i64 %368, 3
-  %370 = add nsw i64 %369, %2
-  %371 = add nsw i64 %369, %16
-  %372 = inttoptr i64 %370 to ptr
-  %373 = load <4 x i64>, ptr %372, align 8
-  %374 = add i64 %370, 32
-  %375 = inttoptr i64 %374 to ptr
-  %376 = load <4 x i64>, ptr %375, align 8
-  %377 = add i64 %370, 64
-  %378 = inttoptr i64 %377 to ptr
-  %379 = load <4 x i64>, ptr %378, align 8
-  %380 = inttoptr i64 %371 to ptr
-  %381 = load <4 x i64>, ptr %380, align 8
-  %382 = add i64 %371, 32
-  %383 = inttoptr i64 %382 to ptr
-  %384 = load <4 x i64>, ptr %383, align 8
-  %385 = add i64 %371, 64
-  %386 = inttoptr i64 %385 to ptr
-  %387 = load <4 x i64>, ptr %386, align 8
-  %388 = icmp ne <4 x i64> %373, %381
-  %389 = icmp ne <4 x i64> %376, %384
-  %390 = or <4 x i1> %388, %389
-  %391 = icmp ne <4 x i64> %379, %387
-  %392 = or <4 x i1> %390, %391
-  %393 = bitcast <4 x i1> %392 to i4
-  %394 = icmp ne i4 %393, 0
-  %395 = zext i1 %394 to i64
-  %396 = or i64 %367, %395
-  %397 = add nuw nsw i64 %368, 12
-  %398 = icmp slt i64 %397, %76
-  br i1 %398, label %366, label %399
-399:
-  %400 = phi i64 [ 0, %365 ], [ %396, %366 ]
-  %401 = load <4 x i64>, ptr %97, align 8
-  %402 = load <4 x i64>, ptr %99, align 8
-  %403 = load <4 x i64>, ptr %101, align 8
+  br i1 %78, label %400, label %367
+367:
+  %368 = phi i64 [ %398, %367 ], [ 0, %366 ]
+  %369 = phi i64 [ %397, %367 ], [ 0, %366 ]
+  %370 = shl nsw i64 %368, 3
+  %371 = add nsw i64 %370, %2
+  %372 = add nsw i64 %370, %16
+  %373 = inttoptr i64 %371 to ptr
+  %374 = load <4 x i64>, ptr %373, align 8
+  %375 = add i64 %371, 32
+  %376 = inttoptr i64 %375 to ptr
+  %377 = load <4 x i64>, ptr %376, align 8
+  %378 = add i64 %371, 64
+  %379 = inttoptr i64 %378 to ptr
+  %380 = load <4 x i64>, ptr %379, align 8
+  %381 = inttoptr i64 %372 to ptr
+  %382 = load <4 x i64>, ptr %381, align 8
+  %383 = add i64 %372, 32
+  %384 = inttoptr i64 %383 to ptr
+  %385 = load <4 x i64>, ptr %384, align 8
+  %386 = add i64 %372, 64
+  %387 = inttoptr i64 %386 to ptr
+  %388 = load <4 x i64>, ptr %387, align 8
+  %389 = icmp ne <4 x i64> %374, %382
+  %390 = icmp ne <4 x i64> %377, %385
+  %391 = or <4 x i1> %389, %390
+  %392 = icmp ne <4 x i64> %380, %388
+  %393 = or <4 x i1> %391, %392
+  %394 = bitcast <4 x i1> %393 to i4
+  %395 = icmp ne i4 %394, 0
+  %396 = zext i1 %395 to i64
+  %397 = or i64 %369, %396
+  %398 = add nuw nsw i64 %368, 12
+  %399 = icmp slt i64 %398, %77
+  br i1 %399, label %367, label %400
+400:
+  %401 = phi i64 [ 0, %366 ], [ %397, %367 ]
+  %402 = load <4 x i64>, ptr %98, align 8
+  %403 = load <4 x i64>, ptr %100, align 8
   %404 = load <4 x i64>, ptr %102, align 8
-  %405 = load <4 x i64>, ptr %104, align 8
-  %406 = load <4 x i64>, ptr %106, align 8
-  %407 = icmp ne <4 x i64> %401, %404
+  %405 = load <4 x i64>, ptr %103, align 8
+  %406 = load <4 x i64>, ptr %105, align 8
+  %407 = load <4 x i64>, ptr %107, align 8
   %408 = icmp ne <4 x i64> %402, %405
-  %409 = or <4 x i1> %407, %408
-  %410 = icmp ne <4 x i64> %403, %406
-  %411 = or <4 x i1> %409, %410
-  %412 = bitcast <4 x i1> %411 to i4
-  %413 = icmp ne i4 %412, 0
-  %414 = zext i1 %413 to i64
-  %415 = or i64 %400, %414
-  br label %436
-416:
-  br i1 %66, label %423, label %417
+  %409 = icmp ne <4 x i64> %403, %406
+  %410 = or <4 x i1> %408, %409
+  %411 = icmp ne <4 x i64> %404, %407
+  %412 = or <4 x i1> %410, %411
+  %413 = bitcast <4 x i1> %412 to i4
+  %414 = icmp ne i4 %413, 0
+  %415 = zext i1 %414 to i64
+  %416 = or i64 %401, %415
+  br label %437
 417:
-  %418 = load <2 x i64>, ptr %93, align 8
+  br i1 %66, label %424, label %418
+418:
   %419 = load <2 x i64>, ptr %94, align 8
-  %420 = icmp ne <2 x i64> %418, %419
-  %421 = bitcast <2 x i1> %420 to i2
-  %422 = zext i2 %421 to i64
-  br label %423
-423:
-  %424 = phi i64 [ %422, %417 ], [ 0, %416 ]
-  %425 = phi i64 [ 16, %417 ], [ 0, %416 ]
-  br i1 %68, label %436, label %426
-426:
-  %427 = add i64 %425, %2
-  %428 = inttoptr i64 %427 to ptr
-  %429 = load i64, ptr %428, align 8
-  %430 = add i64 %425, %16
-  %431 = inttoptr i64 %430 to ptr
-  %432 = load i64, ptr %431, align 8
-  %433 = icmp ne i64 %429, %432
-  %434 = zext i1 %433 to i64
-  %435 = or i64 %424, %434
-  br label %436
-436:
-  %437 = phi i64 [ %415, %399 ], [ %435, %426 ], [ %424, %423 ]
-  %438 = icmp eq i64 %437, 0
-  br i1 %438, label %244, label %113
-439:
-  %440 = icmp eq i64 %13, %476
-  br i1 %440, label %246, label %474
-441:
-  %442 = add nsw i64 %114, -1
-  br i1 %64, label %443, label %454
-443:
-  %444 = phi i64 [ %451, %443 ], [ 0, %441 ]
-  %445 = shl nsw i64 %444, 3
-  %446 = add nsw i64 %445, %2
-  %447 = add nsw i64 %445, %16
-  %448 = inttoptr i64 %446 to ptr
-  %449 = load <4 x i64>, ptr %448, align 8
-  %450 = inttoptr i64 %447 to ptr
-  store <4 x i64> %449, ptr %450, align 8
-  %451 = add nuw nsw i64 %444, 4
-  %452 = add nuw nsw i64 %444, 8
-  %453 = icmp sgt i64 %452, %10
-  br i1 %453, label %454, label %443
-454:
-  %455 = phi i64 [ 0, %441 ], [ %451, %443 ]
-  br i1 %66, label %464, label %456
-456:
-  %457 = shl nsw i64 %455, 3
-  %458 = add nsw i64 %457, %2
-  %459 = add nsw i64 %457, %16
-  %460 = inttoptr i64 %458 to ptr
-  %461 = load <2 x i64>, ptr %460, align 8
-  %462 = inttoptr i64 %459 to ptr
-  store <2 x i64> %461, ptr %462, align 8
-  %463 = add nsw i64 %455, 2
-  br label %464
-464:
-  %465 = phi i64 [ %463, %456 ], [ %455, %454 ]
-  br i1 %68, label %473, label %466
-466:
-  %467 = shl i64 %465, 3
-  %468 = add i64 %467, %2
-  %469 = inttoptr i64 %468 to ptr
-  %470 = load i64, ptr %469, align 8
-  %471 = add i64 %467, %16
-  %472 = inttoptr i64 %471 to ptr
-  store i64 %470, ptr %472, align 8
-  br label %473
-473:
-  br i1 %69, label %246, label %474
+  %420 = load <2 x i64>, ptr %95, align 8
+  %421 = icmp ne <2 x i64> %419, %420
+  %422 = bitcast <2 x i1> %421 to i2
+  %423 = zext i2 %422 to i64
+  br label %424
+424:
+  %425 = phi i64 [ %423, %418 ], [ 0, %417 ]
+  %426 = phi i64 [ 16, %418 ], [ 0, %417 ]
+  br i1 %68, label %437, label %427
+427:
+  %428 = add i64 %426, %2
+  %429 = inttoptr i64 %428 to ptr
+  %430 = load i64, ptr %429, align 8
+  %431 = add i64 %426, %16
+  %432 = inttoptr i64 %431 to ptr
+  %433 = load i64, ptr %432, align 8
+  %434 = icmp ne i64 %430, %433
+  %435 = zext i1 %434 to i64
+  %436 = or i64 %425, %435
+  br label %437
+437:
+  %438 = phi i64 [ %416, %400 ], [ %436, %427 ], [ %425, %424 ]
+  %439 = icmp eq i64 %438, 0
+  br i1 %439, label %245, label %114
+440:
+  %441 = icmp eq i64 %13, %477
+  br i1 %441, label %247, label %475
+442:
+  %443 = add nsw i64 %115, -1
+  br i1 %64, label %455, label %444
+444:
+  %445 = phi i64 [ %453, %444 ], [ 4, %442 ]
+  %446 = phi i64 [ %445, %444 ], [ 0, %442 ]
+  %447 = shl nsw i64 %446, 3
+  %448 = add nsw i64 %447, %2
+  %449 = add nsw i64 %447, %16
+  %450 = inttoptr i64 %448 to ptr
+  %451 = load <4 x i64>, ptr %450, align 8
+  %452 = inttoptr i64 %449 to ptr
+  store <4 x i64> %451, ptr %452, align 8
+  %453 = add nuw nsw i64 %445, 4
+  %454 = icmp sgt i64 %453, %10
+  br i1 %454, label %455, label %444
+455:
+  %456 = phi i64 [ 0, %442 ], [ %445, %444 ]
+  br i1 %66, label %465, label %457
+457:
+  %458 = shl nsw i64 %456, 3
+  %459 = add nsw i64 %458, %2
+  %460 = add nsw i64 %458, %16
+  %461 = inttoptr i64 %459 to ptr
+  %462 = load <2 x i64>, ptr %461, align 8
+  %463 = inttoptr i64 %460 to ptr
+  store <2 x i64> %462, ptr %463, align 8
+  %464 = or disjoint i64 %456, 2
+  br label %465
+465:
+  %466 = phi i64 [ %464, %457 ], [ %456, %455 ]
+  br i1 %68, label %474, label %467
+467:
+  %468 = shl i64 %466, 3
+  %469 = add i64 %468, %2
+  %470 = inttoptr i64 %469 to ptr
+  %471 = load i64, ptr %470, align 8
+  %472 = add i64 %468, %16
+  %473 = inttoptr i64 %472 to ptr
+  store i64 %471, ptr %473, align 8
+  br label %474
 474:
-  %475 = phi i64 [ %476, %439 ], [ 0, %473 ]
-  %476 = add nuw nsw i64 %475, 1
-  %477 = mul nuw nsw i64 %475, 24
-  %478 = load i64, ptr %71, align 8
-  %479 = add nsw i64 %478, %477
-  %480 = add i64 %479, 8
-  %481 = inttoptr i64 %480 to ptr
-  %482 = load i64, ptr %481, align 8
-  %483 = load i64, ptr %9, align 8
-  %484 = icmp slt i64 %483, 1
-  br i1 %484, label %485, label %489
-485:
-  %486 = load i64, ptr %73, align 8
-  %487 = icmp eq i64 %486, 2
-  br i1 %487, label %503, label %488
-488:
-  call fastcc void @11(ptr %5, i64 %1, i64 %479, i64 %16, i64 %19, i64 1)
-  br label %503
+  br i1 %69, label %247, label %475
+475:
+  %476 = phi i64 [ %477, %440 ], [ 0, %474 ]
+  %477 = add nuw nsw i64 %476, 1
+  %478 = mul nuw nsw i64 %476, 24
+  %479 = load i64, ptr %71, align 8
+  %480 = add nsw i64 %479, %478
+  %481 = add i64 %480, 8
+  %482 = inttoptr i64 %481 to ptr
+  %483 = load i64, ptr %482, align 8
+  %484 = load i64, ptr %9, align 8
+  %485 = icmp slt i64 %484, 1
+  br i1 %485, label %486, label %490
+486:
+  %487 = load i64, ptr %73, align 8
+  %488 = icmp eq i64 %487, 2
+  br i1 %488, label %504, label %489
 489:
-  %490 = phi i64 [ %491, %489 ], [ 0, %474 ]
-  %491 = add nuw nsw i64 %490, 1
-  %492 = shl i64 %490, 3
-  %493 = add i64 %492, %16
-  %494 = inttoptr i64 %493 to ptr
-  %495 = load i64, ptr %494, align 8
-  %496 = add i64 %492, %482
-  %497 = inttoptr i64 %496 to ptr
-  %498 = load i64, ptr %497, align 8
-  %499 = and i64 %498, %495
-  %500 = add i64 %492, %19
-  %501 = inttoptr i64 %500 to ptr
-  store i64 %499, ptr %501, align 8
-  %502 = icmp eq i64 %483, %491
-  br i1 %502, label %485, label %489
-503:
-  %504 = load i64, ptr %24, align 8
-  %505 = mul nsw i64 %475, %74
-  %506 = add nsw i64 %504, %505
-  br i1 %115, label %199, label %117
-507:
-  %508 = load i64, ptr %9, align 8
-  %509 = load i64, ptr %91, align 8
-  %510 = add i64 %509, %508
-  %511 = shl i64 %510, 3
-  %512 = add i64 %92, %236
-  %513 = add i64 %512, %511
+  call fastcc void @11(ptr %5, i64 %1, i64 %480, i64 %16, i64 %19, i64 1)
+  br label %504
+490:
+  %491 = phi i64 [ %492, %490 ], [ 0, %475 ]
+  %492 = add nuw nsw i64 %491, 1
+  %493 = shl i64 %491, 3
+  %494 = add i64 %493, %16
+  %495 = inttoptr i64 %494 to ptr
+  %496 = load i64, ptr %495, align 8
+  %497 = add i64 %493, %483
+  %498 = inttoptr i64 %497 to ptr
+  %499 = load i64, ptr %498, align 8
+  %500 = and i64 %499, %496
+  %501 = add i64 %493, %19
+  %502 = inttoptr i64 %501 to ptr
+  store i64 %500, ptr %502, align 8
+  %503 = icmp eq i64 %484, %492
+  br i1 %503, label %486, label %490
+504:
+  %505 = load i64, ptr %24, align 8
+  %506 = mul nsw i64 %476, %74
+  %507 = add nsw i64 %505, %506
+  br i1 %116, label %200, label %118
+508:
+  %509 = load i64, ptr %9, align 8
+  %510 = load i64, ptr %92, align 8
+  %511 = add i64 %510, %509
+  %512 = shl i64 %511, 3
+  %513 = add i64 %93, %237
+  %514 = add i64 %513, %512
   store i64 0, ptr %7, align 8
-  call fastcc void @4(ptr %7, i64 %1, i64 %513, i64 %2)
-  %514 = load i64, ptr %7, align 8
-  br label %241
+  call fastcc void @4(ptr %7, i64 %1, i64 %514, i64 %2)
+  %515 = load i64, ptr %7, align 8
+  br label %242
 }
 define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %1, 304
@@ -787,23 +788,23 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
 37:
   %38 = inttoptr i64 %1 to ptr
   %39 = load i64, ptr %38, align 8
-  %40 = icmp sgt i64 %39, 3
-  br i1 %40, label %41, label %52
+  %40 = icmp slt i64 %39, 4
+  br i1 %40, label %52, label %41
 41:
-  %42 = phi i64 [ %49, %41 ], [ 0, %37 ]
-  %43 = shl nsw i64 %42, 3
-  %44 = add nsw i64 %43, %6
-  %45 = add nsw i64 %43, %2
-  %46 = inttoptr i64 %44 to ptr
-  %47 = load <4 x i64>, ptr %46, align 8
-  %48 = inttoptr i64 %45 to ptr
-  store <4 x i64> %47, ptr %48, align 8
-  %49 = add nuw nsw i64 %42, 4
-  %50 = add nuw nsw i64 %42, 8
+  %42 = phi i64 [ %50, %41 ], [ 4, %37 ]
+  %43 = phi i64 [ %42, %41 ], [ 0, %37 ]
+  %44 = shl nsw i64 %43, 3
+  %45 = add nsw i64 %44, %6
+  %46 = add nsw i64 %44, %2
+  %47 = inttoptr i64 %45 to ptr
+  %48 = load <4 x i64>, ptr %47, align 8
+  %49 = inttoptr i64 %46 to ptr
+  store <4 x i64> %48, ptr %49, align 8
+  %50 = add nuw nsw i64 %42, 4
   %51 = icmp sgt i64 %50, %39
   br i1 %51, label %52, label %41
 52:
-  %53 = phi i64 [ 0, %37 ], [ %49, %41 ]
+  %53 = phi i64 [ 0, %37 ], [ %42, %41 ]
   %54 = and i64 %39, 2
   %55 = icmp eq i64 %54, 0
   br i1 %55, label %64, label %56
@@ -815,7 +816,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %61 = load <2 x i64>, ptr %60, align 8
   %62 = inttoptr i64 %59 to ptr
   store <2 x i64> %61, ptr %62, align 8
-  %63 = add nsw i64 %53, 2
+  %63 = or disjoint i64 %53, 2
   br label %64
 64:
   %65 = phi i64 [ %63, %56 ], [ %53, %52 ]
@@ -889,7 +890,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %52 = inttoptr i64 %51 to ptr
   br label %53
 53:
-  %54 = phi i64 [ %146, %144 ], [ %30, %32 ]
+  %54 = phi i64 [ %30, %32 ], [ %146, %144 ]
   %55 = add i64 %54, 8
   %56 = inttoptr i64 %55 to ptr
   %57 = load i64, ptr %56, align 8
@@ -901,9 +902,9 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 61:
   br i1 %40, label %95, label %62
 62:
-  %63 = phi i64 [ %92, %62 ], [ 0, %61 ]
-  %64 = phi i64 [ %93, %62 ], [ 0, %61 ]
-  %65 = shl nsw i64 %64, 3
+  %63 = phi i64 [ %93, %62 ], [ 0, %61 ]
+  %64 = phi i64 [ %92, %62 ], [ 0, %61 ]
+  %65 = shl nsw i64 %63, 3
   %66 = add nsw i64 %65, %2
   %67 = add nsw i64 %65, %60
   %68 = inttoptr i64 %66 to ptr
@@ -930,8 +931,8 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %89 = bitcast <4 x i1> %88 to i4
   %90 = icmp ne i4 %89, 0
   %91 = zext i1 %90 to i64
-  %92 = or i64 %63, %91
-  %93 = add nuw nsw i64 %64, 12
+  %92 = or i64 %64, %91
+  %93 = add nuw nsw i64 %63, 12
   %94 = icmp slt i64 %93, %39
   br i1 %94, label %62, label %95
 95:
@@ -1029,23 +1030,23 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %173 = inttoptr i64 %172 to ptr
   store i64 -1, ptr %173, align 8
   %174 = add i64 %169, 32
-  %175 = icmp sgt i64 %165, 3
-  br i1 %175, label %176, label %187
+  %175 = icmp slt i64 %165, 4
+  br i1 %175, label %187, label %176
 176:
-  %177 = phi i64 [ %184, %176 ], [ 0, %163 ]
-  %178 = shl nsw i64 %177, 3
-  %179 = add nsw i64 %178, %2
-  %180 = add nsw i64 %178, %174
-  %181 = inttoptr i64 %179 to ptr
-  %182 = load <4 x i64>, ptr %181, align 8
-  %183 = inttoptr i64 %180 to ptr
-  store <4 x i64> %182, ptr %183, align 8
-  %184 = add nuw nsw i64 %177, 4
-  %185 = add nuw nsw i64 %177, 8
+  %177 = phi i64 [ %185, %176 ], [ 4, %163 ]
+  %178 = phi i64 [ %177, %176 ], [ 0, %163 ]
+  %179 = shl nsw i64 %178, 3
+  %180 = add nsw i64 %179, %2
+  %181 = add nsw i64 %179, %174
+  %182 = inttoptr i64 %180 to ptr
+  %183 = load <4 x i64>, ptr %182, align 8
+  %184 = inttoptr i64 %181 to ptr
+  store <4 x i64> %183, ptr %184, align 8
+  %185 = add nuw nsw i64 %177, 4
   %186 = icmp sgt i64 %185, %165
   br i1 %186, label %187, label %176
 187:
-  %188 = phi i64 [ 0, %163 ], [ %184, %176 ]
+  %188 = phi i64 [ 0, %163 ], [ %177, %176 ]
   %189 = and i64 %165, 2
   %190 = icmp eq i64 %189, 0
   br i1 %190, label %199, label %191
@@ -1057,7 +1058,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %196 = load <2 x i64>, ptr %195, align 8
   %197 = inttoptr i64 %194 to ptr
   store <2 x i64> %196, ptr %197, align 8
-  %198 = add nsw i64 %188, 2
+  %198 = or disjoint i64 %188, 2
   br label %199
 199:
   %200 = phi i64 [ %198, %191 ], [ %188, %187 ]
@@ -1092,123 +1093,123 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %225 = icmp slt i64 %217, 1
   br i1 %225, label %341, label %333
 226:
-  %227 = icmp eq i64 %349, %346
-  br i1 %227, label %228, label %348
-228:
-  %229 = add nsw i64 %218, %219
-  %230 = icmp sgt i64 %217, 3
-  br i1 %230, label %231, label %302
-231:
-  %232 = tail call i64 @llvm.usub.sat.i64(i64 %217, i64 12)
-  %233 = icmp samesign ult i64 %217, 13
-  br i1 %233, label %267, label %234
-234:
-  %235 = phi i64 [ %264, %234 ], [ 0, %231 ]
-  %236 = phi i64 [ %265, %234 ], [ 0, %231 ]
-  %237 = shl nsw i64 %236, 3
-  %238 = add nsw i64 %237, %224
-  %239 = add nsw i64 %237, %229
-  %240 = inttoptr i64 %238 to ptr
-  %241 = load <4 x i64>, ptr %240, align 8
-  %242 = add i64 %238, 32
-  %243 = inttoptr i64 %242 to ptr
-  %244 = load <4 x i64>, ptr %243, align 8
-  %245 = add i64 %238, 64
-  %246 = inttoptr i64 %245 to ptr
+  %227 = add nsw i64 %218, %219
+  %228 = icmp sgt i64 %217, 3
+  br i1 %228, label %229, label %300
+229:
+  %230 = tail call i64 @llvm.usub.sat.i64(i64 %217, i64 12)
+  %231 = icmp samesign ult i64 %217, 13
+  br i1 %231, label %265, label %232
+232:
+  %233 = phi i64 [ %263, %232 ], [ 0, %229 ]
+  %234 = phi i64 [ %262, %232 ], [ 0, %229 ]
+  %235 = shl nsw i64 %233, 3
+  %236 = add nsw i64 %235, %224
+  %237 = add nsw i64 %235, %227
+  %238 = inttoptr i64 %236 to ptr
+  %239 = load <4 x i64>, ptr %238, align 8
+  %240 = add i64 %236, 32
+  %241 = inttoptr i64 %240 to ptr
+  %242 = load <4 x i64>, ptr %241, align 8
+  %243 = add i64 %236, 64
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load <4 x i64>, ptr %244, align 8
+  %246 = inttoptr i64 %237 to ptr
   %247 = load <4 x i64>, ptr %246, align 8
-  %248 = inttoptr i64 %239 to ptr
-  %249 = load <4 x i64>, ptr %248, align 8
-  %250 = add i64 %239, 32
-  %251 = inttoptr i64 %250 to ptr
-  %252 = load <4 x i64>, ptr %251, align 8
-  %253 = add i64 %239, 64
-  %254 = inttoptr i64 %253 to ptr
-  %255 = load <4 x i64>, ptr %254, align 8
-  %256 = icmp ne <4 x i64> %241, %249
-  %257 = icmp ne <4 x i64> %244, %252
+  %248 = add i64 %237, 32
+  %249 = inttoptr i64 %248 to ptr
+  %250 = load <4 x i64>, ptr %249, align 8
+  %251 = add i64 %237, 64
+  %252 = inttoptr i64 %251 to ptr
+  %253 = load <4 x i64>, ptr %252, align 8
+  %254 = icmp ne <4 x i64> %239, %247
+  %255 = icmp ne <4 x i64> %242, %250
+  %256 = or <4 x i1> %254, %255
+  %257 = icmp ne <4 x i64> %245, %253
   %258 = or <4 x i1> %256, %257
-  %259 = icmp ne <4 x i64> %247, %255
-  %260 = or <4 x i1> %258, %259
-  %261 = bitcast <4 x i1> %260 to i4
-  %262 = icmp ne i4 %261, 0
-  %263 = zext i1 %262 to i64
-  %264 = or i64 %235, %263
-  %265 = add nuw nsw i64 %236, 12
-  %266 = icmp slt i64 %265, %232
-  br i1 %266, label %234, label %267
-267:
-  %268 = phi i64 [ 0, %231 ], [ %264, %234 ]
-  %269 = shl nsw i64 %232, 3
-  %270 = add nsw i64 %224, %269
-  %271 = add nsw i64 %269, %229
-  %272 = sub nsw i64 %217, %232
-  %273 = add nsw i64 %272, -4
-  %274 = inttoptr i64 %270 to ptr
-  %275 = load <4 x i64>, ptr %274, align 8
-  %276 = shl i64 %273, 2
-  %277 = and i64 %276, -8
-  %278 = add i64 %270, %277
-  %279 = inttoptr i64 %278 to ptr
-  %280 = load <4 x i64>, ptr %279, align 8
-  %281 = shl i64 %273, 3
-  %282 = add i64 %270, %281
-  %283 = inttoptr i64 %282 to ptr
+  %259 = bitcast <4 x i1> %258 to i4
+  %260 = icmp ne i4 %259, 0
+  %261 = zext i1 %260 to i64
+  %262 = or i64 %234, %261
+  %263 = add nuw nsw i64 %233, 12
+  %264 = icmp slt i64 %263, %230
+  br i1 %264, label %232, label %265
+265:
+  %266 = phi i64 [ 0, %229 ], [ %262, %232 ]
+  %267 = shl nsw i64 %230, 3
+  %268 = add nsw i64 %224, %267
+  %269 = add nsw i64 %267, %227
+  %270 = sub nsw i64 %217, %230
+  %271 = add nsw i64 %270, -4
+  %272 = inttoptr i64 %268 to ptr
+  %273 = load <4 x i64>, ptr %272, align 8
+  %274 = shl i64 %271, 2
+  %275 = and i64 %274, -8
+  %276 = add i64 %268, %275
+  %277 = inttoptr i64 %276 to ptr
+  %278 = load <4 x i64>, ptr %277, align 8
+  %279 = shl i64 %271, 3
+  %280 = add i64 %268, %279
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load <4 x i64>, ptr %281, align 8
+  %283 = inttoptr i64 %269 to ptr
   %284 = load <4 x i64>, ptr %283, align 8
-  %285 = inttoptr i64 %271 to ptr
-  %286 = load <4 x i64>, ptr %285, align 8
-  %287 = add i64 %277, %271
-  %288 = inttoptr i64 %287 to ptr
-  %289 = load <4 x i64>, ptr %288, align 8
-  %290 = add i64 %281, %271
-  %291 = inttoptr i64 %290 to ptr
-  %292 = load <4 x i64>, ptr %291, align 8
-  %293 = icmp ne <4 x i64> %275, %286
-  %294 = icmp ne <4 x i64> %280, %289
+  %285 = add i64 %275, %269
+  %286 = inttoptr i64 %285 to ptr
+  %287 = load <4 x i64>, ptr %286, align 8
+  %288 = add i64 %279, %269
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load <4 x i64>, ptr %289, align 8
+  %291 = icmp ne <4 x i64> %273, %284
+  %292 = icmp ne <4 x i64> %278, %287
+  %293 = or <4 x i1> %291, %292
+  %294 = icmp ne <4 x i64> %282, %290
   %295 = or <4 x i1> %293, %294
-  %296 = icmp ne <4 x i64> %284, %292
-  %297 = or <4 x i1> %295, %296
-  %298 = bitcast <4 x i1> %297 to i4
-  %299 = icmp ne i4 %298, 0
-  %300 = zext i1 %299 to i64
-  %301 = or i64 %268, %300
-  br label %328
-302:
-  %303 = and i64 %217, 2
-  %304 = icmp eq i64 %303, 0
-  br i1 %304, label %313, label %305
-305:
-  %306 = inttoptr i64 %224 to ptr
+  %296 = bitcast <4 x i1> %295 to i4
+  %297 = icmp ne i4 %296, 0
+  %298 = zext i1 %297 to i64
+  %299 = or i64 %266, %298
+  br label %326
+300:
+  %301 = and i64 %217, 2
+  %302 = icmp eq i64 %301, 0
+  br i1 %302, label %311, label %303
+303:
+  %304 = inttoptr i64 %224 to ptr
+  %305 = load <2 x i64>, ptr %304, align 8
+  %306 = inttoptr i64 %227 to ptr
   %307 = load <2 x i64>, ptr %306, align 8
-  %308 = inttoptr i64 %229 to ptr
-  %309 = load <2 x i64>, ptr %308, align 8
-  %310 = icmp ne <2 x i64> %307, %309
-  %311 = bitcast <2 x i1> %310 to i2
-  %312 = zext i2 %311 to i64
-  br label %313
-313:
-  %314 = phi i64 [ %312, %305 ], [ 0, %302 ]
-  %315 = phi i64 [ 16, %305 ], [ 0, %302 ]
-  %316 = and i64 %217, 1
-  %317 = icmp eq i64 %316, 0
-  br i1 %317, label %328, label %318
-318:
-  %319 = add i64 %315, %224
-  %320 = inttoptr i64 %319 to ptr
-  %321 = load i64, ptr %320, align 8
-  %322 = add i64 %315, %229
-  %323 = inttoptr i64 %322 to ptr
-  %324 = load i64, ptr %323, align 8
-  %325 = icmp ne i64 %321, %324
-  %326 = zext i1 %325 to i64
-  %327 = or i64 %314, %326
-  br label %328
-328:
-  %329 = phi i64 [ %301, %267 ], [ %327, %318 ], [ %314, %313 ]
-  %330 = icmp eq i64 %329, 0
-  br i1 %330, label %331, label %363
-331:
-  %332 = tail call i64 @llvm.smin.i64(i64 %346, i64 0)
+  %308 = icmp ne <2 x i64> %305, %307
+  %309 = bitcast <2 x i1> %308 to i2
+  %310 = zext i2 %309 to i64
+  br label %311
+311:
+  %312 = phi i64 [ %310, %303 ], [ 0, %300 ]
+  %313 = phi i64 [ 16, %303 ], [ 0, %300 ]
+  %314 = and i64 %217, 1
+  %315 = icmp eq i64 %314, 0
+  br i1 %315, label %326, label %316
+316:
+  %317 = add i64 %313, %224
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i64, ptr %318, align 8
+  %320 = add i64 %313, %227
+  %321 = inttoptr i64 %320 to ptr
+  %322 = load i64, ptr %321, align 8
+  %323 = icmp ne i64 %319, %322
+  %324 = zext i1 %323 to i64
+  %325 = or i64 %312, %324
+  br label %326
+326:
+  %327 = phi i64 [ %299, %265 ], [ %325, %316 ], [ %312, %311 ]
+  %328 = icmp eq i64 %327, 0
+  br i1 %328, label %329, label %363
+329:
+  %330 = tail call i64 @llvm.smin.i64(i64 %346, i64 0)
   br label %363
+331:
+  %332 = icmp eq i64 %349, %346
+  br i1 %332, label %226, label %348
 333:
   %334 = phi i64 [ %335, %333 ], [ 0, %216 ]
   %335 = add nuw nsw i64 %334, 1
@@ -1228,9 +1229,9 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   call fastcc void @9(ptr %12, i64 %1, i64 %218, i64 %342, i64 %345)
   %346 = load i64, ptr %12, align 8
   %347 = icmp slt i64 %346, 1
-  br i1 %347, label %228, label %348
+  br i1 %347, label %226, label %348
 348:
-  %349 = phi i64 [ %350, %226 ], [ 1, %341 ]
+  %349 = phi i64 [ %350, %331 ], [ 1, %341 ]
   %350 = add nuw i64 %349, 1
   %351 = load i64, ptr %849, align 8
   %352 = load i64, ptr %17, align 8
@@ -1242,16 +1243,16 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   call fastcc void @10(ptr %13, i64 %1, i64 %356)
   %357 = load i8, ptr %13, align 1
   %358 = icmp eq i8 %357, 0
-  br i1 %358, label %226, label %359
+  br i1 %358, label %331, label %359
 359:
   %360 = add nsw i64 %356, %219
   store i64 0, ptr %14, align 8
   call fastcc void @4(ptr %14, i64 %1, i64 %360, i64 %224)
   %361 = load i64, ptr %14, align 8
   %362 = icmp eq i64 %361, 0
-  br i1 %362, label %226, label %363
+  br i1 %362, label %331, label %363
 363:
-  %364 = phi i64 [ 1, %328 ], [ %332, %331 ], [ %361, %359 ]
+  %364 = phi i64 [ %330, %329 ], [ 1, %326 ], [ %361, %359 ]
   br label %903
 365:
   %366 = add i64 %1, 256
@@ -1295,7 +1296,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %400, label %762, label %732
 401:
   %402 = icmp eq i64 %392, 1
-  br label %460
+  br label %458
 403:
   %404 = load i64, ptr %171, align 8
   %405 = load i64, ptr %900, align 8
@@ -1364,328 +1365,328 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %455, label %411, label %412
 456:
   %457 = icmp sgt i64 %407, -1
-  br i1 %457, label %458, label %903
+  br i1 %457, label %716, label %903
 458:
-  %459 = icmp sgt i64 %733, 1
-  br i1 %459, label %732, label %401
-460:
-  %461 = phi i64 [ %750, %715 ], [ %393, %401 ]
-  %462 = phi i64 [ %749, %715 ], [ %391, %401 ]
-  %463 = icmp sgt i64 %462, 0
-  br i1 %463, label %748, label %386
-464:
-  %465 = load i64, ptr %171, align 8
-  %466 = shl nsw i64 %752, 1
-  %467 = load i64, ptr %900, align 8
-  %468 = shl i64 %752, 3
-  %469 = add i64 %468, %174
+  %459 = phi i64 [ %750, %713 ], [ %393, %401 ]
+  %460 = phi i64 [ %749, %713 ], [ %391, %401 ]
+  %461 = icmp sgt i64 %460, 0
+  br i1 %461, label %748, label %386
+462:
+  %463 = load i64, ptr %171, align 8
+  %464 = shl nsw i64 %752, 1
+  %465 = load i64, ptr %900, align 8
+  %466 = shl i64 %752, 3
+  %467 = add i64 %466, %174
   store i64 0, ptr %7, align 8
-  call fastcc void @9(ptr %7, i64 %1, i64 %756, i64 %465, i64 %469)
-  %470 = load i64, ptr %7, align 8
-  %471 = load i64, ptr %373, align 8
-  %472 = add i64 %471, 8
-  %473 = inttoptr i64 %472 to ptr
-  %474 = load i64, ptr %473, align 8
-  %475 = icmp eq i64 %474, 0
-  br i1 %475, label %476, label %713
+  call fastcc void @9(ptr %7, i64 %1, i64 %756, i64 %463, i64 %467)
+  %468 = load i64, ptr %7, align 8
+  %469 = load i64, ptr %373, align 8
+  %470 = add i64 %469, 8
+  %471 = inttoptr i64 %470 to ptr
+  %472 = load i64, ptr %471, align 8
+  %473 = icmp eq i64 %472, 0
+  br i1 %473, label %474, label %711
+474:
+  %475 = icmp eq i64 %468, 0
+  br i1 %475, label %481, label %476
 476:
-  %477 = icmp eq i64 %470, 0
-  br i1 %477, label %483, label %478
-478:
-  %479 = add i64 %471, 24
-  %480 = inttoptr i64 %479 to ptr
-  %481 = load i64, ptr %480, align 8
-  %482 = icmp eq i64 %481, 2
-  br i1 %482, label %483, label %494
-483:
-  %484 = load i64, ptr %375, align 8
-  %485 = icmp eq i64 %484, 0
-  br i1 %485, label %494, label %486
-486:
-  %487 = load i64, ptr %377, align 8
-  %488 = shl i64 %461, 3
-  %489 = add i64 %487, %488
-  %490 = inttoptr i64 %489 to ptr
-  store i64 3, ptr %490, align 8
-  %491 = load i64, ptr %173, align 8
-  %492 = icmp slt i64 %491, 0
-  br i1 %492, label %493, label %494
-493:
-  store i64 %461, ptr %173, align 8
-  br label %494
+  %477 = add i64 %469, 24
+  %478 = inttoptr i64 %477 to ptr
+  %479 = load i64, ptr %478, align 8
+  %480 = icmp eq i64 %479, 2
+  br i1 %480, label %481, label %492
+481:
+  %482 = load i64, ptr %375, align 8
+  %483 = icmp eq i64 %482, 0
+  br i1 %483, label %492, label %484
+484:
+  %485 = load i64, ptr %377, align 8
+  %486 = shl i64 %459, 3
+  %487 = add i64 %485, %486
+  %488 = inttoptr i64 %487 to ptr
+  store i64 3, ptr %488, align 8
+  %489 = load i64, ptr %173, align 8
+  %490 = icmp slt i64 %489, 0
+  br i1 %490, label %491, label %492
+491:
+  store i64 %459, ptr %173, align 8
+  br label %492
+492:
+  %493 = icmp slt i64 %468, 1
+  br i1 %493, label %628, label %494
 494:
-  %495 = icmp slt i64 %470, 1
-  br i1 %495, label %630, label %496
-496:
-  %497 = icmp sgt i64 %752, 1
-  %498 = and i64 %752, 1
-  %499 = icmp eq i64 %498, 0
-  %500 = inttoptr i64 %756 to ptr
-  %501 = tail call i64 @llvm.usub.sat.i64(i64 %466, i64 12)
-  %502 = icmp samesign ult i64 %466, 13
-  %503 = shl nsw i64 %501, 3
-  %504 = add nsw i64 %756, %503
-  %505 = sub nsw i64 %466, %501
-  %506 = add nsw i64 %505, -4
-  %507 = inttoptr i64 %504 to ptr
-  %508 = shl i64 %506, 2
-  %509 = add i64 %508, %504
-  %510 = inttoptr i64 %509 to ptr
-  %511 = shl i64 %506, 3
-  %512 = add i64 %511, %504
-  %513 = inttoptr i64 %512 to ptr
-  %514 = icmp sgt i64 %461, 0
-  %515 = shl i64 %461, 3
-  %516 = or i64 %465, 1
-  br label %634
-517:
-  %518 = add i64 %644, %641
-  %519 = inttoptr i64 %518 to ptr
-  %520 = load i64, ptr %519, align 8
-  %521 = and i64 %520, 3
-  %522 = icmp eq i64 %521, 0
-  br i1 %522, label %523, label %550
-523:
-  %524 = load i64, ptr %369, align 8
-  %525 = icmp eq i64 %524, 0
-  br i1 %525, label %550, label %526
-526:
-  %527 = load i64, ptr %371, align 8
-  %528 = icmp slt i64 %640, 1
-  br i1 %528, label %549, label %529
-529:
-  %530 = phi i64 [ %545, %529 ], [ 0, %526 ]
-  %531 = phi i64 [ %532, %529 ], [ 0, %526 ]
-  %532 = add nuw nsw i64 %531, 1
-  %533 = shl i64 %531, 3
-  %534 = add i64 %533, %756
-  %535 = inttoptr i64 %534 to ptr
-  %536 = load i64, ptr %535, align 8
-  %537 = add i64 %533, %644
-  %538 = inttoptr i64 %537 to ptr
-  %539 = load i64, ptr %538, align 8
-  %540 = xor i64 %539, %536
-  %541 = add i64 %533, %527
-  %542 = inttoptr i64 %541 to ptr
-  %543 = load i64, ptr %542, align 8
-  %544 = and i64 %540, %543
-  %545 = or i64 %544, %530
-  %546 = icmp eq i64 %640, %532
-  br i1 %546, label %547, label %529
+  %495 = icmp sgt i64 %752, 1
+  %496 = and i64 %752, 1
+  %497 = icmp eq i64 %496, 0
+  %498 = inttoptr i64 %756 to ptr
+  %499 = tail call i64 @llvm.usub.sat.i64(i64 %464, i64 12)
+  %500 = icmp samesign ult i64 %464, 13
+  %501 = shl nsw i64 %499, 3
+  %502 = add nsw i64 %756, %501
+  %503 = sub nsw i64 %464, %499
+  %504 = add nsw i64 %503, -4
+  %505 = inttoptr i64 %502 to ptr
+  %506 = shl i64 %504, 2
+  %507 = add i64 %506, %502
+  %508 = inttoptr i64 %507 to ptr
+  %509 = shl i64 %504, 3
+  %510 = add i64 %509, %502
+  %511 = inttoptr i64 %510 to ptr
+  %512 = icmp sgt i64 %459, 0
+  %513 = shl i64 %459, 3
+  %514 = or i64 %463, 1
+  br label %632
+515:
+  %516 = add i64 %642, %639
+  %517 = inttoptr i64 %516 to ptr
+  %518 = load i64, ptr %517, align 8
+  %519 = and i64 %518, 3
+  %520 = icmp eq i64 %519, 0
+  br i1 %520, label %521, label %548
+521:
+  %522 = load i64, ptr %369, align 8
+  %523 = icmp eq i64 %522, 0
+  br i1 %523, label %548, label %524
+524:
+  %525 = load i64, ptr %371, align 8
+  %526 = icmp slt i64 %638, 1
+  br i1 %526, label %547, label %527
+527:
+  %528 = phi i64 [ %543, %527 ], [ 0, %524 ]
+  %529 = phi i64 [ %530, %527 ], [ 0, %524 ]
+  %530 = add nuw nsw i64 %529, 1
+  %531 = shl i64 %529, 3
+  %532 = add i64 %531, %756
+  %533 = inttoptr i64 %532 to ptr
+  %534 = load i64, ptr %533, align 8
+  %535 = add i64 %531, %642
+  %536 = inttoptr i64 %535 to ptr
+  %537 = load i64, ptr %536, align 8
+  %538 = xor i64 %537, %534
+  %539 = add i64 %531, %525
+  %540 = inttoptr i64 %539 to ptr
+  %541 = load i64, ptr %540, align 8
+  %542 = and i64 %538, %541
+  %543 = or i64 %542, %528
+  %544 = icmp eq i64 %638, %530
+  br i1 %544, label %545, label %527
+545:
+  %546 = icmp eq i64 %543, 0
+  br i1 %546, label %547, label %548
 547:
-  %548 = icmp eq i64 %545, 0
-  br i1 %548, label %549, label %550
-549:
-  call fastcc void @7(ptr %8, i64 %1, i64 %644, i64 0)
-  br label %632
-550:
-  %551 = add i64 %644, %753
-  %552 = inttoptr i64 %551 to ptr
-  br i1 %514, label %553, label %561
-553:
-  %554 = load i64, ptr %552, align 8
-  %555 = and i64 %554, 2
-  %556 = icmp eq i64 %555, 0
-  br i1 %556, label %561, label %557
-557:
-  %558 = load i64, ptr %377, align 8
-  %559 = add i64 %558, %515
-  %560 = inttoptr i64 %559 to ptr
-  store i64 1, ptr %560, align 8
-  br label %632
-561:
-  store i64 %516, ptr %552, align 8
-  %562 = load i64, ptr %379, align 8
-  %563 = icmp eq i64 %562, 0
-  br i1 %563, label %564, label %628
-564:
-  br i1 %402, label %565, label %571
-565:
-  %566 = load i64, ptr %381, align 8
-  %567 = icmp eq i64 %566, 0
-  br i1 %567, label %571, label %568
-568:
+  call fastcc void @7(ptr %8, i64 %1, i64 %642, i64 0)
+  br label %630
+548:
+  %549 = add i64 %642, %753
+  %550 = inttoptr i64 %549 to ptr
+  br i1 %512, label %551, label %559
+551:
+  %552 = load i64, ptr %550, align 8
+  %553 = and i64 %552, 2
+  %554 = icmp eq i64 %553, 0
+  br i1 %554, label %559, label %555
+555:
+  %556 = load i64, ptr %377, align 8
+  %557 = add i64 %556, %513
+  %558 = inttoptr i64 %557 to ptr
+  store i64 1, ptr %558, align 8
+  br label %630
+559:
+  store i64 %514, ptr %550, align 8
+  %560 = load i64, ptr %379, align 8
+  %561 = icmp eq i64 %560, 0
+  br i1 %561, label %562, label %626
+562:
+  br i1 %402, label %563, label %569
+563:
+  %564 = load i64, ptr %381, align 8
+  %565 = icmp eq i64 %564, 0
+  br i1 %565, label %569, label %566
+566:
   store i8 0, ptr %5, align 1
-  call fastcc void @10(ptr %5, i64 %1, i64 %644)
-  %569 = load i8, ptr %5, align 1
-  %570 = icmp eq i8 %569, 0
-  br i1 %570, label %571, label %628
-571:
-  %572 = load i64, ptr %17, align 8
-  %573 = load i64, ptr %383, align 8
-  %574 = icmp sgt i64 %572, 3
-  br i1 %574, label %575, label %586
-575:
-  %576 = phi i64 [ %583, %575 ], [ 0, %571 ]
-  %577 = shl nsw i64 %576, 3
-  %578 = add nsw i64 %577, %644
-  %579 = add nsw i64 %577, %573
-  %580 = inttoptr i64 %578 to ptr
-  %581 = load <4 x i64>, ptr %580, align 8
-  %582 = inttoptr i64 %579 to ptr
-  store <4 x i64> %581, ptr %582, align 8
-  %583 = add nuw nsw i64 %576, 4
-  %584 = add nuw nsw i64 %576, 8
-  %585 = icmp sgt i64 %584, %572
-  br i1 %585, label %586, label %575
-586:
-  %587 = phi i64 [ 0, %571 ], [ %583, %575 ]
-  %588 = and i64 %572, 2
-  %589 = icmp eq i64 %588, 0
-  br i1 %589, label %598, label %590
-590:
-  %591 = shl nsw i64 %587, 3
-  %592 = add nsw i64 %591, %644
-  %593 = add nsw i64 %591, %573
-  %594 = inttoptr i64 %592 to ptr
-  %595 = load <2 x i64>, ptr %594, align 8
-  %596 = inttoptr i64 %593 to ptr
-  store <2 x i64> %595, ptr %596, align 8
-  %597 = add nsw i64 %587, 2
-  br label %598
-598:
-  %599 = phi i64 [ %597, %590 ], [ %587, %586 ]
-  %600 = and i64 %572, 1
-  %601 = icmp eq i64 %600, 0
-  br i1 %601, label %609, label %602
-602:
-  %603 = shl i64 %599, 3
-  %604 = add i64 %603, %644
-  %605 = inttoptr i64 %604 to ptr
-  %606 = load i64, ptr %605, align 8
-  %607 = add i64 %603, %573
-  %608 = inttoptr i64 %607 to ptr
-  store i64 %606, ptr %608, align 8
-  br label %609
+  call fastcc void @10(ptr %5, i64 %1, i64 %642)
+  %567 = load i8, ptr %5, align 1
+  %568 = icmp eq i8 %567, 0
+  br i1 %568, label %569, label %626
+569:
+  %570 = load i64, ptr %17, align 8
+  %571 = load i64, ptr %383, align 8
+  %572 = icmp slt i64 %570, 4
+  br i1 %572, label %584, label %573
+573:
+  %574 = phi i64 [ %582, %573 ], [ 4, %569 ]
+  %575 = phi i64 [ %574, %573 ], [ 0, %569 ]
+  %576 = shl nsw i64 %575, 3
+  %577 = add nsw i64 %576, %642
+  %578 = add nsw i64 %576, %571
+  %579 = inttoptr i64 %577 to ptr
+  %580 = load <4 x i64>, ptr %579, align 8
+  %581 = inttoptr i64 %578 to ptr
+  store <4 x i64> %580, ptr %581, align 8
+  %582 = add nuw nsw i64 %574, 4
+  %583 = icmp sgt i64 %582, %570
+  br i1 %583, label %584, label %573
+584:
+  %585 = phi i64 [ 0, %569 ], [ %574, %573 ]
+  %586 = and i64 %570, 2
+  %587 = icmp eq i64 %586, 0
+  br i1 %587, label %596, label %588
+588:
+  %589 = shl nsw i64 %585, 3
+  %590 = add nsw i64 %589, %642
+  %591 = add nsw i64 %589, %571
+  %592 = inttoptr i64 %590 to ptr
+  %593 = load <2 x i64>, ptr %592, align 8
+  %594 = inttoptr i64 %591 to ptr
+  store <2 x i64> %593, ptr %594, align 8
+  %595 = or disjoint i64 %585, 2
+  br label %596
+596:
+  %597 = phi i64 [ %595, %588 ], [ %585, %584 ]
+  %598 = and i64 %570, 1
+  %599 = icmp eq i64 %598, 0
+  br i1 %599, label %607, label %600
+600:
+  %601 = shl i64 %597, 3
+  %602 = add i64 %601, %642
+  %603 = inttoptr i64 %602 to ptr
+  %604 = load i64, ptr %603, align 8
+  %605 = add i64 %601, %571
+  %606 = inttoptr i64 %605 to ptr
+  store i64 %604, ptr %606, align 8
+  br label %607
+607:
+  %608 = icmp slt i64 %570, 1
+  br i1 %608, label %617, label %609
 609:
-  %610 = icmp slt i64 %572, 1
-  br i1 %610, label %619, label %611
-611:
-  %612 = phi i64 [ %613, %611 ], [ 0, %609 ]
-  %613 = add nuw nsw i64 %612, 1
-  %614 = add nuw i64 %612, %572
-  %615 = shl i64 %614, 3
-  %616 = add i64 %615, %573
-  %617 = inttoptr i64 %616 to ptr
-  store i64 0, ptr %617, align 8
-  %618 = icmp eq i64 %572, %613
-  br i1 %618, label %619, label %611
-619:
-  %620 = shl i64 %572, 4
-  %621 = add i64 %573, %620
-  %622 = inttoptr i64 %621 to ptr
-  store i64 %465, ptr %622, align 8
+  %610 = phi i64 [ %611, %609 ], [ 0, %607 ]
+  %611 = add nuw nsw i64 %610, 1
+  %612 = add nuw i64 %610, %570
+  %613 = shl i64 %612, 3
+  %614 = add i64 %613, %571
+  %615 = inttoptr i64 %614 to ptr
+  store i64 0, ptr %615, align 8
+  %616 = icmp eq i64 %570, %611
+  br i1 %616, label %617, label %609
+617:
+  %618 = shl i64 %570, 4
+  %619 = add i64 %571, %618
+  %620 = inttoptr i64 %619 to ptr
+  store i64 %463, ptr %620, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @8(ptr %6, i64 %1, i64 %573, i64 -1)
-  %623 = load i64, ptr %6, align 8
-  %624 = icmp sgt i64 %623, -1
-  %625 = icmp slt i64 %623, %392
-  %626 = and i1 %624, %625
-  %627 = select i1 %626, i64 2, i64 1
-  br label %628
+  call fastcc void @8(ptr %6, i64 %1, i64 %571, i64 -1)
+  %621 = load i64, ptr %6, align 8
+  %622 = icmp sgt i64 %621, -1
+  %623 = icmp slt i64 %621, %392
+  %624 = and i1 %622, %623
+  %625 = select i1 %624, i64 2, i64 1
+  br label %626
+626:
+  %627 = phi i64 [ %625, %617 ], [ 0, %566 ], [ 1, %559 ]
+  call fastcc void @7(ptr %9, i64 %1, i64 %642, i64 %627)
+  br label %630
 628:
-  %629 = phi i64 [ %627, %619 ], [ 1, %561 ], [ 0, %568 ]
-  call fastcc void @7(ptr %9, i64 %1, i64 %644, i64 %629)
-  br label %632
+  %629 = tail call i64 @llvm.smin.i64(i64 %468, i64 0)
+  br label %711
 630:
-  %631 = tail call i64 @llvm.smin.i64(i64 %470, i64 0)
-  br label %713
+  %631 = icmp samesign ugt i64 %634, 1
+  br i1 %631, label %632, label %628
 632:
-  %633 = icmp samesign ugt i64 %636, 1
-  br i1 %633, label %634, label %630
-634:
-  %635 = phi i64 [ %467, %496 ], [ %638, %632 ]
-  %636 = phi i64 [ %470, %496 ], [ %637, %632 ]
-  %637 = add nsw i64 %636, -1
-  %638 = add i64 %635, 1
-  %639 = load i64, ptr %849, align 8
-  %640 = load i64, ptr %17, align 8
-  %641 = shl i64 %640, 4
-  %642 = or disjoint i64 %641, 8
-  %643 = mul nsw i64 %642, %635
-  %644 = add nsw i64 %643, %639
-  br i1 %497, label %645, label %702
-645:
-  br i1 %502, label %679, label %646
-646:
-  %647 = phi i64 [ %676, %646 ], [ 0, %645 ]
-  %648 = phi i64 [ %677, %646 ], [ 0, %645 ]
-  %649 = shl nsw i64 %648, 3
-  %650 = add nsw i64 %649, %756
-  %651 = add nsw i64 %649, %644
-  %652 = inttoptr i64 %650 to ptr
-  %653 = load <4 x i64>, ptr %652, align 8
-  %654 = add i64 %650, 32
-  %655 = inttoptr i64 %654 to ptr
-  %656 = load <4 x i64>, ptr %655, align 8
-  %657 = add i64 %650, 64
-  %658 = inttoptr i64 %657 to ptr
+  %633 = phi i64 [ %465, %494 ], [ %636, %630 ]
+  %634 = phi i64 [ %468, %494 ], [ %635, %630 ]
+  %635 = add nsw i64 %634, -1
+  %636 = add i64 %633, 1
+  %637 = load i64, ptr %849, align 8
+  %638 = load i64, ptr %17, align 8
+  %639 = shl i64 %638, 4
+  %640 = or disjoint i64 %639, 8
+  %641 = mul nsw i64 %640, %633
+  %642 = add nsw i64 %641, %637
+  br i1 %495, label %643, label %700
+643:
+  br i1 %500, label %677, label %644
+644:
+  %645 = phi i64 [ %675, %644 ], [ 0, %643 ]
+  %646 = phi i64 [ %674, %644 ], [ 0, %643 ]
+  %647 = shl nsw i64 %645, 3
+  %648 = add nsw i64 %647, %756
+  %649 = add nsw i64 %647, %642
+  %650 = inttoptr i64 %648 to ptr
+  %651 = load <4 x i64>, ptr %650, align 8
+  %652 = add i64 %648, 32
+  %653 = inttoptr i64 %652 to ptr
+  %654 = load <4 x i64>, ptr %653, align 8
+  %655 = add i64 %648, 64
+  %656 = inttoptr i64 %655 to ptr
+  %657 = load <4 x i64>, ptr %656, align 8
+  %658 = inttoptr i64 %649 to ptr
   %659 = load <4 x i64>, ptr %658, align 8
-  %660 = inttoptr i64 %651 to ptr
-  %661 = load <4 x i64>, ptr %660, align 8
-  %662 = add i64 %651, 32
-  %663 = inttoptr i64 %662 to ptr
-  %664 = load <4 x i64>, ptr %663, align 8
-  %665 = add i64 %651, 64
-  %666 = inttoptr i64 %665 to ptr
-  %667 = load <4 x i64>, ptr %666, align 8
-  %668 = icmp ne <4 x i64> %653, %661
-  %669 = icmp ne <4 x i64> %656, %664
+  %660 = add i64 %649, 32
+  %661 = inttoptr i64 %660 to ptr
+  %662 = load <4 x i64>, ptr %661, align 8
+  %663 = add i64 %649, 64
+  %664 = inttoptr i64 %663 to ptr
+  %665 = load <4 x i64>, ptr %664, align 8
+  %666 = icmp ne <4 x i64> %651, %659
+  %667 = icmp ne <4 x i64> %654, %662
+  %668 = or <4 x i1> %666, %667
+  %669 = icmp ne <4 x i64> %657, %665
   %670 = or <4 x i1> %668, %669
-  %671 = icmp ne <4 x i64> %659, %667
-  %672 = or <4 x i1> %670, %671
-  %673 = bitcast <4 x i1> %672 to i4
-  %674 = icmp ne i4 %673, 0
-  %675 = zext i1 %674 to i64
-  %676 = or i64 %647, %675
-  %677 = add nuw nsw i64 %648, 12
-  %678 = icmp slt i64 %677, %501
-  br i1 %678, label %646, label %679
-679:
-  %680 = phi i64 [ 0, %645 ], [ %676, %646 ]
-  %681 = add nsw i64 %644, %503
-  %682 = load <4 x i64>, ptr %507, align 8
-  %683 = load <4 x i64>, ptr %510, align 8
-  %684 = load <4 x i64>, ptr %513, align 8
-  %685 = inttoptr i64 %681 to ptr
-  %686 = load <4 x i64>, ptr %685, align 8
-  %687 = add i64 %681, %508
-  %688 = inttoptr i64 %687 to ptr
-  %689 = load <4 x i64>, ptr %688, align 8
-  %690 = add i64 %681, %511
-  %691 = inttoptr i64 %690 to ptr
-  %692 = load <4 x i64>, ptr %691, align 8
-  %693 = icmp ne <4 x i64> %682, %686
-  %694 = icmp ne <4 x i64> %683, %689
+  %671 = bitcast <4 x i1> %670 to i4
+  %672 = icmp ne i4 %671, 0
+  %673 = zext i1 %672 to i64
+  %674 = or i64 %646, %673
+  %675 = add nuw nsw i64 %645, 12
+  %676 = icmp slt i64 %675, %499
+  br i1 %676, label %644, label %677
+677:
+  %678 = phi i64 [ 0, %643 ], [ %674, %644 ]
+  %679 = add nsw i64 %642, %501
+  %680 = load <4 x i64>, ptr %505, align 8
+  %681 = load <4 x i64>, ptr %508, align 8
+  %682 = load <4 x i64>, ptr %511, align 8
+  %683 = inttoptr i64 %679 to ptr
+  %684 = load <4 x i64>, ptr %683, align 8
+  %685 = add i64 %679, %506
+  %686 = inttoptr i64 %685 to ptr
+  %687 = load <4 x i64>, ptr %686, align 8
+  %688 = add i64 %679, %509
+  %689 = inttoptr i64 %688 to ptr
+  %690 = load <4 x i64>, ptr %689, align 8
+  %691 = icmp ne <4 x i64> %680, %684
+  %692 = icmp ne <4 x i64> %681, %687
+  %693 = or <4 x i1> %691, %692
+  %694 = icmp ne <4 x i64> %682, %690
   %695 = or <4 x i1> %693, %694
-  %696 = icmp ne <4 x i64> %684, %692
-  %697 = or <4 x i1> %695, %696
-  %698 = bitcast <4 x i1> %697 to i4
-  %699 = icmp ne i4 %698, 0
-  %700 = zext i1 %699 to i64
-  %701 = or i64 %680, %700
-  br label %710
-702:
-  br i1 %499, label %632, label %703
-703:
-  %704 = load <2 x i64>, ptr %500, align 8
-  %705 = inttoptr i64 %644 to ptr
-  %706 = load <2 x i64>, ptr %705, align 8
-  %707 = icmp ne <2 x i64> %704, %706
-  %708 = bitcast <2 x i1> %707 to i2
-  %709 = zext i2 %708 to i64
-  br label %710
-710:
-  %711 = phi i64 [ %701, %679 ], [ %709, %703 ]
-  %712 = icmp eq i64 %711, 0
-  br i1 %712, label %632, label %517
+  %696 = bitcast <4 x i1> %695 to i4
+  %697 = icmp ne i4 %696, 0
+  %698 = zext i1 %697 to i64
+  %699 = or i64 %678, %698
+  br label %708
+700:
+  br i1 %497, label %630, label %701
+701:
+  %702 = load <2 x i64>, ptr %498, align 8
+  %703 = inttoptr i64 %642 to ptr
+  %704 = load <2 x i64>, ptr %703, align 8
+  %705 = icmp ne <2 x i64> %702, %704
+  %706 = bitcast <2 x i1> %705 to i2
+  %707 = zext i2 %706 to i64
+  br label %708
+708:
+  %709 = phi i64 [ %699, %677 ], [ %707, %701 ]
+  %710 = icmp eq i64 %709, 0
+  br i1 %710, label %630, label %515
+711:
+  %712 = phi i64 [ %629, %628 ], [ -1, %462 ]
+  br label %713
 713:
-  %714 = phi i64 [ %631, %630 ], [ -1, %464 ]
-  br label %715
-715:
-  %716 = phi i64 [ %714, %713 ], [ 0, %748 ]
-  %717 = icmp eq i64 %716, 0
-  br i1 %717, label %460, label %903
+  %714 = phi i64 [ %712, %711 ], [ 0, %748 ]
+  %715 = icmp eq i64 %714, 0
+  br i1 %715, label %458, label %903
+716:
+  %717 = icmp sgt i64 %733, 1
+  br i1 %717, label %732, label %401
 718:
   %719 = phi i64 [ 0, %390 ], [ %730, %718 ]
   %720 = phi i64 [ %393, %390 ], [ %723, %718 ]
@@ -1702,8 +1703,8 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %731 = icmp samesign ugt i64 %721, 1
   br i1 %731, label %718, label %399
 732:
-  %733 = phi i64 [ %735, %458 ], [ %391, %399 ]
-  %734 = phi i64 [ %736, %458 ], [ %393, %399 ]
+  %733 = phi i64 [ %735, %716 ], [ %391, %399 ]
+  %734 = phi i64 [ %736, %716 ], [ %393, %399 ]
   %735 = add nsw i64 %733, -1
   %736 = add i64 %734, 1
   %737 = load i64, ptr %849, align 8
@@ -1717,22 +1718,22 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %745 = load i64, ptr %744, align 8
   %746 = and i64 %745, 1
   %747 = icmp eq i64 %746, 0
-  br i1 %747, label %458, label %403
+  br i1 %747, label %716, label %403
 748:
-  %749 = add nsw i64 %462, -1
-  %750 = add i64 %461, 1
+  %749 = add nsw i64 %460, -1
+  %750 = add i64 %459, 1
   %751 = load i64, ptr %849, align 8
   %752 = load i64, ptr %17, align 8
   %753 = shl i64 %752, 4
   %754 = or disjoint i64 %753, 8
-  %755 = mul nsw i64 %754, %461
+  %755 = mul nsw i64 %754, %459
   %756 = add nsw i64 %755, %751
   %757 = add i64 %756, %753
   %758 = inttoptr i64 %757 to ptr
   %759 = load i64, ptr %758, align 8
   %760 = and i64 %759, 1
   %761 = icmp eq i64 %760, 0
-  br i1 %761, label %464, label %715
+  br i1 %761, label %462, label %713
 762:
   %763 = phi i64 [ %384, %365 ], [ %387, %386 ], [ %392, %399 ]
   %764 = add i64 %763, -1
@@ -1753,23 +1754,23 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %778 = add i64 %777, %776
   %779 = shl i64 %778, 3
   %780 = add i64 %779, %174
-  %781 = icmp sgt i64 %768, 1
-  br i1 %781, label %782, label %793
+  %781 = icmp slt i64 %775, 4
+  br i1 %781, label %793, label %782
 782:
-  %783 = phi i64 [ %790, %782 ], [ 0, %766 ]
-  %784 = shl nsw i64 %783, 3
-  %785 = add nsw i64 %784, %772
-  %786 = add nsw i64 %784, %780
-  %787 = inttoptr i64 %785 to ptr
-  %788 = load <4 x i64>, ptr %787, align 8
-  %789 = inttoptr i64 %786 to ptr
-  store <4 x i64> %788, ptr %789, align 8
-  %790 = add nuw nsw i64 %783, 4
-  %791 = add nuw nsw i64 %783, 7
-  %792 = icmp sgt i64 %791, %774
+  %783 = phi i64 [ %791, %782 ], [ 4, %766 ]
+  %784 = phi i64 [ %783, %782 ], [ 0, %766 ]
+  %785 = shl nsw i64 %784, 3
+  %786 = add nsw i64 %785, %772
+  %787 = add nsw i64 %785, %780
+  %788 = inttoptr i64 %786 to ptr
+  %789 = load <4 x i64>, ptr %788, align 8
+  %790 = inttoptr i64 %787 to ptr
+  store <4 x i64> %789, ptr %790, align 8
+  %791 = add nuw nsw i64 %783, 4
+  %792 = icmp sgt i64 %791, %775
   br i1 %792, label %793, label %782
 793:
-  %794 = phi i64 [ 0, %766 ], [ %790, %782 ]
+  %794 = phi i64 [ 0, %766 ], [ %783, %782 ]
   %795 = and i64 %768, 1
   %796 = icmp eq i64 %795, 0
   br i1 %796, label %805, label %797
@@ -1781,7 +1782,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %802 = load <2 x i64>, ptr %801, align 8
   %803 = inttoptr i64 %800 to ptr
   store <2 x i64> %802, ptr %803, align 8
-  %804 = add nsw i64 %794, 2
+  %804 = or disjoint i64 %794, 2
   br label %805
 805:
   %806 = phi i64 [ %804, %797 ], [ %794, %793 ]
@@ -1836,22 +1837,22 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %848 = add i64 %1, 192
   %849 = inttoptr i64 %848 to ptr
   %850 = load i64, ptr %849, align 8
-  br i1 %175, label %851, label %862
+  br i1 %175, label %862, label %851
 851:
-  %852 = phi i64 [ %859, %851 ], [ 0, %847 ]
-  %853 = shl nsw i64 %852, 3
-  %854 = add nsw i64 %853, %2
-  %855 = add nsw i64 %853, %850
-  %856 = inttoptr i64 %854 to ptr
-  %857 = load <4 x i64>, ptr %856, align 8
-  %858 = inttoptr i64 %855 to ptr
-  store <4 x i64> %857, ptr %858, align 8
-  %859 = add nuw nsw i64 %852, 4
-  %860 = add nuw nsw i64 %852, 8
+  %852 = phi i64 [ %860, %851 ], [ 4, %847 ]
+  %853 = phi i64 [ %852, %851 ], [ 0, %847 ]
+  %854 = shl nsw i64 %853, 3
+  %855 = add nsw i64 %854, %2
+  %856 = add nsw i64 %854, %850
+  %857 = inttoptr i64 %855 to ptr
+  %858 = load <4 x i64>, ptr %857, align 8
+  %859 = inttoptr i64 %856 to ptr
+  store <4 x i64> %858, ptr %859, align 8
+  %860 = add nuw nsw i64 %852, 4
   %861 = icmp sgt i64 %860, %165
   br i1 %861, label %862, label %851
 862:
-  %863 = phi i64 [ 0, %847 ], [ %859, %851 ]
+  %863 = phi i64 [ 0, %847 ], [ %852, %851 ]
   br i1 %190, label %872, label %864
 864:
   %865 = shl nsw i64 %863, 3
@@ -1861,7 +1862,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %869 = load <2 x i64>, ptr %868, align 8
   %870 = inttoptr i64 %867 to ptr
   store <2 x i64> %869, ptr %870, align 8
-  %871 = add nsw i64 %863, 2
+  %871 = or disjoint i64 %863, 2
   br label %872
 872:
   %873 = phi i64 [ %871, %864 ], [ %863, %862 ]
@@ -1907,7 +1908,7 @@ define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %902 = icmp eq i64 %901, 0
   br i1 %902, label %365, label %216
 903:
-  %904 = phi i64 [ %364, %363 ], [ %716, %715 ], [ %827, %826 ], [ 0, %762 ], [ -2, %456 ]
+  %904 = phi i64 [ %364, %363 ], [ %714, %713 ], [ %827, %826 ], [ 0, %762 ], [ -2, %456 ]
   %905 = add i64 %169, 16
   %906 = inttoptr i64 %905 to ptr
   store i64 %904, ptr %906, align 8
@@ -1997,7 +1998,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %59 = mul nsw i64 %57, %41
   br label %60
 60:
-  %61 = phi i64 [ %134, %133 ], [ %54, %56 ]
+  %61 = phi i64 [ %54, %56 ], [ %134, %133 ]
   %62 = icmp ne i64 %61, -9223372036854775808
   %63 = mul nsw i64 %61, %57
   br label %64
@@ -2005,8 +2006,8 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %65 = phi i64 [ %57, %60 ], [ %67, %122 ]
   %66 = phi i64 [ %58, %60 ], [ %101, %122 ]
   %67 = add i64 %65, -1
-  %68 = icmp sgt i64 %66, 0
-  br i1 %68, label %100, label %136
+  %68 = icmp slt i64 %66, 1
+  br i1 %68, label %136, label %100
 69:
   %70 = sdiv i64 %41, %102
   %71 = srem i64 %41, %102
@@ -2085,7 +2086,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 136:
   br i1 %36, label %155, label %137
 137:
-  %138 = phi i64 [ %61, %136 ], [ %54, %39 ], [ %53, %133 ], [ %61, %98 ]
+  %138 = phi i64 [ %61, %136 ], [ %54, %39 ], [ %61, %98 ], [ %53, %133 ]
   %139 = load i64, ptr %38, align 8
   %140 = icmp eq i64 %53, %139
   br i1 %140, label %165, label %141
@@ -2331,9 +2332,9 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %7 = icmp ult i64 %2, 13
   br i1 %7, label %50, label %8
 8:
-  %9 = phi i64 [ %47, %8 ], [ -7046029254386353131, %5 ]
-  %10 = phi i64 [ %48, %8 ], [ 0, %5 ]
-  %11 = shl nsw i64 %10, 3
+  %9 = phi i64 [ %48, %8 ], [ 0, %5 ]
+  %10 = phi i64 [ %47, %8 ], [ -7046029254386353131, %5 ]
+  %11 = shl nsw i64 %9, 3
   %12 = add nsw i64 %11, %1
   %13 = inttoptr i64 %12 to ptr
   %14 = load <8 x i32>, ptr %13, align 8
@@ -2364,13 +2365,13 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %39 = add <4 x i64> %32, %26
   %40 = add <4 x i64> %39, %38
   %41 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %40)
-  %42 = xor i64 %41, %9
+  %42 = xor i64 %41, %10
   %43 = zext i64 %42 to i128
   %44 = mul nuw i128 %43, 15485907386658061715
   %45 = lshr i128 %44, 64
   %46 = xor i128 %45, %44
   %47 = trunc i128 %46 to i64
-  %48 = add nuw nsw i64 %10, 12
+  %48 = add nuw nsw i64 %9, 12
   %49 = icmp slt i64 %48, %6
   br i1 %49, label %8, label %50
 50:
@@ -2494,7 +2495,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   call fastcc void @8(ptr %5, i64 %1, i64 %2, i64 %8)
   %9 = load i64, ptr %5, align 8
   %10 = icmp eq i64 %9, %8
-  br i1 %10, label %11, label %61
+  br i1 %10, label %11, label %62
 11:
   %12 = add i64 %1, 192
   %13 = inttoptr i64 %12 to ptr
@@ -2506,56 +2507,57 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %19 = mul nsw i64 %18, %8
   %20 = add nsw i64 %19, %14
   %21 = shl nsw i64 %16, 1
-  %22 = icmp sgt i64 %16, 1
-  br i1 %22, label %23, label %34
-23:
-  %24 = phi i64 [ %31, %23 ], [ 0, %11 ]
-  %25 = shl nsw i64 %24, 3
-  %26 = add nsw i64 %25, %2
-  %27 = add nsw i64 %25, %20
-  %28 = inttoptr i64 %26 to ptr
-  %29 = load <4 x i64>, ptr %28, align 8
-  %30 = inttoptr i64 %27 to ptr
-  store <4 x i64> %29, ptr %30, align 8
-  %31 = add nuw nsw i64 %24, 4
-  %32 = add nuw nsw i64 %24, 7
-  %33 = icmp sgt i64 %32, %21
-  br i1 %33, label %34, label %23
-34:
-  %35 = phi i64 [ 0, %11 ], [ %31, %23 ]
-  %36 = and i64 %16, 1
-  %37 = icmp eq i64 %36, 0
-  br i1 %37, label %46, label %38
-38:
-  %39 = shl nsw i64 %35, 3
-  %40 = add nsw i64 %39, %2
-  %41 = add nsw i64 %39, %20
-  %42 = inttoptr i64 %40 to ptr
-  %43 = load <2 x i64>, ptr %42, align 8
-  %44 = inttoptr i64 %41 to ptr
-  store <2 x i64> %43, ptr %44, align 8
-  %45 = add nsw i64 %35, 2
-  br label %46
-46:
-  %47 = phi i64 [ %45, %38 ], [ %35, %34 ]
-  %48 = shl i64 %47, 3
-  %49 = add i64 %48, %2
-  %50 = inttoptr i64 %49 to ptr
-  %51 = load i64, ptr %50, align 8
-  %52 = add i64 %48, %20
-  %53 = inttoptr i64 %52 to ptr
-  store i64 %51, ptr %53, align 8
-  %54 = add i64 %1, 200
-  %55 = inttoptr i64 %54 to ptr
-  %56 = load i64, ptr %55, align 8
-  %57 = shl i64 %8, 3
-  %58 = add i64 %56, %57
-  %59 = inttoptr i64 %58 to ptr
-  store i64 %3, ptr %59, align 8
-  %60 = add nsw i64 %8, 1
-  store i64 %60, ptr %7, align 8
-  br label %61
-61:
+  %22 = or disjoint i64 %21, 1
+  %23 = icmp slt i64 %22, 4
+  br i1 %23, label %35, label %24
+24:
+  %25 = phi i64 [ %33, %24 ], [ 4, %11 ]
+  %26 = phi i64 [ %25, %24 ], [ 0, %11 ]
+  %27 = shl nsw i64 %26, 3
+  %28 = add nsw i64 %27, %2
+  %29 = add nsw i64 %27, %20
+  %30 = inttoptr i64 %28 to ptr
+  %31 = load <4 x i64>, ptr %30, align 8
+  %32 = inttoptr i64 %29 to ptr
+  store <4 x i64> %31, ptr %32, align 8
+  %33 = add nuw nsw i64 %25, 4
+  %34 = icmp sgt i64 %33, %22
+  br i1 %34, label %35, label %24
+35:
+  %36 = phi i64 [ 0, %11 ], [ %25, %24 ]
+  %37 = and i64 %16, 1
+  %38 = icmp eq i64 %37, 0
+  br i1 %38, label %47, label %39
+39:
+  %40 = shl nsw i64 %36, 3
+  %41 = add nsw i64 %40, %2
+  %42 = add nsw i64 %40, %20
+  %43 = inttoptr i64 %41 to ptr
+  %44 = load <2 x i64>, ptr %43, align 8
+  %45 = inttoptr i64 %42 to ptr
+  store <2 x i64> %44, ptr %45, align 8
+  %46 = or disjoint i64 %36, 2
+  br label %47
+47:
+  %48 = phi i64 [ %46, %39 ], [ %36, %35 ]
+  %49 = shl i64 %48, 3
+  %50 = add i64 %49, %2
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = add i64 %49, %20
+  %54 = inttoptr i64 %53 to ptr
+  store i64 %52, ptr %54, align 8
+  %55 = add i64 %1, 200
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = shl i64 %8, 3
+  %59 = add i64 %57, %58
+  %60 = inttoptr i64 %59 to ptr
+  store i64 %3, ptr %60, align 8
+  %61 = add nsw i64 %8, 1
+  store i64 %61, ptr %7, align 8
+  br label %62
+62:
   store ptr null, ptr %0, align 8
   ret void
 }
@@ -2571,17 +2573,17 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 0, ptr %5, align 8
   call fastcc void @6(ptr %5, i64 %2, i64 %12)
   %13 = load i64, ptr %5, align 8
-  %14 = and i64 %13, 65535
-  %15 = shl nuw nsw i64 %14, 3
-  %16 = add i64 %15, %8
-  %17 = inttoptr i64 %16 to ptr
-  %18 = load i64, ptr %17, align 8
-  %19 = ashr i64 %18, 16
-  %20 = add i64 %1, 168
-  %21 = inttoptr i64 %20 to ptr
-  %22 = load i64, ptr %21, align 8
-  %23 = icmp eq i64 %19, %22
-  br i1 %23, label %24, label %147
+  %14 = add i64 %1, 168
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = and i64 %13, 65535
+  %18 = shl nuw nsw i64 %17, 3
+  %19 = add i64 %18, %8
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = ashr i64 %21, 16
+  %23 = icmp eq i64 %22, %16
+  br i1 %23, label %24, label %144
 24:
   %25 = add i64 %1, 192
   %26 = inttoptr i64 %25 to ptr
@@ -2606,129 +2608,123 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %45 = shl i64 %39, 3
   %46 = add i64 %45, %37
   %47 = inttoptr i64 %46 to ptr
-  br label %48
+  br label %57
 48:
-  %49 = phi i64 [ %140, %138 ], [ %14, %24 ]
-  %50 = shl nuw nsw i64 %49, 3
-  %51 = add i64 %50, %8
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load i64, ptr %52, align 8
-  %54 = and i64 %53, 65535
-  %55 = mul nsw i64 %54, %29
-  %56 = add nsw i64 %55, %27
-  br i1 %30, label %57, label %112
+  %49 = add nuw nsw i64 %59, 1
+  %50 = and i64 %49, 65535
+  %51 = shl nuw nsw i64 %50, 3
+  %52 = add i64 %51, %8
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = ashr i64 %54, 16
+  %56 = icmp eq i64 %55, %16
+  br i1 %56, label %57, label %144
 57:
-  br i1 %35, label %91, label %58
-58:
-  %59 = phi i64 [ %88, %58 ], [ 0, %57 ]
-  %60 = phi i64 [ %89, %58 ], [ 0, %57 ]
-  %61 = shl nsw i64 %60, 3
-  %62 = add nsw i64 %61, %2
-  %63 = add nsw i64 %61, %56
-  %64 = inttoptr i64 %62 to ptr
-  %65 = load <4 x i64>, ptr %64, align 8
-  %66 = add i64 %62, 32
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load <4 x i64>, ptr %67, align 8
-  %69 = add i64 %62, 64
-  %70 = inttoptr i64 %69 to ptr
+  %58 = phi i64 [ %21, %24 ], [ %54, %48 ]
+  %59 = phi i64 [ %17, %24 ], [ %50, %48 ]
+  %60 = and i64 %58, 65535
+  %61 = mul nsw i64 %60, %29
+  %62 = add nsw i64 %27, %61
+  br i1 %30, label %63, label %118
+63:
+  br i1 %35, label %97, label %64
+64:
+  %65 = phi i64 [ %95, %64 ], [ 0, %63 ]
+  %66 = phi i64 [ %94, %64 ], [ 0, %63 ]
+  %67 = shl nsw i64 %65, 3
+  %68 = add nsw i64 %67, %2
+  %69 = add nsw i64 %67, %62
+  %70 = inttoptr i64 %68 to ptr
   %71 = load <4 x i64>, ptr %70, align 8
-  %72 = inttoptr i64 %63 to ptr
-  %73 = load <4 x i64>, ptr %72, align 8
-  %74 = add i64 %63, 32
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load <4 x i64>, ptr %75, align 8
-  %77 = add i64 %63, 64
-  %78 = inttoptr i64 %77 to ptr
+  %72 = add i64 %68, 32
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load <4 x i64>, ptr %73, align 8
+  %75 = add i64 %68, 64
+  %76 = inttoptr i64 %75 to ptr
+  %77 = load <4 x i64>, ptr %76, align 8
+  %78 = inttoptr i64 %69 to ptr
   %79 = load <4 x i64>, ptr %78, align 8
-  %80 = icmp ne <4 x i64> %65, %73
-  %81 = icmp ne <4 x i64> %68, %76
-  %82 = or <4 x i1> %80, %81
-  %83 = icmp ne <4 x i64> %71, %79
-  %84 = or <4 x i1> %82, %83
-  %85 = bitcast <4 x i1> %84 to i4
-  %86 = icmp ne i4 %85, 0
-  %87 = zext i1 %86 to i64
-  %88 = or i64 %59, %87
-  %89 = add nuw nsw i64 %60, 12
-  %90 = icmp slt i64 %89, %34
-  br i1 %90, label %58, label %91
-91:
-  %92 = phi i64 [ 0, %57 ], [ %88, %58 ]
-  %93 = add nsw i64 %56, %36
-  %94 = load <4 x i64>, ptr %40, align 8
-  %95 = load <4 x i64>, ptr %44, align 8
-  %96 = load <4 x i64>, ptr %47, align 8
-  %97 = inttoptr i64 %93 to ptr
-  %98 = load <4 x i64>, ptr %97, align 8
-  %99 = add i64 %93, %42
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load <4 x i64>, ptr %100, align 8
-  %102 = add i64 %93, %45
-  %103 = inttoptr i64 %102 to ptr
+  %80 = add i64 %69, 32
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load <4 x i64>, ptr %81, align 8
+  %83 = add i64 %69, 64
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load <4 x i64>, ptr %84, align 8
+  %86 = icmp ne <4 x i64> %71, %79
+  %87 = icmp ne <4 x i64> %74, %82
+  %88 = or <4 x i1> %86, %87
+  %89 = icmp ne <4 x i64> %77, %85
+  %90 = or <4 x i1> %88, %89
+  %91 = bitcast <4 x i1> %90 to i4
+  %92 = icmp ne i4 %91, 0
+  %93 = zext i1 %92 to i64
+  %94 = or i64 %66, %93
+  %95 = add nuw nsw i64 %65, 12
+  %96 = icmp slt i64 %95, %34
+  br i1 %96, label %64, label %97
+97:
+  %98 = phi i64 [ 0, %63 ], [ %94, %64 ]
+  %99 = add nsw i64 %62, %36
+  %100 = load <4 x i64>, ptr %40, align 8
+  %101 = load <4 x i64>, ptr %44, align 8
+  %102 = load <4 x i64>, ptr %47, align 8
+  %103 = inttoptr i64 %99 to ptr
   %104 = load <4 x i64>, ptr %103, align 8
-  %105 = icmp ne <4 x i64> %94, %98
-  %106 = icmp ne <4 x i64> %95, %101
-  %107 = or <4 x i1> %105, %106
-  %108 = icmp ne <4 x i64> %96, %104
-  %109 = or <4 x i1> %107, %108
-  %110 = bitcast <4 x i1> %109 to i4
-  %111 = icmp ne i4 %110, 0
-  br label %130
-112:
-  br i1 %32, label %120, label %113
-113:
-  %114 = load <2 x i64>, ptr %33, align 8
-  %115 = inttoptr i64 %56 to ptr
-  %116 = load <2 x i64>, ptr %115, align 8
-  %117 = icmp ne <2 x i64> %114, %116
-  %118 = bitcast <2 x i1> %117 to i2
-  %119 = zext i2 %118 to i64
-  br label %120
-120:
-  %121 = phi i64 [ %119, %113 ], [ 0, %112 ]
-  %122 = phi i64 [ 16, %113 ], [ 0, %112 ]
-  %123 = add i64 %122, %2
-  %124 = inttoptr i64 %123 to ptr
-  %125 = load i64, ptr %124, align 8
-  %126 = add i64 %122, %56
-  %127 = inttoptr i64 %126 to ptr
-  %128 = load i64, ptr %127, align 8
-  %129 = icmp ne i64 %125, %128
-  br label %130
-130:
-  %131 = phi i1 [ %111, %91 ], [ %129, %120 ]
-  %132 = phi i64 [ %92, %91 ], [ %121, %120 ]
-  %133 = zext i1 %131 to i64
-  %134 = or i64 %132, %133
-  %135 = icmp eq i64 %134, 0
-  br i1 %135, label %136, label %138
-136:
-  %137 = phi i64 [ %3, %147 ], [ %3, %150 ], [ %54, %130 ]
-  store i64 %137, ptr %0, align 8
-  ret void
-138:
-  %139 = add nuw nsw i64 %49, 1
-  %140 = and i64 %139, 65535
-  %141 = shl nuw nsw i64 %140, 3
-  %142 = add i64 %141, %8
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i64, ptr %143, align 8
-  %145 = ashr i64 %144, 16
-  %146 = icmp eq i64 %145, %19
-  br i1 %146, label %48, label %147
-147:
-  %148 = phi i64 [ %14, %4 ], [ %140, %138 ]
-  %149 = icmp sgt i64 %3, -1
-  br i1 %149, label %150, label %136
-150:
-  %151 = shl i64 %22, 16
-  %152 = or i64 %151, %3
-  %153 = shl nuw nsw i64 %148, 3
-  %154 = add i64 %153, %8
-  %155 = inttoptr i64 %154 to ptr
-  store i64 %152, ptr %155, align 8
+  %105 = add i64 %99, %42
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load <4 x i64>, ptr %106, align 8
+  %108 = add i64 %99, %45
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load <4 x i64>, ptr %109, align 8
+  %111 = icmp ne <4 x i64> %100, %104
+  %112 = icmp ne <4 x i64> %101, %107
+  %113 = or <4 x i1> %111, %112
+  %114 = icmp ne <4 x i64> %102, %110
+  %115 = or <4 x i1> %113, %114
+  %116 = bitcast <4 x i1> %115 to i4
+  %117 = icmp ne i4 %116, 0
   br label %136
+118:
+  br i1 %32, label %126, label %119
+119:
+  %120 = load <2 x i64>, ptr %33, align 8
+  %121 = inttoptr i64 %62 to ptr
+  %122 = load <2 x i64>, ptr %121, align 8
+  %123 = icmp ne <2 x i64> %120, %122
+  %124 = bitcast <2 x i1> %123 to i2
+  %125 = zext i2 %124 to i64
+  br label %126
+126:
+  %127 = phi i64 [ %125, %119 ], [ 0, %118 ]
+  %128 = phi i64 [ 16, %119 ], [ 0, %118 ]
+  %129 = add i64 %128, %2
+  %130 = inttoptr i64 %129 to ptr
+  %131 = load i64, ptr %130, align 8
+  %132 = add i64 %128, %62
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = icmp ne i64 %131, %134
+  br label %136
+136:
+  %137 = phi i1 [ %117, %97 ], [ %135, %126 ]
+  %138 = phi i64 [ %98, %97 ], [ %127, %126 ]
+  %139 = zext i1 %137 to i64
+  %140 = or i64 %138, %139
+  %141 = icmp eq i64 %140, 0
+  br i1 %141, label %142, label %48
+142:
+  %143 = phi i64 [ %3, %144 ], [ %3, %147 ], [ %60, %136 ]
+  store i64 %143, ptr %0, align 8
+  ret void
+144:
+  %145 = phi ptr [ %20, %4 ], [ %53, %48 ]
+  %146 = icmp sgt i64 %3, -1
+  br i1 %146, label %147, label %142
+147:
+  %148 = shl i64 %16, 16
+  %149 = or i64 %148, %3
+  store i64 %149, ptr %145, align 8
+  br label %142
 }
 define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = add i64 %1, 296
@@ -2737,91 +2733,92 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %9 = inttoptr i64 %1 to ptr
   %10 = load i64, ptr %9, align 8
   %11 = shl nsw i64 %10, 1
-  %12 = icmp sgt i64 %10, 1
-  br i1 %12, label %13, label %24
-13:
-  %14 = phi i64 [ %21, %13 ], [ 0, %5 ]
-  %15 = shl nsw i64 %14, 3
-  %16 = add nsw i64 %15, %2
-  %17 = add nsw i64 %15, %8
-  %18 = inttoptr i64 %16 to ptr
-  %19 = load <4 x i64>, ptr %18, align 8
-  %20 = inttoptr i64 %17 to ptr
-  store <4 x i64> %19, ptr %20, align 8
-  %21 = add nuw nsw i64 %14, 4
-  %22 = add nuw nsw i64 %14, 7
-  %23 = icmp sgt i64 %22, %11
-  br i1 %23, label %24, label %13
-24:
-  %25 = phi i64 [ 0, %5 ], [ %21, %13 ]
-  %26 = and i64 %10, 1
-  %27 = icmp eq i64 %26, 0
-  br i1 %27, label %36, label %28
-28:
-  %29 = shl nsw i64 %25, 3
-  %30 = add nsw i64 %29, %2
-  %31 = add nsw i64 %29, %8
-  %32 = inttoptr i64 %30 to ptr
-  %33 = load <2 x i64>, ptr %32, align 8
-  %34 = inttoptr i64 %31 to ptr
-  store <2 x i64> %33, ptr %34, align 8
-  %35 = add nsw i64 %25, 2
-  br label %36
-36:
-  %37 = phi i64 [ %35, %28 ], [ %25, %24 ]
-  %38 = shl i64 %37, 3
-  %39 = add i64 %38, %2
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i64, ptr %40, align 8
-  %42 = add i64 %38, %8
-  %43 = inttoptr i64 %42 to ptr
-  store i64 %41, ptr %43, align 8
-  %44 = load i64, ptr %9, align 8
-  %45 = shl i64 %44, 4
-  %46 = add i64 %45, %8
-  %47 = inttoptr i64 %46 to ptr
-  store i64 %3, ptr %47, align 8
-  %48 = add i64 %1, 160
-  %49 = inttoptr i64 %48 to ptr
-  %50 = load i64, ptr %49, align 8
-  %51 = add i64 %1, 144
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load i64, ptr %52, align 8
-  %54 = add i64 %1, 192
-  %55 = inttoptr i64 %54 to ptr
-  %56 = load i64, ptr %55, align 8
-  %57 = load i64, ptr %9, align 8
-  %58 = add i64 %1, 264
-  %59 = inttoptr i64 %58 to ptr
-  %60 = load i64, ptr %59, align 8
-  br label %61
-61:
-  %62 = phi i64 [ 0, %36 ], [ %63, %61 ]
-  %63 = add nuw nsw i64 %62, 1
-  %64 = shl i64 %62, 3
-  %65 = add i64 %64, %60
-  %66 = inttoptr i64 %65 to ptr
-  store i64 0, ptr %66, align 8
-  %67 = icmp eq i64 %63, 4
-  br i1 %67, label %68, label %61
-68:
-  %69 = shl i64 %57, 4
-  %70 = or disjoint i64 %69, 8
-  %71 = mul nsw i64 %70, %50
-  %72 = add nsw i64 %71, %56
-  %73 = sub nsw i64 %53, %50
-  %74 = add i64 %1, 16
-  %75 = inttoptr i64 %74 to ptr
-  %76 = load i64, ptr %75, align 8
-  %77 = add i64 %76, 8
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i64, ptr %78, align 8
-  %80 = load i64, ptr %59, align 8
-  %81 = inttoptr i64 %79 to ptr
-  %82 = tail call i64 %81(i64 %8, i64 %72, i64 %73, i64 %4, i64 %80)
-  %83 = icmp sgt i64 %82, %73
-  %84 = select i1 %83, i64 -2, i64 %82
-  store i64 %84, ptr %0, align 8
+  %12 = or disjoint i64 %11, 1
+  %13 = icmp slt i64 %12, 4
+  br i1 %13, label %25, label %14
+14:
+  %15 = phi i64 [ %23, %14 ], [ 4, %5 ]
+  %16 = phi i64 [ %15, %14 ], [ 0, %5 ]
+  %17 = shl nsw i64 %16, 3
+  %18 = add nsw i64 %17, %2
+  %19 = add nsw i64 %17, %8
+  %20 = inttoptr i64 %18 to ptr
+  %21 = load <4 x i64>, ptr %20, align 8
+  %22 = inttoptr i64 %19 to ptr
+  store <4 x i64> %21, ptr %22, align 8
+  %23 = add nuw nsw i64 %15, 4
+  %24 = icmp sgt i64 %23, %12
+  br i1 %24, label %25, label %14
+25:
+  %26 = phi i64 [ 0, %5 ], [ %15, %14 ]
+  %27 = and i64 %10, 1
+  %28 = icmp eq i64 %27, 0
+  br i1 %28, label %37, label %29
+29:
+  %30 = shl nsw i64 %26, 3
+  %31 = add nsw i64 %30, %2
+  %32 = add nsw i64 %30, %8
+  %33 = inttoptr i64 %31 to ptr
+  %34 = load <2 x i64>, ptr %33, align 8
+  %35 = inttoptr i64 %32 to ptr
+  store <2 x i64> %34, ptr %35, align 8
+  %36 = or disjoint i64 %26, 2
+  br label %37
+37:
+  %38 = phi i64 [ %36, %29 ], [ %26, %25 ]
+  %39 = shl i64 %38, 3
+  %40 = add i64 %39, %2
+  %41 = inttoptr i64 %40 to ptr
+  %42 = load i64, ptr %41, align 8
+  %43 = add i64 %39, %8
+  %44 = inttoptr i64 %43 to ptr
+  store i64 %42, ptr %44, align 8
+  %45 = load i64, ptr %9, align 8
+  %46 = shl i64 %45, 4
+  %47 = add i64 %46, %8
+  %48 = inttoptr i64 %47 to ptr
+  store i64 %3, ptr %48, align 8
+  %49 = add i64 %1, 160
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = add i64 %1, 144
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load i64, ptr %53, align 8
+  %55 = add i64 %1, 192
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = load i64, ptr %9, align 8
+  %59 = add i64 %1, 264
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load i64, ptr %60, align 8
+  br label %62
+62:
+  %63 = phi i64 [ 0, %37 ], [ %64, %62 ]
+  %64 = add nuw nsw i64 %63, 1
+  %65 = shl i64 %63, 3
+  %66 = add i64 %65, %61
+  %67 = inttoptr i64 %66 to ptr
+  store i64 0, ptr %67, align 8
+  %68 = icmp eq i64 %64, 4
+  br i1 %68, label %69, label %62
+69:
+  %70 = shl i64 %58, 4
+  %71 = or disjoint i64 %70, 8
+  %72 = mul nsw i64 %71, %51
+  %73 = add nsw i64 %72, %57
+  %74 = sub nsw i64 %54, %51
+  %75 = add i64 %1, 16
+  %76 = inttoptr i64 %75 to ptr
+  %77 = load i64, ptr %76, align 8
+  %78 = add i64 %77, 8
+  %79 = inttoptr i64 %78 to ptr
+  %80 = load i64, ptr %79, align 8
+  %81 = load i64, ptr %60, align 8
+  %82 = inttoptr i64 %80 to ptr
+  %83 = tail call i64 %82(i64 %8, i64 %73, i64 %74, i64 %4, i64 %81)
+  %84 = icmp sgt i64 %83, %74
+  %85 = select i1 %84, i64 -2, i64 %83
+  store i64 %85, ptr %0, align 8
   ret void
 }
 define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
@@ -2872,9 +2869,9 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %42 = icmp samesign ult i64 %5, 13
   br i1 %42, label %76, label %43
 43:
-  %44 = phi i64 [ %73, %43 ], [ 0, %40 ]
-  %45 = phi i64 [ %74, %43 ], [ 0, %40 ]
-  %46 = shl nsw i64 %45, 3
+  %44 = phi i64 [ %74, %43 ], [ 0, %40 ]
+  %45 = phi i64 [ %73, %43 ], [ 0, %40 ]
+  %46 = shl nsw i64 %44, 3
   %47 = add nsw i64 %46, %8
   %48 = add nsw i64 %46, %2
   %49 = inttoptr i64 %47 to ptr
@@ -2901,8 +2898,8 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %70 = bitcast <4 x i1> %69 to i4
   %71 = icmp ne i4 %70, 0
   %72 = zext i1 %71 to i64
-  %73 = or i64 %44, %72
-  %74 = add nuw nsw i64 %45, 12
+  %73 = or i64 %45, %72
+  %74 = add nuw nsw i64 %44, 12
   %75 = icmp slt i64 %74, %41
   br i1 %75, label %43, label %76
 76:
@@ -3027,7 +3024,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %49 = ashr i64 %48, %38
   %50 = and i64 %49, %44
   %51 = icmp eq i64 %50, 0
-  br i1 %51, label %132, label %52
+  br i1 %51, label %129, label %52
 52:
   %53 = add i64 %24, 56
   %54 = inttoptr i64 %53 to ptr
@@ -3078,7 +3075,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %95 = icmp eq i64 %94, %89
   br i1 %95, label %96, label %99
 96:
-  br i1 %17, label %127, label %129
+  br i1 %17, label %127, label %144
 97:
   %98 = icmp eq i64 %125, 0
   br i1 %98, label %154, label %92
@@ -3115,31 +3112,31 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 127:
   call fastcc void @5(ptr %7, i64 %3, i64 %149, i64 %4, i64 %148, i64 %24)
   %128 = add nsw i64 %148, 1
-  br label %129
+  br label %144
 129:
-  %130 = phi i64 [ %128, %127 ], [ %148, %154 ], [ %148, %96 ]
-  %131 = icmp eq i64 %150, %50
-  br i1 %131, label %132, label %147
-132:
-  %133 = phi i64 [ 0, %19 ], [ %130, %129 ]
-  %134 = sub i64 %45, %133
-  %135 = icmp slt i64 %134, 1
-  br i1 %135, label %217, label %136
-136:
-  %137 = add i64 %24, 40
-  %138 = inttoptr i64 %137 to ptr
-  %139 = add i64 %24, 32
-  %140 = inttoptr i64 %139 to ptr
-  %141 = add i64 %24, 48
-  %142 = inttoptr i64 %141 to ptr
-  %143 = add i64 %24, 24
-  %144 = inttoptr i64 %143 to ptr
-  %145 = add i64 %24, 56
-  %146 = inttoptr i64 %145 to ptr
+  %130 = phi i64 [ 0, %19 ], [ %145, %144 ]
+  %131 = sub i64 %45, %130
+  %132 = icmp slt i64 %131, 1
+  br i1 %132, label %217, label %133
+133:
+  %134 = add i64 %24, 40
+  %135 = inttoptr i64 %134 to ptr
+  %136 = add i64 %24, 32
+  %137 = inttoptr i64 %136 to ptr
+  %138 = add i64 %24, 48
+  %139 = inttoptr i64 %138 to ptr
+  %140 = add i64 %24, 24
+  %141 = inttoptr i64 %140 to ptr
+  %142 = add i64 %24, 56
+  %143 = inttoptr i64 %142 to ptr
   br label %158
+144:
+  %145 = phi i64 [ %128, %127 ], [ %148, %154 ], [ %148, %96 ]
+  %146 = icmp eq i64 %150, %50
+  br i1 %146, label %129, label %147
 147:
-  %148 = phi i64 [ 0, %52 ], [ %130, %129 ]
-  %149 = phi i64 [ 0, %52 ], [ %150, %129 ]
+  %148 = phi i64 [ 0, %52 ], [ %145, %144 ]
+  %149 = phi i64 [ 0, %52 ], [ %150, %144 ]
   %150 = add nuw nsw i64 %149, 1
   %151 = load i64, ptr %54, align 8
   %152 = load i64, ptr %56, align 8
@@ -3149,21 +3146,21 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %155 = phi i64 [ %89, %99 ], [ %93, %97 ]
   %156 = icmp sgt i64 %155, 0
   %157 = xor i1 %17, %156
-  br i1 %157, label %127, label %129
+  br i1 %157, label %127, label %144
 158:
-  %159 = phi i64 [ %133, %136 ], [ %160, %215 ]
+  %159 = phi i64 [ %130, %133 ], [ %160, %215 ]
   %160 = add i64 %159, 1
-  %161 = load i64, ptr %138, align 8
+  %161 = load i64, ptr %135, align 8
   %162 = icmp eq i64 %161, 0
   br i1 %162, label %163, label %168
 163:
-  %164 = load i64, ptr %144, align 8
-  %165 = load i64, ptr %146, align 8
+  %164 = load i64, ptr %141, align 8
+  %165 = load i64, ptr %143, align 8
   %166 = mul nsw i64 %165, %159
   %167 = add nsw i64 %166, %164
   br label %193
 168:
-  %169 = load i64, ptr %140, align 8
+  %169 = load i64, ptr %137, align 8
   %170 = icmp ne i64 %159, -9223372036854775808
   %171 = icmp ne i64 %161, -1
   %172 = or i1 %170, %171
@@ -3176,7 +3173,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %178 = and i1 %177, %176
   %179 = select i1 %178, i64 %161, i64 0
   %180 = add i64 %179, %174
-  %181 = load i64, ptr %142, align 8
+  %181 = load i64, ptr %139, align 8
   %182 = mul nsw i64 %180, %181
   %183 = add nsw i64 %182, %169
   %184 = sdiv i64 %159, %161
@@ -3186,9 +3183,9 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 187:
   %188 = phi i64 [ %183, %173 ], [ %169, %168 ]
   %189 = phi i64 [ %186, %173 ], [ 0, %168 ]
-  %190 = load i64, ptr %144, align 8
+  %190 = load i64, ptr %141, align 8
   %191 = add nsw i64 %190, %189
-  %192 = load i64, ptr %146, align 8
+  %192 = load i64, ptr %143, align 8
   br label %193
 193:
   %194 = phi i64 [ %165, %163 ], [ %192, %187 ]
@@ -3199,7 +3196,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 198:
   %199 = phi i64 [ %200, %198 ], [ 0, %193 ]
   %200 = add nuw nsw i64 %199, 1
-  %201 = load i64, ptr %142, align 8
+  %201 = load i64, ptr %139, align 8
   %202 = shl nsw i64 -1, %201
   %203 = xor i64 %202, -1
   %204 = add nsw i64 %199, %196
@@ -3219,7 +3216,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %216 = icmp eq i64 %160, %45
   br i1 %216, label %217, label %158
 217:
-  %218 = sub nsw i64 %133, %45
+  %218 = sub nsw i64 %130, %45
   %219 = load i64, ptr %30, align 8
   %220 = shl i64 %219, 3
   %221 = add i64 %220, %4
@@ -3369,23 +3366,23 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %117 = tail call i64 %116(i64 %84, i64 %114, i64 %115)
   %118 = load i64, ptr %40, align 8
   %119 = load i64, ptr %18, align 8
-  %120 = icmp sgt i64 %119, 3
-  br i1 %120, label %121, label %132
+  %120 = icmp slt i64 %119, 4
+  br i1 %120, label %132, label %121
 121:
-  %122 = phi i64 [ %129, %121 ], [ 0, %112 ]
-  %123 = shl nsw i64 %122, 3
-  %124 = add nsw i64 %123, %118
-  %125 = add nsw i64 %123, %84
-  %126 = inttoptr i64 %124 to ptr
-  %127 = load <4 x i64>, ptr %126, align 8
-  %128 = inttoptr i64 %125 to ptr
-  store <4 x i64> %127, ptr %128, align 8
-  %129 = add nuw nsw i64 %122, 4
-  %130 = add nuw nsw i64 %122, 8
+  %122 = phi i64 [ %130, %121 ], [ 4, %112 ]
+  %123 = phi i64 [ %122, %121 ], [ 0, %112 ]
+  %124 = shl nsw i64 %123, 3
+  %125 = add nsw i64 %124, %118
+  %126 = add nsw i64 %124, %84
+  %127 = inttoptr i64 %125 to ptr
+  %128 = load <4 x i64>, ptr %127, align 8
+  %129 = inttoptr i64 %126 to ptr
+  store <4 x i64> %128, ptr %129, align 8
+  %130 = add nuw nsw i64 %122, 4
   %131 = icmp sgt i64 %130, %119
   br i1 %131, label %132, label %121
 132:
-  %133 = phi i64 [ 0, %112 ], [ %129, %121 ]
+  %133 = phi i64 [ 0, %112 ], [ %122, %121 ]
   %134 = and i64 %119, 2
   %135 = icmp eq i64 %134, 0
   br i1 %135, label %144, label %136
@@ -3397,7 +3394,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %141 = load <2 x i64>, ptr %140, align 8
   %142 = inttoptr i64 %139 to ptr
   store <2 x i64> %141, ptr %142, align 8
-  %143 = add nsw i64 %133, 2
+  %143 = or disjoint i64 %133, 2
   br label %144
 144:
   %145 = phi i64 [ %143, %136 ], [ %133, %132 ]
@@ -3416,23 +3413,23 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 155:
   %156 = load i64, ptr %44, align 8
   %157 = load i64, ptr %18, align 8
-  %158 = icmp sgt i64 %157, 3
-  br i1 %158, label %159, label %170
+  %158 = icmp slt i64 %157, 4
+  br i1 %158, label %170, label %159
 159:
-  %160 = phi i64 [ %167, %159 ], [ 0, %155 ]
-  %161 = shl nsw i64 %160, 3
-  %162 = add nsw i64 %161, %48
-  %163 = add nsw i64 %161, %156
-  %164 = inttoptr i64 %162 to ptr
-  %165 = load <4 x i64>, ptr %164, align 8
-  %166 = inttoptr i64 %163 to ptr
-  store <4 x i64> %165, ptr %166, align 8
-  %167 = add nuw nsw i64 %160, 4
-  %168 = add nuw nsw i64 %160, 8
+  %160 = phi i64 [ %168, %159 ], [ 4, %155 ]
+  %161 = phi i64 [ %160, %159 ], [ 0, %155 ]
+  %162 = shl nsw i64 %161, 3
+  %163 = add nsw i64 %162, %48
+  %164 = add nsw i64 %162, %156
+  %165 = inttoptr i64 %163 to ptr
+  %166 = load <4 x i64>, ptr %165, align 8
+  %167 = inttoptr i64 %164 to ptr
+  store <4 x i64> %166, ptr %167, align 8
+  %168 = add nuw nsw i64 %160, 4
   %169 = icmp sgt i64 %168, %157
   br i1 %169, label %170, label %159
 170:
-  %171 = phi i64 [ 0, %155 ], [ %167, %159 ]
+  %171 = phi i64 [ 0, %155 ], [ %160, %159 ]
   %172 = and i64 %157, 2
   %173 = icmp eq i64 %172, 0
   br i1 %173, label %182, label %174
@@ -3444,7 +3441,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %179 = load <2 x i64>, ptr %178, align 8
   %180 = inttoptr i64 %177 to ptr
   store <2 x i64> %179, ptr %180, align 8
-  %181 = add nsw i64 %171, 2
+  %181 = or disjoint i64 %171, 2
   br label %182
 182:
   %183 = phi i64 [ %181, %174 ], [ %171, %170 ]
@@ -3468,23 +3465,23 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %198 = tail call i64 %197(i64 %156, i64 %195, i64 %196)
   %199 = load i64, ptr %40, align 8
   %200 = load i64, ptr %18, align 8
-  %201 = icmp sgt i64 %200, 3
-  br i1 %201, label %202, label %213
+  %201 = icmp slt i64 %200, 4
+  br i1 %201, label %213, label %202
 202:
-  %203 = phi i64 [ %210, %202 ], [ 0, %193 ]
-  %204 = shl nsw i64 %203, 3
-  %205 = add nsw i64 %204, %199
-  %206 = add nsw i64 %204, %156
-  %207 = inttoptr i64 %205 to ptr
-  %208 = load <4 x i64>, ptr %207, align 8
-  %209 = inttoptr i64 %206 to ptr
-  store <4 x i64> %208, ptr %209, align 8
-  %210 = add nuw nsw i64 %203, 4
-  %211 = add nuw nsw i64 %203, 8
+  %203 = phi i64 [ %211, %202 ], [ 4, %193 ]
+  %204 = phi i64 [ %203, %202 ], [ 0, %193 ]
+  %205 = shl nsw i64 %204, 3
+  %206 = add nsw i64 %205, %199
+  %207 = add nsw i64 %205, %156
+  %208 = inttoptr i64 %206 to ptr
+  %209 = load <4 x i64>, ptr %208, align 8
+  %210 = inttoptr i64 %207 to ptr
+  store <4 x i64> %209, ptr %210, align 8
+  %211 = add nuw nsw i64 %203, 4
   %212 = icmp sgt i64 %211, %200
   br i1 %212, label %213, label %202
 213:
-  %214 = phi i64 [ 0, %193 ], [ %210, %202 ]
+  %214 = phi i64 [ 0, %193 ], [ %203, %202 ]
   %215 = and i64 %200, 2
   %216 = icmp eq i64 %215, 0
   br i1 %216, label %225, label %217
@@ -3496,7 +3493,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %222 = load <2 x i64>, ptr %221, align 8
   %223 = inttoptr i64 %220 to ptr
   store <2 x i64> %222, ptr %223, align 8
-  %224 = add nsw i64 %214, 2
+  %224 = or disjoint i64 %214, 2
   br label %225
 225:
   %226 = phi i64 [ %224, %217 ], [ %214, %213 ]
@@ -3521,9 +3518,9 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %241 = icmp samesign ult i64 %237, 13
   br i1 %241, label %275, label %242
 242:
-  %243 = phi i64 [ %272, %242 ], [ 0, %239 ]
-  %244 = phi i64 [ %273, %242 ], [ 0, %239 ]
-  %245 = shl nsw i64 %244, 3
+  %243 = phi i64 [ %273, %242 ], [ 0, %239 ]
+  %244 = phi i64 [ %272, %242 ], [ 0, %239 ]
+  %245 = shl nsw i64 %243, 3
   %246 = add nsw i64 %245, %156
   %247 = add nsw i64 %245, %84
   %248 = inttoptr i64 %246 to ptr
@@ -3550,8 +3547,8 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %269 = bitcast <4 x i1> %268 to i4
   %270 = icmp ne i4 %269, 0
   %271 = zext i1 %270 to i64
-  %272 = or i64 %243, %271
-  %273 = add nuw nsw i64 %244, 12
+  %272 = or i64 %244, %271
+  %273 = add nuw nsw i64 %243, 12
   %274 = icmp slt i64 %273, %240
   br i1 %274, label %242, label %275
 275:
@@ -3677,7 +3674,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
 19:
   %20 = add i64 %16, 16
   %21 = inttoptr i64 %20 to ptr
-  br label %525
+  br label %518
 22:
   %23 = add i64 %16, 248
   %24 = inttoptr i64 %23 to ptr
@@ -3686,7 +3683,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %27 = inttoptr i64 %26 to ptr
   %28 = load i64, ptr %27, align 8
   %29 = icmp slt i64 %28, 1
-  br i1 %29, label %439, label %30
+  br i1 %29, label %432, label %30
 30:
   %31 = phi i64 [ %32, %30 ], [ 0, %22 ]
   %32 = add nuw nsw i64 %31, 1
@@ -3695,7 +3692,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %35 = inttoptr i64 %34 to ptr
   store i64 0, ptr %35, align 8
   %36 = icmp eq i64 %28, %32
-  br i1 %36, label %439, label %30
+  br i1 %36, label %432, label %30
 37:
   %38 = add i64 %16, 40
   %39 = inttoptr i64 %38 to ptr
@@ -3712,7 +3709,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
 49:
   %50 = phi i64 [ 0, %37 ], [ %99, %159 ]
   %51 = phi i1 [ true, %37 ], [ %164, %159 ]
-  %52 = phi i64 [ %482, %37 ], [ %165, %159 ]
+  %52 = phi i64 [ %475, %37 ], [ %165, %159 ]
   %53 = icmp eq i64 %50, %41
   br i1 %53, label %54, label %98
 54:
@@ -3730,30 +3727,30 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %63 = inttoptr i64 %62 to ptr
   %64 = load i64, ptr %63, align 8
   %65 = icmp sgt i64 %64, 0
-  br i1 %65, label %66, label %72
+  br i1 %65, label %66, label %75
 66:
   %67 = load i64, ptr %60, align 8
   %68 = icmp slt i64 %81, %67
-  br i1 %68, label %69, label %72
+  br i1 %68, label %69, label %75
 69:
   store i64 0, ptr %10, align 8
   call fastcc void @12(ptr %10, i64 %16, i64 %86, i64 %94, i64 1, i64 %0, i64 %1, i64 %2, i64 %80)
   %70 = load i64, ptr %10, align 8
   %71 = add nsw i64 %81, 1
-  br label %72
+  br label %75
 72:
-  %73 = phi i64 [ %70, %69 ], [ %80, %66 ], [ %80, %61 ], [ %80, %79 ]
-  %74 = phi i64 [ %71, %69 ], [ %81, %66 ], [ %81, %61 ], [ %81, %79 ]
-  %75 = icmp eq i64 %83, %56
-  br i1 %75, label %76, label %79
-76:
-  %77 = icmp eq i64 %74, 0
-  %78 = select i1 %77, i64 -1, i64 %73
+  %73 = icmp eq i64 %77, 0
+  %74 = select i1 %73, i64 -1, i64 %76
   br label %96
+75:
+  %76 = phi i64 [ %70, %69 ], [ %80, %61 ], [ %80, %79 ], [ %80, %66 ]
+  %77 = phi i64 [ %71, %69 ], [ %81, %61 ], [ %81, %79 ], [ %81, %66 ]
+  %78 = icmp eq i64 %83, %56
+  br i1 %78, label %72, label %79
 79:
-  %80 = phi i64 [ %52, %58 ], [ %73, %72 ]
-  %81 = phi i64 [ 0, %58 ], [ %74, %72 ]
-  %82 = phi i64 [ 0, %58 ], [ %83, %72 ]
+  %80 = phi i64 [ %52, %58 ], [ %76, %75 ]
+  %81 = phi i64 [ 0, %58 ], [ %77, %75 ]
+  %82 = phi i64 [ 0, %58 ], [ %83, %75 ]
   %83 = add nuw nsw i64 %82, 1
   %84 = load i64, ptr %43, align 8
   %85 = mul nuw nsw i64 %82, 24
@@ -3769,9 +3766,9 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   call fastcc void @3(ptr %9, i64 %16, i64 %91, i64 %93)
   %94 = load i64, ptr %9, align 8
   %95 = icmp sgt i64 %80, -1
-  br i1 %95, label %61, label %72
+  br i1 %95, label %61, label %75
 96:
-  %97 = phi i64 [ -1, %55 ], [ %78, %76 ]
+  %97 = phi i64 [ -1, %55 ], [ %74, %72 ]
   br label %167
 98:
   %99 = add nuw i64 %50, 1
@@ -3862,11 +3859,11 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %168 = phi i64 [ %97, %96 ], [ %52, %54 ], [ %136, %130 ], [ %165, %159 ]
   br label %169
 169:
-  %170 = phi i64 [ %168, %167 ], [ %482, %481 ]
+  %170 = phi i64 [ %168, %167 ], [ %475, %474 ]
   %171 = icmp slt i64 %170, 0
   %172 = icmp sgt i64 %170, %2
   %173 = select i1 %171, i1 true, i1 %172
-  br i1 %173, label %486, label %174
+  br i1 %173, label %479, label %174
 174:
   %175 = add i64 %16, 112
   %176 = inttoptr i64 %175 to ptr
@@ -3874,7 +3871,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %178 = icmp eq i64 %177, 0
   br i1 %178, label %179, label %180
 179:
-  br label %499
+  br label %492
 180:
   store i64 0, ptr %7, align 8
   %181 = inttoptr i64 %16 to ptr
@@ -3882,23 +3879,23 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %183 = shl nsw i64 %182, 3
   %184 = mul nsw i64 %183, %170
   %185 = add nsw i64 %184, %1
-  %186 = icmp sgt i64 %182, 3
-  br i1 %186, label %187, label %198
+  %186 = icmp slt i64 %182, 4
+  br i1 %186, label %198, label %187
 187:
-  %188 = phi i64 [ %195, %187 ], [ 0, %180 ]
-  %189 = shl nsw i64 %188, 3
-  %190 = add nsw i64 %189, %0
-  %191 = add nsw i64 %189, %185
-  %192 = inttoptr i64 %190 to ptr
-  %193 = load <4 x i64>, ptr %192, align 8
-  %194 = inttoptr i64 %191 to ptr
-  store <4 x i64> %193, ptr %194, align 8
-  %195 = add nuw nsw i64 %188, 4
-  %196 = add nuw nsw i64 %188, 8
+  %188 = phi i64 [ %196, %187 ], [ 4, %180 ]
+  %189 = phi i64 [ %188, %187 ], [ 0, %180 ]
+  %190 = shl nsw i64 %189, 3
+  %191 = add nsw i64 %190, %0
+  %192 = add nsw i64 %190, %185
+  %193 = inttoptr i64 %191 to ptr
+  %194 = load <4 x i64>, ptr %193, align 8
+  %195 = inttoptr i64 %192 to ptr
+  store <4 x i64> %194, ptr %195, align 8
+  %196 = add nuw nsw i64 %188, 4
   %197 = icmp sgt i64 %196, %182
   br i1 %197, label %198, label %187
 198:
-  %199 = phi i64 [ 0, %180 ], [ %195, %187 ]
+  %199 = phi i64 [ 0, %180 ], [ %188, %187 ]
   %200 = and i64 %182, 2
   %201 = icmp eq i64 %200, 0
   br i1 %201, label %210, label %202
@@ -3910,7 +3907,7 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %207 = load <2 x i64>, ptr %206, align 8
   %208 = inttoptr i64 %205 to ptr
   store <2 x i64> %207, ptr %208, align 8
-  %209 = add nsw i64 %199, 2
+  %209 = or disjoint i64 %199, 2
   br label %210
 210:
   %211 = phi i64 [ %209, %202 ], [ %199, %198 ]
@@ -3930,374 +3927,368 @@ define i64 @expand(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   store i64 0, ptr %6, align 8
   call fastcc void @1(ptr %6, i64 %16, i64 %185, i64 0)
   %222 = load i64, ptr %6, align 8
-  br i1 %186, label %223, label %259
-223:
-  %224 = tail call i64 @llvm.usub.sat.i64(i64 %182, i64 12)
-  %225 = icmp samesign ult i64 %182, 13
-  br i1 %225, label %289, label %226
-226:
-  %227 = phi i64 [ %256, %226 ], [ 0, %223 ]
-  %228 = phi i64 [ %257, %226 ], [ 0, %223 ]
-  %229 = shl nsw i64 %228, 3
-  %230 = add nsw i64 %229, %0
-  %231 = add nsw i64 %229, %185
-  %232 = inttoptr i64 %230 to ptr
-  %233 = load <4 x i64>, ptr %232, align 8
-  %234 = add i64 %230, 32
-  %235 = inttoptr i64 %234 to ptr
-  %236 = load <4 x i64>, ptr %235, align 8
-  %237 = add i64 %230, 64
-  %238 = inttoptr i64 %237 to ptr
-  %239 = load <4 x i64>, ptr %238, align 8
-  %240 = inttoptr i64 %231 to ptr
-  %241 = load <4 x i64>, ptr %240, align 8
-  %242 = add i64 %231, 32
-  %243 = inttoptr i64 %242 to ptr
-  %244 = load <4 x i64>, ptr %243, align 8
-  %245 = add i64 %231, 64
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load <4 x i64>, ptr %246, align 8
-  %248 = icmp ne <4 x i64> %233, %241
-  %249 = icmp ne <4 x i64> %236, %244
-  %250 = or <4 x i1> %248, %249
-  %251 = icmp ne <4 x i64> %239, %247
-  %252 = or <4 x i1> %250, %251
-  %253 = bitcast <4 x i1> %252 to i4
-  %254 = icmp ne i4 %253, 0
-  %255 = zext i1 %254 to i64
-  %256 = or i64 %227, %255
-  %257 = add nuw nsw i64 %228, 12
-  %258 = icmp slt i64 %257, %224
-  br i1 %258, label %226, label %289
-259:
-  br i1 %201, label %268, label %260
+  %223 = icmp sgt i64 %182, 3
+  br i1 %223, label %224, label %295
+224:
+  %225 = tail call i64 @llvm.usub.sat.i64(i64 %182, i64 12)
+  %226 = icmp samesign ult i64 %182, 13
+  br i1 %226, label %260, label %227
+227:
+  %228 = phi i64 [ %258, %227 ], [ 0, %224 ]
+  %229 = phi i64 [ %257, %227 ], [ 0, %224 ]
+  %230 = shl nsw i64 %228, 3
+  %231 = add nsw i64 %230, %0
+  %232 = add nsw i64 %230, %185
+  %233 = inttoptr i64 %231 to ptr
+  %234 = load <4 x i64>, ptr %233, align 8
+  %235 = add i64 %231, 32
+  %236 = inttoptr i64 %235 to ptr
+  %237 = load <4 x i64>, ptr %236, align 8
+  %238 = add i64 %231, 64
+  %239 = inttoptr i64 %238 to ptr
+  %240 = load <4 x i64>, ptr %239, align 8
+  %241 = inttoptr i64 %232 to ptr
+  %242 = load <4 x i64>, ptr %241, align 8
+  %243 = add i64 %232, 32
+  %244 = inttoptr i64 %243 to ptr
+  %245 = load <4 x i64>, ptr %244, align 8
+  %246 = add i64 %232, 64
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load <4 x i64>, ptr %247, align 8
+  %249 = icmp ne <4 x i64> %234, %242
+  %250 = icmp ne <4 x i64> %237, %245
+  %251 = or <4 x i1> %249, %250
+  %252 = icmp ne <4 x i64> %240, %248
+  %253 = or <4 x i1> %251, %252
+  %254 = bitcast <4 x i1> %253 to i4
+  %255 = icmp ne i4 %254, 0
+  %256 = zext i1 %255 to i64
+  %257 = or i64 %229, %256
+  %258 = add nuw nsw i64 %228, 12
+  %259 = icmp slt i64 %258, %225
+  br i1 %259, label %227, label %260
 260:
-  %261 = inttoptr i64 %0 to ptr
-  %262 = load <2 x i64>, ptr %261, align 8
-  %263 = inttoptr i64 %185 to ptr
-  %264 = load <2 x i64>, ptr %263, align 8
-  %265 = icmp ne <2 x i64> %262, %264
-  %266 = bitcast <2 x i1> %265 to i2
-  %267 = zext i2 %266 to i64
-  br label %268
-268:
-  %269 = phi i64 [ %267, %260 ], [ 0, %259 ]
-  %270 = phi i64 [ 16, %260 ], [ 0, %259 ]
-  br i1 %213, label %281, label %271
-271:
-  %272 = add i64 %270, %0
-  %273 = inttoptr i64 %272 to ptr
-  %274 = load i64, ptr %273, align 8
-  %275 = add i64 %270, %185
+  %261 = phi i64 [ 0, %224 ], [ %257, %227 ]
+  %262 = shl nsw i64 %225, 3
+  %263 = add nsw i64 %262, %0
+  %264 = add nsw i64 %185, %262
+  %265 = sub nsw i64 %182, %225
+  %266 = add nsw i64 %265, -4
+  %267 = inttoptr i64 %263 to ptr
+  %268 = load <4 x i64>, ptr %267, align 8
+  %269 = shl i64 %266, 2
+  %270 = and i64 %269, -8
+  %271 = add i64 %270, %263
+  %272 = inttoptr i64 %271 to ptr
+  %273 = load <4 x i64>, ptr %272, align 8
+  %274 = shl i64 %266, 3
+  %275 = add i64 %274, %263
   %276 = inttoptr i64 %275 to ptr
-  %277 = load i64, ptr %276, align 8
-  %278 = icmp ne i64 %274, %277
-  %279 = zext i1 %278 to i64
-  %280 = or i64 %269, %279
-  br label %281
-281:
-  %282 = phi i64 [ %269, %268 ], [ %280, %271 ]
-  %283 = icmp eq i64 %282, 0
-  %284 = sext i1 %283 to i64
-  %285 = add i64 %16, 120
-  %286 = inttoptr i64 %285 to ptr
-  %287 = load i64, ptr %286, align 8
-  %288 = icmp eq i64 %287, 0
-  br i1 %288, label %330, label %353
-289:
-  %290 = phi i64 [ 0, %223 ], [ %256, %226 ]
-  %291 = shl nsw i64 %224, 3
-  %292 = add nsw i64 %291, %0
-  %293 = add nsw i64 %185, %291
-  %294 = sub nsw i64 %182, %224
-  %295 = add nsw i64 %294, -4
-  %296 = inttoptr i64 %292 to ptr
-  %297 = load <4 x i64>, ptr %296, align 8
-  %298 = shl i64 %295, 2
-  %299 = and i64 %298, -8
-  %300 = add i64 %299, %292
-  %301 = inttoptr i64 %300 to ptr
-  %302 = load <4 x i64>, ptr %301, align 8
-  %303 = shl i64 %295, 3
-  %304 = add i64 %303, %292
-  %305 = inttoptr i64 %304 to ptr
-  %306 = load <4 x i64>, ptr %305, align 8
-  %307 = inttoptr i64 %293 to ptr
-  %308 = load <4 x i64>, ptr %307, align 8
-  %309 = add i64 %299, %293
-  %310 = inttoptr i64 %309 to ptr
-  %311 = load <4 x i64>, ptr %310, align 8
-  %312 = add i64 %303, %293
-  %313 = inttoptr i64 %312 to ptr
-  %314 = load <4 x i64>, ptr %313, align 8
-  %315 = icmp ne <4 x i64> %297, %308
-  %316 = icmp ne <4 x i64> %302, %311
-  %317 = or <4 x i1> %315, %316
-  %318 = icmp ne <4 x i64> %306, %314
-  %319 = or <4 x i1> %317, %318
-  %320 = bitcast <4 x i1> %319 to i4
-  %321 = icmp ne i4 %320, 0
-  %322 = zext i1 %321 to i64
-  %323 = or i64 %290, %322
-  %324 = icmp eq i64 %323, 0
-  %325 = sext i1 %324 to i64
-  %326 = add i64 %16, 120
-  %327 = inttoptr i64 %326 to ptr
-  %328 = load i64, ptr %327, align 8
-  %329 = icmp eq i64 %328, 0
-  br i1 %329, label %330, label %342
-330:
-  %331 = phi i1 [ %324, %289 ], [ %283, %281 ]
-  %332 = phi i64 [ %325, %289 ], [ %284, %281 ]
-  %333 = zext i1 %331 to i64
-  %334 = icmp eq i64 %170, 0
-  br i1 %334, label %381, label %335
+  %277 = load <4 x i64>, ptr %276, align 8
+  %278 = inttoptr i64 %264 to ptr
+  %279 = load <4 x i64>, ptr %278, align 8
+  %280 = add i64 %270, %264
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load <4 x i64>, ptr %281, align 8
+  %283 = add i64 %274, %264
+  %284 = inttoptr i64 %283 to ptr
+  %285 = load <4 x i64>, ptr %284, align 8
+  %286 = icmp ne <4 x i64> %268, %279
+  %287 = icmp ne <4 x i64> %273, %282
+  %288 = or <4 x i1> %286, %287
+  %289 = icmp ne <4 x i64> %277, %285
+  %290 = or <4 x i1> %288, %289
+  %291 = bitcast <4 x i1> %290 to i4
+  %292 = icmp ne i4 %291, 0
+  %293 = zext i1 %292 to i64
+  %294 = or i64 %261, %293
+  br label %317
+295:
+  br i1 %201, label %304, label %296
+296:
+  %297 = inttoptr i64 %0 to ptr
+  %298 = load <2 x i64>, ptr %297, align 8
+  %299 = inttoptr i64 %185 to ptr
+  %300 = load <2 x i64>, ptr %299, align 8
+  %301 = icmp ne <2 x i64> %298, %300
+  %302 = bitcast <2 x i1> %301 to i2
+  %303 = zext i2 %302 to i64
+  br label %304
+304:
+  %305 = phi i64 [ %303, %296 ], [ 0, %295 ]
+  %306 = phi i64 [ 16, %296 ], [ 0, %295 ]
+  br i1 %213, label %317, label %307
+307:
+  %308 = add i64 %306, %0
+  %309 = inttoptr i64 %308 to ptr
+  %310 = load i64, ptr %309, align 8
+  %311 = add i64 %306, %185
+  %312 = inttoptr i64 %311 to ptr
+  %313 = load i64, ptr %312, align 8
+  %314 = icmp ne i64 %310, %313
+  %315 = zext i1 %314 to i64
+  %316 = or i64 %305, %315
+  br label %317
+317:
+  %318 = phi i64 [ %294, %260 ], [ %316, %307 ], [ %305, %304 ]
+  %319 = icmp eq i64 %318, 0
+  %320 = sext i1 %319 to i64
+  %321 = zext i1 %319 to i64
+  %322 = add i64 %16, 120
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i64, ptr %323, align 8
+  %325 = icmp eq i64 %324, 0
+  br i1 %325, label %326, label %335
+326:
+  %327 = icmp eq i64 %170, 0
+  br i1 %327, label %374, label %328
+328:
+  %329 = add i64 %16, 24
+  %330 = inttoptr i64 %329 to ptr
+  %331 = add i64 %16, 304
+  %332 = inttoptr i64 %331 to ptr
+  %333 = add i64 %16, 32
+  %334 = inttoptr i64 %333 to ptr
+  br label %380
 335:
-  %336 = add i64 %16, 24
-  %337 = inttoptr i64 %336 to ptr
-  %338 = add i64 %16, 304
-  %339 = inttoptr i64 %338 to ptr
-  %340 = add i64 %16, 32
-  %341 = inttoptr i64 %340 to ptr
-  br label %387
-342:
-  %343 = phi i64 [ %350, %342 ], [ 0, %289 ]
-  %344 = shl nsw i64 %343, 3
-  %345 = add nsw i64 %344, %0
-  %346 = add nsw i64 %344, %185
-  %347 = inttoptr i64 %345 to ptr
-  %348 = load <4 x i64>, ptr %347, align 8
-  %349 = inttoptr i64 %346 to ptr
-  store <4 x i64> %348, ptr %349, align 8
-  %350 = add nuw nsw i64 %343, 4
-  %351 = add nuw nsw i64 %343, 8
-  %352 = icmp sgt i64 %351, %182
-  br i1 %352, label %353, label %342
-353:
-  %354 = phi i64 [ %284, %281 ], [ %325, %342 ]
-  %355 = phi i64 [ 0, %281 ], [ %350, %342 ]
-  br i1 %201, label %364, label %356
-356:
-  %357 = shl nsw i64 %355, 3
-  %358 = add nsw i64 %357, %0
-  %359 = add nsw i64 %357, %185
-  %360 = inttoptr i64 %358 to ptr
-  %361 = load <2 x i64>, ptr %360, align 8
-  %362 = inttoptr i64 %359 to ptr
-  store <2 x i64> %361, ptr %362, align 8
-  %363 = add nsw i64 %355, 2
-  br label %364
-364:
-  %365 = phi i64 [ %363, %356 ], [ %355, %353 ]
-  br i1 %213, label %373, label %366
+  br i1 %186, label %347, label %336
+336:
+  %337 = phi i64 [ %345, %336 ], [ 4, %335 ]
+  %338 = phi i64 [ %337, %336 ], [ 0, %335 ]
+  %339 = shl nsw i64 %338, 3
+  %340 = add nsw i64 %339, %0
+  %341 = add nsw i64 %339, %185
+  %342 = inttoptr i64 %340 to ptr
+  %343 = load <4 x i64>, ptr %342, align 8
+  %344 = inttoptr i64 %341 to ptr
+  store <4 x i64> %343, ptr %344, align 8
+  %345 = add nuw nsw i64 %337, 4
+  %346 = icmp sgt i64 %345, %182
+  br i1 %346, label %347, label %336
+347:
+  %348 = phi i64 [ 0, %335 ], [ %337, %336 ]
+  br i1 %201, label %357, label %349
+349:
+  %350 = shl nsw i64 %348, 3
+  %351 = add nsw i64 %350, %0
+  %352 = add nsw i64 %350, %185
+  %353 = inttoptr i64 %351 to ptr
+  %354 = load <2 x i64>, ptr %353, align 8
+  %355 = inttoptr i64 %352 to ptr
+  store <2 x i64> %354, ptr %355, align 8
+  %356 = or disjoint i64 %348, 2
+  br label %357
+357:
+  %358 = phi i64 [ %356, %349 ], [ %348, %347 ]
+  br i1 %213, label %366, label %359
+359:
+  %360 = shl i64 %358, 3
+  %361 = add i64 %360, %0
+  %362 = inttoptr i64 %361 to ptr
+  %363 = load i64, ptr %362, align 8
+  %364 = add i64 %360, %185
+  %365 = inttoptr i64 %364 to ptr
+  store i64 %363, ptr %365, align 8
+  br label %366
 366:
-  %367 = shl i64 %365, 3
-  %368 = add i64 %367, %0
-  %369 = inttoptr i64 %368 to ptr
-  %370 = load i64, ptr %369, align 8
-  %371 = add i64 %367, %185
-  %372 = inttoptr i64 %371 to ptr
-  store i64 %370, ptr %372, align 8
-  br label %373
-373:
-  %374 = add nuw nsw i64 %170, 1
-  %375 = add nsw i64 %374, %354
-  br label %437
-376:
+  %367 = add nuw nsw i64 %170, 1
+  %368 = add nsw i64 %367, %320
+  br label %430
+369:
   store i64 0, ptr %7, align 8
-  call fastcc void @1(ptr %7, i64 %16, i64 %392, i64 %333)
-  %377 = load i64, ptr %7, align 8
-  br label %378
-378:
-  %379 = phi i64 [ %388, %435 ], [ %377, %376 ]
-  %380 = icmp eq i64 %390, %170
-  br i1 %380, label %381, label %387
-381:
-  %382 = phi i64 [ %222, %330 ], [ %379, %378 ]
-  %383 = icmp eq i64 %382, 0
-  %384 = add nuw nsw i64 %170, 1
-  %385 = add nsw i64 %384, %332
-  %386 = select i1 %383, i64 %385, i64 %382
-  br label %437
-387:
-  %388 = phi i64 [ %222, %335 ], [ %379, %378 ]
-  %389 = phi i64 [ 0, %335 ], [ %390, %378 ]
-  %390 = add nuw nsw i64 %389, 1
-  %391 = mul nsw i64 %389, %183
-  %392 = add nsw i64 %391, %1
-  %393 = load i64, ptr %337, align 8
-  %394 = load i64, ptr %339, align 8
-  %395 = load i64, ptr %341, align 8
-  %396 = inttoptr i64 %393 to ptr
-  %397 = tail call i64 %396(i64 %392, i64 %394, i64 %395)
-  %398 = load i64, ptr %339, align 8
-  %399 = load i64, ptr %181, align 8
-  %400 = icmp sgt i64 %399, 3
-  br i1 %400, label %401, label %412
-401:
-  %402 = phi i64 [ %409, %401 ], [ 0, %387 ]
-  %403 = shl nsw i64 %402, 3
-  %404 = add nsw i64 %403, %398
-  %405 = add nsw i64 %403, %392
-  %406 = inttoptr i64 %404 to ptr
-  %407 = load <4 x i64>, ptr %406, align 8
-  %408 = inttoptr i64 %405 to ptr
-  store <4 x i64> %407, ptr %408, align 8
-  %409 = add nuw nsw i64 %402, 4
-  %410 = add nuw nsw i64 %402, 8
-  %411 = icmp sgt i64 %410, %399
-  br i1 %411, label %412, label %401
-412:
-  %413 = phi i64 [ 0, %387 ], [ %409, %401 ]
-  %414 = and i64 %399, 2
-  %415 = icmp eq i64 %414, 0
-  br i1 %415, label %424, label %416
-416:
-  %417 = shl nsw i64 %413, 3
-  %418 = add nsw i64 %417, %398
-  %419 = add nsw i64 %417, %392
-  %420 = inttoptr i64 %418 to ptr
-  %421 = load <2 x i64>, ptr %420, align 8
-  %422 = inttoptr i64 %419 to ptr
-  store <2 x i64> %421, ptr %422, align 8
-  %423 = add nsw i64 %413, 2
-  br label %424
-424:
-  %425 = phi i64 [ %423, %416 ], [ %413, %412 ]
-  %426 = and i64 %399, 1
-  %427 = icmp eq i64 %426, 0
-  br i1 %427, label %435, label %428
+  call fastcc void @1(ptr %7, i64 %16, i64 %385, i64 %321)
+  %370 = load i64, ptr %7, align 8
+  br label %371
+371:
+  %372 = phi i64 [ %381, %428 ], [ %370, %369 ]
+  %373 = icmp eq i64 %383, %170
+  br i1 %373, label %374, label %380
+374:
+  %375 = phi i64 [ %222, %326 ], [ %372, %371 ]
+  %376 = icmp eq i64 %375, 0
+  %377 = add nuw nsw i64 %170, 1
+  %378 = add nsw i64 %377, %320
+  %379 = select i1 %376, i64 %378, i64 %375
+  br label %430
+380:
+  %381 = phi i64 [ %222, %328 ], [ %372, %371 ]
+  %382 = phi i64 [ 0, %328 ], [ %383, %371 ]
+  %383 = add nuw nsw i64 %382, 1
+  %384 = mul nsw i64 %382, %183
+  %385 = add nsw i64 %384, %1
+  %386 = load i64, ptr %330, align 8
+  %387 = load i64, ptr %332, align 8
+  %388 = load i64, ptr %334, align 8
+  %389 = inttoptr i64 %386 to ptr
+  %390 = tail call i64 %389(i64 %385, i64 %387, i64 %388)
+  %391 = load i64, ptr %332, align 8
+  %392 = load i64, ptr %181, align 8
+  %393 = icmp slt i64 %392, 4
+  br i1 %393, label %405, label %394
+394:
+  %395 = phi i64 [ %403, %394 ], [ 4, %380 ]
+  %396 = phi i64 [ %395, %394 ], [ 0, %380 ]
+  %397 = shl nsw i64 %396, 3
+  %398 = add nsw i64 %397, %391
+  %399 = add nsw i64 %397, %385
+  %400 = inttoptr i64 %398 to ptr
+  %401 = load <4 x i64>, ptr %400, align 8
+  %402 = inttoptr i64 %399 to ptr
+  store <4 x i64> %401, ptr %402, align 8
+  %403 = add nuw nsw i64 %395, 4
+  %404 = icmp sgt i64 %403, %392
+  br i1 %404, label %405, label %394
+405:
+  %406 = phi i64 [ 0, %380 ], [ %395, %394 ]
+  %407 = and i64 %392, 2
+  %408 = icmp eq i64 %407, 0
+  br i1 %408, label %417, label %409
+409:
+  %410 = shl nsw i64 %406, 3
+  %411 = add nsw i64 %410, %391
+  %412 = add nsw i64 %410, %385
+  %413 = inttoptr i64 %411 to ptr
+  %414 = load <2 x i64>, ptr %413, align 8
+  %415 = inttoptr i64 %412 to ptr
+  store <2 x i64> %414, ptr %415, align 8
+  %416 = or disjoint i64 %406, 2
+  br label %417
+417:
+  %418 = phi i64 [ %416, %409 ], [ %406, %405 ]
+  %419 = and i64 %392, 1
+  %420 = icmp eq i64 %419, 0
+  br i1 %420, label %428, label %421
+421:
+  %422 = shl i64 %418, 3
+  %423 = add i64 %422, %391
+  %424 = inttoptr i64 %423 to ptr
+  %425 = load i64, ptr %424, align 8
+  %426 = add i64 %422, %385
+  %427 = inttoptr i64 %426 to ptr
+  store i64 %425, ptr %427, align 8
+  br label %428
 428:
-  %429 = shl i64 %425, 3
-  %430 = add i64 %429, %398
-  %431 = inttoptr i64 %430 to ptr
-  %432 = load i64, ptr %431, align 8
-  %433 = add i64 %429, %392
+  %429 = icmp eq i64 %381, 0
+  br i1 %429, label %369, label %371
+430:
+  %431 = phi i64 [ %379, %374 ], [ %368, %366 ]
+  br label %479
+432:
+  %433 = add i64 %16, 184
   %434 = inttoptr i64 %433 to ptr
-  store i64 %432, ptr %434, align 8
-  br label %435
-435:
-  %436 = icmp eq i64 %388, 0
-  br i1 %436, label %376, label %378
-437:
-  %438 = phi i64 [ %386, %381 ], [ %375, %373 ]
-  br label %486
-439:
-  %440 = add i64 %16, 184
-  %441 = inttoptr i64 %440 to ptr
-  store i64 0, ptr %441, align 8
-  %442 = add i64 %16, 16
-  %443 = inttoptr i64 %442 to ptr
-  %444 = load i64, ptr %443, align 8
-  %445 = add i64 %444, 16
-  %446 = inttoptr i64 %445 to ptr
-  %447 = load i64, ptr %446, align 8
-  %448 = icmp eq i64 %447, 0
-  br i1 %448, label %481, label %449
-449:
-  %450 = load i64, ptr %24, align 8
-  %451 = add i64 %16, 264
+  store i64 0, ptr %434, align 8
+  %435 = add i64 %16, 16
+  %436 = inttoptr i64 %435 to ptr
+  %437 = load i64, ptr %436, align 8
+  %438 = add i64 %437, 16
+  %439 = inttoptr i64 %438 to ptr
+  %440 = load i64, ptr %439, align 8
+  %441 = icmp eq i64 %440, 0
+  br i1 %441, label %474, label %442
+442:
+  %443 = load i64, ptr %24, align 8
+  %444 = add i64 %16, 264
+  %445 = inttoptr i64 %444 to ptr
+  %446 = load i64, ptr %445, align 8
+  br label %447
+447:
+  %448 = phi i64 [ 0, %442 ], [ %449, %447 ]
+  %449 = add nuw nsw i64 %448, 1
+  %450 = shl i64 %448, 3
+  %451 = add i64 %450, %446
   %452 = inttoptr i64 %451 to ptr
-  %453 = load i64, ptr %452, align 8
-  br label %454
+  store i64 0, ptr %452, align 8
+  %453 = icmp eq i64 %449, 4
+  br i1 %453, label %454, label %447
 454:
-  %455 = phi i64 [ 0, %449 ], [ %456, %454 ]
-  %456 = add nuw nsw i64 %455, 1
-  %457 = shl i64 %455, 3
-  %458 = add i64 %457, %453
-  %459 = inttoptr i64 %458 to ptr
-  store i64 0, ptr %459, align 8
-  %460 = icmp eq i64 %456, 4
-  br i1 %460, label %461, label %454
-461:
-  %462 = load i64, ptr %443, align 8
-  %463 = add i64 %462, 16
-  %464 = inttoptr i64 %463 to ptr
-  %465 = load i64, ptr %464, align 8
-  %466 = load i64, ptr %452, align 8
-  %467 = inttoptr i64 %465 to ptr
-  %468 = tail call i64 %467(i64 %0, i64 %1, i64 %2, i64 %450, i64 %466)
-  %469 = load i64, ptr %452, align 8
-  %470 = inttoptr i64 %469 to ptr
-  %471 = load i64, ptr %470, align 8
-  store i64 %471, ptr %441, align 8
-  %472 = add i64 %469, 8
-  %473 = inttoptr i64 %472 to ptr
-  %474 = load i64, ptr %473, align 8
-  %475 = add i64 %469, 16
-  %476 = inttoptr i64 %475 to ptr
-  %477 = load i64, ptr %476, align 8
-  %478 = or i64 %477, %474
-  %479 = icmp eq i64 %478, 0
-  %480 = select i1 %479, i64 %468, i64 -1
-  br label %481
-481:
-  %482 = phi i64 [ %480, %461 ], [ 0, %439 ]
-  %483 = icmp slt i64 %482, 0
-  %484 = icmp sgt i64 %482, %2
-  %485 = select i1 %483, i1 true, i1 %484
-  br i1 %485, label %169, label %37
-486:
-  %487 = phi i64 [ %170, %169 ], [ %438, %437 ]
-  %488 = icmp eq i64 %487, -1
-  br i1 %488, label %525, label %489
-489:
-  %490 = icmp slt i64 %487, 0
-  br i1 %490, label %491, label %499
-491:
-  %492 = add i64 %16, 136
-  %493 = inttoptr i64 %492 to ptr
-  %494 = load i64, ptr %493, align 8
-  %495 = xor i64 %487, -1
-  %496 = add i64 %494, %495
-  %497 = add i64 %4, 8
-  %498 = inttoptr i64 %497 to ptr
-  store i64 %496, ptr %498, align 8
-  br label %532
+  %455 = load i64, ptr %436, align 8
+  %456 = add i64 %455, 16
+  %457 = inttoptr i64 %456 to ptr
+  %458 = load i64, ptr %457, align 8
+  %459 = load i64, ptr %445, align 8
+  %460 = inttoptr i64 %458 to ptr
+  %461 = tail call i64 %460(i64 %0, i64 %1, i64 %2, i64 %443, i64 %459)
+  %462 = load i64, ptr %445, align 8
+  %463 = inttoptr i64 %462 to ptr
+  %464 = load i64, ptr %463, align 8
+  store i64 %464, ptr %434, align 8
+  %465 = add i64 %462, 8
+  %466 = inttoptr i64 %465 to ptr
+  %467 = load i64, ptr %466, align 8
+  %468 = add i64 %462, 16
+  %469 = inttoptr i64 %468 to ptr
+  %470 = load i64, ptr %469, align 8
+  %471 = or i64 %470, %467
+  %472 = icmp eq i64 %471, 0
+  %473 = select i1 %472, i64 %461, i64 -1
+  br label %474
+474:
+  %475 = phi i64 [ 0, %432 ], [ %473, %454 ]
+  %476 = icmp slt i64 %475, 0
+  %477 = icmp sgt i64 %475, %2
+  %478 = select i1 %476, i1 true, i1 %477
+  br i1 %478, label %169, label %37
+479:
+  %480 = phi i64 [ %170, %169 ], [ %431, %430 ]
+  %481 = icmp eq i64 %480, -1
+  br i1 %481, label %518, label %482
+482:
+  %483 = icmp slt i64 %480, 0
+  br i1 %483, label %484, label %492
+484:
+  %485 = add i64 %16, 136
+  %486 = inttoptr i64 %485 to ptr
+  %487 = load i64, ptr %486, align 8
+  %488 = xor i64 %480, -1
+  %489 = add i64 %487, %488
+  %490 = add i64 %4, 8
+  %491 = inttoptr i64 %490 to ptr
+  store i64 %489, ptr %491, align 8
+  br label %525
+492:
+  %493 = phi i64 [ %170, %179 ], [ %480, %482 ]
+  %494 = icmp sgt i64 %493, %2
+  br i1 %494, label %525, label %495
+495:
+  %496 = load i64, ptr %24, align 8
+  %497 = load i64, ptr %27, align 8
+  %498 = icmp slt i64 %497, 1
+  br i1 %498, label %511, label %499
 499:
-  %500 = phi i64 [ %170, %179 ], [ %487, %489 ]
-  %501 = icmp sgt i64 %500, %2
-  br i1 %501, label %532, label %502
-502:
-  %503 = load i64, ptr %24, align 8
-  %504 = load i64, ptr %27, align 8
-  %505 = icmp slt i64 %504, 1
-  br i1 %505, label %518, label %506
-506:
-  %507 = phi i64 [ %508, %506 ], [ 0, %502 ]
-  %508 = add nuw nsw i64 %507, 1
-  %509 = shl i64 %507, 3
-  %510 = add i64 %509, %3
-  %511 = inttoptr i64 %510 to ptr
-  %512 = load i64, ptr %511, align 8
-  %513 = add i64 %509, %503
-  %514 = inttoptr i64 %513 to ptr
-  %515 = load i64, ptr %514, align 8
-  %516 = add nsw i64 %515, %512
-  store i64 %516, ptr %511, align 8
-  %517 = icmp eq i64 %504, %508
-  br i1 %517, label %518, label %506
+  %500 = phi i64 [ %501, %499 ], [ 0, %495 ]
+  %501 = add nuw nsw i64 %500, 1
+  %502 = shl i64 %500, 3
+  %503 = add i64 %502, %3
+  %504 = inttoptr i64 %503 to ptr
+  %505 = load i64, ptr %504, align 8
+  %506 = add i64 %502, %496
+  %507 = inttoptr i64 %506 to ptr
+  %508 = load i64, ptr %507, align 8
+  %509 = add nsw i64 %508, %505
+  store i64 %509, ptr %504, align 8
+  %510 = icmp eq i64 %497, %501
+  br i1 %510, label %511, label %499
+511:
+  %512 = inttoptr i64 %4 to ptr
+  %513 = load i64, ptr %512, align 8
+  %514 = load i64, ptr %434, align 8
+  %515 = add nsw i64 %514, %513
+  store i64 %515, ptr %512, align 8
+  %516 = add i64 %4, 24
+  %517 = inttoptr i64 %516 to ptr
+  store i64 1, ptr %517, align 8
+  br label %525
 518:
-  %519 = inttoptr i64 %4 to ptr
+  %519 = phi ptr [ %21, %19 ], [ %436, %479 ]
   %520 = load i64, ptr %519, align 8
-  %521 = load i64, ptr %441, align 8
-  %522 = add nsw i64 %521, %520
-  store i64 %522, ptr %519, align 8
-  %523 = add i64 %4, 24
-  %524 = inttoptr i64 %523 to ptr
-  store i64 1, ptr %524, align 8
-  br label %532
+  %521 = inttoptr i64 %520 to ptr
+  %522 = load i64, ptr %521, align 8
+  %523 = inttoptr i64 %522 to ptr
+  %524 = tail call i64 %523(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
+  br label %525
 525:
-  %526 = phi ptr [ %21, %19 ], [ %443, %486 ]
-  %527 = load i64, ptr %526, align 8
-  %528 = inttoptr i64 %527 to ptr
-  %529 = load i64, ptr %528, align 8
-  %530 = inttoptr i64 %529 to ptr
-  %531 = tail call i64 %530(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
-  br label %532
-532:
-  %533 = phi i64 [ %531, %525 ], [ 0, %491 ], [ %500, %518 ], [ %500, %499 ]
-  ret i64 %533
+  %526 = phi i64 [ %524, %518 ], [ 0, %484 ], [ %493, %511 ], [ %493, %492 ]
+  ret i64 %526
 }
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)

@@ -1,10 +1,10 @@
-; made from 6109e268e8e924fad16d0c7f1d7216105b194ea07921e229df27df995c3887b1
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from db52b57e3ac13412fb3739470bfaec815adc1e657d2390a70afee9695a5c4884
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr %9, i64 %10) nounwind {
   %12 = ptrtoint ptr %4 to i64
   %13 = sub i64 %3, %2
   %14 = icmp slt i64 %13, 1
-  br i1 %14, label %219, label %15
+  br i1 %14, label %210, label %15
 15:
   %16 = add nsw i64 %7, 2
   %17 = icmp slt i64 %7, 1
@@ -19,238 +19,228 @@ define noundef i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, ptr %6,
   %26 = inttoptr i64 %25 to ptr
   %27 = add i64 %0, 16
   %28 = shl nuw i64 %10, 1
-  br label %101
+  br label %99
 29:
-  %30 = icmp sgt i64 %103, 1
-  br i1 %30, label %101, label %219
+  %30 = icmp sgt i64 %101, 1
+  br i1 %30, label %99, label %210
 31:
-  %32 = phi i64 [ %33, %31 ], [ 0, %186 ]
-  %33 = add nuw nsw i64 %32, 1
-  %34 = shl nuw i64 2, %32
-  %35 = icmp slt i64 %34, %156
-  br i1 %35, label %31, label %36
+  %32 = phi i64 [ 0, %177 ], [ %35, %31 ]
+  %33 = shl nuw i64 1, %32
+  %34 = icmp slt i64 %33, %178
+  %35 = add nuw nsw i64 %32, 1
+  br i1 %34, label %31, label %36
 36:
-  %37 = phi i64 [ 0, %116 ], [ %156, %186 ], [ %156, %31 ]
-  %38 = phi i64 [ 0, %116 ], [ 0, %186 ], [ %33, %31 ]
-  %39 = shl i64 %110, 32
-  %40 = shl i64 %109, 4
-  %41 = or i64 %39, %40
-  %42 = or i64 %41, %38
-  %43 = shl i64 %111, 3
-  %44 = add i64 %43, %22
-  %45 = inttoptr i64 %44 to ptr
-  store i64 %42, ptr %45, align 8
-  %46 = add nsw i64 %37, %110
-  %47 = add nsw i64 %38, %109
-  %48 = icmp eq i64 %7, %112
-  br i1 %48, label %49, label %108
-49:
-  %50 = add nsw i64 %47, 7
-  %51 = ashr i64 %50, 3
-  br label %52
-52:
-  %53 = phi i64 [ %16, %101 ], [ %46, %49 ]
-  %54 = phi i64 [ 0, %101 ], [ %51, %49 ]
-  store i64 %54, ptr %4, align 8
-  %55 = shl nsw i64 %53, 3
-  store i64 %55, ptr %24, align 8
-  %56 = mul nsw i64 %54, %8
-  %57 = add nsw i64 %56, 15
-  %58 = and i64 %57, -8
-  %59 = add nsw i64 %58, %55
-  %60 = atomicrmw add ptr %26, i64 %59 acq_rel, align 8
-  %61 = shl i64 %102, 3
-  %62 = add i64 %27, %61
-  %63 = inttoptr i64 %62 to ptr
-  store i64 %60, ptr %63, align 8
-  %64 = icmp sgt i64 %53, 3
-  br i1 %64, label %65, label %76
-65:
-  %66 = phi i64 [ %73, %65 ], [ 0, %52 ]
-  %67 = shl nsw i64 %66, 3
-  %68 = add nsw i64 %67, %12
-  %69 = add nsw i64 %67, %60
-  %70 = inttoptr i64 %68 to ptr
-  %71 = load <4 x i64>, ptr %70, align 8
-  %72 = inttoptr i64 %69 to ptr
-  store <4 x i64> %71, ptr %72, align 8
-  %73 = add nuw nsw i64 %66, 4
-  %74 = add nuw nsw i64 %66, 8
-  %75 = icmp sgt i64 %74, %53
-  br i1 %75, label %76, label %65
-76:
-  %77 = phi i64 [ 0, %52 ], [ %73, %65 ]
-  %78 = and i64 %53, 2
-  %79 = icmp eq i64 %78, 0
-  br i1 %79, label %88, label %80
-80:
-  %81 = shl nsw i64 %77, 3
-  %82 = add nsw i64 %81, %12
-  %83 = add nsw i64 %81, %60
-  %84 = inttoptr i64 %82 to ptr
-  %85 = load <2 x i64>, ptr %84, align 8
-  %86 = inttoptr i64 %83 to ptr
-  store <2 x i64> %85, ptr %86, align 8
-  %87 = add nsw i64 %77, 2
-  br label %88
-88:
-  %89 = phi i64 [ %87, %80 ], [ %77, %76 ]
-  %90 = and i64 %53, 1
-  %91 = icmp eq i64 %90, 0
-  br i1 %91, label %188, label %92
-92:
-  %93 = shl i64 %89, 3
-  %94 = add i64 %93, %12
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i64, ptr %95, align 8
-  %97 = add i64 %93, %60
-  %98 = inttoptr i64 %97 to ptr
-  store i64 %96, ptr %98, align 8
-  br label %188
+  %37 = shl i64 %108, 32
+  %38 = shl i64 %107, 4
+  %39 = or i64 %37, %38
+  %40 = or i64 %39, %32
+  %41 = shl i64 %109, 3
+  %42 = add i64 %41, %22
+  %43 = inttoptr i64 %42 to ptr
+  store i64 %40, ptr %43, align 8
+  %44 = add nsw i64 %178, %108
+  %45 = add nuw nsw i64 %32, %107
+  %46 = icmp eq i64 %7, %110
+  br i1 %46, label %47, label %106
+47:
+  %48 = add nuw nsw i64 %45, 7
+  %49 = lshr i64 %48, 3
+  br label %50
+50:
+  %51 = phi i64 [ %16, %99 ], [ %44, %47 ]
+  %52 = phi i64 [ 0, %99 ], [ %49, %47 ]
+  store i64 %52, ptr %4, align 8
+  %53 = shl nsw i64 %51, 3
+  store i64 %53, ptr %24, align 8
+  %54 = mul nsw i64 %52, %8
+  %55 = add nsw i64 %54, 15
+  %56 = and i64 %55, -8
+  %57 = add nsw i64 %56, %53
+  %58 = atomicrmw add ptr %26, i64 %57 acq_rel, align 8
+  %59 = shl i64 %100, 3
+  %60 = add i64 %27, %59
+  %61 = inttoptr i64 %60 to ptr
+  store i64 %58, ptr %61, align 8
+  %62 = icmp slt i64 %51, 4
+  br i1 %62, label %74, label %63
+63:
+  %64 = phi i64 [ %72, %63 ], [ 4, %50 ]
+  %65 = phi i64 [ %64, %63 ], [ 0, %50 ]
+  %66 = shl nsw i64 %65, 3
+  %67 = add nsw i64 %66, %12
+  %68 = add nsw i64 %66, %58
+  %69 = inttoptr i64 %67 to ptr
+  %70 = load <4 x i64>, ptr %69, align 8
+  %71 = inttoptr i64 %68 to ptr
+  store <4 x i64> %70, ptr %71, align 8
+  %72 = add nuw nsw i64 %64, 4
+  %73 = icmp sgt i64 %72, %51
+  br i1 %73, label %74, label %63
+74:
+  %75 = phi i64 [ 0, %50 ], [ %64, %63 ]
+  %76 = and i64 %51, 2
+  %77 = icmp eq i64 %76, 0
+  br i1 %77, label %86, label %78
+78:
+  %79 = shl nsw i64 %75, 3
+  %80 = add nsw i64 %79, %12
+  %81 = add nsw i64 %79, %58
+  %82 = inttoptr i64 %80 to ptr
+  %83 = load <2 x i64>, ptr %82, align 8
+  %84 = inttoptr i64 %81 to ptr
+  store <2 x i64> %83, ptr %84, align 8
+  %85 = or disjoint i64 %75, 2
+  br label %86
+86:
+  %87 = phi i64 [ %85, %78 ], [ %75, %74 ]
+  %88 = and i64 %51, 1
+  %89 = icmp eq i64 %88, 0
+  br i1 %89, label %179, label %90
+90:
+  %91 = shl i64 %87, 3
+  %92 = add i64 %91, %12
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = add i64 %91, %58
+  %96 = inttoptr i64 %95 to ptr
+  store i64 %94, ptr %96, align 8
+  br label %179
+97:
+  %98 = icmp eq i64 %7, %184
+  br i1 %98, label %29, label %182
 99:
-  %100 = icmp eq i64 %7, %193
-  br i1 %100, label %29, label %191
-101:
-  %102 = phi i64 [ %2, %15 ], [ %105, %29 ]
-  %103 = phi i64 [ %13, %15 ], [ %104, %29 ]
-  %104 = add nsw i64 %103, -1
-  %105 = add i64 %102, 1
-  br i1 %17, label %52, label %106
+  %100 = phi i64 [ %2, %15 ], [ %103, %29 ]
+  %101 = phi i64 [ %13, %15 ], [ %102, %29 ]
+  %102 = add nsw i64 %101, -1
+  %103 = add i64 %100, 1
+  br i1 %17, label %50, label %104
+104:
+  %105 = mul i64 %100, %8
+  br label %106
 106:
-  %107 = mul i64 %102, %8
-  br label %108
-108:
-  %109 = phi i64 [ 0, %106 ], [ %47, %36 ]
-  %110 = phi i64 [ %16, %106 ], [ %46, %36 ]
-  %111 = phi i64 [ 0, %106 ], [ %112, %36 ]
-  %112 = add nuw nsw i64 %111, 1
-  %113 = mul i64 %111, %8
-  %114 = getelementptr i16, ptr %6, i64 %113
-  br i1 %18, label %116, label %115
-115:
+  %107 = phi i64 [ 0, %104 ], [ %45, %36 ]
+  %108 = phi i64 [ %16, %104 ], [ %44, %36 ]
+  %109 = phi i64 [ 0, %104 ], [ %110, %36 ]
+  %110 = add nuw nsw i64 %109, 1
+  %111 = mul i64 %109, %8
+  %112 = getelementptr i16, ptr %6, i64 %111
+  br i1 %18, label %114, label %113
+113:
   tail call void @llvm.memset.p0.i64(ptr align 2 %9, i8 0, i64 %28, i1 false)
-  br label %116
-116:
-  br i1 %20, label %36, label %160
-117:
-  %118 = zext i16 %184 to i64
-  %119 = add i64 %110, %118
-  %120 = shl i64 %119, 3
-  %121 = add i64 %120, %21
-  %122 = inttoptr i64 %121 to ptr
-  %123 = load i64, ptr %122, align 8
-  %124 = icmp eq i64 %123, %170
-  br i1 %124, label %154, label %125
-125:
-  %126 = phi i64 [ %128, %135 ], [ %179, %117 ]
-  %127 = add nsw i64 %126, 1
-  %128 = and i64 %127, %19
-  %129 = icmp slt i64 %128, 0
-  %130 = select i1 %129, i64 %10, i64 0
-  %131 = getelementptr i16, ptr %9, i64 %128
-  %132 = getelementptr i16, ptr %131, i64 %130
-  %133 = load i16, ptr %132, align 2
-  %134 = icmp eq i16 %133, 0
-  br i1 %134, label %143, label %135
-135:
-  %136 = zext i16 %133 to i64
-  %137 = add i64 %110, %136
-  %138 = shl i64 %137, 3
-  %139 = add i64 %138, %21
-  %140 = inttoptr i64 %139 to ptr
-  %141 = load i64, ptr %140, align 8
-  %142 = icmp eq i64 %141, %170
-  br i1 %142, label %154, label %125
-143:
-  %144 = phi i64 [ %181, %160 ], [ %130, %125 ]
-  %145 = phi i64 [ %179, %160 ], [ %128, %125 ]
-  %146 = getelementptr i16, ptr %9, i64 %145
-  %147 = getelementptr i16, ptr %146, i64 %144
-  %148 = add i64 %161, %110
-  %149 = shl i64 %148, 3
-  %150 = add i64 %149, %12
-  %151 = inttoptr i64 %150 to ptr
-  store i64 %170, ptr %151, align 8
-  %152 = add nsw i64 %161, 1
-  %153 = trunc i64 %152 to i16
-  store i16 %153, ptr %147, align 2
-  br label %154
-154:
-  %155 = phi i16 [ %153, %143 ], [ %184, %117 ], [ %133, %135 ]
-  %156 = phi i64 [ %152, %143 ], [ %161, %117 ], [ %161, %135 ]
-  %157 = add i16 %155, -1
-  %158 = getelementptr i16, ptr %114, i64 %162
-  store i16 %157, ptr %158, align 2
-  %159 = icmp eq i64 %163, %8
-  br i1 %159, label %186, label %160
-160:
-  %161 = phi i64 [ %156, %154 ], [ 0, %116 ]
-  %162 = phi i64 [ %163, %154 ], [ 0, %116 ]
-  %163 = add nuw nsw i64 %162, 1
-  %164 = add i64 %162, %107
-  %165 = mul i64 %164, %7
-  %166 = add i64 %165, %111
-  %167 = shl i64 %166, 3
-  %168 = add i64 %167, %1
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = lshr i64 %170, 32
-  %172 = xor i64 %171, %170
-  %173 = mul i64 %172, -2960836687051489901
-  %174 = lshr i64 %173, 32
-  %175 = xor i64 %174, %173
-  %176 = mul i64 %175, -2960836687051489901
-  %177 = lshr i64 %176, 32
-  %178 = xor i64 %177, %176
-  %179 = and i64 %178, %19
-  %180 = icmp slt i64 %179, 0
-  %181 = select i1 %180, i64 %10, i64 0
-  %182 = getelementptr i16, ptr %9, i64 %179
-  %183 = getelementptr i16, ptr %182, i64 %181
-  %184 = load i16, ptr %183, align 2
-  %185 = icmp eq i16 %184, 0
-  br i1 %185, label %143, label %117
-186:
-  %187 = icmp sgt i64 %156, 1
-  br i1 %187, label %31, label %36
-188:
-  br i1 %17, label %29, label %189
-189:
-  %190 = add nsw i64 %60, %55
-  br label %191
-191:
-  %192 = phi i64 [ 0, %189 ], [ %193, %99 ]
-  %193 = add nuw nsw i64 %192, 1
-  br i1 %20, label %99, label %194
-194:
-  %195 = shl i64 %192, 3
-  %196 = add i64 %195, %22
-  %197 = inttoptr i64 %196 to ptr
-  %198 = load i64, ptr %197, align 8
-  %199 = lshr i64 %198, 4
-  %200 = lshr i64 %198, 7
-  %201 = and i64 %200, 33554431
-  %202 = add i64 %190, %201
-  %203 = mul i64 %192, %8
-  %204 = getelementptr i16, ptr %6, i64 %203
-  %205 = and i64 %199, 7
-  br label %206
-206:
-  %207 = phi i64 [ 0, %194 ], [ %208, %206 ]
-  %208 = add nuw nsw i64 %207, 1
-  %209 = mul nsw i64 %207, %54
-  %210 = add i64 %202, %209
-  %211 = getelementptr i16, ptr %204, i64 %207
-  %212 = load i16, ptr %211, align 2
-  %213 = zext i16 %212 to i64
-  %214 = shl nuw nsw i64 %213, %205
-  %215 = inttoptr i64 %210 to ptr
-  %216 = load i64, ptr %215, align 1
-  %217 = or i64 %214, %216
-  store i64 %217, ptr %215, align 1
-  %218 = icmp eq i64 %8, %208
-  br i1 %218, label %99, label %206
-219:
+  br label %114
+114:
+  br i1 %20, label %177, label %151
+115:
+  %116 = add nsw i64 %126, 1
+  %117 = and i64 %116, %19
+  %118 = icmp slt i64 %117, 0
+  %119 = select i1 %118, i64 %10, i64 0
+  %120 = getelementptr i16, ptr %9, i64 %117
+  %121 = getelementptr i16, ptr %120, i64 %119
+  %122 = load i16, ptr %121, align 2
+  %123 = icmp eq i16 %122, 0
+  br i1 %123, label %134, label %124
+124:
+  %125 = phi i16 [ %122, %115 ], [ %175, %151 ]
+  %126 = phi i64 [ %117, %115 ], [ %170, %151 ]
+  %127 = zext i16 %125 to i64
+  %128 = add i64 %108, %127
+  %129 = shl i64 %128, 3
+  %130 = add i64 %21, %129
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i64, ptr %131, align 8
+  %133 = icmp eq i64 %132, %161
+  br i1 %133, label %145, label %115
+134:
+  %135 = phi i64 [ %172, %151 ], [ %119, %115 ]
+  %136 = phi i64 [ %170, %151 ], [ %117, %115 ]
+  %137 = getelementptr i16, ptr %9, i64 %136
+  %138 = getelementptr i16, ptr %137, i64 %135
+  %139 = add i64 %152, %108
+  %140 = shl i64 %139, 3
+  %141 = add i64 %140, %12
+  %142 = inttoptr i64 %141 to ptr
+  store i64 %161, ptr %142, align 8
+  %143 = add nsw i64 %152, 1
+  %144 = trunc i64 %143 to i16
+  store i16 %144, ptr %138, align 2
+  br label %145
+145:
+  %146 = phi i16 [ %144, %134 ], [ %125, %124 ]
+  %147 = phi i64 [ %143, %134 ], [ %152, %124 ]
+  %148 = add i16 %146, -1
+  %149 = getelementptr i16, ptr %112, i64 %153
+  store i16 %148, ptr %149, align 2
+  %150 = icmp eq i64 %154, %8
+  br i1 %150, label %177, label %151
+151:
+  %152 = phi i64 [ %147, %145 ], [ 0, %114 ]
+  %153 = phi i64 [ %154, %145 ], [ 0, %114 ]
+  %154 = add nuw nsw i64 %153, 1
+  %155 = add i64 %153, %105
+  %156 = mul i64 %155, %7
+  %157 = add i64 %156, %109
+  %158 = shl i64 %157, 3
+  %159 = add i64 %158, %1
+  %160 = inttoptr i64 %159 to ptr
+  %161 = load i64, ptr %160, align 8
+  %162 = lshr i64 %161, 32
+  %163 = xor i64 %162, %161
+  %164 = mul i64 %163, -2960836687051489901
+  %165 = lshr i64 %164, 32
+  %166 = xor i64 %165, %164
+  %167 = mul i64 %166, -2960836687051489901
+  %168 = lshr i64 %167, 32
+  %169 = xor i64 %168, %167
+  %170 = and i64 %169, %19
+  %171 = icmp slt i64 %170, 0
+  %172 = select i1 %171, i64 %10, i64 0
+  %173 = getelementptr i16, ptr %9, i64 %170
+  %174 = getelementptr i16, ptr %173, i64 %172
+  %175 = load i16, ptr %174, align 2
+  %176 = icmp eq i16 %175, 0
+  br i1 %176, label %134, label %124
+177:
+  %178 = phi i64 [ 0, %114 ], [ %147, %145 ]
+  br label %31
+179:
+  br i1 %17, label %29, label %180
+180:
+  %181 = add nsw i64 %58, %53
+  br label %182
+182:
+  %183 = phi i64 [ 0, %180 ], [ %184, %97 ]
+  %184 = add nuw nsw i64 %183, 1
+  br i1 %20, label %97, label %185
+185:
+  %186 = shl i64 %183, 3
+  %187 = add i64 %186, %22
+  %188 = inttoptr i64 %187 to ptr
+  %189 = load i64, ptr %188, align 8
+  %190 = lshr i64 %189, 4
+  %191 = lshr i64 %189, 7
+  %192 = and i64 %191, 33554431
+  %193 = add i64 %181, %192
+  %194 = mul i64 %183, %8
+  %195 = getelementptr i16, ptr %6, i64 %194
+  %196 = and i64 %190, 7
+  br label %197
+197:
+  %198 = phi i64 [ 0, %185 ], [ %199, %197 ]
+  %199 = add nuw nsw i64 %198, 1
+  %200 = mul nuw nsw i64 %198, %52
+  %201 = add i64 %193, %200
+  %202 = getelementptr i16, ptr %195, i64 %198
+  %203 = load i16, ptr %202, align 2
+  %204 = zext i16 %203 to i64
+  %205 = shl nuw nsw i64 %204, %196
+  %206 = inttoptr i64 %201 to ptr
+  %207 = load i64, ptr %206, align 1
+  %208 = or i64 %205, %207
+  store i64 %208, ptr %206, align 1
+  %209 = icmp eq i64 %8, %199
+  br i1 %209, label %97, label %197
+210:
   ret i64 0
 }
 define noundef i64 @unpack(i64 %0, i64 %1, i64 %2, ptr writeonly %3, i64 %4, i64 %5) nounwind {

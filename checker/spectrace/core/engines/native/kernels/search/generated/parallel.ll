@@ -1,5 +1,5 @@
-; made from b826aa2ed918056328b765dcc519f49c461ffea9b2ffe43303b7dbb20c156005
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 230f4fcb89ce29c962c9647a8230e5f324ce3bc1d9d867b52ec62a70ef9cfc9d
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
   br label %63
@@ -85,7 +85,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %80 = icmp sgt i64 %78, %79
   br i1 %80, label %81, label %83
 81:
-  %82 = phi i64 [ 3, %98 ], [ 0, %83 ], [ 0, %77 ], [ %1937, %4619 ]
+  %82 = phi i64 [ 3, %98 ], [ 0, %83 ], [ 0, %77 ], [ %1934, %4559 ]
   store i64 %82, ptr %0, align 8
   ret void
 83:
@@ -126,5113 +126,5052 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2)
   %112 = load i64, ptr %27, align 8
   %113 = load i64, ptr %28, align 8
   %114 = load i64, ptr %7, align 8
-  %115 = icmp slt i64 %103, %114
-  %116 = icmp sgt i64 %111, 0
-  %117 = select i1 %115, i1 %116, i1 false
-  br i1 %117, label %118, label %398
-118:
-  %119 = inttoptr i64 %107 to ptr
-  %120 = add i64 %107, 8
+  %115 = inttoptr i64 %107 to ptr
+  %116 = add i64 %107, 8
+  %117 = inttoptr i64 %116 to ptr
+  %118 = add i64 %107, 16
+  %119 = inttoptr i64 %118 to ptr
+  %120 = add i64 %107, 24
   %121 = inttoptr i64 %120 to ptr
-  %122 = add i64 %107, 16
-  %123 = inttoptr i64 %122 to ptr
-  %124 = add i64 %107, 24
-  %125 = inttoptr i64 %124 to ptr
-  %126 = inttoptr i64 %108 to ptr
-  %127 = inttoptr i64 %109 to ptr
-  br label %128
-128:
-  %129 = phi i64 [ %1924, %1922 ], [ %103, %118 ]
-  %130 = phi i64 [ %1923, %1922 ], [ 0, %118 ]
-  %131 = phi i64 [ %148, %1922 ], [ 0, %118 ]
-  %132 = phi i64 [ %150, %1922 ], [ 0, %118 ]
-  %133 = load i64, ptr %29, align 8
-  %134 = mul nsw i64 %129, %105
-  %135 = add nsw i64 %133, %134
-  %136 = mul nsw i64 %130, %105
-  %137 = add nsw i64 %136, %112
-  %138 = load i64, ptr %119, align 8
+  %122 = inttoptr i64 %108 to ptr
+  %123 = inttoptr i64 %109 to ptr
+  br label %124
+124:
+  %125 = phi i64 [ %103, %102 ], [ %1927, %1925 ]
+  %126 = phi i64 [ 0, %102 ], [ %1926, %1925 ]
+  %127 = phi i64 [ 0, %102 ], [ %150, %1925 ]
+  %128 = phi i64 [ 0, %102 ], [ %152, %1925 ]
+  %129 = icmp slt i64 %125, %114
+  %130 = icmp slt i64 %126, %111
+  %131 = select i1 %129, i1 %130, i1 false
+  %132 = icmp slt i64 %128, 4096
+  %133 = select i1 %131, i1 %132, i1 false
+  br i1 %133, label %134, label %400
+134:
+  %135 = load i64, ptr %29, align 8
+  %136 = mul nsw i64 %125, %105
+  %137 = add nsw i64 %135, %136
+  %138 = mul nsw i64 %126, %105
+  %139 = add nsw i64 %138, %112
+  %140 = load i64, ptr %115, align 8
+  store i64 0, ptr %117, align 8
+  store i64 0, ptr %119, align 8
   store i64 0, ptr %121, align 8
-  store i64 0, ptr %123, align 8
-  store i64 0, ptr %125, align 8
-  %139 = tail call i64 %126(i64 %135, i64 %137, i64 %106, i64 %110, i64 %107, i64 %109)
-  %140 = icmp sgt i64 %139, %106
-  br i1 %140, label %141, label %142
-141:
-  store i64 %139, ptr %39, align 8
-  br label %398
-142:
-  %143 = load i64, ptr %119, align 8
-  %144 = sub nsw i64 %143, %138
-  %145 = load i64, ptr %127, align 8
-  %146 = add nsw i64 %145, %139
-  %147 = add nsw i64 %146, %144
-  %148 = add nsw i64 %147, %131
-  %149 = add nsw i64 %132, 1
-  %150 = add i64 %149, %146
-  %151 = icmp eq i64 %146, 0
-  br i1 %151, label %160, label %152
-152:
-  %153 = load i64, ptr %121, align 8
-  %154 = load i64, ptr %123, align 8
-  %155 = or i64 %154, %153
-  %156 = icmp eq i64 %155, 0
-  br i1 %156, label %157, label %160
-157:
-  %158 = load i64, ptr %125, align 8
-  %159 = icmp sgt i64 %158, 1
-  br i1 %159, label %160, label %310
-160:
-  %161 = load i64, ptr %22, align 8
-  %162 = add i64 %161, 8
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i64, ptr %163, align 8
-  %165 = add i64 %161, 24
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i64, ptr %166, align 8
-  %168 = add i64 %161, 16
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = icmp eq i64 %170, 0
-  br i1 %171, label %308, label %172
-172:
-  %173 = add nsw i64 %129, 1
-  br label %174
+  %141 = tail call i64 %122(i64 %137, i64 %139, i64 %106, i64 %110, i64 %107, i64 %109)
+  %142 = icmp sgt i64 %141, %106
+  br i1 %142, label %143, label %144
+143:
+  store i64 %141, ptr %39, align 8
+  br label %400
+144:
+  %145 = load i64, ptr %115, align 8
+  %146 = sub nsw i64 %145, %140
+  %147 = load i64, ptr %123, align 8
+  %148 = add nsw i64 %147, %141
+  %149 = add nsw i64 %148, %146
+  %150 = add nsw i64 %149, %127
+  %151 = add nsw i64 %128, 1
+  %152 = add i64 %151, %148
+  %153 = icmp eq i64 %148, 0
+  br i1 %153, label %162, label %154
+154:
+  %155 = load i64, ptr %117, align 8
+  %156 = load i64, ptr %119, align 8
+  %157 = or i64 %156, %155
+  %158 = icmp eq i64 %157, 0
+  br i1 %158, label %159, label %162
+159:
+  %160 = load i64, ptr %121, align 8
+  %161 = icmp sgt i64 %160, 1
+  br i1 %161, label %162, label %312
+162:
+  %163 = load i64, ptr %22, align 8
+  %164 = add i64 %163, 8
+  %165 = inttoptr i64 %164 to ptr
+  %166 = load i64, ptr %165, align 8
+  %167 = add i64 %163, 24
+  %168 = inttoptr i64 %167 to ptr
+  %169 = load i64, ptr %168, align 8
+  %170 = add i64 %163, 16
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load i64, ptr %171, align 8
+  %173 = icmp eq i64 %172, 0
+  br i1 %173, label %310, label %174
 174:
-  %175 = phi i64 [ %215, %213 ], [ 64, %172 ]
-  %176 = phi i64 [ %214, %213 ], [ %170, %172 ]
-  %177 = and i64 %176, 1
-  %178 = icmp eq i64 %177, 0
-  br i1 %178, label %213, label %179
-179:
-  %180 = load i64, ptr %30, align 8
-  %181 = shl i64 %175, 3
-  %182 = add i64 %180, %181
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i64, ptr %183, align 8
-  %185 = icmp slt i64 %184, 1
-  br i1 %185, label %211, label %186
-186:
-  %187 = add nsw i64 %184, -1
-  %188 = load i64, ptr %29, align 8
-  %189 = load i64, ptr %1, align 8
-  %190 = shl nsw i64 %189, 3
-  %191 = mul nsw i64 %190, %129
-  %192 = add nsw i64 %191, %188
-  %193 = mul nsw i64 %190, %187
-  %194 = add nsw i64 %193, %188
-  %195 = tail call i64 @llvm.smax.i64(i64 %189, i64 0)
-  br label %196
-196:
-  %197 = phi i64 [ 0, %186 ], [ %202, %201 ]
-  %198 = icmp eq i64 %197, %195
-  br i1 %198, label %212, label %201
-199:
-  %200 = icmp ult i64 %206, %209
-  br i1 %200, label %211, label %212
+  %175 = add nsw i64 %125, 1
+  br label %176
+176:
+  %177 = phi i64 [ %172, %174 ], [ %216, %215 ]
+  %178 = phi i64 [ 64, %174 ], [ %217, %215 ]
+  %179 = and i64 %177, 1
+  %180 = icmp eq i64 %179, 0
+  br i1 %180, label %215, label %181
+181:
+  %182 = load i64, ptr %30, align 8
+  %183 = shl i64 %178, 3
+  %184 = add i64 %182, %183
+  %185 = inttoptr i64 %184 to ptr
+  %186 = load i64, ptr %185, align 8
+  %187 = icmp slt i64 %186, 1
+  br i1 %187, label %213, label %188
+188:
+  %189 = add nsw i64 %186, -1
+  %190 = load i64, ptr %29, align 8
+  %191 = load i64, ptr %1, align 8
+  %192 = shl nsw i64 %191, 3
+  %193 = mul nsw i64 %192, %125
+  %194 = add nsw i64 %193, %190
+  %195 = mul nsw i64 %192, %189
+  %196 = add nsw i64 %195, %190
+  %197 = tail call i64 @llvm.smax.i64(i64 %191, i64 0)
+  br label %198
+198:
+  %199 = phi i64 [ 0, %188 ], [ %204, %203 ]
+  %200 = icmp eq i64 %199, %197
+  br i1 %200, label %214, label %203
 201:
-  %202 = add nuw i64 %197, 1
-  %203 = shl i64 %197, 3
-  %204 = add i64 %192, %203
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load i64, ptr %205, align 8
-  %207 = add i64 %194, %203
-  %208 = inttoptr i64 %207 to ptr
-  %209 = load i64, ptr %208, align 8
-  %210 = icmp eq i64 %206, %209
-  br i1 %210, label %196, label %199
-211:
-  store i64 %173, ptr %183, align 8
-  br label %212
-212:
-  store i64 1, ptr %31, align 8
-  br label %213
+  %202 = icmp ult i64 %208, %211
+  br i1 %202, label %213, label %214
+203:
+  %204 = add nuw i64 %199, 1
+  %205 = shl i64 %199, 3
+  %206 = add i64 %194, %205
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i64, ptr %207, align 8
+  %209 = add i64 %196, %205
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load i64, ptr %210, align 8
+  %212 = icmp eq i64 %208, %211
+  br i1 %212, label %198, label %201
 213:
-  %214 = ashr i64 %176, 1
-  %215 = add nuw nsw i64 %175, 1
-  %216 = icmp eq i64 %214, 0
-  br i1 %216, label %308, label %174
-217:
-  %218 = icmp slt i64 %164, 1048577
-  %219 = shl i64 %164, 3
-  %220 = add i64 %219, 1024
-  %221 = select i1 %218, i64 %220, i64 8389632
-  %222 = load i64, ptr %30, align 8
-  %223 = add i64 %222, %221
-  %224 = inttoptr i64 %223 to ptr
-  %225 = load i64, ptr %224, align 8
-  %226 = icmp slt i64 %225, 1
-  br i1 %226, label %252, label %227
-227:
-  %228 = add nsw i64 %225, -1
-  %229 = load i64, ptr %29, align 8
-  %230 = load i64, ptr %1, align 8
-  %231 = shl nsw i64 %230, 3
-  %232 = mul nsw i64 %231, %129
-  %233 = add nsw i64 %232, %229
-  %234 = mul nsw i64 %231, %228
-  %235 = add nsw i64 %234, %229
-  %236 = tail call i64 @llvm.smax.i64(i64 %230, i64 0)
-  br label %237
-237:
-  %238 = phi i64 [ 0, %227 ], [ %243, %242 ]
-  %239 = icmp eq i64 %238, %236
-  br i1 %239, label %254, label %242
-240:
-  %241 = icmp ult i64 %247, %250
-  br i1 %241, label %252, label %254
+  store i64 %175, ptr %185, align 8
+  br label %214
+214:
+  store i64 1, ptr %31, align 8
+  br label %215
+215:
+  %216 = ashr i64 %177, 1
+  %217 = add nuw nsw i64 %178, 1
+  %218 = icmp eq i64 %216, 0
+  br i1 %218, label %310, label %176
+219:
+  %220 = icmp slt i64 %166, 1048577
+  %221 = shl i64 %166, 3
+  %222 = add i64 %221, 1024
+  %223 = select i1 %220, i64 %222, i64 8389632
+  %224 = load i64, ptr %30, align 8
+  %225 = add i64 %224, %223
+  %226 = inttoptr i64 %225 to ptr
+  %227 = load i64, ptr %226, align 8
+  %228 = icmp slt i64 %227, 1
+  br i1 %228, label %254, label %229
+229:
+  %230 = add nsw i64 %227, -1
+  %231 = load i64, ptr %29, align 8
+  %232 = load i64, ptr %1, align 8
+  %233 = shl nsw i64 %232, 3
+  %234 = mul nsw i64 %233, %125
+  %235 = add nsw i64 %234, %231
+  %236 = mul nsw i64 %233, %230
+  %237 = add nsw i64 %236, %231
+  %238 = tail call i64 @llvm.smax.i64(i64 %232, i64 0)
+  br label %239
+239:
+  %240 = phi i64 [ 0, %229 ], [ %245, %244 ]
+  %241 = icmp eq i64 %240, %238
+  br i1 %241, label %256, label %244
 242:
-  %243 = add nuw i64 %238, 1
-  %244 = shl i64 %238, 3
-  %245 = add i64 %233, %244
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load i64, ptr %246, align 8
-  %248 = add i64 %235, %244
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load i64, ptr %249, align 8
-  %251 = icmp eq i64 %247, %250
-  br i1 %251, label %237, label %240
-252:
-  %253 = add nsw i64 %129, 1
-  store i64 %253, ptr %224, align 8
-  br label %254
+  %243 = icmp ult i64 %249, %252
+  br i1 %243, label %254, label %256
+244:
+  %245 = add nuw i64 %240, 1
+  %246 = shl i64 %240, 3
+  %247 = add i64 %235, %246
+  %248 = inttoptr i64 %247 to ptr
+  %249 = load i64, ptr %248, align 8
+  %250 = add i64 %237, %246
+  %251 = inttoptr i64 %250 to ptr
+  %252 = load i64, ptr %251, align 8
+  %253 = icmp eq i64 %249, %252
+  br i1 %253, label %239, label %242
 254:
+  %255 = add nsw i64 %125, 1
+  store i64 %255, ptr %226, align 8
+  br label %256
+256:
   store i64 1, ptr %31, align 8
-  br label %310
-255:
-  %256 = icmp eq i64 %167, 3
-  br i1 %256, label %257, label %266
+  br label %312
 257:
-  %258 = load i64, ptr %33, align 8
-  %259 = load i64, ptr %25, align 8
-  %260 = shl i64 %258, 3
-  %261 = add i64 %260, -8
-  %262 = add i64 %261, %259
-  %263 = inttoptr i64 %262 to ptr
-  %264 = load i64, ptr %263, align 8
-  %265 = add nsw i64 %264, 1
-  store i64 %265, ptr %263, align 8
-  br label %310
-266:
-  %267 = load i64, ptr %32, align 8
-  %268 = icmp eq i64 %267, 0
-  br i1 %268, label %310, label %269
-269:
-  %270 = icmp eq i64 %167, 2
-  %271 = sub i64 0, %167
-  %272 = icmp eq i64 %147, %271
-  %273 = select i1 %270, i1 true, i1 %272
-  br i1 %273, label %274, label %310
-274:
-  %275 = load i64, ptr %30, align 8
-  %276 = add i64 %275, 1024
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load i64, ptr %277, align 8
-  %279 = icmp slt i64 %278, 1
-  br i1 %279, label %305, label %280
-280:
-  %281 = add nsw i64 %278, -1
-  %282 = load i64, ptr %29, align 8
-  %283 = load i64, ptr %1, align 8
-  %284 = shl nsw i64 %283, 3
-  %285 = mul nsw i64 %284, %129
-  %286 = add nsw i64 %285, %282
-  %287 = mul nsw i64 %284, %281
-  %288 = add nsw i64 %287, %282
-  %289 = tail call i64 @llvm.smax.i64(i64 %283, i64 0)
-  br label %290
-290:
-  %291 = phi i64 [ 0, %280 ], [ %296, %295 ]
-  %292 = icmp eq i64 %291, %289
-  br i1 %292, label %307, label %295
-293:
-  %294 = icmp ult i64 %300, %303
-  br i1 %294, label %305, label %307
+  %258 = icmp eq i64 %169, 3
+  br i1 %258, label %259, label %268
+259:
+  %260 = load i64, ptr %33, align 8
+  %261 = load i64, ptr %25, align 8
+  %262 = shl i64 %260, 3
+  %263 = add i64 %262, -8
+  %264 = add i64 %263, %261
+  %265 = inttoptr i64 %264 to ptr
+  %266 = load i64, ptr %265, align 8
+  %267 = add nsw i64 %266, 1
+  store i64 %267, ptr %265, align 8
+  br label %312
+268:
+  %269 = load i64, ptr %32, align 8
+  %270 = icmp eq i64 %269, 0
+  br i1 %270, label %312, label %271
+271:
+  %272 = icmp eq i64 %169, 2
+  %273 = sub i64 0, %169
+  %274 = icmp eq i64 %149, %273
+  %275 = select i1 %272, i1 true, i1 %274
+  br i1 %275, label %276, label %312
+276:
+  %277 = load i64, ptr %30, align 8
+  %278 = add i64 %277, 1024
+  %279 = inttoptr i64 %278 to ptr
+  %280 = load i64, ptr %279, align 8
+  %281 = icmp slt i64 %280, 1
+  br i1 %281, label %307, label %282
+282:
+  %283 = add nsw i64 %280, -1
+  %284 = load i64, ptr %29, align 8
+  %285 = load i64, ptr %1, align 8
+  %286 = shl nsw i64 %285, 3
+  %287 = mul nsw i64 %286, %125
+  %288 = add nsw i64 %287, %284
+  %289 = mul nsw i64 %286, %283
+  %290 = add nsw i64 %289, %284
+  %291 = tail call i64 @llvm.smax.i64(i64 %285, i64 0)
+  br label %292
+292:
+  %293 = phi i64 [ 0, %282 ], [ %298, %297 ]
+  %294 = icmp eq i64 %293, %291
+  br i1 %294, label %309, label %297
 295:
-  %296 = add nuw i64 %291, 1
-  %297 = shl i64 %291, 3
-  %298 = add i64 %286, %297
-  %299 = inttoptr i64 %298 to ptr
-  %300 = load i64, ptr %299, align 8
-  %301 = add i64 %288, %297
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load i64, ptr %302, align 8
-  %304 = icmp eq i64 %300, %303
-  br i1 %304, label %290, label %293
-305:
-  %306 = add nsw i64 %129, 1
-  store i64 %306, ptr %277, align 8
-  br label %307
+  %296 = icmp ult i64 %302, %305
+  br i1 %296, label %307, label %309
+297:
+  %298 = add nuw i64 %293, 1
+  %299 = shl i64 %293, 3
+  %300 = add i64 %288, %299
+  %301 = inttoptr i64 %300 to ptr
+  %302 = load i64, ptr %301, align 8
+  %303 = add i64 %290, %299
+  %304 = inttoptr i64 %303 to ptr
+  %305 = load i64, ptr %304, align 8
+  %306 = icmp eq i64 %302, %305
+  br i1 %306, label %292, label %295
 307:
+  %308 = add nsw i64 %125, 1
+  store i64 %308, ptr %279, align 8
+  br label %309
+309:
   store i64 1, ptr %31, align 8
-  br label %310
-308:
-  %309 = icmp eq i64 %164, 0
-  br i1 %309, label %255, label %217
+  br label %312
 310:
-  %311 = load i64, ptr %34, align 8
-  %312 = icmp eq i64 %311, 0
-  br i1 %312, label %371, label %313
-313:
-  %314 = load i64, ptr %35, align 8
-  %315 = load i64, ptr %36, align 8
-  %316 = load i64, ptr %1, align 8
-  %317 = and i64 %316, 1
-  %318 = icmp eq i64 %317, 0
-  br i1 %318, label %325, label %319
-319:
-  %320 = shl i64 %316, 3
-  %321 = add i64 %135, -8
-  %322 = add i64 %321, %320
-  %323 = inttoptr i64 %322 to ptr
-  %324 = load i64, ptr %323, align 8
-  br label %325
-325:
-  %326 = phi i64 [ %324, %319 ], [ -7046029254386353131, %313 ]
-  %327 = icmp slt i64 %316, 2
-  br i1 %327, label %328, label %337
-328:
-  %329 = phi i64 [ %326, %337 ], [ %326, %325 ], [ %369, %347 ]
-  %330 = mul i64 %329, -2960836687051489901
-  %331 = lshr i64 %330, 49
-  %332 = and i64 %331, %315
-  %333 = shl i64 %316, 3
-  %334 = mul i64 %333, %332
-  %335 = add nsw i64 %334, %314
-  %336 = icmp sgt i64 %316, 3
-  br i1 %336, label %1680, label %1691
-337:
-  %338 = add nsw i64 %316, -1
-  %339 = and i64 %338, -9223372036854775807
-  %340 = icmp eq i64 %339, 1
-  %341 = lshr i64 %338, 1
-  %342 = zext i1 %340 to i64
-  %343 = add nuw nsw i64 %341, %342
-  %344 = icmp eq i64 %343, 0
-  br i1 %344, label %328, label %345
-345:
-  %346 = add i64 %135, 8
-  br label %347
+  %311 = icmp eq i64 %166, 0
+  br i1 %311, label %257, label %219
+312:
+  %313 = load i64, ptr %34, align 8
+  %314 = icmp eq i64 %313, 0
+  br i1 %314, label %373, label %315
+315:
+  %316 = load i64, ptr %35, align 8
+  %317 = load i64, ptr %36, align 8
+  %318 = load i64, ptr %1, align 8
+  %319 = and i64 %318, 1
+  %320 = icmp eq i64 %319, 0
+  br i1 %320, label %327, label %321
+321:
+  %322 = shl i64 %318, 3
+  %323 = add i64 %137, -8
+  %324 = add i64 %323, %322
+  %325 = inttoptr i64 %324 to ptr
+  %326 = load i64, ptr %325, align 8
+  br label %327
+327:
+  %328 = phi i64 [ %326, %321 ], [ -7046029254386353131, %315 ]
+  %329 = icmp slt i64 %318, 2
+  br i1 %329, label %330, label %339
+330:
+  %331 = phi i64 [ %328, %339 ], [ %328, %327 ], [ %371, %349 ]
+  %332 = mul i64 %331, -2960836687051489901
+  %333 = lshr i64 %332, 49
+  %334 = and i64 %333, %317
+  %335 = shl i64 %318, 3
+  %336 = mul i64 %335, %334
+  %337 = add nsw i64 %336, %316
+  %338 = icmp slt i64 %318, 4
+  br i1 %338, label %1694, label %1683
+339:
+  %340 = add nsw i64 %318, -1
+  %341 = and i64 %340, -9223372036854775807
+  %342 = icmp eq i64 %341, 1
+  %343 = lshr i64 %340, 1
+  %344 = zext i1 %342 to i64
+  %345 = add nuw nsw i64 %343, %344
+  %346 = icmp eq i64 %345, 0
+  br i1 %346, label %330, label %347
 347:
-  %348 = phi i64 [ %326, %345 ], [ %369, %347 ]
-  %349 = phi i64 [ %343, %345 ], [ %351, %347 ]
-  %350 = phi i64 [ 0, %345 ], [ %352, %347 ]
-  %351 = add nsw i64 %349, -1
-  %352 = add nuw i64 %350, 2
-  %353 = shl i64 %350, 3
-  %354 = add i64 %353, %135
-  %355 = inttoptr i64 %354 to ptr
-  %356 = load i64, ptr %355, align 8
-  %357 = xor i64 %356, -2960836687051489901
-  %358 = add i64 %346, %353
-  %359 = inttoptr i64 %358 to ptr
-  %360 = load i64, ptr %359, align 8
-  %361 = add i64 %350, -7046029254386353131
-  %362 = xor i64 %360, %361
-  %363 = zext i64 %357 to i128
-  %364 = zext i64 %362 to i128
-  %365 = mul nuw i128 %364, %363
-  %366 = lshr i128 %365, 64
-  %367 = xor i128 %366, %365
-  %368 = trunc i128 %367 to i64
-  %369 = xor i64 %348, %368
-  %370 = icmp samesign ugt i64 %349, 1
-  br i1 %370, label %347, label %328
-371:
-  %372 = phi i64 [ %139, %310 ], [ 0, %1712 ], [ %1796, %1795 ], [ %1793, %1792 ]
-  %373 = trunc i64 %129 to i32
-  %374 = insertelement <24 x i32> poison, i32 %373, i64 0
-  %375 = shufflevector <24 x i32> %374, <24 x i32> poison, <24 x i32> zeroinitializer
-  %376 = shl i64 %130, 2
-  %377 = add i64 %376, %113
-  %378 = inttoptr i64 %377 to ptr
-  store <24 x i32> %375, ptr %378, align 4
-  %379 = add i64 %372, -24
-  %380 = icmp slt i64 %379, 1
-  br i1 %380, label %1922, label %381
-381:
-  %382 = urem i64 %379, 24
-  %383 = icmp ne i64 %382, 0
-  %384 = udiv i64 %379, 24
-  %385 = zext i1 %383 to i64
-  %386 = add nuw nsw i64 %384, %385
-  %387 = icmp eq i64 %386, 0
-  br i1 %387, label %1922, label %388
-388:
-  %389 = phi i64 [ %391, %388 ], [ %386, %381 ]
-  %390 = phi i64 [ %392, %388 ], [ 24, %381 ]
-  %391 = add nsw i64 %389, -1
-  %392 = add i64 %390, 24
-  %393 = add nsw i64 %390, %130
-  %394 = shl i64 %393, 2
-  %395 = add i64 %394, %113
-  %396 = inttoptr i64 %395 to ptr
-  store <24 x i32> %375, ptr %396, align 4
-  %397 = icmp samesign ugt i64 %389, 1
-  br i1 %397, label %388, label %1922
-398:
-  %399 = phi i64 [ %129, %141 ], [ %103, %102 ], [ %1924, %1922 ]
-  %400 = phi i64 [ 4, %141 ], [ 0, %102 ], [ 0, %1922 ]
-  %401 = phi i64 [ %130, %141 ], [ 0, %102 ], [ %1923, %1922 ]
-  %402 = phi i64 [ %131, %141 ], [ 0, %102 ], [ %148, %1922 ]
-  %403 = phi i64 [ %132, %141 ], [ 0, %102 ], [ %150, %1922 ]
-  %404 = load i64, ptr %37, align 8
-  %405 = inttoptr i64 %404 to ptr
-  %406 = load i64, ptr %405, align 8
-  %407 = icmp eq i64 %406, 0
-  br i1 %407, label %409, label %408
-408:
+  %348 = add i64 %137, 8
+  br label %349
+349:
+  %350 = phi i64 [ %328, %347 ], [ %371, %349 ]
+  %351 = phi i64 [ %345, %347 ], [ %353, %349 ]
+  %352 = phi i64 [ 0, %347 ], [ %354, %349 ]
+  %353 = add nsw i64 %351, -1
+  %354 = add nuw i64 %352, 2
+  %355 = shl i64 %352, 3
+  %356 = add i64 %355, %137
+  %357 = inttoptr i64 %356 to ptr
+  %358 = load i64, ptr %357, align 8
+  %359 = xor i64 %358, -2960836687051489901
+  %360 = add i64 %348, %355
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i64, ptr %361, align 8
+  %363 = add i64 %352, -7046029254386353131
+  %364 = xor i64 %362, %363
+  %365 = zext i64 %359 to i128
+  %366 = zext i64 %364 to i128
+  %367 = mul nuw i128 %366, %365
+  %368 = lshr i128 %367, 64
+  %369 = xor i128 %368, %367
+  %370 = trunc i128 %369 to i64
+  %371 = xor i64 %350, %370
+  %372 = icmp samesign ugt i64 %351, 1
+  br i1 %372, label %349, label %330
+373:
+  %374 = phi i64 [ %141, %312 ], [ 0, %1715 ], [ %1796, %1795 ], [ %1799, %1798 ]
+  %375 = trunc i64 %125 to i32
+  %376 = insertelement <24 x i32> poison, i32 %375, i64 0
+  %377 = shufflevector <24 x i32> %376, <24 x i32> poison, <24 x i32> zeroinitializer
+  %378 = shl i64 %126, 2
+  %379 = add i64 %378, %113
+  %380 = inttoptr i64 %379 to ptr
+  store <24 x i32> %377, ptr %380, align 4
+  %381 = add i64 %374, -24
+  %382 = icmp slt i64 %381, 1
+  br i1 %382, label %1925, label %383
+383:
+  %384 = urem i64 %381, 24
+  %385 = icmp ne i64 %384, 0
+  %386 = udiv i64 %381, 24
+  %387 = zext i1 %385 to i64
+  %388 = add nuw nsw i64 %386, %387
+  %389 = icmp eq i64 %388, 0
+  br i1 %389, label %1925, label %390
+390:
+  %391 = phi i64 [ %393, %390 ], [ %388, %383 ]
+  %392 = phi i64 [ %394, %390 ], [ 24, %383 ]
+  %393 = add nsw i64 %391, -1
+  %394 = add i64 %392, 24
+  %395 = add nsw i64 %392, %126
+  %396 = shl i64 %395, 2
+  %397 = add i64 %396, %113
+  %398 = inttoptr i64 %397 to ptr
+  store <24 x i32> %377, ptr %398, align 4
+  %399 = icmp samesign ugt i64 %391, 1
+  br i1 %399, label %390, label %1925
+400:
+  %401 = phi i64 [ %125, %143 ], [ %125, %124 ], [ %1927, %1925 ]
+  %402 = phi i64 [ 4, %143 ], [ 0, %124 ], [ 0, %1925 ]
+  %403 = phi i64 [ %126, %143 ], [ %126, %124 ], [ %1926, %1925 ]
+  %404 = phi i64 [ %127, %143 ], [ %127, %124 ], [ %150, %1925 ]
+  %405 = phi i64 [ %128, %143 ], [ %128, %124 ], [ %152, %1925 ]
+  %406 = load i64, ptr %37, align 8
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load i64, ptr %407, align 8
+  %409 = icmp eq i64 %408, 0
+  br i1 %409, label %411, label %410
+410:
   store i64 0, ptr %40, align 8
-  br label %1935
-409:
-  %410 = load i64, ptr %1, align 8
-  %411 = load i64, ptr %41, align 8
-  %412 = icmp slt i64 %411, %410
-  %413 = icmp sgt i64 %410, 4
-  %414 = or i1 %413, %412
-  br i1 %414, label %418, label %415
-415:
-  %416 = load i64, ptr %42, align 8
-  %417 = icmp eq i64 %416, 0
-  br i1 %417, label %650, label %418
-418:
-  %419 = load i64, ptr %44, align 8
-  %420 = load i64, ptr %47, align 8
-  %421 = load i64, ptr %48, align 8
-  %422 = icmp sgt i64 %411, 4
-  %423 = add i64 %411, -5
-  %424 = icmp ult i64 %423, 8
-  %425 = icmp slt i64 %401, 1
-  br i1 %424, label %426, label %432
-426:
-  br i1 %425, label %1674, label %427
-427:
-  %428 = add nsw i64 %411, -4
-  %429 = shl nuw nsw i64 %428, 2
-  %430 = and i64 %429, 9223372036854775800
-  %431 = shl nuw nsw i64 %428, 3
-  br label %581
-432:
-  br i1 %425, label %1674, label %433
-433:
-  %434 = add nsw i64 %411, -1
-  %435 = icmp slt i64 %411, 2
-  %436 = and i64 %434, -9223372036854775807
-  %437 = icmp eq i64 %436, 1
-  %438 = icmp ugt i64 %434, 1
-  %439 = zext i1 %438 to i64
-  %440 = zext i1 %437 to i64
-  %441 = add nuw nsw i64 %440, %439
-  %442 = and i64 %411, 1
-  %443 = icmp eq i64 %442, 0
-  %444 = shl i64 %434, 3
-  %445 = tail call i64 @llvm.usub.sat.i64(i64 %411, i64 12)
-  %446 = icmp sgt i64 %445, 0
-  %447 = shl nsw i64 %445, 3
-  %448 = sub nsw i64 %411, %445
-  %449 = shl i64 %448, 2
-  %450 = and i64 %449, -8
-  %451 = add i64 %450, -16
-  %452 = shl i64 %411, 3
-  %453 = add i64 %452, -32
-  %454 = icmp eq i64 %441, 0
-  %455 = select i1 %435, i1 true, i1 %454
-  br label %626
-456:
-  br i1 %446, label %457, label %499
-457:
-  %458 = phi i64 [ %497, %457 ], [ 0, %456 ]
-  %459 = phi i64 [ %496, %457 ], [ -7046029254386353131, %456 ]
-  %460 = shl nsw i64 %458, 3
-  %461 = add nsw i64 %460, %631
-  %462 = inttoptr i64 %461 to ptr
-  %463 = load <8 x i32>, ptr %462, align 8
-  %464 = add i64 %461, 32
-  %465 = inttoptr i64 %464 to ptr
-  %466 = load <8 x i32>, ptr %465, align 8
-  %467 = add i64 %461, 64
-  %468 = inttoptr i64 %467 to ptr
-  %469 = load <8 x i32>, ptr %468, align 8
-  %470 = add <8 x i32> %463, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %471 = bitcast <8 x i32> %470 to <4 x i64>
-  %472 = bitcast <8 x i32> %470 to <4 x i64>
-  %473 = and <4 x i64> %472, splat (i64 4294967295)
-  %474 = lshr <4 x i64> %471, splat (i64 32)
-  %475 = mul nuw <4 x i64> %473, %474
-  %476 = add <8 x i32> %466, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %477 = bitcast <8 x i32> %476 to <4 x i64>
-  %478 = bitcast <8 x i32> %476 to <4 x i64>
-  %479 = and <4 x i64> %478, splat (i64 4294967295)
-  %480 = lshr <4 x i64> %477, splat (i64 32)
-  %481 = mul nuw <4 x i64> %479, %480
-  %482 = add <8 x i32> %469, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %483 = bitcast <8 x i32> %482 to <4 x i64>
-  %484 = bitcast <8 x i32> %482 to <4 x i64>
-  %485 = and <4 x i64> %484, splat (i64 4294967295)
-  %486 = lshr <4 x i64> %483, splat (i64 32)
-  %487 = mul nuw <4 x i64> %485, %486
-  %488 = add <4 x i64> %481, %475
-  %489 = add <4 x i64> %488, %487
-  %490 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %489)
-  %491 = xor i64 %490, %459
-  %492 = zext i64 %491 to i128
-  %493 = mul nuw i128 %492, 15485907386658061715
-  %494 = lshr i128 %493, 64
-  %495 = xor i128 %494, %493
-  %496 = trunc i128 %495 to i64
-  %497 = add nuw nsw i64 %458, 12
-  %498 = icmp slt i64 %497, %445
-  br i1 %498, label %457, label %499
-499:
-  %500 = phi i64 [ -7046029254386353131, %456 ], [ %496, %457 ]
-  %501 = add nsw i64 %631, %447
-  %502 = inttoptr i64 %501 to ptr
-  %503 = load <8 x i32>, ptr %502, align 8
-  %504 = add i64 %451, %501
-  %505 = inttoptr i64 %504 to ptr
-  %506 = load <8 x i32>, ptr %505, align 8
-  %507 = add i64 %453, %631
-  %508 = inttoptr i64 %507 to ptr
-  %509 = load <8 x i32>, ptr %508, align 8
-  %510 = add <8 x i32> %503, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %511 = bitcast <8 x i32> %510 to <4 x i64>
-  %512 = bitcast <8 x i32> %510 to <4 x i64>
-  %513 = and <4 x i64> %512, splat (i64 4294967295)
-  %514 = lshr <4 x i64> %511, splat (i64 32)
-  %515 = mul nuw <4 x i64> %513, %514
-  %516 = add <8 x i32> %506, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %517 = bitcast <8 x i32> %516 to <4 x i64>
-  %518 = bitcast <8 x i32> %516 to <4 x i64>
-  %519 = and <4 x i64> %518, splat (i64 4294967295)
-  %520 = lshr <4 x i64> %517, splat (i64 32)
-  %521 = mul nuw <4 x i64> %519, %520
-  %522 = add <8 x i32> %509, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %523 = bitcast <8 x i32> %522 to <4 x i64>
-  %524 = bitcast <8 x i32> %522 to <4 x i64>
-  %525 = and <4 x i64> %524, splat (i64 4294967295)
-  %526 = lshr <4 x i64> %523, splat (i64 32)
-  %527 = mul nuw <4 x i64> %525, %526
-  %528 = add <4 x i64> %521, %515
-  %529 = add <4 x i64> %528, %527
-  %530 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %529)
-  %531 = xor i64 %530, %500
-  %532 = zext i64 %531 to i128
-  %533 = mul nuw i128 %532, 15485907386658061715
-  %534 = lshr i128 %533, 64
-  %535 = xor i128 %534, %533
-  %536 = trunc i128 %535 to i64
-  br label %632
-537:
-  br i1 %455, label %538, label %555
-538:
-  %539 = phi i64 [ -7046029254386353131, %537 ], [ %577, %557 ]
-  br i1 %443, label %545, label %540
+  br label %1932
+411:
+  %412 = load i64, ptr %1, align 8
+  %413 = load i64, ptr %41, align 8
+  %414 = icmp slt i64 %413, %412
+  %415 = icmp sgt i64 %412, 4
+  %416 = or i1 %415, %414
+  br i1 %416, label %420, label %417
+417:
+  %418 = load i64, ptr %42, align 8
+  %419 = icmp eq i64 %418, 0
+  br i1 %419, label %652, label %420
+420:
+  %421 = load i64, ptr %44, align 8
+  %422 = load i64, ptr %47, align 8
+  %423 = load i64, ptr %48, align 8
+  %424 = icmp sgt i64 %413, 4
+  %425 = add i64 %413, -5
+  %426 = icmp ult i64 %425, 8
+  %427 = icmp slt i64 %403, 1
+  br i1 %426, label %428, label %434
+428:
+  br i1 %427, label %1677, label %429
+429:
+  %430 = add nsw i64 %413, -4
+  %431 = shl nuw nsw i64 %430, 2
+  %432 = and i64 %431, 9223372036854775800
+  %433 = shl nuw nsw i64 %430, 3
+  br label %583
+434:
+  br i1 %427, label %1677, label %435
+435:
+  %436 = add nsw i64 %413, -1
+  %437 = icmp slt i64 %413, 2
+  %438 = and i64 %436, -9223372036854775807
+  %439 = icmp eq i64 %438, 1
+  %440 = icmp ugt i64 %436, 1
+  %441 = zext i1 %440 to i64
+  %442 = zext i1 %439 to i64
+  %443 = add nuw nsw i64 %442, %441
+  %444 = and i64 %413, 1
+  %445 = icmp eq i64 %444, 0
+  %446 = shl i64 %436, 3
+  %447 = tail call i64 @llvm.usub.sat.i64(i64 %413, i64 12)
+  %448 = icmp sgt i64 %447, 0
+  %449 = shl nsw i64 %447, 3
+  %450 = sub nsw i64 %413, %447
+  %451 = shl i64 %450, 2
+  %452 = and i64 %451, -8
+  %453 = add i64 %452, -16
+  %454 = shl i64 %413, 3
+  %455 = add i64 %454, -32
+  %456 = icmp eq i64 %443, 0
+  %457 = select i1 %437, i1 true, i1 %456
+  br label %628
+458:
+  br i1 %448, label %459, label %501
+459:
+  %460 = phi i64 [ %498, %459 ], [ -7046029254386353131, %458 ]
+  %461 = phi i64 [ %499, %459 ], [ 0, %458 ]
+  %462 = shl nsw i64 %461, 3
+  %463 = add nsw i64 %462, %633
+  %464 = inttoptr i64 %463 to ptr
+  %465 = load <8 x i32>, ptr %464, align 8
+  %466 = add i64 %463, 32
+  %467 = inttoptr i64 %466 to ptr
+  %468 = load <8 x i32>, ptr %467, align 8
+  %469 = add i64 %463, 64
+  %470 = inttoptr i64 %469 to ptr
+  %471 = load <8 x i32>, ptr %470, align 8
+  %472 = add <8 x i32> %465, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %473 = bitcast <8 x i32> %472 to <4 x i64>
+  %474 = bitcast <8 x i32> %472 to <4 x i64>
+  %475 = and <4 x i64> %474, splat (i64 4294967295)
+  %476 = lshr <4 x i64> %473, splat (i64 32)
+  %477 = mul nuw <4 x i64> %475, %476
+  %478 = add <8 x i32> %468, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %479 = bitcast <8 x i32> %478 to <4 x i64>
+  %480 = bitcast <8 x i32> %478 to <4 x i64>
+  %481 = and <4 x i64> %480, splat (i64 4294967295)
+  %482 = lshr <4 x i64> %479, splat (i64 32)
+  %483 = mul nuw <4 x i64> %481, %482
+  %484 = add <8 x i32> %471, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %485 = bitcast <8 x i32> %484 to <4 x i64>
+  %486 = bitcast <8 x i32> %484 to <4 x i64>
+  %487 = and <4 x i64> %486, splat (i64 4294967295)
+  %488 = lshr <4 x i64> %485, splat (i64 32)
+  %489 = mul nuw <4 x i64> %487, %488
+  %490 = add <4 x i64> %483, %477
+  %491 = add <4 x i64> %490, %489
+  %492 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %491)
+  %493 = xor i64 %492, %460
+  %494 = zext i64 %493 to i128
+  %495 = mul nuw i128 %494, 15485907386658061715
+  %496 = lshr i128 %495, 64
+  %497 = xor i128 %496, %495
+  %498 = trunc i128 %497 to i64
+  %499 = add nuw nsw i64 %461, 12
+  %500 = icmp slt i64 %499, %447
+  br i1 %500, label %459, label %501
+501:
+  %502 = phi i64 [ -7046029254386353131, %458 ], [ %498, %459 ]
+  %503 = add nsw i64 %633, %449
+  %504 = inttoptr i64 %503 to ptr
+  %505 = load <8 x i32>, ptr %504, align 8
+  %506 = add i64 %453, %503
+  %507 = inttoptr i64 %506 to ptr
+  %508 = load <8 x i32>, ptr %507, align 8
+  %509 = add i64 %455, %633
+  %510 = inttoptr i64 %509 to ptr
+  %511 = load <8 x i32>, ptr %510, align 8
+  %512 = add <8 x i32> %505, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %513 = bitcast <8 x i32> %512 to <4 x i64>
+  %514 = bitcast <8 x i32> %512 to <4 x i64>
+  %515 = and <4 x i64> %514, splat (i64 4294967295)
+  %516 = lshr <4 x i64> %513, splat (i64 32)
+  %517 = mul nuw <4 x i64> %515, %516
+  %518 = add <8 x i32> %508, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %519 = bitcast <8 x i32> %518 to <4 x i64>
+  %520 = bitcast <8 x i32> %518 to <4 x i64>
+  %521 = and <4 x i64> %520, splat (i64 4294967295)
+  %522 = lshr <4 x i64> %519, splat (i64 32)
+  %523 = mul nuw <4 x i64> %521, %522
+  %524 = add <8 x i32> %511, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %525 = bitcast <8 x i32> %524 to <4 x i64>
+  %526 = bitcast <8 x i32> %524 to <4 x i64>
+  %527 = and <4 x i64> %526, splat (i64 4294967295)
+  %528 = lshr <4 x i64> %525, splat (i64 32)
+  %529 = mul nuw <4 x i64> %527, %528
+  %530 = add <4 x i64> %523, %517
+  %531 = add <4 x i64> %530, %529
+  %532 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %531)
+  %533 = xor i64 %532, %502
+  %534 = zext i64 %533 to i128
+  %535 = mul nuw i128 %534, 15485907386658061715
+  %536 = lshr i128 %535, 64
+  %537 = xor i128 %536, %535
+  %538 = trunc i128 %537 to i64
+  br label %634
+539:
+  br i1 %457, label %540, label %557
 540:
-  %541 = add i64 %631, %444
-  %542 = inttoptr i64 %541 to ptr
-  %543 = load i64, ptr %542, align 8
-  %544 = xor i64 %543, %539
-  br label %545
-545:
-  %546 = phi i64 [ %544, %540 ], [ %539, %538 ]
-  %547 = lshr i64 %546, 32
-  %548 = xor i64 %547, %546
-  %549 = mul i64 %548, -2960836687051489901
-  %550 = lshr i64 %549, 32
-  %551 = xor i64 %550, %549
-  %552 = mul i64 %551, -2960836687051489901
-  %553 = lshr i64 %552, 32
-  %554 = xor i64 %553, %552
-  br label %632
-555:
-  %556 = add i64 %631, 8
-  br label %557
+  %541 = phi i64 [ -7046029254386353131, %539 ], [ %579, %559 ]
+  br i1 %445, label %547, label %542
+542:
+  %543 = add i64 %633, %446
+  %544 = inttoptr i64 %543 to ptr
+  %545 = load i64, ptr %544, align 8
+  %546 = xor i64 %545, %541
+  br label %547
+547:
+  %548 = phi i64 [ %546, %542 ], [ %541, %540 ]
+  %549 = lshr i64 %548, 32
+  %550 = xor i64 %549, %548
+  %551 = mul i64 %550, -2960836687051489901
+  %552 = lshr i64 %551, 32
+  %553 = xor i64 %552, %551
+  %554 = mul i64 %553, -2960836687051489901
+  %555 = lshr i64 %554, 32
+  %556 = xor i64 %555, %554
+  br label %634
 557:
-  %558 = phi i64 [ -7046029254386353131, %555 ], [ %577, %557 ]
-  %559 = phi i64 [ 0, %555 ], [ %562, %557 ]
-  %560 = phi i64 [ %441, %555 ], [ %561, %557 ]
-  %561 = add nsw i64 %560, -1
-  %562 = add nuw nsw i64 %559, 2
-  %563 = shl i64 %559, 3
-  %564 = add i64 %563, %631
-  %565 = inttoptr i64 %564 to ptr
-  %566 = load i64, ptr %565, align 8
-  %567 = xor i64 %566, -2960836687051489901
-  %568 = add i64 %556, %563
-  %569 = inttoptr i64 %568 to ptr
-  %570 = load i64, ptr %569, align 8
-  %571 = xor i64 %570, %558
-  %572 = zext i64 %567 to i128
-  %573 = zext i64 %571 to i128
-  %574 = mul nuw i128 %573, %572
-  %575 = lshr i128 %574, 64
-  %576 = xor i128 %575, %574
-  %577 = trunc i128 %576 to i64
-  %578 = icmp sgt i64 %560, 1
-  br i1 %578, label %557, label %538
-579:
-  %580 = sub nsw i64 64, %421
-  br label %638
+  %558 = add i64 %633, 8
+  br label %559
+559:
+  %560 = phi i64 [ -7046029254386353131, %557 ], [ %579, %559 ]
+  %561 = phi i64 [ 0, %557 ], [ %564, %559 ]
+  %562 = phi i64 [ %443, %557 ], [ %563, %559 ]
+  %563 = add nsw i64 %562, -1
+  %564 = add nuw nsw i64 %561, 2
+  %565 = shl i64 %561, 3
+  %566 = add i64 %565, %633
+  %567 = inttoptr i64 %566 to ptr
+  %568 = load i64, ptr %567, align 8
+  %569 = xor i64 %568, -2960836687051489901
+  %570 = add i64 %558, %565
+  %571 = inttoptr i64 %570 to ptr
+  %572 = load i64, ptr %571, align 8
+  %573 = xor i64 %572, %560
+  %574 = zext i64 %569 to i128
+  %575 = zext i64 %573 to i128
+  %576 = mul nuw i128 %575, %574
+  %577 = lshr i128 %576, 64
+  %578 = xor i128 %577, %576
+  %579 = trunc i128 %578 to i64
+  %580 = icmp sgt i64 %562, 1
+  br i1 %580, label %559, label %540
 581:
-  %582 = phi i64 [ 0, %427 ], [ %583, %581 ]
-  %583 = add nuw nsw i64 %582, 1
-  %584 = shl i64 %582, 3
-  %585 = mul nsw i64 %584, %410
-  %586 = add nsw i64 %585, %112
-  %587 = inttoptr i64 %586 to ptr
-  %588 = load <8 x i32>, ptr %587, align 8
-  %589 = add i64 %586, %430
-  %590 = inttoptr i64 %589 to ptr
-  %591 = load <8 x i32>, ptr %590, align 8
-  %592 = add i64 %586, %431
-  %593 = inttoptr i64 %592 to ptr
-  %594 = load <8 x i32>, ptr %593, align 8
-  %595 = add <8 x i32> %588, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
-  %596 = bitcast <8 x i32> %595 to <4 x i64>
-  %597 = bitcast <8 x i32> %595 to <4 x i64>
-  %598 = and <4 x i64> %597, splat (i64 4294967295)
-  %599 = lshr <4 x i64> %596, splat (i64 32)
-  %600 = mul nuw <4 x i64> %598, %599
-  %601 = add <8 x i32> %591, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %602 = bitcast <8 x i32> %601 to <4 x i64>
-  %603 = bitcast <8 x i32> %601 to <4 x i64>
-  %604 = and <4 x i64> %603, splat (i64 4294967295)
-  %605 = lshr <4 x i64> %602, splat (i64 32)
-  %606 = mul nuw <4 x i64> %604, %605
-  %607 = add <8 x i32> %594, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %608 = bitcast <8 x i32> %607 to <4 x i64>
-  %609 = bitcast <8 x i32> %607 to <4 x i64>
-  %610 = and <4 x i64> %609, splat (i64 4294967295)
-  %611 = lshr <4 x i64> %608, splat (i64 32)
-  %612 = mul nuw <4 x i64> %610, %611
-  %613 = add <4 x i64> %606, %600
-  %614 = add <4 x i64> %613, %612
-  %615 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %614)
-  %616 = xor i64 %615, -7046029254386353131
-  %617 = zext i64 %616 to i128
-  %618 = mul nuw i128 %617, 15485907386658061715
-  %619 = lshr i128 %618, 64
-  %620 = xor i128 %619, %618
-  %621 = trunc i128 %620 to i64
-  %622 = or i64 %621, 4294967296
-  %623 = add i64 %584, %419
-  %624 = inttoptr i64 %623 to ptr
-  store i64 %622, ptr %624, align 8
-  %625 = icmp eq i64 %583, %401
-  br i1 %625, label %579, label %581
-626:
-  %627 = phi i64 [ 0, %433 ], [ %628, %632 ]
-  %628 = add nuw nsw i64 %627, 1
-  %629 = shl i64 %627, 3
-  %630 = mul nsw i64 %629, %410
-  %631 = add nsw i64 %630, %112
-  br i1 %422, label %456, label %537
-632:
-  %633 = phi i64 [ %536, %499 ], [ %554, %545 ]
-  %634 = or i64 %633, 4294967296
-  %635 = add i64 %629, %419
-  %636 = inttoptr i64 %635 to ptr
-  store i64 %634, ptr %636, align 8
-  %637 = icmp eq i64 %628, %401
-  br i1 %637, label %579, label %626
-638:
-  %639 = phi i64 [ 0, %579 ], [ %640, %638 ]
-  %640 = add nuw nsw i64 %639, 1
-  %641 = shl i64 %639, 3
-  %642 = add i64 %641, %419
-  %643 = inttoptr i64 %642 to ptr
-  %644 = load i64, ptr %643, align 8
-  %645 = lshr i64 %644, %580
-  %646 = shl nsw i64 %645, 6
-  %647 = add nsw i64 %646, %420
-  %648 = inttoptr i64 %647 to ptr
-  tail call void @llvm.prefetch.p0(ptr %648, i32 0, i32 3, i32 1)
-  %649 = icmp eq i64 %640, %401
-  br i1 %649, label %1674, label %638
-650:
-  %651 = load i64, ptr %43, align 8
-  %652 = icmp eq i64 %108, %651
-  br i1 %652, label %657, label %653
-653:
-  %654 = load i64, ptr %34, align 8
-  %655 = icmp eq i64 %654, 0
-  %656 = select i1 %655, i64 %399, i64 %103
-  br label %657
-657:
-  %658 = phi i64 [ %103, %650 ], [ %656, %653 ]
-  %659 = load i64, ptr %44, align 8
-  %660 = load i64, ptr %45, align 8
-  %661 = load i64, ptr %46, align 8
-  %662 = load i64, ptr %36, align 8
-  switch i64 %410, label %1338 [
-    i64 1, label %663
-    i64 2, label %786
-    i64 3, label %949
-    i64 4, label %1138
+  %582 = sub nsw i64 64, %423
+  br label %640
+583:
+  %584 = phi i64 [ 0, %429 ], [ %585, %583 ]
+  %585 = add nuw nsw i64 %584, 1
+  %586 = shl i64 %584, 3
+  %587 = mul nsw i64 %586, %412
+  %588 = add nsw i64 %587, %112
+  %589 = inttoptr i64 %588 to ptr
+  %590 = load <8 x i32>, ptr %589, align 8
+  %591 = add i64 %588, %432
+  %592 = inttoptr i64 %591 to ptr
+  %593 = load <8 x i32>, ptr %592, align 8
+  %594 = add i64 %588, %433
+  %595 = inttoptr i64 %594 to ptr
+  %596 = load <8 x i32>, ptr %595, align 8
+  %597 = add <8 x i32> %590, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %598 = bitcast <8 x i32> %597 to <4 x i64>
+  %599 = bitcast <8 x i32> %597 to <4 x i64>
+  %600 = and <4 x i64> %599, splat (i64 4294967295)
+  %601 = lshr <4 x i64> %598, splat (i64 32)
+  %602 = mul nuw <4 x i64> %600, %601
+  %603 = add <8 x i32> %593, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %604 = bitcast <8 x i32> %603 to <4 x i64>
+  %605 = bitcast <8 x i32> %603 to <4 x i64>
+  %606 = and <4 x i64> %605, splat (i64 4294967295)
+  %607 = lshr <4 x i64> %604, splat (i64 32)
+  %608 = mul nuw <4 x i64> %606, %607
+  %609 = add <8 x i32> %596, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
+  %610 = bitcast <8 x i32> %609 to <4 x i64>
+  %611 = bitcast <8 x i32> %609 to <4 x i64>
+  %612 = and <4 x i64> %611, splat (i64 4294967295)
+  %613 = lshr <4 x i64> %610, splat (i64 32)
+  %614 = mul nuw <4 x i64> %612, %613
+  %615 = add <4 x i64> %608, %602
+  %616 = add <4 x i64> %615, %614
+  %617 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %616)
+  %618 = xor i64 %617, -7046029254386353131
+  %619 = zext i64 %618 to i128
+  %620 = mul nuw i128 %619, 15485907386658061715
+  %621 = lshr i128 %620, 64
+  %622 = xor i128 %621, %620
+  %623 = trunc i128 %622 to i64
+  %624 = or i64 %623, 4294967296
+  %625 = add i64 %586, %421
+  %626 = inttoptr i64 %625 to ptr
+  store i64 %624, ptr %626, align 8
+  %627 = icmp eq i64 %585, %403
+  br i1 %627, label %581, label %583
+628:
+  %629 = phi i64 [ 0, %435 ], [ %630, %634 ]
+  %630 = add nuw nsw i64 %629, 1
+  %631 = shl i64 %629, 3
+  %632 = mul nsw i64 %631, %412
+  %633 = add nsw i64 %632, %112
+  br i1 %424, label %458, label %539
+634:
+  %635 = phi i64 [ %538, %501 ], [ %556, %547 ]
+  %636 = or i64 %635, 4294967296
+  %637 = add i64 %631, %421
+  %638 = inttoptr i64 %637 to ptr
+  store i64 %636, ptr %638, align 8
+  %639 = icmp eq i64 %630, %403
+  br i1 %639, label %581, label %628
+640:
+  %641 = phi i64 [ 0, %581 ], [ %642, %640 ]
+  %642 = add nuw nsw i64 %641, 1
+  %643 = shl i64 %641, 3
+  %644 = add i64 %643, %421
+  %645 = inttoptr i64 %644 to ptr
+  %646 = load i64, ptr %645, align 8
+  %647 = lshr i64 %646, %582
+  %648 = shl nsw i64 %647, 6
+  %649 = add nsw i64 %648, %422
+  %650 = inttoptr i64 %649 to ptr
+  tail call void @llvm.prefetch.p0(ptr %650, i32 0, i32 3, i32 1)
+  %651 = icmp eq i64 %642, %403
+  br i1 %651, label %1677, label %640
+652:
+  %653 = load i64, ptr %43, align 8
+  %654 = icmp eq i64 %108, %653
+  br i1 %654, label %659, label %655
+655:
+  %656 = load i64, ptr %34, align 8
+  %657 = icmp eq i64 %656, 0
+  %658 = select i1 %657, i64 %401, i64 %103
+  br label %659
+659:
+  %660 = phi i64 [ %103, %652 ], [ %658, %655 ]
+  %661 = load i64, ptr %44, align 8
+  %662 = load i64, ptr %45, align 8
+  %663 = load i64, ptr %46, align 8
+  %664 = load i64, ptr %36, align 8
+  switch i64 %412, label %1340 [
+    i64 1, label %665
+    i64 2, label %788
+    i64 3, label %951
+    i64 4, label %1140
   ]
-663:
-  %664 = load i64, ptr %29, align 8
-  %665 = load i64, ptr %47, align 8
-  %666 = load i64, ptr %48, align 8
-  %667 = sub i64 %399, %658
-  %668 = icmp slt i64 %667, 1
-  br i1 %668, label %669, label %716
-669:
-  %670 = icmp sgt i64 %401, 0
-  br i1 %670, label %732, label %1674
+665:
+  %666 = load i64, ptr %29, align 8
+  %667 = load i64, ptr %47, align 8
+  %668 = load i64, ptr %48, align 8
+  %669 = sub i64 %401, %660
+  %670 = icmp slt i64 %669, 1
+  br i1 %670, label %671, label %718
 671:
-  %672 = icmp eq i64 %784, 0
-  br i1 %672, label %713, label %673
+  %672 = icmp sgt i64 %403, 0
+  br i1 %672, label %734, label %1677
 673:
-  %674 = phi i64 [ %711, %673 ], [ %757, %671 ]
-  %675 = phi i64 [ %679, %673 ], [ %784, %671 ]
-  %676 = tail call i64 @llvm.cttz.i64(i64 %675, i1 true)
-  %677 = add nsw i64 %676, %759
-  %678 = add nsw i64 %675, -1
-  %679 = and i64 %678, %675
-  %680 = shl nsw i64 %677, 3
-  %681 = add nsw i64 %680, %112
-  %682 = inttoptr i64 %681 to ptr
-  %683 = load i64, ptr %682, align 8
-  %684 = xor i64 %683, -7046029254386353131
-  %685 = lshr i64 %684, 32
-  %686 = xor i64 %685, %684
-  %687 = mul i64 %686, -2960836687051489901
-  %688 = lshr i64 %687, 32
-  %689 = xor i64 %688, %687
-  %690 = mul i64 %689, -2960836687051489901
-  %691 = lshr i64 %690, 32
-  %692 = xor i64 %691, %690
-  %693 = or i64 %692, 4294967296
-  %694 = shl i64 %674, 3
-  %695 = add i64 %694, %659
-  %696 = inttoptr i64 %695 to ptr
-  store i64 %693, ptr %696, align 8
-  %697 = lshr i64 %693, %755
-  %698 = shl nsw i64 %697, 6
-  %699 = add nsw i64 %698, %665
-  %700 = inttoptr i64 %699 to ptr
-  tail call void @llvm.prefetch.p0(ptr %700, i32 0, i32 3, i32 1)
-  %701 = add nsw i64 %694, %112
-  %702 = load i64, ptr %682, align 8
-  %703 = inttoptr i64 %701 to ptr
-  store i64 %702, ptr %703, align 8
-  %704 = shl i64 %677, 2
-  %705 = add i64 %704, %113
-  %706 = inttoptr i64 %705 to ptr
-  %707 = load i32, ptr %706, align 4
-  %708 = shl i64 %674, 2
-  %709 = add i64 %708, %113
-  %710 = inttoptr i64 %709 to ptr
-  store i32 %707, ptr %710, align 4
-  %711 = add nsw i64 %674, 1
-  %712 = icmp eq i64 %679, 0
-  br i1 %712, label %713, label %673
-713:
-  %714 = phi i64 [ %757, %671 ], [ %757, %756 ], [ %711, %673 ]
-  %715 = icmp samesign ugt i64 %758, 1
-  br i1 %715, label %756, label %1674
-716:
-  %717 = phi i64 [ %719, %716 ], [ %667, %663 ]
-  %718 = phi i64 [ %720, %716 ], [ %658, %663 ]
-  %719 = add nsw i64 %717, -1
-  %720 = add i64 %718, 1
-  %721 = shl nsw i64 %718, 3
-  %722 = add nsw i64 %721, %664
-  %723 = inttoptr i64 %722 to ptr
-  %724 = load i64, ptr %723, align 8
-  %725 = mul i64 %724, -2960836687051489901
-  %726 = lshr i64 %725, 49
-  %727 = and i64 %726, %662
-  %728 = shl nuw nsw i64 %727, 3
-  %729 = add nsw i64 %728, %661
-  %730 = inttoptr i64 %729 to ptr
-  store i64 %724, ptr %730, align 8
-  %731 = icmp samesign ugt i64 %717, 1
-  br i1 %731, label %716, label %669
-732:
-  %733 = phi i64 [ %734, %732 ], [ 0, %669 ]
-  %734 = add nuw nsw i64 %733, 1
-  %735 = shl i64 %733, 3
-  %736 = add nsw i64 %735, %112
-  %737 = inttoptr i64 %736 to ptr
-  %738 = load i64, ptr %737, align 8
-  %739 = mul i64 %738, -2960836687051489901
-  %740 = lshr i64 %739, 49
-  %741 = and i64 %740, %662
-  %742 = shl nuw nsw i64 %741, 3
-  %743 = add nsw i64 %742, %661
-  %744 = add i64 %735, %660
-  %745 = inttoptr i64 %744 to ptr
-  store i64 %743, ptr %745, align 8
-  %746 = icmp eq i64 %401, %734
-  br i1 %746, label %747, label %732
-747:
-  %748 = urem i64 %401, 60
-  %749 = icmp ne i64 %748, 0
-  %750 = udiv i64 %401, 60
-  %751 = zext i1 %749 to i64
-  %752 = add nuw nsw i64 %750, %751
-  %753 = icmp eq i64 %752, 0
-  br i1 %753, label %1674, label %754
-754:
-  %755 = sub nsw i64 64, %666
-  br label %756
+  %674 = phi i64 [ %759, %676 ], [ %759, %758 ], [ %716, %678 ]
+  %675 = icmp samesign ugt i64 %760, 1
+  br i1 %675, label %758, label %1677
+676:
+  %677 = icmp eq i64 %786, 0
+  br i1 %677, label %673, label %678
+678:
+  %679 = phi i64 [ %684, %678 ], [ %786, %676 ]
+  %680 = phi i64 [ %716, %678 ], [ %759, %676 ]
+  %681 = tail call i64 @llvm.cttz.i64(i64 %679, i1 true)
+  %682 = add nsw i64 %681, %761
+  %683 = add nsw i64 %679, -1
+  %684 = and i64 %683, %679
+  %685 = shl nsw i64 %682, 3
+  %686 = add nsw i64 %685, %112
+  %687 = inttoptr i64 %686 to ptr
+  %688 = load i64, ptr %687, align 8
+  %689 = xor i64 %688, -7046029254386353131
+  %690 = lshr i64 %689, 32
+  %691 = xor i64 %690, %689
+  %692 = mul i64 %691, -2960836687051489901
+  %693 = lshr i64 %692, 32
+  %694 = xor i64 %693, %692
+  %695 = mul i64 %694, -2960836687051489901
+  %696 = lshr i64 %695, 32
+  %697 = xor i64 %696, %695
+  %698 = or i64 %697, 4294967296
+  %699 = shl i64 %680, 3
+  %700 = add i64 %699, %661
+  %701 = inttoptr i64 %700 to ptr
+  store i64 %698, ptr %701, align 8
+  %702 = lshr i64 %698, %757
+  %703 = shl nsw i64 %702, 6
+  %704 = add nsw i64 %703, %667
+  %705 = inttoptr i64 %704 to ptr
+  tail call void @llvm.prefetch.p0(ptr %705, i32 0, i32 3, i32 1)
+  %706 = add nsw i64 %699, %112
+  %707 = load i64, ptr %687, align 8
+  %708 = inttoptr i64 %706 to ptr
+  store i64 %707, ptr %708, align 8
+  %709 = shl i64 %682, 2
+  %710 = add i64 %709, %113
+  %711 = inttoptr i64 %710 to ptr
+  %712 = load i32, ptr %711, align 4
+  %713 = shl i64 %680, 2
+  %714 = add i64 %713, %113
+  %715 = inttoptr i64 %714 to ptr
+  store i32 %712, ptr %715, align 4
+  %716 = add nsw i64 %680, 1
+  %717 = icmp eq i64 %684, 0
+  br i1 %717, label %673, label %678
+718:
+  %719 = phi i64 [ %721, %718 ], [ %669, %665 ]
+  %720 = phi i64 [ %722, %718 ], [ %660, %665 ]
+  %721 = add nsw i64 %719, -1
+  %722 = add i64 %720, 1
+  %723 = shl nsw i64 %720, 3
+  %724 = add nsw i64 %723, %666
+  %725 = inttoptr i64 %724 to ptr
+  %726 = load i64, ptr %725, align 8
+  %727 = mul i64 %726, -2960836687051489901
+  %728 = lshr i64 %727, 49
+  %729 = and i64 %728, %664
+  %730 = shl nuw nsw i64 %729, 3
+  %731 = add nsw i64 %730, %663
+  %732 = inttoptr i64 %731 to ptr
+  store i64 %726, ptr %732, align 8
+  %733 = icmp samesign ugt i64 %719, 1
+  br i1 %733, label %718, label %671
+734:
+  %735 = phi i64 [ %736, %734 ], [ 0, %671 ]
+  %736 = add nuw nsw i64 %735, 1
+  %737 = shl i64 %735, 3
+  %738 = add nsw i64 %737, %112
+  %739 = inttoptr i64 %738 to ptr
+  %740 = load i64, ptr %739, align 8
+  %741 = mul i64 %740, -2960836687051489901
+  %742 = lshr i64 %741, 49
+  %743 = and i64 %742, %664
+  %744 = shl nuw nsw i64 %743, 3
+  %745 = add nsw i64 %744, %663
+  %746 = add i64 %737, %662
+  %747 = inttoptr i64 %746 to ptr
+  store i64 %745, ptr %747, align 8
+  %748 = icmp eq i64 %403, %736
+  br i1 %748, label %749, label %734
+749:
+  %750 = urem i64 %403, 60
+  %751 = icmp ne i64 %750, 0
+  %752 = udiv i64 %403, 60
+  %753 = zext i1 %751 to i64
+  %754 = add nuw nsw i64 %752, %753
+  %755 = icmp eq i64 %754, 0
+  br i1 %755, label %1677, label %756
 756:
-  %757 = phi i64 [ 0, %754 ], [ %714, %713 ]
-  %758 = phi i64 [ %752, %754 ], [ %760, %713 ]
-  %759 = phi i64 [ 0, %754 ], [ %761, %713 ]
-  %760 = add nsw i64 %758, -1
-  %761 = add i64 %759, 60
-  %762 = tail call i64 @llvm.smin.i64(i64 %761, i64 %401)
-  %763 = sub i64 %762, %759
-  %764 = icmp slt i64 %763, 1
-  br i1 %764, label %713, label %765
-765:
-  %766 = phi i64 [ %784, %765 ], [ 0, %756 ]
-  %767 = phi i64 [ %769, %765 ], [ %763, %756 ]
-  %768 = phi i64 [ %770, %765 ], [ %759, %756 ]
-  %769 = add nsw i64 %767, -1
-  %770 = add i64 %768, 1
-  %771 = shl i64 %768, 3
-  %772 = add i64 %771, %660
-  %773 = inttoptr i64 %772 to ptr
-  %774 = load i64, ptr %773, align 8
-  %775 = add nsw i64 %771, %112
-  %776 = inttoptr i64 %775 to ptr
-  %777 = load i64, ptr %776, align 8
-  %778 = inttoptr i64 %774 to ptr
+  %757 = sub nsw i64 64, %668
+  br label %758
+758:
+  %759 = phi i64 [ 0, %756 ], [ %674, %673 ]
+  %760 = phi i64 [ %754, %756 ], [ %762, %673 ]
+  %761 = phi i64 [ 0, %756 ], [ %763, %673 ]
+  %762 = add nsw i64 %760, -1
+  %763 = add i64 %761, 60
+  %764 = tail call i64 @llvm.smin.i64(i64 %763, i64 %403)
+  %765 = sub i64 %764, %761
+  %766 = icmp slt i64 %765, 1
+  br i1 %766, label %673, label %767
+767:
+  %768 = phi i64 [ %786, %767 ], [ 0, %758 ]
+  %769 = phi i64 [ %771, %767 ], [ %765, %758 ]
+  %770 = phi i64 [ %772, %767 ], [ %761, %758 ]
+  %771 = add nsw i64 %769, -1
+  %772 = add i64 %770, 1
+  %773 = shl i64 %770, 3
+  %774 = add i64 %773, %662
+  %775 = inttoptr i64 %774 to ptr
+  %776 = load i64, ptr %775, align 8
+  %777 = add nsw i64 %773, %112
+  %778 = inttoptr i64 %777 to ptr
   %779 = load i64, ptr %778, align 8
-  %780 = icmp ne i64 %777, %779
-  %781 = zext i1 %780 to i64
-  store i64 %777, ptr %778, align 8
-  %782 = sub nsw i64 %768, %759
-  %783 = shl nuw i64 %781, %782
-  %784 = or i64 %783, %766
-  %785 = icmp samesign ugt i64 %767, 1
-  br i1 %785, label %765, label %671
-786:
-  %787 = load i64, ptr %29, align 8
-  %788 = load i64, ptr %47, align 8
-  %789 = load i64, ptr %48, align 8
-  %790 = sub i64 %399, %658
-  %791 = icmp slt i64 %790, 1
-  br i1 %791, label %792, label %850
-792:
-  %793 = icmp sgt i64 %401, 0
-  br i1 %793, label %879, label %1674
+  %780 = inttoptr i64 %776 to ptr
+  %781 = load i64, ptr %780, align 8
+  %782 = icmp ne i64 %779, %781
+  %783 = zext i1 %782 to i64
+  store i64 %779, ptr %780, align 8
+  %784 = sub nsw i64 %770, %761
+  %785 = shl nuw i64 %783, %784
+  %786 = or i64 %785, %768
+  %787 = icmp samesign ugt i64 %769, 1
+  br i1 %787, label %767, label %676
+788:
+  %789 = load i64, ptr %29, align 8
+  %790 = load i64, ptr %47, align 8
+  %791 = load i64, ptr %48, align 8
+  %792 = sub i64 %401, %660
+  %793 = icmp slt i64 %792, 1
+  br i1 %793, label %794, label %852
 794:
-  %795 = icmp eq i64 %947, 0
-  br i1 %795, label %847, label %796
+  %795 = icmp sgt i64 %403, 0
+  br i1 %795, label %881, label %1677
 796:
-  %797 = phi i64 [ %845, %796 ], [ %917, %794 ]
-  %798 = phi i64 [ %817, %796 ], [ %947, %794 ]
-  %799 = tail call i64 @llvm.cttz.i64(i64 %798, i1 true)
-  %800 = add nsw i64 %799, %919
-  %801 = shl nsw i64 %800, 4
-  %802 = add nsw i64 %801, %112
-  %803 = add i64 %802, 8
-  %804 = inttoptr i64 %802 to ptr
-  %805 = load i64, ptr %804, align 8
-  %806 = xor i64 %805, -2960836687051489901
-  %807 = inttoptr i64 %803 to ptr
-  %808 = load i64, ptr %807, align 8
-  %809 = xor i64 %808, -7046029254386353131
-  %810 = zext i64 %806 to i128
-  %811 = zext i64 %809 to i128
-  %812 = mul nuw i128 %811, %810
-  %813 = lshr i128 %812, 64
-  %814 = xor i128 %813, %812
-  %815 = trunc i128 %814 to i64
-  %816 = add nsw i64 %798, -1
-  %817 = and i64 %816, %798
-  %818 = lshr i64 %815, 32
-  %819 = xor i64 %818, %815
-  %820 = mul i64 %819, -2960836687051489901
-  %821 = lshr i64 %820, 32
-  %822 = xor i64 %821, %820
-  %823 = mul i64 %822, -2960836687051489901
-  %824 = lshr i64 %823, 32
-  %825 = xor i64 %824, %823
-  %826 = or i64 %825, 4294967296
-  %827 = shl i64 %797, 3
-  %828 = add i64 %827, %659
-  %829 = inttoptr i64 %828 to ptr
-  store i64 %826, ptr %829, align 8
-  %830 = lshr i64 %826, %915
-  %831 = shl nsw i64 %830, 6
-  %832 = add nsw i64 %831, %788
-  %833 = inttoptr i64 %832 to ptr
-  tail call void @llvm.prefetch.p0(ptr %833, i32 0, i32 3, i32 1)
-  %834 = shl nsw i64 %797, 4
-  %835 = add nsw i64 %834, %112
-  %836 = load <2 x i64>, ptr %804, align 8
-  %837 = inttoptr i64 %835 to ptr
-  store <2 x i64> %836, ptr %837, align 8
-  %838 = shl i64 %800, 2
-  %839 = add i64 %838, %113
-  %840 = inttoptr i64 %839 to ptr
-  %841 = load i32, ptr %840, align 4
-  %842 = shl i64 %797, 2
-  %843 = add i64 %842, %113
-  %844 = inttoptr i64 %843 to ptr
-  store i32 %841, ptr %844, align 4
-  %845 = add nsw i64 %797, 1
-  %846 = icmp eq i64 %817, 0
-  br i1 %846, label %847, label %796
-847:
-  %848 = phi i64 [ %917, %794 ], [ %917, %916 ], [ %845, %796 ]
-  %849 = icmp samesign ugt i64 %918, 1
-  br i1 %849, label %916, label %1674
-850:
-  %851 = phi i64 [ %869, %850 ], [ %790, %786 ]
-  %852 = phi i64 [ %870, %850 ], [ %658, %786 ]
-  %853 = shl nsw i64 %852, 4
-  %854 = add nsw i64 %853, %787
-  %855 = add i64 %854, 8
-  %856 = inttoptr i64 %854 to ptr
-  %857 = load i64, ptr %856, align 8
-  %858 = xor i64 %857, -2960836687051489901
-  %859 = inttoptr i64 %855 to ptr
-  %860 = load i64, ptr %859, align 8
-  %861 = xor i64 %860, -7046029254386353131
-  %862 = zext i64 %858 to i128
-  %863 = zext i64 %861 to i128
-  %864 = mul nuw i128 %863, %862
-  %865 = lshr i128 %864, 64
-  %866 = xor i128 %865, %864
-  %867 = trunc i128 %866 to i64
-  %868 = xor i64 %867, -7046029254386353131
-  %869 = add nsw i64 %851, -1
-  %870 = add i64 %852, 1
-  %871 = mul i64 %868, -2960836687051489901
-  %872 = lshr i64 %871, 49
-  %873 = and i64 %872, %662
-  %874 = shl nuw nsw i64 %873, 4
-  %875 = add nsw i64 %874, %661
-  %876 = load <2 x i64>, ptr %856, align 8
-  %877 = inttoptr i64 %875 to ptr
-  store <2 x i64> %876, ptr %877, align 8
-  %878 = icmp samesign ugt i64 %851, 1
-  br i1 %878, label %850, label %792
-879:
-  %880 = phi i64 [ %897, %879 ], [ 0, %792 ]
-  %881 = shl nsw i64 %880, 4
-  %882 = add nsw i64 %881, %112
-  %883 = add i64 %882, 8
-  %884 = inttoptr i64 %882 to ptr
-  %885 = load i64, ptr %884, align 8
-  %886 = xor i64 %885, -2960836687051489901
-  %887 = inttoptr i64 %883 to ptr
-  %888 = load i64, ptr %887, align 8
-  %889 = xor i64 %888, -7046029254386353131
-  %890 = zext i64 %886 to i128
-  %891 = zext i64 %889 to i128
-  %892 = mul nuw i128 %891, %890
-  %893 = lshr i128 %892, 64
-  %894 = xor i128 %893, %892
-  %895 = trunc i128 %894 to i64
-  %896 = xor i64 %895, -7046029254386353131
-  %897 = add nuw nsw i64 %880, 1
-  %898 = mul i64 %896, -2960836687051489901
-  %899 = lshr i64 %898, 49
-  %900 = and i64 %899, %662
-  %901 = shl nuw nsw i64 %900, 4
-  %902 = add nsw i64 %901, %661
-  %903 = shl i64 %880, 3
-  %904 = add i64 %903, %660
-  %905 = inttoptr i64 %904 to ptr
-  store i64 %902, ptr %905, align 8
-  %906 = icmp eq i64 %401, %897
-  br i1 %906, label %907, label %879
-907:
-  %908 = urem i64 %401, 60
-  %909 = icmp ne i64 %908, 0
-  %910 = udiv i64 %401, 60
-  %911 = zext i1 %909 to i64
-  %912 = add nuw nsw i64 %910, %911
-  %913 = icmp eq i64 %912, 0
-  br i1 %913, label %1674, label %914
-914:
-  %915 = sub nsw i64 64, %789
-  br label %916
+  %797 = phi i64 [ %919, %799 ], [ %919, %918 ], [ %850, %801 ]
+  %798 = icmp samesign ugt i64 %920, 1
+  br i1 %798, label %918, label %1677
+799:
+  %800 = icmp eq i64 %949, 0
+  br i1 %800, label %796, label %801
+801:
+  %802 = phi i64 [ %822, %801 ], [ %949, %799 ]
+  %803 = phi i64 [ %850, %801 ], [ %919, %799 ]
+  %804 = tail call i64 @llvm.cttz.i64(i64 %802, i1 true)
+  %805 = add nsw i64 %804, %921
+  %806 = shl nsw i64 %805, 4
+  %807 = add nsw i64 %806, %112
+  %808 = add i64 %807, 8
+  %809 = inttoptr i64 %807 to ptr
+  %810 = load i64, ptr %809, align 8
+  %811 = xor i64 %810, -2960836687051489901
+  %812 = inttoptr i64 %808 to ptr
+  %813 = load i64, ptr %812, align 8
+  %814 = xor i64 %813, -7046029254386353131
+  %815 = zext i64 %811 to i128
+  %816 = zext i64 %814 to i128
+  %817 = mul nuw i128 %816, %815
+  %818 = lshr i128 %817, 64
+  %819 = xor i128 %818, %817
+  %820 = trunc i128 %819 to i64
+  %821 = add nsw i64 %802, -1
+  %822 = and i64 %821, %802
+  %823 = lshr i64 %820, 32
+  %824 = xor i64 %823, %820
+  %825 = mul i64 %824, -2960836687051489901
+  %826 = lshr i64 %825, 32
+  %827 = xor i64 %826, %825
+  %828 = mul i64 %827, -2960836687051489901
+  %829 = lshr i64 %828, 32
+  %830 = xor i64 %829, %828
+  %831 = or i64 %830, 4294967296
+  %832 = shl i64 %803, 3
+  %833 = add i64 %832, %661
+  %834 = inttoptr i64 %833 to ptr
+  store i64 %831, ptr %834, align 8
+  %835 = lshr i64 %831, %917
+  %836 = shl nsw i64 %835, 6
+  %837 = add nsw i64 %836, %790
+  %838 = inttoptr i64 %837 to ptr
+  tail call void @llvm.prefetch.p0(ptr %838, i32 0, i32 3, i32 1)
+  %839 = shl nsw i64 %803, 4
+  %840 = add nsw i64 %839, %112
+  %841 = load <2 x i64>, ptr %809, align 8
+  %842 = inttoptr i64 %840 to ptr
+  store <2 x i64> %841, ptr %842, align 8
+  %843 = shl i64 %805, 2
+  %844 = add i64 %843, %113
+  %845 = inttoptr i64 %844 to ptr
+  %846 = load i32, ptr %845, align 4
+  %847 = shl i64 %803, 2
+  %848 = add i64 %847, %113
+  %849 = inttoptr i64 %848 to ptr
+  store i32 %846, ptr %849, align 4
+  %850 = add nsw i64 %803, 1
+  %851 = icmp eq i64 %822, 0
+  br i1 %851, label %796, label %801
+852:
+  %853 = phi i64 [ %871, %852 ], [ %792, %788 ]
+  %854 = phi i64 [ %872, %852 ], [ %660, %788 ]
+  %855 = shl nsw i64 %854, 4
+  %856 = add nsw i64 %855, %789
+  %857 = add i64 %856, 8
+  %858 = inttoptr i64 %856 to ptr
+  %859 = load i64, ptr %858, align 8
+  %860 = xor i64 %859, -2960836687051489901
+  %861 = inttoptr i64 %857 to ptr
+  %862 = load i64, ptr %861, align 8
+  %863 = xor i64 %862, -7046029254386353131
+  %864 = zext i64 %860 to i128
+  %865 = zext i64 %863 to i128
+  %866 = mul nuw i128 %865, %864
+  %867 = lshr i128 %866, 64
+  %868 = xor i128 %867, %866
+  %869 = trunc i128 %868 to i64
+  %870 = xor i64 %869, -7046029254386353131
+  %871 = add nsw i64 %853, -1
+  %872 = add i64 %854, 1
+  %873 = mul i64 %870, -2960836687051489901
+  %874 = lshr i64 %873, 49
+  %875 = and i64 %874, %664
+  %876 = shl nuw nsw i64 %875, 4
+  %877 = add nsw i64 %876, %663
+  %878 = load <2 x i64>, ptr %858, align 8
+  %879 = inttoptr i64 %877 to ptr
+  store <2 x i64> %878, ptr %879, align 8
+  %880 = icmp samesign ugt i64 %853, 1
+  br i1 %880, label %852, label %794
+881:
+  %882 = phi i64 [ %899, %881 ], [ 0, %794 ]
+  %883 = shl nsw i64 %882, 4
+  %884 = add nsw i64 %883, %112
+  %885 = add i64 %884, 8
+  %886 = inttoptr i64 %884 to ptr
+  %887 = load i64, ptr %886, align 8
+  %888 = xor i64 %887, -2960836687051489901
+  %889 = inttoptr i64 %885 to ptr
+  %890 = load i64, ptr %889, align 8
+  %891 = xor i64 %890, -7046029254386353131
+  %892 = zext i64 %888 to i128
+  %893 = zext i64 %891 to i128
+  %894 = mul nuw i128 %893, %892
+  %895 = lshr i128 %894, 64
+  %896 = xor i128 %895, %894
+  %897 = trunc i128 %896 to i64
+  %898 = xor i64 %897, -7046029254386353131
+  %899 = add nuw nsw i64 %882, 1
+  %900 = mul i64 %898, -2960836687051489901
+  %901 = lshr i64 %900, 49
+  %902 = and i64 %901, %664
+  %903 = shl nuw nsw i64 %902, 4
+  %904 = add nsw i64 %903, %663
+  %905 = shl i64 %882, 3
+  %906 = add i64 %905, %662
+  %907 = inttoptr i64 %906 to ptr
+  store i64 %904, ptr %907, align 8
+  %908 = icmp eq i64 %403, %899
+  br i1 %908, label %909, label %881
+909:
+  %910 = urem i64 %403, 60
+  %911 = icmp ne i64 %910, 0
+  %912 = udiv i64 %403, 60
+  %913 = zext i1 %911 to i64
+  %914 = add nuw nsw i64 %912, %913
+  %915 = icmp eq i64 %914, 0
+  br i1 %915, label %1677, label %916
 916:
-  %917 = phi i64 [ 0, %914 ], [ %848, %847 ]
-  %918 = phi i64 [ %912, %914 ], [ %920, %847 ]
-  %919 = phi i64 [ 0, %914 ], [ %921, %847 ]
-  %920 = add nsw i64 %918, -1
-  %921 = add i64 %919, 60
-  %922 = tail call i64 @llvm.smin.i64(i64 %921, i64 %401)
-  %923 = sub i64 %922, %919
-  %924 = icmp slt i64 %923, 1
-  br i1 %924, label %847, label %925
-925:
-  %926 = phi i64 [ %947, %925 ], [ 0, %916 ]
-  %927 = phi i64 [ %929, %925 ], [ %923, %916 ]
-  %928 = phi i64 [ %930, %925 ], [ %919, %916 ]
-  %929 = add nsw i64 %927, -1
-  %930 = add i64 %928, 1
-  %931 = shl i64 %928, 3
-  %932 = add i64 %931, %660
-  %933 = inttoptr i64 %932 to ptr
-  %934 = load i64, ptr %933, align 8
-  %935 = shl nsw i64 %928, 4
-  %936 = add nsw i64 %935, %112
-  %937 = inttoptr i64 %936 to ptr
-  %938 = load <2 x i64>, ptr %937, align 8
-  %939 = inttoptr i64 %934 to ptr
+  %917 = sub nsw i64 64, %791
+  br label %918
+918:
+  %919 = phi i64 [ 0, %916 ], [ %797, %796 ]
+  %920 = phi i64 [ %914, %916 ], [ %922, %796 ]
+  %921 = phi i64 [ 0, %916 ], [ %923, %796 ]
+  %922 = add nsw i64 %920, -1
+  %923 = add i64 %921, 60
+  %924 = tail call i64 @llvm.smin.i64(i64 %923, i64 %403)
+  %925 = sub i64 %924, %921
+  %926 = icmp slt i64 %925, 1
+  br i1 %926, label %796, label %927
+927:
+  %928 = phi i64 [ %949, %927 ], [ 0, %918 ]
+  %929 = phi i64 [ %931, %927 ], [ %925, %918 ]
+  %930 = phi i64 [ %932, %927 ], [ %921, %918 ]
+  %931 = add nsw i64 %929, -1
+  %932 = add i64 %930, 1
+  %933 = shl i64 %930, 3
+  %934 = add i64 %933, %662
+  %935 = inttoptr i64 %934 to ptr
+  %936 = load i64, ptr %935, align 8
+  %937 = shl nsw i64 %930, 4
+  %938 = add nsw i64 %937, %112
+  %939 = inttoptr i64 %938 to ptr
   %940 = load <2 x i64>, ptr %939, align 8
-  %941 = icmp ne <2 x i64> %938, %940
-  %942 = bitcast <2 x i1> %941 to i2
-  %943 = icmp ne i2 %942, 0
-  %944 = zext i1 %943 to i64
-  store <2 x i64> %938, ptr %939, align 8
-  %945 = sub nsw i64 %928, %919
-  %946 = shl nuw i64 %944, %945
-  %947 = or i64 %946, %926
-  %948 = icmp samesign ugt i64 %927, 1
-  br i1 %948, label %925, label %794
-949:
-  %950 = load i64, ptr %29, align 8
-  %951 = load i64, ptr %47, align 8
-  %952 = load i64, ptr %48, align 8
-  %953 = sub i64 %399, %658
-  %954 = icmp slt i64 %953, 1
-  br i1 %954, label %955, label %1020
-955:
-  %956 = icmp sgt i64 %401, 0
-  br i1 %956, label %1055, label %1674
+  %941 = inttoptr i64 %936 to ptr
+  %942 = load <2 x i64>, ptr %941, align 8
+  %943 = icmp ne <2 x i64> %940, %942
+  %944 = bitcast <2 x i1> %943 to i2
+  %945 = icmp ne i2 %944, 0
+  %946 = zext i1 %945 to i64
+  store <2 x i64> %940, ptr %941, align 8
+  %947 = sub nsw i64 %930, %921
+  %948 = shl nuw i64 %946, %947
+  %949 = or i64 %948, %928
+  %950 = icmp samesign ugt i64 %929, 1
+  br i1 %950, label %927, label %799
+951:
+  %952 = load i64, ptr %29, align 8
+  %953 = load i64, ptr %47, align 8
+  %954 = load i64, ptr %48, align 8
+  %955 = sub i64 %401, %660
+  %956 = icmp slt i64 %955, 1
+  br i1 %956, label %957, label %1022
 957:
-  %958 = icmp eq i64 %1136, 0
-  br i1 %958, label %1017, label %959
+  %958 = icmp sgt i64 %403, 0
+  br i1 %958, label %1057, label %1677
 959:
-  %960 = phi i64 [ %1015, %959 ], [ %1096, %957 ]
-  %961 = phi i64 [ %980, %959 ], [ %1136, %957 ]
-  %962 = tail call i64 @llvm.cttz.i64(i64 %961, i1 true)
-  %963 = add nsw i64 %962, %1098
-  %964 = mul nsw i64 %963, 24
-  %965 = add nsw i64 %964, %112
-  %966 = add i64 %965, 8
-  %967 = inttoptr i64 %965 to ptr
-  %968 = load i64, ptr %967, align 8
-  %969 = xor i64 %968, -2960836687051489901
-  %970 = inttoptr i64 %966 to ptr
-  %971 = load i64, ptr %970, align 8
-  %972 = xor i64 %971, -7046029254386353131
-  %973 = zext i64 %969 to i128
-  %974 = zext i64 %972 to i128
-  %975 = mul nuw i128 %974, %973
-  %976 = lshr i128 %975, 64
-  %977 = xor i128 %976, %975
-  %978 = trunc i128 %977 to i64
-  %979 = add nsw i64 %961, -1
-  %980 = and i64 %979, %961
-  %981 = add i64 %965, 16
-  %982 = inttoptr i64 %981 to ptr
-  %983 = load i64, ptr %982, align 8
-  %984 = xor i64 %983, %978
-  %985 = lshr i64 %984, 32
-  %986 = xor i64 %985, %984
-  %987 = mul i64 %986, -2960836687051489901
-  %988 = lshr i64 %987, 32
-  %989 = xor i64 %988, %987
-  %990 = mul i64 %989, -2960836687051489901
-  %991 = lshr i64 %990, 32
-  %992 = xor i64 %991, %990
-  %993 = or i64 %992, 4294967296
-  %994 = shl i64 %960, 3
-  %995 = add i64 %994, %659
-  %996 = inttoptr i64 %995 to ptr
-  store i64 %993, ptr %996, align 8
-  %997 = lshr i64 %993, %1094
-  %998 = shl nsw i64 %997, 6
-  %999 = add nsw i64 %998, %951
-  %1000 = inttoptr i64 %999 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1000, i32 0, i32 3, i32 1)
-  %1001 = mul nsw i64 %960, 24
-  %1002 = add nsw i64 %1001, %112
-  %1003 = load <2 x i64>, ptr %967, align 8
-  %1004 = inttoptr i64 %1002 to ptr
-  store <2 x i64> %1003, ptr %1004, align 8
-  %1005 = load i64, ptr %982, align 8
-  %1006 = add i64 %1002, 16
-  %1007 = inttoptr i64 %1006 to ptr
-  store i64 %1005, ptr %1007, align 8
-  %1008 = shl i64 %963, 2
-  %1009 = add i64 %1008, %113
-  %1010 = inttoptr i64 %1009 to ptr
-  %1011 = load i32, ptr %1010, align 4
-  %1012 = shl i64 %960, 2
-  %1013 = add i64 %1012, %113
-  %1014 = inttoptr i64 %1013 to ptr
-  store i32 %1011, ptr %1014, align 4
-  %1015 = add nsw i64 %960, 1
-  %1016 = icmp eq i64 %980, 0
-  br i1 %1016, label %1017, label %959
-1017:
-  %1018 = phi i64 [ %1096, %957 ], [ %1096, %1095 ], [ %1015, %959 ]
-  %1019 = icmp samesign ugt i64 %1097, 1
-  br i1 %1019, label %1095, label %1674
-1020:
-  %1021 = phi i64 [ %1042, %1020 ], [ %953, %949 ]
-  %1022 = phi i64 [ %1043, %1020 ], [ %658, %949 ]
-  %1023 = mul nsw i64 %1022, 24
-  %1024 = add nsw i64 %1023, %950
-  %1025 = add i64 %1024, 16
-  %1026 = inttoptr i64 %1025 to ptr
-  %1027 = load i64, ptr %1026, align 8
-  %1028 = add i64 %1024, 8
-  %1029 = inttoptr i64 %1024 to ptr
-  %1030 = load i64, ptr %1029, align 8
-  %1031 = xor i64 %1030, -2960836687051489901
-  %1032 = inttoptr i64 %1028 to ptr
-  %1033 = load i64, ptr %1032, align 8
-  %1034 = xor i64 %1033, -7046029254386353131
-  %1035 = zext i64 %1031 to i128
-  %1036 = zext i64 %1034 to i128
-  %1037 = mul nuw i128 %1036, %1035
-  %1038 = lshr i128 %1037, 64
-  %1039 = xor i128 %1038, %1037
-  %1040 = trunc i128 %1039 to i64
-  %1041 = xor i64 %1027, %1040
-  %1042 = add nsw i64 %1021, -1
-  %1043 = add i64 %1022, 1
-  %1044 = mul i64 %1041, -2960836687051489901
-  %1045 = lshr i64 %1044, 49
-  %1046 = and i64 %1045, %662
-  %1047 = mul nuw nsw i64 %1046, 24
-  %1048 = add nsw i64 %1047, %661
-  %1049 = load <2 x i64>, ptr %1029, align 8
-  %1050 = inttoptr i64 %1048 to ptr
-  store <2 x i64> %1049, ptr %1050, align 8
-  %1051 = load i64, ptr %1026, align 8
-  %1052 = add i64 %1048, 16
-  %1053 = inttoptr i64 %1052 to ptr
-  store i64 %1051, ptr %1053, align 8
-  %1054 = icmp samesign ugt i64 %1021, 1
-  br i1 %1054, label %1020, label %955
-1055:
-  %1056 = phi i64 [ %1076, %1055 ], [ 0, %955 ]
-  %1057 = mul nuw nsw i64 %1056, 24
-  %1058 = add nsw i64 %1057, %112
-  %1059 = add i64 %1058, 16
-  %1060 = inttoptr i64 %1059 to ptr
-  %1061 = load i64, ptr %1060, align 8
-  %1062 = add i64 %1058, 8
-  %1063 = inttoptr i64 %1058 to ptr
-  %1064 = load i64, ptr %1063, align 8
-  %1065 = xor i64 %1064, -2960836687051489901
-  %1066 = inttoptr i64 %1062 to ptr
-  %1067 = load i64, ptr %1066, align 8
-  %1068 = xor i64 %1067, -7046029254386353131
-  %1069 = zext i64 %1065 to i128
-  %1070 = zext i64 %1068 to i128
-  %1071 = mul nuw i128 %1070, %1069
-  %1072 = lshr i128 %1071, 64
-  %1073 = xor i128 %1072, %1071
-  %1074 = trunc i128 %1073 to i64
-  %1075 = xor i64 %1061, %1074
-  %1076 = add nuw nsw i64 %1056, 1
-  %1077 = mul i64 %1075, -2960836687051489901
-  %1078 = lshr i64 %1077, 49
-  %1079 = and i64 %1078, %662
-  %1080 = mul nuw nsw i64 %1079, 24
-  %1081 = add nsw i64 %1080, %661
-  %1082 = shl i64 %1056, 3
-  %1083 = add i64 %1082, %660
-  %1084 = inttoptr i64 %1083 to ptr
-  store i64 %1081, ptr %1084, align 8
-  %1085 = icmp eq i64 %401, %1076
-  br i1 %1085, label %1086, label %1055
-1086:
-  %1087 = urem i64 %401, 60
-  %1088 = icmp ne i64 %1087, 0
-  %1089 = udiv i64 %401, 60
-  %1090 = zext i1 %1088 to i64
-  %1091 = add nuw nsw i64 %1089, %1090
-  %1092 = icmp eq i64 %1091, 0
-  br i1 %1092, label %1674, label %1093
-1093:
-  %1094 = sub nsw i64 64, %952
-  br label %1095
+  %960 = phi i64 [ %1098, %962 ], [ %1098, %1097 ], [ %1020, %964 ]
+  %961 = icmp samesign ugt i64 %1099, 1
+  br i1 %961, label %1097, label %1677
+962:
+  %963 = icmp eq i64 %1138, 0
+  br i1 %963, label %959, label %964
+964:
+  %965 = phi i64 [ %985, %964 ], [ %1138, %962 ]
+  %966 = phi i64 [ %1020, %964 ], [ %1098, %962 ]
+  %967 = tail call i64 @llvm.cttz.i64(i64 %965, i1 true)
+  %968 = add nsw i64 %967, %1100
+  %969 = mul nsw i64 %968, 24
+  %970 = add nsw i64 %969, %112
+  %971 = add i64 %970, 8
+  %972 = inttoptr i64 %970 to ptr
+  %973 = load i64, ptr %972, align 8
+  %974 = xor i64 %973, -2960836687051489901
+  %975 = inttoptr i64 %971 to ptr
+  %976 = load i64, ptr %975, align 8
+  %977 = xor i64 %976, -7046029254386353131
+  %978 = zext i64 %974 to i128
+  %979 = zext i64 %977 to i128
+  %980 = mul nuw i128 %979, %978
+  %981 = lshr i128 %980, 64
+  %982 = xor i128 %981, %980
+  %983 = trunc i128 %982 to i64
+  %984 = add nsw i64 %965, -1
+  %985 = and i64 %984, %965
+  %986 = add i64 %970, 16
+  %987 = inttoptr i64 %986 to ptr
+  %988 = load i64, ptr %987, align 8
+  %989 = xor i64 %988, %983
+  %990 = lshr i64 %989, 32
+  %991 = xor i64 %990, %989
+  %992 = mul i64 %991, -2960836687051489901
+  %993 = lshr i64 %992, 32
+  %994 = xor i64 %993, %992
+  %995 = mul i64 %994, -2960836687051489901
+  %996 = lshr i64 %995, 32
+  %997 = xor i64 %996, %995
+  %998 = or i64 %997, 4294967296
+  %999 = shl i64 %966, 3
+  %1000 = add i64 %999, %661
+  %1001 = inttoptr i64 %1000 to ptr
+  store i64 %998, ptr %1001, align 8
+  %1002 = lshr i64 %998, %1096
+  %1003 = shl nsw i64 %1002, 6
+  %1004 = add nsw i64 %1003, %953
+  %1005 = inttoptr i64 %1004 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1005, i32 0, i32 3, i32 1)
+  %1006 = mul nsw i64 %966, 24
+  %1007 = add nsw i64 %1006, %112
+  %1008 = load <2 x i64>, ptr %972, align 8
+  %1009 = inttoptr i64 %1007 to ptr
+  store <2 x i64> %1008, ptr %1009, align 8
+  %1010 = load i64, ptr %987, align 8
+  %1011 = add i64 %1007, 16
+  %1012 = inttoptr i64 %1011 to ptr
+  store i64 %1010, ptr %1012, align 8
+  %1013 = shl i64 %968, 2
+  %1014 = add i64 %1013, %113
+  %1015 = inttoptr i64 %1014 to ptr
+  %1016 = load i32, ptr %1015, align 4
+  %1017 = shl i64 %966, 2
+  %1018 = add i64 %1017, %113
+  %1019 = inttoptr i64 %1018 to ptr
+  store i32 %1016, ptr %1019, align 4
+  %1020 = add nsw i64 %966, 1
+  %1021 = icmp eq i64 %985, 0
+  br i1 %1021, label %959, label %964
+1022:
+  %1023 = phi i64 [ %1044, %1022 ], [ %955, %951 ]
+  %1024 = phi i64 [ %1045, %1022 ], [ %660, %951 ]
+  %1025 = mul nsw i64 %1024, 24
+  %1026 = add nsw i64 %1025, %952
+  %1027 = add i64 %1026, 16
+  %1028 = inttoptr i64 %1027 to ptr
+  %1029 = load i64, ptr %1028, align 8
+  %1030 = add i64 %1026, 8
+  %1031 = inttoptr i64 %1026 to ptr
+  %1032 = load i64, ptr %1031, align 8
+  %1033 = xor i64 %1032, -2960836687051489901
+  %1034 = inttoptr i64 %1030 to ptr
+  %1035 = load i64, ptr %1034, align 8
+  %1036 = xor i64 %1035, -7046029254386353131
+  %1037 = zext i64 %1033 to i128
+  %1038 = zext i64 %1036 to i128
+  %1039 = mul nuw i128 %1038, %1037
+  %1040 = lshr i128 %1039, 64
+  %1041 = xor i128 %1040, %1039
+  %1042 = trunc i128 %1041 to i64
+  %1043 = xor i64 %1029, %1042
+  %1044 = add nsw i64 %1023, -1
+  %1045 = add i64 %1024, 1
+  %1046 = mul i64 %1043, -2960836687051489901
+  %1047 = lshr i64 %1046, 49
+  %1048 = and i64 %1047, %664
+  %1049 = mul nuw nsw i64 %1048, 24
+  %1050 = add nsw i64 %1049, %663
+  %1051 = load <2 x i64>, ptr %1031, align 8
+  %1052 = inttoptr i64 %1050 to ptr
+  store <2 x i64> %1051, ptr %1052, align 8
+  %1053 = load i64, ptr %1028, align 8
+  %1054 = add i64 %1050, 16
+  %1055 = inttoptr i64 %1054 to ptr
+  store i64 %1053, ptr %1055, align 8
+  %1056 = icmp samesign ugt i64 %1023, 1
+  br i1 %1056, label %1022, label %957
+1057:
+  %1058 = phi i64 [ %1078, %1057 ], [ 0, %957 ]
+  %1059 = mul nuw nsw i64 %1058, 24
+  %1060 = add nsw i64 %1059, %112
+  %1061 = add i64 %1060, 16
+  %1062 = inttoptr i64 %1061 to ptr
+  %1063 = load i64, ptr %1062, align 8
+  %1064 = add i64 %1060, 8
+  %1065 = inttoptr i64 %1060 to ptr
+  %1066 = load i64, ptr %1065, align 8
+  %1067 = xor i64 %1066, -2960836687051489901
+  %1068 = inttoptr i64 %1064 to ptr
+  %1069 = load i64, ptr %1068, align 8
+  %1070 = xor i64 %1069, -7046029254386353131
+  %1071 = zext i64 %1067 to i128
+  %1072 = zext i64 %1070 to i128
+  %1073 = mul nuw i128 %1072, %1071
+  %1074 = lshr i128 %1073, 64
+  %1075 = xor i128 %1074, %1073
+  %1076 = trunc i128 %1075 to i64
+  %1077 = xor i64 %1063, %1076
+  %1078 = add nuw nsw i64 %1058, 1
+  %1079 = mul i64 %1077, -2960836687051489901
+  %1080 = lshr i64 %1079, 49
+  %1081 = and i64 %1080, %664
+  %1082 = mul nuw nsw i64 %1081, 24
+  %1083 = add nsw i64 %1082, %663
+  %1084 = shl i64 %1058, 3
+  %1085 = add i64 %1084, %662
+  %1086 = inttoptr i64 %1085 to ptr
+  store i64 %1083, ptr %1086, align 8
+  %1087 = icmp eq i64 %403, %1078
+  br i1 %1087, label %1088, label %1057
+1088:
+  %1089 = urem i64 %403, 60
+  %1090 = icmp ne i64 %1089, 0
+  %1091 = udiv i64 %403, 60
+  %1092 = zext i1 %1090 to i64
+  %1093 = add nuw nsw i64 %1091, %1092
+  %1094 = icmp eq i64 %1093, 0
+  br i1 %1094, label %1677, label %1095
 1095:
-  %1096 = phi i64 [ 0, %1093 ], [ %1018, %1017 ]
-  %1097 = phi i64 [ %1091, %1093 ], [ %1099, %1017 ]
-  %1098 = phi i64 [ 0, %1093 ], [ %1100, %1017 ]
-  %1099 = add nsw i64 %1097, -1
-  %1100 = add i64 %1098, 60
-  %1101 = tail call i64 @llvm.smin.i64(i64 %1100, i64 %401)
-  %1102 = sub i64 %1101, %1098
-  %1103 = icmp slt i64 %1102, 1
-  br i1 %1103, label %1017, label %1104
-1104:
-  %1105 = phi i64 [ %1136, %1104 ], [ 0, %1095 ]
-  %1106 = phi i64 [ %1108, %1104 ], [ %1102, %1095 ]
-  %1107 = phi i64 [ %1109, %1104 ], [ %1098, %1095 ]
-  %1108 = add nsw i64 %1106, -1
-  %1109 = add i64 %1107, 1
-  %1110 = shl i64 %1107, 3
-  %1111 = add i64 %1110, %660
-  %1112 = inttoptr i64 %1111 to ptr
-  %1113 = load i64, ptr %1112, align 8
-  %1114 = mul nsw i64 %1107, 24
-  %1115 = add nsw i64 %1114, %112
-  %1116 = inttoptr i64 %1115 to ptr
-  %1117 = load <2 x i64>, ptr %1116, align 8
-  %1118 = inttoptr i64 %1113 to ptr
+  %1096 = sub nsw i64 64, %954
+  br label %1097
+1097:
+  %1098 = phi i64 [ 0, %1095 ], [ %960, %959 ]
+  %1099 = phi i64 [ %1093, %1095 ], [ %1101, %959 ]
+  %1100 = phi i64 [ 0, %1095 ], [ %1102, %959 ]
+  %1101 = add nsw i64 %1099, -1
+  %1102 = add i64 %1100, 60
+  %1103 = tail call i64 @llvm.smin.i64(i64 %1102, i64 %403)
+  %1104 = sub i64 %1103, %1100
+  %1105 = icmp slt i64 %1104, 1
+  br i1 %1105, label %959, label %1106
+1106:
+  %1107 = phi i64 [ %1138, %1106 ], [ 0, %1097 ]
+  %1108 = phi i64 [ %1110, %1106 ], [ %1104, %1097 ]
+  %1109 = phi i64 [ %1111, %1106 ], [ %1100, %1097 ]
+  %1110 = add nsw i64 %1108, -1
+  %1111 = add i64 %1109, 1
+  %1112 = shl i64 %1109, 3
+  %1113 = add i64 %1112, %662
+  %1114 = inttoptr i64 %1113 to ptr
+  %1115 = load i64, ptr %1114, align 8
+  %1116 = mul nsw i64 %1109, 24
+  %1117 = add nsw i64 %1116, %112
+  %1118 = inttoptr i64 %1117 to ptr
   %1119 = load <2 x i64>, ptr %1118, align 8
-  %1120 = icmp ne <2 x i64> %1117, %1119
-  %1121 = bitcast <2 x i1> %1120 to i2
-  %1122 = add i64 %1115, 16
-  %1123 = inttoptr i64 %1122 to ptr
-  %1124 = load i64, ptr %1123, align 8
-  %1125 = add i64 %1113, 16
-  %1126 = inttoptr i64 %1125 to ptr
-  %1127 = load i64, ptr %1126, align 8
-  %1128 = icmp ne i64 %1124, %1127
-  %1129 = zext i1 %1128 to i2
-  %1130 = or i2 %1129, %1121
-  %1131 = icmp ne i2 %1130, 0
-  %1132 = zext i1 %1131 to i64
-  store <2 x i64> %1117, ptr %1118, align 8
-  %1133 = load i64, ptr %1123, align 8
-  store i64 %1133, ptr %1126, align 8
-  %1134 = sub nsw i64 %1107, %1098
-  %1135 = shl nuw i64 %1132, %1134
-  %1136 = or i64 %1135, %1105
-  %1137 = icmp samesign ugt i64 %1106, 1
-  br i1 %1137, label %1104, label %957
-1138:
-  %1139 = load i64, ptr %29, align 8
-  %1140 = load i64, ptr %47, align 8
-  %1141 = load i64, ptr %48, align 8
-  %1142 = sub i64 %399, %658
-  %1143 = icmp slt i64 %1142, 1
-  br i1 %1143, label %1180, label %1292
-1144:
-  %1145 = add nsw i64 %1293, -1
-  %1146 = add i64 %1294, 1
-  %1147 = mul i64 %1178, -2960836687051489901
-  %1148 = lshr i64 %1147, 49
-  %1149 = and i64 %1148, %662
-  %1150 = shl nuw nsw i64 %1149, 5
-  %1151 = add nsw i64 %1150, %661
-  %1152 = inttoptr i64 %1296 to ptr
-  %1153 = load <4 x i64>, ptr %1152, align 8
-  %1154 = inttoptr i64 %1151 to ptr
-  store <4 x i64> %1153, ptr %1154, align 8
-  %1155 = icmp sgt i64 %1293, 1
-  br i1 %1155, label %1292, label %1180
-1156:
-  %1157 = phi i64 [ -7046029254386353131, %1292 ], [ %1178, %1156 ]
-  %1158 = phi i64 [ 2, %1292 ], [ %1160, %1156 ]
-  %1159 = phi i64 [ 0, %1292 ], [ %1161, %1156 ]
-  %1160 = add nsw i64 %1158, -1
-  %1161 = add nuw nsw i64 %1159, 2
-  %1162 = shl i64 %1159, 3
-  %1163 = add i64 %1162, %1296
-  %1164 = inttoptr i64 %1163 to ptr
-  %1165 = load i64, ptr %1164, align 8
-  %1166 = xor i64 %1165, -2960836687051489901
-  %1167 = add i64 %1297, %1162
-  %1168 = inttoptr i64 %1167 to ptr
-  %1169 = load i64, ptr %1168, align 8
-  %1170 = add nuw nsw i64 %1159, -7046029254386353131
-  %1171 = xor i64 %1169, %1170
-  %1172 = zext i64 %1166 to i128
-  %1173 = zext i64 %1171 to i128
-  %1174 = mul nuw i128 %1173, %1172
-  %1175 = lshr i128 %1174, 64
-  %1176 = xor i128 %1175, %1174
-  %1177 = trunc i128 %1176 to i64
-  %1178 = xor i64 %1157, %1177
-  %1179 = icmp samesign ugt i64 %1158, 1
-  br i1 %1179, label %1156, label %1144
-1180:
-  %1181 = icmp sgt i64 %401, 0
-  br i1 %1181, label %1298, label %1674
+  %1120 = inttoptr i64 %1115 to ptr
+  %1121 = load <2 x i64>, ptr %1120, align 8
+  %1122 = icmp ne <2 x i64> %1119, %1121
+  %1123 = bitcast <2 x i1> %1122 to i2
+  %1124 = add i64 %1117, 16
+  %1125 = inttoptr i64 %1124 to ptr
+  %1126 = load i64, ptr %1125, align 8
+  %1127 = add i64 %1115, 16
+  %1128 = inttoptr i64 %1127 to ptr
+  %1129 = load i64, ptr %1128, align 8
+  %1130 = icmp ne i64 %1126, %1129
+  %1131 = zext i1 %1130 to i2
+  %1132 = or i2 %1131, %1123
+  %1133 = icmp ne i2 %1132, 0
+  %1134 = zext i1 %1133 to i64
+  store <2 x i64> %1119, ptr %1120, align 8
+  %1135 = load i64, ptr %1125, align 8
+  store i64 %1135, ptr %1128, align 8
+  %1136 = sub nsw i64 %1109, %1100
+  %1137 = shl nuw i64 %1134, %1136
+  %1138 = or i64 %1137, %1107
+  %1139 = icmp samesign ugt i64 %1108, 1
+  br i1 %1139, label %1106, label %962
+1140:
+  %1141 = load i64, ptr %29, align 8
+  %1142 = load i64, ptr %47, align 8
+  %1143 = load i64, ptr %48, align 8
+  %1144 = sub i64 %401, %660
+  %1145 = icmp slt i64 %1144, 1
+  br i1 %1145, label %1182, label %1294
+1146:
+  %1147 = add nsw i64 %1295, -1
+  %1148 = add i64 %1296, 1
+  %1149 = mul i64 %1180, -2960836687051489901
+  %1150 = lshr i64 %1149, 49
+  %1151 = and i64 %1150, %664
+  %1152 = shl nuw nsw i64 %1151, 5
+  %1153 = add nsw i64 %1152, %663
+  %1154 = inttoptr i64 %1298 to ptr
+  %1155 = load <4 x i64>, ptr %1154, align 8
+  %1156 = inttoptr i64 %1153 to ptr
+  store <4 x i64> %1155, ptr %1156, align 8
+  %1157 = icmp sgt i64 %1295, 1
+  br i1 %1157, label %1294, label %1182
+1158:
+  %1159 = phi i64 [ -7046029254386353131, %1294 ], [ %1180, %1158 ]
+  %1160 = phi i64 [ 2, %1294 ], [ %1162, %1158 ]
+  %1161 = phi i64 [ 0, %1294 ], [ %1163, %1158 ]
+  %1162 = add nsw i64 %1160, -1
+  %1163 = add nuw nsw i64 %1161, 2
+  %1164 = shl i64 %1161, 3
+  %1165 = add i64 %1164, %1298
+  %1166 = inttoptr i64 %1165 to ptr
+  %1167 = load i64, ptr %1166, align 8
+  %1168 = xor i64 %1167, -2960836687051489901
+  %1169 = add i64 %1299, %1164
+  %1170 = inttoptr i64 %1169 to ptr
+  %1171 = load i64, ptr %1170, align 8
+  %1172 = add nuw nsw i64 %1161, -7046029254386353131
+  %1173 = xor i64 %1171, %1172
+  %1174 = zext i64 %1168 to i128
+  %1175 = zext i64 %1173 to i128
+  %1176 = mul nuw i128 %1175, %1174
+  %1177 = lshr i128 %1176, 64
+  %1178 = xor i128 %1177, %1176
+  %1179 = trunc i128 %1178 to i64
+  %1180 = xor i64 %1159, %1179
+  %1181 = icmp samesign ugt i64 %1160, 1
+  br i1 %1181, label %1158, label %1146
 1182:
-  %1183 = add nuw nsw i64 %1299, 1
-  %1184 = mul i64 %1215, -2960836687051489901
-  %1185 = lshr i64 %1184, 49
-  %1186 = and i64 %1185, %662
-  %1187 = shl nuw nsw i64 %1186, 5
-  %1188 = add nsw i64 %1187, %661
-  %1189 = shl i64 %1299, 3
-  %1190 = add i64 %1189, %660
-  %1191 = inttoptr i64 %1190 to ptr
-  store i64 %1188, ptr %1191, align 8
-  %1192 = icmp eq i64 %401, %1183
-  br i1 %1192, label %1217, label %1298
-1193:
-  %1194 = phi i64 [ -7046029254386353131, %1298 ], [ %1215, %1193 ]
-  %1195 = phi i64 [ 2, %1298 ], [ %1197, %1193 ]
-  %1196 = phi i64 [ 0, %1298 ], [ %1198, %1193 ]
-  %1197 = add nsw i64 %1195, -1
-  %1198 = add nuw nsw i64 %1196, 2
-  %1199 = shl i64 %1196, 3
-  %1200 = add i64 %1199, %1301
-  %1201 = inttoptr i64 %1200 to ptr
-  %1202 = load i64, ptr %1201, align 8
-  %1203 = xor i64 %1202, -2960836687051489901
-  %1204 = add i64 %1302, %1199
-  %1205 = inttoptr i64 %1204 to ptr
-  %1206 = load i64, ptr %1205, align 8
-  %1207 = add nuw nsw i64 %1196, -7046029254386353131
-  %1208 = xor i64 %1206, %1207
-  %1209 = zext i64 %1203 to i128
-  %1210 = zext i64 %1208 to i128
-  %1211 = mul nuw i128 %1210, %1209
-  %1212 = lshr i128 %1211, 64
-  %1213 = xor i128 %1212, %1211
-  %1214 = trunc i128 %1213 to i64
-  %1215 = xor i64 %1194, %1214
-  %1216 = icmp samesign ugt i64 %1195, 1
-  br i1 %1216, label %1193, label %1182
-1217:
-  %1218 = urem i64 %401, 60
-  %1219 = icmp ne i64 %1218, 0
-  %1220 = udiv i64 %401, 60
-  %1221 = zext i1 %1219 to i64
-  %1222 = add nuw nsw i64 %1220, %1221
-  %1223 = icmp eq i64 %1222, 0
-  br i1 %1223, label %1674, label %1303
-1224:
-  %1225 = icmp eq i64 %1336, 0
-  br i1 %1225, label %1289, label %1226
+  %1183 = icmp sgt i64 %403, 0
+  br i1 %1183, label %1300, label %1677
+1184:
+  %1185 = add nuw nsw i64 %1301, 1
+  %1186 = mul i64 %1217, -2960836687051489901
+  %1187 = lshr i64 %1186, 49
+  %1188 = and i64 %1187, %664
+  %1189 = shl nuw nsw i64 %1188, 5
+  %1190 = add nsw i64 %1189, %663
+  %1191 = shl i64 %1301, 3
+  %1192 = add i64 %1191, %662
+  %1193 = inttoptr i64 %1192 to ptr
+  store i64 %1190, ptr %1193, align 8
+  %1194 = icmp eq i64 %403, %1185
+  br i1 %1194, label %1219, label %1300
+1195:
+  %1196 = phi i64 [ -7046029254386353131, %1300 ], [ %1217, %1195 ]
+  %1197 = phi i64 [ 2, %1300 ], [ %1199, %1195 ]
+  %1198 = phi i64 [ 0, %1300 ], [ %1200, %1195 ]
+  %1199 = add nsw i64 %1197, -1
+  %1200 = add nuw nsw i64 %1198, 2
+  %1201 = shl i64 %1198, 3
+  %1202 = add i64 %1201, %1303
+  %1203 = inttoptr i64 %1202 to ptr
+  %1204 = load i64, ptr %1203, align 8
+  %1205 = xor i64 %1204, -2960836687051489901
+  %1206 = add i64 %1304, %1201
+  %1207 = inttoptr i64 %1206 to ptr
+  %1208 = load i64, ptr %1207, align 8
+  %1209 = add nuw nsw i64 %1198, -7046029254386353131
+  %1210 = xor i64 %1208, %1209
+  %1211 = zext i64 %1205 to i128
+  %1212 = zext i64 %1210 to i128
+  %1213 = mul nuw i128 %1212, %1211
+  %1214 = lshr i128 %1213, 64
+  %1215 = xor i128 %1214, %1213
+  %1216 = trunc i128 %1215 to i64
+  %1217 = xor i64 %1196, %1216
+  %1218 = icmp samesign ugt i64 %1197, 1
+  br i1 %1218, label %1195, label %1184
+1219:
+  %1220 = urem i64 %403, 60
+  %1221 = icmp ne i64 %1220, 0
+  %1222 = udiv i64 %403, 60
+  %1223 = zext i1 %1221 to i64
+  %1224 = add nuw nsw i64 %1222, %1223
+  %1225 = icmp eq i64 %1224, 0
+  br i1 %1225, label %1677, label %1305
 1226:
-  %1227 = phi i64 [ %1265, %1234 ], [ %1306, %1224 ]
-  %1228 = phi i64 [ %1236, %1234 ], [ %1336, %1224 ]
-  %1229 = tail call i64 @llvm.cttz.i64(i64 %1228, i1 true)
-  %1230 = add nsw i64 %1229, %1308
-  %1231 = shl nsw i64 %1230, 5
-  %1232 = add nsw i64 %1231, %112
-  %1233 = add i64 %1232, 8
-  br label %1267
-1234:
-  %1235 = add nsw i64 %1228, -1
-  %1236 = and i64 %1235, %1228
-  %1237 = lshr i64 %1287, 32
-  %1238 = xor i64 %1237, %1287
-  %1239 = mul i64 %1238, -2960836687051489901
-  %1240 = lshr i64 %1239, 32
-  %1241 = xor i64 %1240, %1239
-  %1242 = mul i64 %1241, -2960836687051489901
-  %1243 = lshr i64 %1242, 32
-  %1244 = xor i64 %1243, %1242
-  %1245 = or i64 %1244, 4294967296
-  %1246 = shl i64 %1227, 3
-  %1247 = add i64 %1246, %659
-  %1248 = inttoptr i64 %1247 to ptr
-  store i64 %1245, ptr %1248, align 8
-  %1249 = lshr i64 %1245, %1304
-  %1250 = shl nsw i64 %1249, 6
-  %1251 = add nsw i64 %1250, %1140
-  %1252 = inttoptr i64 %1251 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1252, i32 0, i32 3, i32 1)
-  %1253 = shl nsw i64 %1227, 5
-  %1254 = add nsw i64 %1253, %112
-  %1255 = inttoptr i64 %1232 to ptr
-  %1256 = load <4 x i64>, ptr %1255, align 8
-  %1257 = inttoptr i64 %1254 to ptr
-  store <4 x i64> %1256, ptr %1257, align 8
-  %1258 = shl i64 %1230, 2
-  %1259 = add i64 %1258, %113
-  %1260 = inttoptr i64 %1259 to ptr
-  %1261 = load i32, ptr %1260, align 4
-  %1262 = shl i64 %1227, 2
-  %1263 = add i64 %1262, %113
-  %1264 = inttoptr i64 %1263 to ptr
-  store i32 %1261, ptr %1264, align 4
-  %1265 = add nsw i64 %1227, 1
-  %1266 = icmp eq i64 %1236, 0
-  br i1 %1266, label %1289, label %1226
-1267:
-  %1268 = phi i64 [ -7046029254386353131, %1226 ], [ %1287, %1267 ]
-  %1269 = phi i64 [ 2, %1226 ], [ %1271, %1267 ]
-  %1270 = phi i64 [ 0, %1226 ], [ %1272, %1267 ]
-  %1271 = add nsw i64 %1269, -1
-  %1272 = add nuw nsw i64 %1270, 2
-  %1273 = shl i64 %1270, 3
-  %1274 = add i64 %1273, %1232
-  %1275 = inttoptr i64 %1274 to ptr
-  %1276 = load i64, ptr %1275, align 8
-  %1277 = xor i64 %1276, -2960836687051489901
-  %1278 = add i64 %1233, %1273
-  %1279 = inttoptr i64 %1278 to ptr
-  %1280 = load i64, ptr %1279, align 8
-  %1281 = xor i64 %1280, %1268
-  %1282 = zext i64 %1277 to i128
-  %1283 = zext i64 %1281 to i128
-  %1284 = mul nuw i128 %1283, %1282
-  %1285 = lshr i128 %1284, 64
-  %1286 = xor i128 %1285, %1284
-  %1287 = trunc i128 %1286 to i64
-  %1288 = icmp samesign ugt i64 %1269, 1
-  br i1 %1288, label %1267, label %1234
-1289:
-  %1290 = phi i64 [ %1306, %1224 ], [ %1306, %1305 ], [ %1265, %1234 ]
-  %1291 = icmp sgt i64 %1307, 1
-  br i1 %1291, label %1305, label %1674
-1292:
-  %1293 = phi i64 [ %1145, %1144 ], [ %1142, %1138 ]
-  %1294 = phi i64 [ %1146, %1144 ], [ %658, %1138 ]
-  %1295 = shl nsw i64 %1294, 5
-  %1296 = add nsw i64 %1295, %1139
-  %1297 = add i64 %1296, 8
-  br label %1156
-1298:
-  %1299 = phi i64 [ %1183, %1182 ], [ 0, %1180 ]
-  %1300 = shl nsw i64 %1299, 5
-  %1301 = add nsw i64 %1300, %112
-  %1302 = add i64 %1301, 8
-  br label %1193
-1303:
-  %1304 = sub nsw i64 64, %1141
-  br label %1305
+  %1227 = phi i64 [ %1308, %1229 ], [ %1308, %1307 ], [ %1270, %1239 ]
+  %1228 = icmp sgt i64 %1309, 1
+  br i1 %1228, label %1307, label %1677
+1229:
+  %1230 = icmp eq i64 %1338, 0
+  br i1 %1230, label %1226, label %1231
+1231:
+  %1232 = phi i64 [ %1241, %1239 ], [ %1338, %1229 ]
+  %1233 = phi i64 [ %1270, %1239 ], [ %1308, %1229 ]
+  %1234 = tail call i64 @llvm.cttz.i64(i64 %1232, i1 true)
+  %1235 = add nsw i64 %1234, %1310
+  %1236 = shl nsw i64 %1235, 5
+  %1237 = add nsw i64 %1236, %112
+  %1238 = add i64 %1237, 8
+  br label %1272
+1239:
+  %1240 = add nsw i64 %1232, -1
+  %1241 = and i64 %1240, %1232
+  %1242 = lshr i64 %1292, 32
+  %1243 = xor i64 %1242, %1292
+  %1244 = mul i64 %1243, -2960836687051489901
+  %1245 = lshr i64 %1244, 32
+  %1246 = xor i64 %1245, %1244
+  %1247 = mul i64 %1246, -2960836687051489901
+  %1248 = lshr i64 %1247, 32
+  %1249 = xor i64 %1248, %1247
+  %1250 = or i64 %1249, 4294967296
+  %1251 = shl i64 %1233, 3
+  %1252 = add i64 %1251, %661
+  %1253 = inttoptr i64 %1252 to ptr
+  store i64 %1250, ptr %1253, align 8
+  %1254 = lshr i64 %1250, %1306
+  %1255 = shl nsw i64 %1254, 6
+  %1256 = add nsw i64 %1255, %1142
+  %1257 = inttoptr i64 %1256 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1257, i32 0, i32 3, i32 1)
+  %1258 = shl nsw i64 %1233, 5
+  %1259 = add nsw i64 %1258, %112
+  %1260 = inttoptr i64 %1237 to ptr
+  %1261 = load <4 x i64>, ptr %1260, align 8
+  %1262 = inttoptr i64 %1259 to ptr
+  store <4 x i64> %1261, ptr %1262, align 8
+  %1263 = shl i64 %1235, 2
+  %1264 = add i64 %1263, %113
+  %1265 = inttoptr i64 %1264 to ptr
+  %1266 = load i32, ptr %1265, align 4
+  %1267 = shl i64 %1233, 2
+  %1268 = add i64 %1267, %113
+  %1269 = inttoptr i64 %1268 to ptr
+  store i32 %1266, ptr %1269, align 4
+  %1270 = add nsw i64 %1233, 1
+  %1271 = icmp eq i64 %1241, 0
+  br i1 %1271, label %1226, label %1231
+1272:
+  %1273 = phi i64 [ -7046029254386353131, %1231 ], [ %1292, %1272 ]
+  %1274 = phi i64 [ 2, %1231 ], [ %1276, %1272 ]
+  %1275 = phi i64 [ 0, %1231 ], [ %1277, %1272 ]
+  %1276 = add nsw i64 %1274, -1
+  %1277 = add nuw nsw i64 %1275, 2
+  %1278 = shl i64 %1275, 3
+  %1279 = add i64 %1278, %1237
+  %1280 = inttoptr i64 %1279 to ptr
+  %1281 = load i64, ptr %1280, align 8
+  %1282 = xor i64 %1281, -2960836687051489901
+  %1283 = add i64 %1238, %1278
+  %1284 = inttoptr i64 %1283 to ptr
+  %1285 = load i64, ptr %1284, align 8
+  %1286 = xor i64 %1285, %1273
+  %1287 = zext i64 %1282 to i128
+  %1288 = zext i64 %1286 to i128
+  %1289 = mul nuw i128 %1288, %1287
+  %1290 = lshr i128 %1289, 64
+  %1291 = xor i128 %1290, %1289
+  %1292 = trunc i128 %1291 to i64
+  %1293 = icmp samesign ugt i64 %1274, 1
+  br i1 %1293, label %1272, label %1239
+1294:
+  %1295 = phi i64 [ %1147, %1146 ], [ %1144, %1140 ]
+  %1296 = phi i64 [ %1148, %1146 ], [ %660, %1140 ]
+  %1297 = shl nsw i64 %1296, 5
+  %1298 = add nsw i64 %1297, %1141
+  %1299 = add i64 %1298, 8
+  br label %1158
+1300:
+  %1301 = phi i64 [ %1185, %1184 ], [ 0, %1182 ]
+  %1302 = shl nsw i64 %1301, 5
+  %1303 = add nsw i64 %1302, %112
+  %1304 = add i64 %1303, 8
+  br label %1195
 1305:
-  %1306 = phi i64 [ 0, %1303 ], [ %1290, %1289 ]
-  %1307 = phi i64 [ %1222, %1303 ], [ %1309, %1289 ]
-  %1308 = phi i64 [ 0, %1303 ], [ %1310, %1289 ]
-  %1309 = add nsw i64 %1307, -1
-  %1310 = add i64 %1308, 60
-  %1311 = tail call i64 @llvm.smin.i64(i64 %1310, i64 %401)
-  %1312 = sub i64 %1311, %1308
-  %1313 = icmp slt i64 %1312, 1
-  br i1 %1313, label %1289, label %1314
-1314:
-  %1315 = phi i64 [ %1336, %1314 ], [ 0, %1305 ]
-  %1316 = phi i64 [ %1318, %1314 ], [ %1312, %1305 ]
-  %1317 = phi i64 [ %1319, %1314 ], [ %1308, %1305 ]
-  %1318 = add nsw i64 %1316, -1
-  %1319 = add i64 %1317, 1
-  %1320 = shl i64 %1317, 3
-  %1321 = add i64 %1320, %660
-  %1322 = inttoptr i64 %1321 to ptr
-  %1323 = load i64, ptr %1322, align 8
-  %1324 = shl nsw i64 %1317, 5
-  %1325 = add nsw i64 %1324, %112
-  %1326 = inttoptr i64 %1325 to ptr
-  %1327 = load <4 x i64>, ptr %1326, align 8
-  %1328 = inttoptr i64 %1323 to ptr
+  %1306 = sub nsw i64 64, %1143
+  br label %1307
+1307:
+  %1308 = phi i64 [ 0, %1305 ], [ %1227, %1226 ]
+  %1309 = phi i64 [ %1224, %1305 ], [ %1311, %1226 ]
+  %1310 = phi i64 [ 0, %1305 ], [ %1312, %1226 ]
+  %1311 = add nsw i64 %1309, -1
+  %1312 = add i64 %1310, 60
+  %1313 = tail call i64 @llvm.smin.i64(i64 %1312, i64 %403)
+  %1314 = sub i64 %1313, %1310
+  %1315 = icmp slt i64 %1314, 1
+  br i1 %1315, label %1226, label %1316
+1316:
+  %1317 = phi i64 [ %1338, %1316 ], [ 0, %1307 ]
+  %1318 = phi i64 [ %1320, %1316 ], [ %1314, %1307 ]
+  %1319 = phi i64 [ %1321, %1316 ], [ %1310, %1307 ]
+  %1320 = add nsw i64 %1318, -1
+  %1321 = add i64 %1319, 1
+  %1322 = shl i64 %1319, 3
+  %1323 = add i64 %1322, %662
+  %1324 = inttoptr i64 %1323 to ptr
+  %1325 = load i64, ptr %1324, align 8
+  %1326 = shl nsw i64 %1319, 5
+  %1327 = add nsw i64 %1326, %112
+  %1328 = inttoptr i64 %1327 to ptr
   %1329 = load <4 x i64>, ptr %1328, align 8
-  %1330 = icmp ne <4 x i64> %1327, %1329
-  %1331 = bitcast <4 x i1> %1330 to i4
-  %1332 = icmp ne i4 %1331, 0
-  %1333 = zext i1 %1332 to i64
-  store <4 x i64> %1327, ptr %1328, align 8
-  %1334 = sub nsw i64 %1317, %1308
-  %1335 = shl nuw i64 %1333, %1334
-  %1336 = or i64 %1335, %1315
-  %1337 = icmp samesign ugt i64 %1316, 1
-  br i1 %1337, label %1314, label %1224
-1338:
-  %1339 = shl i64 %410, 3
-  %1340 = load i64, ptr %29, align 8
-  %1341 = load i64, ptr %47, align 8
-  %1342 = load i64, ptr %48, align 8
-  %1343 = sub i64 %399, %658
-  %1344 = icmp slt i64 %1343, 1
-  br i1 %1344, label %1362, label %1345
-1345:
-  %1346 = and i64 %410, 1
-  %1347 = icmp eq i64 %1346, 0
-  %1348 = add nsw i64 %1339, -8
-  %1349 = and i64 %410, 2
-  %1350 = icmp eq i64 %1349, 0
-  br label %1570
-1351:
-  %1352 = add i64 %1348, %1576
-  %1353 = inttoptr i64 %1352 to ptr
-  %1354 = load i64, ptr %1353, align 8
-  %1355 = mul i64 %1354, -2960836687051489901
-  %1356 = lshr i64 %1355, 49
-  br label %1357
-1357:
-  %1358 = phi i64 [ %1356, %1351 ], [ 9861, %1570 ]
-  %1359 = and i64 %1358, %662
-  %1360 = mul i64 %1359, %1339
-  %1361 = add nsw i64 %1360, %661
-  br i1 %1350, label %1581, label %1577
-1362:
-  %1363 = icmp sgt i64 %401, 0
-  br i1 %1363, label %1364, label %1674
+  %1330 = inttoptr i64 %1325 to ptr
+  %1331 = load <4 x i64>, ptr %1330, align 8
+  %1332 = icmp ne <4 x i64> %1329, %1331
+  %1333 = bitcast <4 x i1> %1332 to i4
+  %1334 = icmp ne i4 %1333, 0
+  %1335 = zext i1 %1334 to i64
+  store <4 x i64> %1329, ptr %1330, align 8
+  %1336 = sub nsw i64 %1319, %1310
+  %1337 = shl nuw i64 %1335, %1336
+  %1338 = or i64 %1337, %1317
+  %1339 = icmp samesign ugt i64 %1318, 1
+  br i1 %1339, label %1316, label %1229
+1340:
+  %1341 = shl i64 %412, 3
+  %1342 = load i64, ptr %29, align 8
+  %1343 = load i64, ptr %47, align 8
+  %1344 = load i64, ptr %48, align 8
+  %1345 = sub i64 %401, %660
+  %1346 = icmp slt i64 %1345, 1
+  br i1 %1346, label %1364, label %1347
+1347:
+  %1348 = and i64 %412, 1
+  %1349 = icmp eq i64 %1348, 0
+  %1350 = add nsw i64 %1341, -8
+  %1351 = and i64 %412, 2
+  %1352 = icmp eq i64 %1351, 0
+  br label %1572
+1353:
+  %1354 = add i64 %1350, %1578
+  %1355 = inttoptr i64 %1354 to ptr
+  %1356 = load i64, ptr %1355, align 8
+  %1357 = mul i64 %1356, -2960836687051489901
+  %1358 = lshr i64 %1357, 49
+  br label %1359
+1359:
+  %1360 = phi i64 [ %1358, %1353 ], [ 9861, %1572 ]
+  %1361 = and i64 %1360, %664
+  %1362 = mul i64 %1361, %1341
+  %1363 = add nsw i64 %1362, %663
+  br i1 %1352, label %1583, label %1579
 1364:
-  %1365 = and i64 %410, 1
-  %1366 = icmp eq i64 %1365, 0
-  %1367 = add nsw i64 %1339, -8
-  %1368 = icmp slt i64 %410, 2
-  %1369 = add nsw i64 %410, -1
-  %1370 = and i64 %1369, -9223372036854775807
-  %1371 = icmp eq i64 %1370, 1
-  %1372 = lshr i64 %1369, 1
-  %1373 = zext i1 %1371 to i64
-  %1374 = add nuw nsw i64 %1372, %1373
-  %1375 = icmp eq i64 %1374, 0
-  %1376 = select i1 %1368, i1 true, i1 %1375
-  br label %1591
-1377:
-  %1378 = add i64 %1595, %1367
-  %1379 = inttoptr i64 %1378 to ptr
-  %1380 = load i64, ptr %1379, align 8
-  br label %1381
-1381:
-  %1382 = phi i64 [ %1380, %1377 ], [ -7046029254386353131, %1591 ]
-  br i1 %1376, label %1383, label %1394
+  %1365 = icmp sgt i64 %403, 0
+  br i1 %1365, label %1366, label %1677
+1366:
+  %1367 = and i64 %412, 1
+  %1368 = icmp eq i64 %1367, 0
+  %1369 = add nsw i64 %1341, -8
+  %1370 = icmp slt i64 %412, 2
+  %1371 = add nsw i64 %412, -1
+  %1372 = and i64 %1371, -9223372036854775807
+  %1373 = icmp eq i64 %1372, 1
+  %1374 = lshr i64 %1371, 1
+  %1375 = zext i1 %1373 to i64
+  %1376 = add nuw nsw i64 %1374, %1375
+  %1377 = icmp eq i64 %1376, 0
+  %1378 = select i1 %1370, i1 true, i1 %1377
+  br label %1593
+1379:
+  %1380 = add i64 %1597, %1369
+  %1381 = inttoptr i64 %1380 to ptr
+  %1382 = load i64, ptr %1381, align 8
+  br label %1383
 1383:
-  %1384 = phi i64 [ %1382, %1381 ], [ %1418, %1396 ]
-  %1385 = mul i64 %1384, -2960836687051489901
-  %1386 = lshr i64 %1385, 49
-  %1387 = and i64 %1386, %662
-  %1388 = mul i64 %1387, %1339
-  %1389 = add nsw i64 %1388, %661
-  %1390 = shl i64 %1592, 3
-  %1391 = add i64 %1390, %660
-  %1392 = inttoptr i64 %1391 to ptr
-  store i64 %1389, ptr %1392, align 8
-  %1393 = icmp eq i64 %1593, %401
-  br i1 %1393, label %1420, label %1591
-1394:
-  %1395 = add i64 %1595, 8
-  br label %1396
+  %1384 = phi i64 [ %1382, %1379 ], [ -7046029254386353131, %1593 ]
+  br i1 %1378, label %1385, label %1396
+1385:
+  %1386 = phi i64 [ %1384, %1383 ], [ %1420, %1398 ]
+  %1387 = mul i64 %1386, -2960836687051489901
+  %1388 = lshr i64 %1387, 49
+  %1389 = and i64 %1388, %664
+  %1390 = mul i64 %1389, %1341
+  %1391 = add nsw i64 %1390, %663
+  %1392 = shl i64 %1594, 3
+  %1393 = add i64 %1392, %662
+  %1394 = inttoptr i64 %1393 to ptr
+  store i64 %1391, ptr %1394, align 8
+  %1395 = icmp eq i64 %1595, %403
+  br i1 %1395, label %1422, label %1593
 1396:
-  %1397 = phi i64 [ %1382, %1394 ], [ %1418, %1396 ]
-  %1398 = phi i64 [ %1374, %1394 ], [ %1400, %1396 ]
-  %1399 = phi i64 [ 0, %1394 ], [ %1401, %1396 ]
-  %1400 = add nsw i64 %1398, -1
-  %1401 = add nuw i64 %1399, 2
-  %1402 = shl i64 %1399, 3
-  %1403 = add i64 %1402, %1595
-  %1404 = inttoptr i64 %1403 to ptr
-  %1405 = load i64, ptr %1404, align 8
-  %1406 = xor i64 %1405, -2960836687051489901
-  %1407 = add i64 %1395, %1402
-  %1408 = inttoptr i64 %1407 to ptr
-  %1409 = load i64, ptr %1408, align 8
-  %1410 = add i64 %1399, -7046029254386353131
-  %1411 = xor i64 %1409, %1410
-  %1412 = zext i64 %1406 to i128
-  %1413 = zext i64 %1411 to i128
-  %1414 = mul nuw i128 %1413, %1412
-  %1415 = lshr i128 %1414, 64
-  %1416 = xor i128 %1415, %1414
-  %1417 = trunc i128 %1416 to i64
-  %1418 = xor i64 %1397, %1417
-  %1419 = icmp sgt i64 %1398, 1
-  br i1 %1419, label %1396, label %1383
-1420:
-  %1421 = urem i64 %401, 60
-  %1422 = icmp ne i64 %1421, 0
-  %1423 = udiv i64 %401, 60
-  %1424 = zext i1 %1422 to i64
-  %1425 = add nuw nsw i64 %1423, %1424
-  %1426 = icmp eq i64 %1425, 0
-  br i1 %1426, label %1674, label %1596
-1427:
-  %1428 = phi i64 [ 0, %1596 ], [ %1568, %1567 ]
-  %1429 = phi i64 [ %1425, %1596 ], [ %1431, %1567 ]
-  %1430 = phi i64 [ 0, %1596 ], [ %1432, %1567 ]
-  %1431 = add nsw i64 %1429, -1
-  %1432 = add i64 %1430, 60
-  %1433 = tail call i64 @llvm.smin.i64(i64 %1432, i64 %401)
-  %1434 = sub i64 %1433, %1430
-  %1435 = icmp slt i64 %1434, 1
-  br i1 %1435, label %1567, label %1609
-1436:
-  br i1 %1601, label %1492, label %1437
-1437:
-  %1438 = phi i64 [ %1468, %1437 ], [ 0, %1436 ]
-  %1439 = phi i64 [ %1467, %1437 ], [ 0, %1436 ]
-  %1440 = shl nsw i64 %1438, 3
-  %1441 = add nsw i64 %1440, %1620
-  %1442 = add nsw i64 %1440, %1618
-  %1443 = inttoptr i64 %1441 to ptr
-  %1444 = load <4 x i64>, ptr %1443, align 8
-  %1445 = add i64 %1441, 32
-  %1446 = inttoptr i64 %1445 to ptr
-  %1447 = load <4 x i64>, ptr %1446, align 8
-  %1448 = add i64 %1441, 64
-  %1449 = inttoptr i64 %1448 to ptr
-  %1450 = load <4 x i64>, ptr %1449, align 8
-  %1451 = inttoptr i64 %1442 to ptr
-  %1452 = load <4 x i64>, ptr %1451, align 8
-  %1453 = add i64 %1442, 32
-  %1454 = inttoptr i64 %1453 to ptr
-  %1455 = load <4 x i64>, ptr %1454, align 8
-  %1456 = add i64 %1442, 64
-  %1457 = inttoptr i64 %1456 to ptr
-  %1458 = load <4 x i64>, ptr %1457, align 8
-  %1459 = icmp ne <4 x i64> %1444, %1452
-  %1460 = icmp ne <4 x i64> %1447, %1455
-  %1461 = or <4 x i1> %1459, %1460
-  %1462 = icmp ne <4 x i64> %1450, %1458
-  %1463 = or <4 x i1> %1461, %1462
-  %1464 = bitcast <4 x i1> %1463 to i4
-  %1465 = icmp ne i4 %1464, 0
-  %1466 = zext i1 %1465 to i64
-  %1467 = or i64 %1439, %1466
-  %1468 = add nuw nsw i64 %1438, 12
-  %1469 = icmp slt i64 %1468, %1600
-  br i1 %1469, label %1437, label %1492
-1470:
-  br i1 %1599, label %1479, label %1471
-1471:
-  %1472 = inttoptr i64 %1620 to ptr
-  %1473 = load <2 x i64>, ptr %1472, align 8
-  %1474 = inttoptr i64 %1618 to ptr
-  %1475 = load <2 x i64>, ptr %1474, align 8
-  %1476 = icmp ne <2 x i64> %1473, %1475
-  %1477 = bitcast <2 x i1> %1476 to i2
-  %1478 = zext i2 %1477 to i64
-  br label %1479
-1479:
-  %1480 = phi i64 [ 16, %1471 ], [ 0, %1470 ]
-  %1481 = phi i64 [ %1478, %1471 ], [ 0, %1470 ]
-  br i1 %1366, label %1524, label %1482
-1482:
-  %1483 = add i64 %1480, %1620
-  %1484 = inttoptr i64 %1483 to ptr
-  %1485 = load i64, ptr %1484, align 8
-  %1486 = add i64 %1480, %1618
-  %1487 = inttoptr i64 %1486 to ptr
-  %1488 = load i64, ptr %1487, align 8
-  %1489 = icmp ne i64 %1485, %1488
-  %1490 = zext i1 %1489 to i64
-  %1491 = or i64 %1481, %1490
-  br label %1524
-1492:
-  %1493 = phi i64 [ 0, %1436 ], [ %1467, %1437 ]
-  %1494 = add nsw i64 %1620, %1602
-  %1495 = add nsw i64 %1618, %1602
-  %1496 = inttoptr i64 %1494 to ptr
-  %1497 = load <4 x i64>, ptr %1496, align 8
-  %1498 = add i64 %1494, %1606
-  %1499 = inttoptr i64 %1498 to ptr
-  %1500 = load <4 x i64>, ptr %1499, align 8
-  %1501 = add i64 %1494, %1607
-  %1502 = inttoptr i64 %1501 to ptr
-  %1503 = load <4 x i64>, ptr %1502, align 8
-  %1504 = inttoptr i64 %1495 to ptr
-  %1505 = load <4 x i64>, ptr %1504, align 8
-  %1506 = add i64 %1495, %1606
-  %1507 = inttoptr i64 %1506 to ptr
-  %1508 = load <4 x i64>, ptr %1507, align 8
-  %1509 = add i64 %1495, %1607
-  %1510 = inttoptr i64 %1509 to ptr
-  %1511 = load <4 x i64>, ptr %1510, align 8
-  %1512 = inttoptr i64 %1620 to ptr
-  %1513 = load <4 x i64>, ptr %1512, align 8
-  %1514 = inttoptr i64 %1618 to ptr
-  store <4 x i64> %1513, ptr %1514, align 8
-  %1515 = icmp ne <4 x i64> %1497, %1505
-  %1516 = icmp ne <4 x i64> %1500, %1508
-  %1517 = or <4 x i1> %1515, %1516
-  %1518 = icmp ne <4 x i64> %1503, %1511
-  %1519 = or <4 x i1> %1517, %1518
-  %1520 = bitcast <4 x i1> %1519 to i4
-  %1521 = icmp ne i4 %1520, 0
-  %1522 = zext i1 %1521 to i64
-  %1523 = or i64 %1493, %1522
-  br label %1524
-1524:
-  %1525 = phi i64 [ %1491, %1482 ], [ %1481, %1479 ], [ %1523, %1492 ]
-  %1526 = phi i64 [ 0, %1482 ], [ 0, %1479 ], [ 4, %1492 ]
-  %1527 = icmp ne i64 %1525, 0
-  %1528 = zext i1 %1527 to i64
-  br i1 %1599, label %1537, label %1529
-1529:
-  %1530 = shl nuw nsw i64 %1526, 3
-  %1531 = add nsw i64 %1530, %1620
-  %1532 = add nsw i64 %1530, %1618
-  %1533 = inttoptr i64 %1531 to ptr
-  %1534 = load <2 x i64>, ptr %1533, align 8
-  %1535 = inttoptr i64 %1532 to ptr
-  store <2 x i64> %1534, ptr %1535, align 8
-  %1536 = or disjoint i64 %1526, 2
-  br label %1537
-1537:
-  %1538 = phi i64 [ %1536, %1529 ], [ %1526, %1524 ]
-  br i1 %1366, label %1546, label %1539
-1539:
-  %1540 = shl nuw nsw i64 %1538, 3
-  %1541 = add i64 %1540, %1620
-  %1542 = inttoptr i64 %1541 to ptr
-  %1543 = load i64, ptr %1542, align 8
-  %1544 = add i64 %1540, %1618
-  %1545 = inttoptr i64 %1544 to ptr
-  store i64 %1543, ptr %1545, align 8
-  br label %1546
+  %1397 = add i64 %1597, 8
+  br label %1398
+1398:
+  %1399 = phi i64 [ %1384, %1396 ], [ %1420, %1398 ]
+  %1400 = phi i64 [ %1376, %1396 ], [ %1402, %1398 ]
+  %1401 = phi i64 [ 0, %1396 ], [ %1403, %1398 ]
+  %1402 = add nsw i64 %1400, -1
+  %1403 = add nuw i64 %1401, 2
+  %1404 = shl i64 %1401, 3
+  %1405 = add i64 %1404, %1597
+  %1406 = inttoptr i64 %1405 to ptr
+  %1407 = load i64, ptr %1406, align 8
+  %1408 = xor i64 %1407, -2960836687051489901
+  %1409 = add i64 %1397, %1404
+  %1410 = inttoptr i64 %1409 to ptr
+  %1411 = load i64, ptr %1410, align 8
+  %1412 = add i64 %1401, -7046029254386353131
+  %1413 = xor i64 %1411, %1412
+  %1414 = zext i64 %1408 to i128
+  %1415 = zext i64 %1413 to i128
+  %1416 = mul nuw i128 %1415, %1414
+  %1417 = lshr i128 %1416, 64
+  %1418 = xor i128 %1417, %1416
+  %1419 = trunc i128 %1418 to i64
+  %1420 = xor i64 %1399, %1419
+  %1421 = icmp sgt i64 %1400, 1
+  br i1 %1421, label %1398, label %1385
+1422:
+  %1423 = urem i64 %403, 60
+  %1424 = icmp ne i64 %1423, 0
+  %1425 = udiv i64 %403, 60
+  %1426 = zext i1 %1424 to i64
+  %1427 = add nuw nsw i64 %1425, %1426
+  %1428 = icmp eq i64 %1427, 0
+  br i1 %1428, label %1677, label %1598
+1429:
+  %1430 = phi i64 [ %1433, %1441 ], [ %1433, %1432 ], [ %1675, %1667 ]
+  %1431 = icmp sgt i64 %1434, 1
+  br i1 %1431, label %1432, label %1677
+1432:
+  %1433 = phi i64 [ 0, %1598 ], [ %1430, %1429 ]
+  %1434 = phi i64 [ %1427, %1598 ], [ %1436, %1429 ]
+  %1435 = phi i64 [ 0, %1598 ], [ %1437, %1429 ]
+  %1436 = add nsw i64 %1434, -1
+  %1437 = add i64 %1435, 60
+  %1438 = tail call i64 @llvm.smin.i64(i64 %1437, i64 %403)
+  %1439 = sub i64 %1438, %1435
+  %1440 = icmp slt i64 %1439, 1
+  br i1 %1440, label %1429, label %1612
+1441:
+  %1442 = icmp eq i64 %1556, 0
+  br i1 %1442, label %1429, label %1558
+1443:
+  br i1 %1603, label %1444, label %1499
+1444:
+  %1445 = phi i64 [ %1474, %1444 ], [ 0, %1443 ]
+  %1446 = phi i64 [ %1475, %1444 ], [ 0, %1443 ]
+  %1447 = shl nsw i64 %1446, 3
+  %1448 = add nsw i64 %1447, %1623
+  %1449 = add nsw i64 %1447, %1621
+  %1450 = inttoptr i64 %1448 to ptr
+  %1451 = load <4 x i64>, ptr %1450, align 8
+  %1452 = add i64 %1448, 32
+  %1453 = inttoptr i64 %1452 to ptr
+  %1454 = load <4 x i64>, ptr %1453, align 8
+  %1455 = add i64 %1448, 64
+  %1456 = inttoptr i64 %1455 to ptr
+  %1457 = load <4 x i64>, ptr %1456, align 8
+  %1458 = inttoptr i64 %1449 to ptr
+  %1459 = load <4 x i64>, ptr %1458, align 8
+  %1460 = add i64 %1449, 32
+  %1461 = inttoptr i64 %1460 to ptr
+  %1462 = load <4 x i64>, ptr %1461, align 8
+  %1463 = add i64 %1449, 64
+  %1464 = inttoptr i64 %1463 to ptr
+  %1465 = load <4 x i64>, ptr %1464, align 8
+  %1466 = icmp ne <4 x i64> %1451, %1459
+  %1467 = icmp ne <4 x i64> %1454, %1462
+  %1468 = or <4 x i1> %1466, %1467
+  %1469 = icmp ne <4 x i64> %1457, %1465
+  %1470 = or <4 x i1> %1468, %1469
+  %1471 = bitcast <4 x i1> %1470 to i4
+  %1472 = icmp ne i4 %1471, 0
+  %1473 = zext i1 %1472 to i64
+  %1474 = or i64 %1445, %1473
+  %1475 = add nuw nsw i64 %1446, 12
+  %1476 = icmp slt i64 %1475, %1602
+  br i1 %1476, label %1444, label %1499
+1477:
+  br i1 %1601, label %1486, label %1478
+1478:
+  %1479 = inttoptr i64 %1623 to ptr
+  %1480 = load <2 x i64>, ptr %1479, align 8
+  %1481 = inttoptr i64 %1621 to ptr
+  %1482 = load <2 x i64>, ptr %1481, align 8
+  %1483 = icmp ne <2 x i64> %1480, %1482
+  %1484 = bitcast <2 x i1> %1483 to i2
+  %1485 = zext i2 %1484 to i64
+  br label %1486
+1486:
+  %1487 = phi i64 [ 16, %1478 ], [ 0, %1477 ]
+  %1488 = phi i64 [ %1485, %1478 ], [ 0, %1477 ]
+  br i1 %1368, label %1531, label %1489
+1489:
+  %1490 = add i64 %1487, %1623
+  %1491 = inttoptr i64 %1490 to ptr
+  %1492 = load i64, ptr %1491, align 8
+  %1493 = add i64 %1487, %1621
+  %1494 = inttoptr i64 %1493 to ptr
+  %1495 = load i64, ptr %1494, align 8
+  %1496 = icmp ne i64 %1492, %1495
+  %1497 = zext i1 %1496 to i64
+  %1498 = or i64 %1488, %1497
+  br label %1531
+1499:
+  %1500 = phi i64 [ 0, %1443 ], [ %1474, %1444 ]
+  %1501 = add nsw i64 %1623, %1604
+  %1502 = add nsw i64 %1621, %1604
+  %1503 = inttoptr i64 %1501 to ptr
+  %1504 = load <4 x i64>, ptr %1503, align 8
+  %1505 = add i64 %1501, %1608
+  %1506 = inttoptr i64 %1505 to ptr
+  %1507 = load <4 x i64>, ptr %1506, align 8
+  %1508 = add i64 %1501, %1609
+  %1509 = inttoptr i64 %1508 to ptr
+  %1510 = load <4 x i64>, ptr %1509, align 8
+  %1511 = inttoptr i64 %1502 to ptr
+  %1512 = load <4 x i64>, ptr %1511, align 8
+  %1513 = add i64 %1502, %1608
+  %1514 = inttoptr i64 %1513 to ptr
+  %1515 = load <4 x i64>, ptr %1514, align 8
+  %1516 = add i64 %1502, %1609
+  %1517 = inttoptr i64 %1516 to ptr
+  %1518 = load <4 x i64>, ptr %1517, align 8
+  %1519 = inttoptr i64 %1623 to ptr
+  %1520 = load <4 x i64>, ptr %1519, align 8
+  %1521 = inttoptr i64 %1621 to ptr
+  store <4 x i64> %1520, ptr %1521, align 8
+  %1522 = icmp ne <4 x i64> %1504, %1512
+  %1523 = icmp ne <4 x i64> %1507, %1515
+  %1524 = or <4 x i1> %1522, %1523
+  %1525 = icmp ne <4 x i64> %1510, %1518
+  %1526 = or <4 x i1> %1524, %1525
+  %1527 = bitcast <4 x i1> %1526 to i4
+  %1528 = icmp ne i4 %1527, 0
+  %1529 = zext i1 %1528 to i64
+  %1530 = or i64 %1500, %1529
+  br label %1531
+1531:
+  %1532 = phi i64 [ %1498, %1489 ], [ %1488, %1486 ], [ %1530, %1499 ]
+  %1533 = phi i64 [ 0, %1489 ], [ 0, %1486 ], [ 4, %1499 ]
+  %1534 = icmp ne i64 %1532, 0
+  %1535 = zext i1 %1534 to i64
+  br i1 %1601, label %1544, label %1536
+1536:
+  %1537 = shl nuw nsw i64 %1533, 3
+  %1538 = add nsw i64 %1537, %1623
+  %1539 = add nsw i64 %1537, %1621
+  %1540 = inttoptr i64 %1538 to ptr
+  %1541 = load <2 x i64>, ptr %1540, align 8
+  %1542 = inttoptr i64 %1539 to ptr
+  store <2 x i64> %1541, ptr %1542, align 8
+  %1543 = or disjoint i64 %1533, 2
+  br label %1544
+1544:
+  %1545 = phi i64 [ %1543, %1536 ], [ %1533, %1531 ]
+  br i1 %1368, label %1553, label %1546
 1546:
-  %1547 = sub nsw i64 %1612, %1430
-  %1548 = shl nuw i64 %1528, %1547
-  %1549 = or i64 %1548, %1610
-  %1550 = icmp samesign ugt i64 %1611, 1
-  br i1 %1550, label %1609, label %1551
-1551:
-  %1552 = icmp eq i64 %1549, 0
-  br i1 %1552, label %1567, label %1553
+  %1547 = shl nuw nsw i64 %1545, 3
+  %1548 = add i64 %1547, %1623
+  %1549 = inttoptr i64 %1548 to ptr
+  %1550 = load i64, ptr %1549, align 8
+  %1551 = add i64 %1547, %1621
+  %1552 = inttoptr i64 %1551 to ptr
+  store i64 %1550, ptr %1552, align 8
+  br label %1553
 1553:
-  %1554 = phi i64 [ %1559, %1664 ], [ %1549, %1551 ]
-  %1555 = phi i64 [ %1672, %1664 ], [ %1428, %1551 ]
-  %1556 = tail call i64 @llvm.cttz.i64(i64 %1554, i1 true)
-  %1557 = add nsw i64 %1556, %1430
-  %1558 = add nsw i64 %1554, -1
-  %1559 = and i64 %1558, %1554
-  %1560 = mul nsw i64 %1557, %1339
-  %1561 = add nsw i64 %1560, %112
-  br i1 %1366, label %1621, label %1562
-1562:
-  %1563 = add i64 %1561, %1367
-  %1564 = inttoptr i64 %1563 to ptr
-  %1565 = load i64, ptr %1564, align 8
-  %1566 = xor i64 %1565, -7046029254386353131
-  br label %1621
+  %1554 = sub nsw i64 %1615, %1435
+  %1555 = shl nuw i64 %1535, %1554
+  %1556 = or i64 %1555, %1613
+  %1557 = icmp samesign ugt i64 %1614, 1
+  br i1 %1557, label %1612, label %1441
+1558:
+  %1559 = phi i64 [ %1675, %1667 ], [ %1433, %1441 ]
+  %1560 = phi i64 [ %1564, %1667 ], [ %1556, %1441 ]
+  %1561 = tail call i64 @llvm.cttz.i64(i64 %1560, i1 true)
+  %1562 = add nsw i64 %1561, %1435
+  %1563 = add nsw i64 %1560, -1
+  %1564 = and i64 %1563, %1560
+  %1565 = mul nsw i64 %1562, %1341
+  %1566 = add nsw i64 %1565, %112
+  br i1 %1368, label %1624, label %1567
 1567:
-  %1568 = phi i64 [ %1428, %1551 ], [ %1428, %1427 ], [ %1672, %1664 ]
-  %1569 = icmp sgt i64 %1429, 1
-  br i1 %1569, label %1427, label %1674
-1570:
-  %1571 = phi i64 [ %1343, %1345 ], [ %1573, %1589 ]
-  %1572 = phi i64 [ %658, %1345 ], [ %1574, %1589 ]
-  %1573 = add nsw i64 %1571, -1
-  %1574 = add i64 %1572, 1
-  %1575 = mul nsw i64 %1572, %1339
-  %1576 = add nsw i64 %1575, %1340
-  br i1 %1347, label %1357, label %1351
-1577:
-  %1578 = inttoptr i64 %1576 to ptr
-  %1579 = load <2 x i64>, ptr %1578, align 8
-  %1580 = inttoptr i64 %1361 to ptr
-  store <2 x i64> %1579, ptr %1580, align 8
-  br label %1581
-1581:
-  %1582 = phi i64 [ 16, %1577 ], [ 0, %1357 ]
-  br i1 %1347, label %1589, label %1583
+  %1568 = add i64 %1566, %1369
+  %1569 = inttoptr i64 %1568 to ptr
+  %1570 = load i64, ptr %1569, align 8
+  %1571 = xor i64 %1570, -7046029254386353131
+  br label %1624
+1572:
+  %1573 = phi i64 [ %1345, %1347 ], [ %1575, %1591 ]
+  %1574 = phi i64 [ %660, %1347 ], [ %1576, %1591 ]
+  %1575 = add nsw i64 %1573, -1
+  %1576 = add i64 %1574, 1
+  %1577 = mul nsw i64 %1574, %1341
+  %1578 = add nsw i64 %1577, %1342
+  br i1 %1349, label %1359, label %1353
+1579:
+  %1580 = inttoptr i64 %1578 to ptr
+  %1581 = load <2 x i64>, ptr %1580, align 8
+  %1582 = inttoptr i64 %1363 to ptr
+  store <2 x i64> %1581, ptr %1582, align 8
+  br label %1583
 1583:
-  %1584 = add i64 %1582, %1576
-  %1585 = inttoptr i64 %1584 to ptr
-  %1586 = load i64, ptr %1585, align 8
-  %1587 = add i64 %1582, %1361
-  %1588 = inttoptr i64 %1587 to ptr
-  store i64 %1586, ptr %1588, align 8
-  br label %1589
-1589:
-  %1590 = icmp samesign ugt i64 %1571, 1
-  br i1 %1590, label %1570, label %1362
+  %1584 = phi i64 [ 16, %1579 ], [ 0, %1359 ]
+  br i1 %1349, label %1591, label %1585
+1585:
+  %1586 = add i64 %1584, %1578
+  %1587 = inttoptr i64 %1586 to ptr
+  %1588 = load i64, ptr %1587, align 8
+  %1589 = add i64 %1584, %1363
+  %1590 = inttoptr i64 %1589 to ptr
+  store i64 %1588, ptr %1590, align 8
+  br label %1591
 1591:
-  %1592 = phi i64 [ 0, %1364 ], [ %1593, %1383 ]
-  %1593 = add nuw nsw i64 %1592, 1
-  %1594 = mul nsw i64 %1592, %1339
-  %1595 = add nsw i64 %1594, %112
-  br i1 %1366, label %1381, label %1377
-1596:
-  %1597 = icmp sgt i64 %410, 3
-  %1598 = and i64 %410, 2
-  %1599 = icmp eq i64 %1598, 0
-  %1600 = tail call i64 @llvm.usub.sat.i64(i64 %410, i64 12)
-  %1601 = icmp ult i64 %410, 13
-  %1602 = shl nsw i64 %1600, 3
-  %1603 = sub nsw i64 %410, %1600
-  %1604 = add nsw i64 %1603, -4
-  %1605 = shl i64 %1604, 2
-  %1606 = and i64 %1605, -8
-  %1607 = shl i64 %1604, 3
-  %1608 = sub nsw i64 64, %1342
-  br label %1427
-1609:
-  %1610 = phi i64 [ %1549, %1546 ], [ 0, %1427 ]
-  %1611 = phi i64 [ %1613, %1546 ], [ %1434, %1427 ]
-  %1612 = phi i64 [ %1614, %1546 ], [ %1430, %1427 ]
-  %1613 = add nsw i64 %1611, -1
-  %1614 = add i64 %1612, 1
-  %1615 = shl i64 %1612, 3
-  %1616 = add i64 %1615, %660
-  %1617 = inttoptr i64 %1616 to ptr
-  %1618 = load i64, ptr %1617, align 8
-  %1619 = mul nsw i64 %1612, %1339
-  %1620 = add nsw i64 %1619, %112
-  br i1 %1597, label %1436, label %1470
-1621:
-  %1622 = phi i64 [ %1566, %1562 ], [ -7046029254386353131, %1553 ]
-  %1623 = lshr i64 %1622, 32
-  %1624 = xor i64 %1623, %1622
-  %1625 = mul i64 %1624, -2960836687051489901
+  %1592 = icmp samesign ugt i64 %1573, 1
+  br i1 %1592, label %1572, label %1364
+1593:
+  %1594 = phi i64 [ 0, %1366 ], [ %1595, %1385 ]
+  %1595 = add nuw nsw i64 %1594, 1
+  %1596 = mul nsw i64 %1594, %1341
+  %1597 = add nsw i64 %1596, %112
+  br i1 %1368, label %1383, label %1379
+1598:
+  %1599 = icmp sgt i64 %412, 3
+  %1600 = and i64 %412, 2
+  %1601 = icmp eq i64 %1600, 0
+  %1602 = tail call i64 @llvm.usub.sat.i64(i64 %412, i64 12)
+  %1603 = icmp sgt i64 %1602, 0
+  %1604 = shl nsw i64 %1602, 3
+  %1605 = sub nsw i64 %412, %1602
+  %1606 = add nsw i64 %1605, -4
+  %1607 = shl i64 %1606, 2
+  %1608 = and i64 %1607, -8
+  %1609 = shl i64 %1606, 3
+  %1610 = icmp slt i64 %412, 4
+  %1611 = sub nsw i64 64, %1344
+  br label %1432
+1612:
+  %1613 = phi i64 [ %1556, %1553 ], [ 0, %1432 ]
+  %1614 = phi i64 [ %1616, %1553 ], [ %1439, %1432 ]
+  %1615 = phi i64 [ %1617, %1553 ], [ %1435, %1432 ]
+  %1616 = add nsw i64 %1614, -1
+  %1617 = add i64 %1615, 1
+  %1618 = shl i64 %1615, 3
+  %1619 = add i64 %1618, %662
+  %1620 = inttoptr i64 %1619 to ptr
+  %1621 = load i64, ptr %1620, align 8
+  %1622 = mul nsw i64 %1615, %1341
+  %1623 = add nsw i64 %1622, %112
+  br i1 %1599, label %1443, label %1477
+1624:
+  %1625 = phi i64 [ %1571, %1567 ], [ -7046029254386353131, %1558 ]
   %1626 = lshr i64 %1625, 32
   %1627 = xor i64 %1626, %1625
   %1628 = mul i64 %1627, -2960836687051489901
   %1629 = lshr i64 %1628, 32
   %1630 = xor i64 %1629, %1628
-  %1631 = or i64 %1630, 4294967296
-  %1632 = shl i64 %1555, 3
-  %1633 = add i64 %1632, %659
-  %1634 = inttoptr i64 %1633 to ptr
-  store i64 %1631, ptr %1634, align 8
-  %1635 = lshr i64 %1631, %1608
-  %1636 = shl nsw i64 %1635, 6
-  %1637 = add nsw i64 %1636, %1341
-  %1638 = inttoptr i64 %1637 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1638, i32 0, i32 3, i32 1)
-  %1639 = mul nsw i64 %1555, %1339
-  %1640 = add nsw i64 %1639, %112
-  br i1 %1597, label %1641, label %1645
-1641:
-  %1642 = inttoptr i64 %1561 to ptr
-  %1643 = load <4 x i64>, ptr %1642, align 8
-  %1644 = inttoptr i64 %1640 to ptr
-  store <4 x i64> %1643, ptr %1644, align 8
-  br label %1645
-1645:
-  %1646 = phi i64 [ 0, %1621 ], [ 4, %1641 ]
-  br i1 %1599, label %1655, label %1647
-1647:
-  %1648 = shl nuw nsw i64 %1646, 3
-  %1649 = add nsw i64 %1648, %1561
-  %1650 = add nsw i64 %1648, %1640
-  %1651 = inttoptr i64 %1649 to ptr
-  %1652 = load <2 x i64>, ptr %1651, align 8
-  %1653 = inttoptr i64 %1650 to ptr
-  store <2 x i64> %1652, ptr %1653, align 8
-  %1654 = or disjoint i64 %1646, 2
-  br label %1655
-1655:
-  %1656 = phi i64 [ %1654, %1647 ], [ %1646, %1645 ]
-  br i1 %1366, label %1664, label %1657
-1657:
-  %1658 = shl nuw nsw i64 %1656, 3
-  %1659 = add i64 %1658, %1561
-  %1660 = inttoptr i64 %1659 to ptr
-  %1661 = load i64, ptr %1660, align 8
-  %1662 = add i64 %1658, %1640
+  %1631 = mul i64 %1630, -2960836687051489901
+  %1632 = lshr i64 %1631, 32
+  %1633 = xor i64 %1632, %1631
+  %1634 = or i64 %1633, 4294967296
+  %1635 = shl i64 %1559, 3
+  %1636 = add i64 %1635, %661
+  %1637 = inttoptr i64 %1636 to ptr
+  store i64 %1634, ptr %1637, align 8
+  %1638 = lshr i64 %1634, %1611
+  %1639 = shl nsw i64 %1638, 6
+  %1640 = add nsw i64 %1639, %1343
+  %1641 = inttoptr i64 %1640 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1641, i32 0, i32 3, i32 1)
+  %1642 = mul nsw i64 %1559, %1341
+  %1643 = add nsw i64 %1642, %112
+  br i1 %1610, label %1648, label %1644
+1644:
+  %1645 = inttoptr i64 %1566 to ptr
+  %1646 = load <4 x i64>, ptr %1645, align 8
+  %1647 = inttoptr i64 %1643 to ptr
+  store <4 x i64> %1646, ptr %1647, align 8
+  br label %1648
+1648:
+  %1649 = phi i64 [ 0, %1624 ], [ 4, %1644 ]
+  br i1 %1601, label %1658, label %1650
+1650:
+  %1651 = shl nuw nsw i64 %1649, 3
+  %1652 = add nsw i64 %1651, %1566
+  %1653 = add nsw i64 %1651, %1643
+  %1654 = inttoptr i64 %1652 to ptr
+  %1655 = load <2 x i64>, ptr %1654, align 8
+  %1656 = inttoptr i64 %1653 to ptr
+  store <2 x i64> %1655, ptr %1656, align 8
+  %1657 = or disjoint i64 %1649, 2
+  br label %1658
+1658:
+  %1659 = phi i64 [ %1657, %1650 ], [ %1649, %1648 ]
+  br i1 %1368, label %1667, label %1660
+1660:
+  %1661 = shl nuw nsw i64 %1659, 3
+  %1662 = add i64 %1661, %1566
   %1663 = inttoptr i64 %1662 to ptr
-  store i64 %1661, ptr %1663, align 8
-  br label %1664
-1664:
-  %1665 = shl i64 %1557, 2
-  %1666 = add i64 %1665, %113
-  %1667 = inttoptr i64 %1666 to ptr
-  %1668 = load i32, ptr %1667, align 4
-  %1669 = shl i64 %1555, 2
-  %1670 = add i64 %1669, %113
-  %1671 = inttoptr i64 %1670 to ptr
-  store i32 %1668, ptr %1671, align 4
-  %1672 = add nsw i64 %1555, 1
-  %1673 = icmp eq i64 %1559, 0
-  br i1 %1673, label %1567, label %1553
-1674:
-  %1675 = phi i64 [ 0, %1362 ], [ %1018, %1017 ], [ %401, %426 ], [ %848, %847 ], [ %401, %638 ], [ 0, %747 ], [ 0, %669 ], [ 0, %907 ], [ 0, %792 ], [ 0, %1086 ], [ 0, %955 ], [ 0, %1217 ], [ 0, %1180 ], [ %401, %432 ], [ 0, %1420 ], [ %1568, %1567 ], [ %714, %713 ], [ %1290, %1289 ]
-  store i64 %1675, ptr %40, align 8
-  store i64 %399, ptr %6, align 8
-  %1676 = load i64, ptr %49, align 8
-  %1677 = sub nsw i64 %1676, %403
-  store i64 %1677, ptr %49, align 8
-  %1678 = load i64, ptr %50, align 8
-  %1679 = add nsw i64 %1678, %402
-  store i64 %1679, ptr %50, align 8
-  br label %1935
-1680:
-  %1681 = phi i64 [ %1688, %1680 ], [ 0, %328 ]
-  %1682 = shl nsw i64 %1681, 3
-  %1683 = add nsw i64 %1682, %135
-  %1684 = add nsw i64 %1682, %335
-  %1685 = inttoptr i64 %1683 to ptr
-  %1686 = load <4 x i64>, ptr %1685, align 8
-  %1687 = inttoptr i64 %1684 to ptr
-  store <4 x i64> %1686, ptr %1687, align 8
-  %1688 = add nuw nsw i64 %1681, 4
-  %1689 = add nuw nsw i64 %1681, 8
-  %1690 = icmp sgt i64 %1689, %316
-  br i1 %1690, label %1691, label %1680
-1691:
-  %1692 = phi i64 [ 0, %328 ], [ %1688, %1680 ]
-  %1693 = and i64 %316, 2
-  %1694 = icmp eq i64 %1693, 0
-  br i1 %1694, label %1703, label %1695
-1695:
-  %1696 = shl nsw i64 %1692, 3
-  %1697 = add nsw i64 %1696, %135
-  %1698 = add nsw i64 %1696, %335
-  %1699 = inttoptr i64 %1697 to ptr
-  %1700 = load <2 x i64>, ptr %1699, align 8
-  %1701 = inttoptr i64 %1698 to ptr
-  store <2 x i64> %1700, ptr %1701, align 8
-  %1702 = add nsw i64 %1692, 2
-  br label %1703
-1703:
-  %1704 = phi i64 [ %1702, %1695 ], [ %1692, %1691 ]
-  br i1 %318, label %1712, label %1705
-1705:
-  %1706 = shl i64 %1704, 3
-  %1707 = add i64 %1706, %135
-  %1708 = inttoptr i64 %1707 to ptr
-  %1709 = load i64, ptr %1708, align 8
-  %1710 = add i64 %1706, %335
+  %1664 = load i64, ptr %1663, align 8
+  %1665 = add i64 %1661, %1643
+  %1666 = inttoptr i64 %1665 to ptr
+  store i64 %1664, ptr %1666, align 8
+  br label %1667
+1667:
+  %1668 = shl i64 %1562, 2
+  %1669 = add i64 %1668, %113
+  %1670 = inttoptr i64 %1669 to ptr
+  %1671 = load i32, ptr %1670, align 4
+  %1672 = shl i64 %1559, 2
+  %1673 = add i64 %1672, %113
+  %1674 = inttoptr i64 %1673 to ptr
+  store i32 %1671, ptr %1674, align 4
+  %1675 = add nsw i64 %1559, 1
+  %1676 = icmp eq i64 %1564, 0
+  br i1 %1676, label %1429, label %1558
+1677:
+  %1678 = phi i64 [ 0, %1364 ], [ %960, %959 ], [ %403, %428 ], [ %797, %796 ], [ %403, %640 ], [ 0, %749 ], [ 0, %671 ], [ 0, %909 ], [ 0, %794 ], [ 0, %1088 ], [ 0, %957 ], [ 0, %1219 ], [ 0, %1182 ], [ %403, %434 ], [ 0, %1422 ], [ %1430, %1429 ], [ %674, %673 ], [ %1227, %1226 ]
+  store i64 %1678, ptr %40, align 8
+  store i64 %401, ptr %6, align 8
+  %1679 = load i64, ptr %49, align 8
+  %1680 = sub nsw i64 %1679, %405
+  store i64 %1680, ptr %49, align 8
+  %1681 = load i64, ptr %50, align 8
+  %1682 = add nsw i64 %1681, %404
+  store i64 %1682, ptr %50, align 8
+  br label %1932
+1683:
+  %1684 = phi i64 [ %1692, %1683 ], [ 4, %330 ]
+  %1685 = phi i64 [ %1684, %1683 ], [ 0, %330 ]
+  %1686 = shl nsw i64 %1685, 3
+  %1687 = add nsw i64 %1686, %137
+  %1688 = add nsw i64 %1686, %337
+  %1689 = inttoptr i64 %1687 to ptr
+  %1690 = load <4 x i64>, ptr %1689, align 8
+  %1691 = inttoptr i64 %1688 to ptr
+  store <4 x i64> %1690, ptr %1691, align 8
+  %1692 = add nuw nsw i64 %1684, 4
+  %1693 = icmp sgt i64 %1692, %318
+  br i1 %1693, label %1694, label %1683
+1694:
+  %1695 = phi i64 [ 0, %330 ], [ %1684, %1683 ]
+  %1696 = and i64 %318, 2
+  %1697 = icmp eq i64 %1696, 0
+  br i1 %1697, label %1706, label %1698
+1698:
+  %1699 = shl nsw i64 %1695, 3
+  %1700 = add nsw i64 %1699, %137
+  %1701 = add nsw i64 %1699, %337
+  %1702 = inttoptr i64 %1700 to ptr
+  %1703 = load <2 x i64>, ptr %1702, align 8
+  %1704 = inttoptr i64 %1701 to ptr
+  store <2 x i64> %1703, ptr %1704, align 8
+  %1705 = or disjoint i64 %1695, 2
+  br label %1706
+1706:
+  %1707 = phi i64 [ %1705, %1698 ], [ %1695, %1694 ]
+  br i1 %320, label %1715, label %1708
+1708:
+  %1709 = shl i64 %1707, 3
+  %1710 = add i64 %1709, %137
   %1711 = inttoptr i64 %1710 to ptr
-  store i64 %1709, ptr %1711, align 8
-  br label %1712
-1712:
-  %1713 = load i64, ptr %1, align 8
-  %1714 = load i64, ptr %36, align 8
-  %1715 = icmp slt i64 %139, 1
-  br i1 %1715, label %371, label %1716
-1716:
-  %1717 = shl i64 %1713, 3
-  %1718 = and i64 %1713, 1
-  %1719 = icmp eq i64 %1718, 0
-  %1720 = add nsw i64 %1717, -8
-  %1721 = icmp slt i64 %1713, 2
-  %1722 = add nsw i64 %1713, -1
-  %1723 = and i64 %1722, -9223372036854775807
-  %1724 = icmp eq i64 %1723, 1
-  %1725 = lshr i64 %1722, 1
-  %1726 = zext i1 %1724 to i64
-  %1727 = add nuw nsw i64 %1725, %1726
-  %1728 = icmp sgt i64 %1713, 3
-  %1729 = and i64 %1713, 2
-  %1730 = icmp eq i64 %1729, 0
-  %1731 = tail call i64 @llvm.usub.sat.i64(i64 %1713, i64 12)
-  %1732 = icmp sgt i64 %1731, 0
-  %1733 = shl nsw i64 %1731, 3
-  %1734 = sub nsw i64 %1713, %1731
-  %1735 = add nsw i64 %1734, -4
-  %1736 = shl i64 %1735, 2
-  %1737 = and i64 %1736, -8
-  %1738 = shl i64 %1735, 3
-  %1739 = icmp eq i64 %1727, 0
-  %1740 = select i1 %1721, i1 true, i1 %1739
+  %1712 = load i64, ptr %1711, align 8
+  %1713 = add i64 %1709, %337
+  %1714 = inttoptr i64 %1713 to ptr
+  store i64 %1712, ptr %1714, align 8
+  br label %1715
+1715:
+  %1716 = load i64, ptr %1, align 8
+  %1717 = load i64, ptr %36, align 8
+  %1718 = icmp slt i64 %141, 1
+  br i1 %1718, label %373, label %1719
+1719:
+  %1720 = shl i64 %1716, 3
+  %1721 = and i64 %1716, 1
+  %1722 = icmp eq i64 %1721, 0
+  %1723 = add nsw i64 %1720, -8
+  %1724 = icmp slt i64 %1716, 2
+  %1725 = add nsw i64 %1716, -1
+  %1726 = and i64 %1725, -9223372036854775807
+  %1727 = icmp eq i64 %1726, 1
+  %1728 = lshr i64 %1725, 1
+  %1729 = zext i1 %1727 to i64
+  %1730 = add nuw nsw i64 %1728, %1729
+  %1731 = icmp sgt i64 %1716, 3
+  %1732 = and i64 %1716, 2
+  %1733 = icmp eq i64 %1732, 0
+  %1734 = tail call i64 @llvm.usub.sat.i64(i64 %1716, i64 12)
+  %1735 = icmp sgt i64 %1734, 0
+  %1736 = shl nsw i64 %1734, 3
+  %1737 = sub nsw i64 %1716, %1734
+  %1738 = add nsw i64 %1737, -4
+  %1739 = shl i64 %1738, 2
+  %1740 = and i64 %1739, -8
+  %1741 = shl i64 %1738, 3
+  %1742 = icmp eq i64 %1730, 0
+  %1743 = select i1 %1724, i1 true, i1 %1742
+  br label %1798
+1744:
+  %1745 = mul i64 %1800, %1720
+  %1746 = add nsw i64 %1745, %139
+  %1747 = load i64, ptr %35, align 8
+  br i1 %1722, label %1752, label %1748
+1748:
+  %1749 = add i64 %1723, %1746
+  %1750 = inttoptr i64 %1749 to ptr
+  %1751 = load i64, ptr %1750, align 8
+  br label %1752
+1752:
+  %1753 = phi i64 [ %1751, %1748 ], [ -7046029254386353131, %1744 ]
+  br i1 %1743, label %1754, label %1761
+1754:
+  %1755 = phi i64 [ %1753, %1752 ], [ %1785, %1763 ]
+  %1756 = mul i64 %1755, -2960836687051489901
+  %1757 = lshr i64 %1756, 49
+  %1758 = and i64 %1757, %1717
+  %1759 = mul i64 %1758, %1720
+  %1760 = add nsw i64 %1759, %1747
+  br i1 %1731, label %1806, label %1840
+1761:
+  %1762 = add i64 %1746, 8
+  br label %1763
+1763:
+  %1764 = phi i64 [ %1753, %1761 ], [ %1785, %1763 ]
+  %1765 = phi i64 [ %1730, %1761 ], [ %1767, %1763 ]
+  %1766 = phi i64 [ 0, %1761 ], [ %1768, %1763 ]
+  %1767 = add nsw i64 %1765, -1
+  %1768 = add nuw i64 %1766, 2
+  %1769 = shl i64 %1766, 3
+  %1770 = add i64 %1769, %1746
+  %1771 = inttoptr i64 %1770 to ptr
+  %1772 = load i64, ptr %1771, align 8
+  %1773 = xor i64 %1772, -2960836687051489901
+  %1774 = add i64 %1762, %1769
+  %1775 = inttoptr i64 %1774 to ptr
+  %1776 = load i64, ptr %1775, align 8
+  %1777 = add i64 %1766, -7046029254386353131
+  %1778 = xor i64 %1776, %1777
+  %1779 = zext i64 %1773 to i128
+  %1780 = zext i64 %1778 to i128
+  %1781 = mul nuw i128 %1780, %1779
+  %1782 = lshr i128 %1781, 64
+  %1783 = xor i128 %1782, %1781
+  %1784 = trunc i128 %1783 to i64
+  %1785 = xor i64 %1764, %1784
+  %1786 = icmp sgt i64 %1765, 1
+  br i1 %1786, label %1763, label %1754
+1787:
+  %1788 = load i64, ptr %34, align 8
+  %1789 = mul i64 %1799, %1720
+  %1790 = add nsw i64 %1789, %139
+  %1791 = load i64, ptr %38, align 8
+  %1792 = inttoptr i64 %1788 to ptr
+  %1793 = tail call i64 %1792(i64 %1746, i64 %1790, i64 %1791)
+  %1794 = add nsw i64 %1799, 1
   br label %1795
-1741:
-  %1742 = mul i64 %1797, %1717
-  %1743 = add nsw i64 %1742, %137
-  %1744 = load i64, ptr %35, align 8
-  br i1 %1719, label %1749, label %1745
-1745:
-  %1746 = add i64 %1720, %1743
-  %1747 = inttoptr i64 %1746 to ptr
-  %1748 = load i64, ptr %1747, align 8
-  br label %1749
-1749:
-  %1750 = phi i64 [ %1748, %1745 ], [ -7046029254386353131, %1741 ]
-  br i1 %1740, label %1751, label %1758
-1751:
-  %1752 = phi i64 [ %1750, %1749 ], [ %1782, %1760 ]
-  %1753 = mul i64 %1752, -2960836687051489901
-  %1754 = lshr i64 %1753, 49
-  %1755 = and i64 %1754, %1714
-  %1756 = mul i64 %1755, %1717
-  %1757 = add nsw i64 %1756, %1744
-  br i1 %1728, label %1803, label %1837
-1758:
-  %1759 = add i64 %1743, 8
-  br label %1760
-1760:
-  %1761 = phi i64 [ %1750, %1758 ], [ %1782, %1760 ]
-  %1762 = phi i64 [ %1727, %1758 ], [ %1764, %1760 ]
-  %1763 = phi i64 [ 0, %1758 ], [ %1765, %1760 ]
-  %1764 = add nsw i64 %1762, -1
-  %1765 = add nuw i64 %1763, 2
-  %1766 = shl i64 %1763, 3
-  %1767 = add i64 %1766, %1743
-  %1768 = inttoptr i64 %1767 to ptr
-  %1769 = load i64, ptr %1768, align 8
-  %1770 = xor i64 %1769, -2960836687051489901
-  %1771 = add i64 %1759, %1766
-  %1772 = inttoptr i64 %1771 to ptr
-  %1773 = load i64, ptr %1772, align 8
-  %1774 = add i64 %1763, -7046029254386353131
-  %1775 = xor i64 %1773, %1774
-  %1776 = zext i64 %1770 to i128
-  %1777 = zext i64 %1775 to i128
-  %1778 = mul nuw i128 %1777, %1776
-  %1779 = lshr i128 %1778, 64
-  %1780 = xor i128 %1779, %1778
-  %1781 = trunc i128 %1780 to i64
-  %1782 = xor i64 %1761, %1781
-  %1783 = icmp sgt i64 %1762, 1
-  br i1 %1783, label %1760, label %1751
-1784:
-  %1785 = load i64, ptr %34, align 8
-  %1786 = mul i64 %1796, %1717
-  %1787 = add nsw i64 %1786, %137
-  %1788 = load i64, ptr %38, align 8
-  %1789 = inttoptr i64 %1785 to ptr
-  %1790 = tail call i64 %1789(i64 %1743, i64 %1787, i64 %1788)
-  %1791 = add nsw i64 %1796, 1
-  br label %1792
-1792:
-  %1793 = phi i64 [ %1791, %1784 ], [ %1796, %1921 ]
-  %1794 = icmp eq i64 %1798, %139
-  br i1 %1794, label %371, label %1795
 1795:
-  %1796 = phi i64 [ 0, %1716 ], [ %1793, %1792 ]
-  %1797 = phi i64 [ 0, %1716 ], [ %1798, %1792 ]
-  %1798 = add nuw nsw i64 %1797, 1
-  %1799 = load i64, ptr %37, align 8
-  %1800 = inttoptr i64 %1799 to ptr
-  %1801 = load i64, ptr %1800, align 8
-  %1802 = icmp eq i64 %1801, 0
-  br i1 %1802, label %1741, label %371
-1803:
-  br i1 %1732, label %1804, label %1859
-1804:
-  %1805 = phi i64 [ %1835, %1804 ], [ 0, %1803 ]
-  %1806 = phi i64 [ %1834, %1804 ], [ 0, %1803 ]
-  %1807 = shl nsw i64 %1805, 3
-  %1808 = add nsw i64 %1807, %1743
-  %1809 = add nsw i64 %1807, %1757
-  %1810 = inttoptr i64 %1808 to ptr
-  %1811 = load <4 x i64>, ptr %1810, align 8
-  %1812 = add i64 %1808, 32
-  %1813 = inttoptr i64 %1812 to ptr
+  %1796 = phi i64 [ %1794, %1787 ], [ %1799, %1924 ]
+  %1797 = icmp eq i64 %1801, %141
+  br i1 %1797, label %373, label %1798
+1798:
+  %1799 = phi i64 [ 0, %1719 ], [ %1796, %1795 ]
+  %1800 = phi i64 [ 0, %1719 ], [ %1801, %1795 ]
+  %1801 = add nuw nsw i64 %1800, 1
+  %1802 = load i64, ptr %37, align 8
+  %1803 = inttoptr i64 %1802 to ptr
+  %1804 = load i64, ptr %1803, align 8
+  %1805 = icmp eq i64 %1804, 0
+  br i1 %1805, label %1744, label %373
+1806:
+  br i1 %1735, label %1807, label %1862
+1807:
+  %1808 = phi i64 [ %1837, %1807 ], [ 0, %1806 ]
+  %1809 = phi i64 [ %1838, %1807 ], [ 0, %1806 ]
+  %1810 = shl nsw i64 %1809, 3
+  %1811 = add nsw i64 %1810, %1746
+  %1812 = add nsw i64 %1810, %1760
+  %1813 = inttoptr i64 %1811 to ptr
   %1814 = load <4 x i64>, ptr %1813, align 8
-  %1815 = add i64 %1808, 64
+  %1815 = add i64 %1811, 32
   %1816 = inttoptr i64 %1815 to ptr
   %1817 = load <4 x i64>, ptr %1816, align 8
-  %1818 = inttoptr i64 %1809 to ptr
-  %1819 = load <4 x i64>, ptr %1818, align 8
-  %1820 = add i64 %1809, 32
-  %1821 = inttoptr i64 %1820 to ptr
+  %1818 = add i64 %1811, 64
+  %1819 = inttoptr i64 %1818 to ptr
+  %1820 = load <4 x i64>, ptr %1819, align 8
+  %1821 = inttoptr i64 %1812 to ptr
   %1822 = load <4 x i64>, ptr %1821, align 8
-  %1823 = add i64 %1809, 64
+  %1823 = add i64 %1812, 32
   %1824 = inttoptr i64 %1823 to ptr
   %1825 = load <4 x i64>, ptr %1824, align 8
-  %1826 = icmp ne <4 x i64> %1811, %1819
-  %1827 = icmp ne <4 x i64> %1814, %1822
-  %1828 = or <4 x i1> %1826, %1827
-  %1829 = icmp ne <4 x i64> %1817, %1825
-  %1830 = or <4 x i1> %1828, %1829
-  %1831 = bitcast <4 x i1> %1830 to i4
-  %1832 = icmp ne i4 %1831, 0
-  %1833 = zext i1 %1832 to i64
-  %1834 = or i64 %1806, %1833
-  %1835 = add nuw nsw i64 %1805, 12
-  %1836 = icmp slt i64 %1835, %1731
-  br i1 %1836, label %1804, label %1859
-1837:
-  br i1 %1730, label %1846, label %1838
-1838:
-  %1839 = inttoptr i64 %1743 to ptr
-  %1840 = load <2 x i64>, ptr %1839, align 8
-  %1841 = inttoptr i64 %1757 to ptr
-  %1842 = load <2 x i64>, ptr %1841, align 8
-  %1843 = icmp ne <2 x i64> %1840, %1842
-  %1844 = bitcast <2 x i1> %1843 to i2
-  %1845 = zext i2 %1844 to i64
-  br label %1846
-1846:
-  %1847 = phi i64 [ 16, %1838 ], [ 0, %1837 ]
-  %1848 = phi i64 [ %1845, %1838 ], [ 0, %1837 ]
-  br i1 %1719, label %1900, label %1849
+  %1826 = add i64 %1812, 64
+  %1827 = inttoptr i64 %1826 to ptr
+  %1828 = load <4 x i64>, ptr %1827, align 8
+  %1829 = icmp ne <4 x i64> %1814, %1822
+  %1830 = icmp ne <4 x i64> %1817, %1825
+  %1831 = or <4 x i1> %1829, %1830
+  %1832 = icmp ne <4 x i64> %1820, %1828
+  %1833 = or <4 x i1> %1831, %1832
+  %1834 = bitcast <4 x i1> %1833 to i4
+  %1835 = icmp ne i4 %1834, 0
+  %1836 = zext i1 %1835 to i64
+  %1837 = or i64 %1808, %1836
+  %1838 = add nuw nsw i64 %1809, 12
+  %1839 = icmp slt i64 %1838, %1734
+  br i1 %1839, label %1807, label %1862
+1840:
+  br i1 %1733, label %1849, label %1841
+1841:
+  %1842 = inttoptr i64 %1746 to ptr
+  %1843 = load <2 x i64>, ptr %1842, align 8
+  %1844 = inttoptr i64 %1760 to ptr
+  %1845 = load <2 x i64>, ptr %1844, align 8
+  %1846 = icmp ne <2 x i64> %1843, %1845
+  %1847 = bitcast <2 x i1> %1846 to i2
+  %1848 = zext i2 %1847 to i64
+  br label %1849
 1849:
-  %1850 = add i64 %1847, %1743
-  %1851 = inttoptr i64 %1850 to ptr
-  %1852 = load i64, ptr %1851, align 8
-  %1853 = add i64 %1847, %1757
+  %1850 = phi i64 [ 16, %1841 ], [ 0, %1840 ]
+  %1851 = phi i64 [ %1848, %1841 ], [ 0, %1840 ]
+  br i1 %1722, label %1903, label %1852
+1852:
+  %1853 = add i64 %1850, %1746
   %1854 = inttoptr i64 %1853 to ptr
   %1855 = load i64, ptr %1854, align 8
-  %1856 = icmp ne i64 %1852, %1855
-  %1857 = zext i1 %1856 to i64
-  %1858 = or i64 %1848, %1857
-  br label %1900
-1859:
-  %1860 = phi i64 [ 0, %1803 ], [ %1834, %1804 ]
-  %1861 = add nsw i64 %1743, %1733
-  %1862 = add nsw i64 %1757, %1733
-  %1863 = inttoptr i64 %1861 to ptr
-  %1864 = load <4 x i64>, ptr %1863, align 8
-  %1865 = add i64 %1861, %1737
-  %1866 = inttoptr i64 %1865 to ptr
+  %1856 = add i64 %1850, %1760
+  %1857 = inttoptr i64 %1856 to ptr
+  %1858 = load i64, ptr %1857, align 8
+  %1859 = icmp ne i64 %1855, %1858
+  %1860 = zext i1 %1859 to i64
+  %1861 = or i64 %1851, %1860
+  br label %1903
+1862:
+  %1863 = phi i64 [ 0, %1806 ], [ %1837, %1807 ]
+  %1864 = add nsw i64 %1746, %1736
+  %1865 = add nsw i64 %1760, %1736
+  %1866 = inttoptr i64 %1864 to ptr
   %1867 = load <4 x i64>, ptr %1866, align 8
-  %1868 = add i64 %1861, %1738
+  %1868 = add i64 %1864, %1740
   %1869 = inttoptr i64 %1868 to ptr
   %1870 = load <4 x i64>, ptr %1869, align 8
-  %1871 = inttoptr i64 %1862 to ptr
-  %1872 = load <4 x i64>, ptr %1871, align 8
-  %1873 = add i64 %1862, %1737
-  %1874 = inttoptr i64 %1873 to ptr
+  %1871 = add i64 %1864, %1741
+  %1872 = inttoptr i64 %1871 to ptr
+  %1873 = load <4 x i64>, ptr %1872, align 8
+  %1874 = inttoptr i64 %1865 to ptr
   %1875 = load <4 x i64>, ptr %1874, align 8
-  %1876 = add i64 %1862, %1738
+  %1876 = add i64 %1865, %1740
   %1877 = inttoptr i64 %1876 to ptr
   %1878 = load <4 x i64>, ptr %1877, align 8
-  br label %1879
-1879:
-  %1880 = phi i64 [ 0, %1859 ], [ %1887, %1879 ]
-  %1881 = shl nsw i64 %1880, 3
-  %1882 = add nsw i64 %1881, %1743
-  %1883 = add nsw i64 %1881, %1757
-  %1884 = inttoptr i64 %1882 to ptr
-  %1885 = load <4 x i64>, ptr %1884, align 8
-  %1886 = inttoptr i64 %1883 to ptr
-  store <4 x i64> %1885, ptr %1886, align 8
-  %1887 = add nuw nsw i64 %1880, 4
-  %1888 = add nuw nsw i64 %1880, 8
-  %1889 = icmp sgt i64 %1888, %1713
-  br i1 %1889, label %1890, label %1879
-1890:
-  %1891 = icmp ne <4 x i64> %1864, %1872
-  %1892 = icmp ne <4 x i64> %1867, %1875
-  %1893 = or <4 x i1> %1891, %1892
-  %1894 = icmp ne <4 x i64> %1870, %1878
-  %1895 = or <4 x i1> %1893, %1894
-  %1896 = bitcast <4 x i1> %1895 to i4
-  %1897 = icmp ne i4 %1896, 0
-  %1898 = zext i1 %1897 to i64
-  %1899 = or i64 %1860, %1898
-  br label %1900
-1900:
-  %1901 = phi i64 [ %1858, %1849 ], [ %1848, %1846 ], [ %1899, %1890 ]
-  %1902 = phi i64 [ 0, %1849 ], [ 0, %1846 ], [ %1887, %1890 ]
-  %1903 = icmp eq i64 %1901, 0
-  br i1 %1730, label %1912, label %1904
-1904:
-  %1905 = shl nsw i64 %1902, 3
-  %1906 = add nsw i64 %1905, %1743
-  %1907 = add nsw i64 %1905, %1757
-  %1908 = inttoptr i64 %1906 to ptr
-  %1909 = load <2 x i64>, ptr %1908, align 8
-  %1910 = inttoptr i64 %1907 to ptr
-  store <2 x i64> %1909, ptr %1910, align 8
-  %1911 = add nsw i64 %1902, 2
-  br label %1912
-1912:
-  %1913 = phi i64 [ %1911, %1904 ], [ %1902, %1900 ]
-  br i1 %1719, label %1921, label %1914
-1914:
-  %1915 = shl i64 %1913, 3
-  %1916 = add i64 %1915, %1743
-  %1917 = inttoptr i64 %1916 to ptr
-  %1918 = load i64, ptr %1917, align 8
-  %1919 = add i64 %1915, %1757
+  %1879 = add i64 %1865, %1741
+  %1880 = inttoptr i64 %1879 to ptr
+  %1881 = load <4 x i64>, ptr %1880, align 8
+  br label %1882
+1882:
+  %1883 = phi i64 [ %1891, %1882 ], [ 4, %1862 ]
+  %1884 = phi i64 [ %1883, %1882 ], [ 0, %1862 ]
+  %1885 = shl nsw i64 %1884, 3
+  %1886 = add nsw i64 %1885, %1746
+  %1887 = add nsw i64 %1885, %1760
+  %1888 = inttoptr i64 %1886 to ptr
+  %1889 = load <4 x i64>, ptr %1888, align 8
+  %1890 = inttoptr i64 %1887 to ptr
+  store <4 x i64> %1889, ptr %1890, align 8
+  %1891 = add nuw nsw i64 %1883, 4
+  %1892 = icmp sgt i64 %1891, %1716
+  br i1 %1892, label %1893, label %1882
+1893:
+  %1894 = icmp ne <4 x i64> %1867, %1875
+  %1895 = icmp ne <4 x i64> %1870, %1878
+  %1896 = or <4 x i1> %1894, %1895
+  %1897 = icmp ne <4 x i64> %1873, %1881
+  %1898 = or <4 x i1> %1896, %1897
+  %1899 = bitcast <4 x i1> %1898 to i4
+  %1900 = icmp ne i4 %1899, 0
+  %1901 = zext i1 %1900 to i64
+  %1902 = or i64 %1863, %1901
+  br label %1903
+1903:
+  %1904 = phi i64 [ %1861, %1852 ], [ %1851, %1849 ], [ %1902, %1893 ]
+  %1905 = phi i64 [ 0, %1852 ], [ 0, %1849 ], [ %1883, %1893 ]
+  %1906 = icmp eq i64 %1904, 0
+  br i1 %1733, label %1915, label %1907
+1907:
+  %1908 = shl nsw i64 %1905, 3
+  %1909 = add nsw i64 %1908, %1746
+  %1910 = add nsw i64 %1908, %1760
+  %1911 = inttoptr i64 %1909 to ptr
+  %1912 = load <2 x i64>, ptr %1911, align 8
+  %1913 = inttoptr i64 %1910 to ptr
+  store <2 x i64> %1912, ptr %1913, align 8
+  %1914 = or disjoint i64 %1905, 2
+  br label %1915
+1915:
+  %1916 = phi i64 [ %1914, %1907 ], [ %1905, %1903 ]
+  br i1 %1722, label %1924, label %1917
+1917:
+  %1918 = shl i64 %1916, 3
+  %1919 = add i64 %1918, %1746
   %1920 = inttoptr i64 %1919 to ptr
-  store i64 %1918, ptr %1920, align 8
-  br label %1921
-1921:
-  br i1 %1903, label %1792, label %1784
-1922:
-  %1923 = add nsw i64 %372, %130
-  %1924 = add nsw i64 %129, 1
-  %1925 = load i64, ptr %37, align 8
-  %1926 = inttoptr i64 %1925 to ptr
-  %1927 = load i64, ptr %1926, align 8
-  %1928 = icmp eq i64 %1927, 0
-  %1929 = icmp slt i64 %1924, %114
-  %1930 = select i1 %1928, i1 %1929, i1 false
-  %1931 = icmp slt i64 %1923, %111
-  %1932 = select i1 %1930, i1 %1931, i1 false
-  %1933 = icmp slt i64 %150, 4096
-  %1934 = select i1 %1932, i1 %1933, i1 false
-  br i1 %1934, label %128, label %398
-1935:
-  %1936 = phi i64 [ %1675, %1674 ], [ 0, %408 ]
-  %1937 = phi i64 [ %400, %1674 ], [ 1, %408 ]
-  %1938 = load i64, ptr %29, align 8
-  %1939 = load i64, ptr %47, align 8
-  %1940 = load i64, ptr %44, align 8
-  %1941 = load i64, ptr %45, align 8
-  %1942 = load i64, ptr %51, align 8
-  %1943 = load i64, ptr %52, align 8
-  %1944 = load i64, ptr %53, align 8
-  %1945 = load i64, ptr %1, align 8
-  %1946 = shl nsw i64 %1945, 3
-  %1947 = load i64, ptr %55, align 8
-  %1948 = add nsw i64 %1947, 9
-  %1949 = icmp slt i64 %1936, 1
-  br i1 %1949, label %2019, label %1950
-1950:
-  %1951 = load i64, ptr %48, align 8
-  %1952 = sub nsw i64 64, %1951
-  %1953 = add nsw i64 %1946, 8
-  %1954 = shl nsw i64 %1945, 2
-  %1955 = add i64 %1946, -8
-  br label %1956
-1956:
-  %1957 = phi i64 [ 0, %1950 ], [ %1958, %1956 ]
-  %1958 = add nuw nsw i64 %1957, 1
-  %1959 = shl i64 %1957, 3
-  %1960 = add i64 %1959, %1940
-  %1961 = inttoptr i64 %1960 to ptr
-  %1962 = load i64, ptr %1961, align 8
-  %1963 = lshr i64 %1962, %1952
-  %1964 = shl nsw i64 %1963, 6
-  %1965 = add nsw i64 %1964, %1939
-  %1966 = inttoptr i64 %1965 to ptr
-  %1967 = load <16 x i32>, ptr %1966, align 64
-  %1968 = shufflevector <16 x i32> %1967, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
-  %1969 = lshr i64 %1962, 32
-  %1970 = trunc nuw i64 %1969 to i32
-  %1971 = insertelement <8 x i32> poison, i32 %1970, i64 0
-  %1972 = shufflevector <8 x i32> %1971, <8 x i32> poison, <8 x i32> zeroinitializer
-  %1973 = icmp eq <8 x i32> %1968, %1972
-  %1974 = icmp eq <8 x i32> %1968, zeroinitializer
-  %1975 = or <8 x i1> %1974, %1973
-  %1976 = bitcast <8 x i1> %1975 to i8
-  %1977 = zext i8 %1976 to i64
-  %1978 = or disjoint i64 %1977, 256
-  %1979 = tail call i64 @llvm.cttz.i64(i64 %1978, i1 true)
-  %1980 = shl nuw nsw i64 %1979, 3
-  %1981 = add nsw i64 %1980, %1965
-  %1982 = inttoptr i64 %1981 to ptr
-  tail call void @llvm.prefetch.p0(ptr %1982, i32 0, i32 3, i32 1)
-  %1983 = lshr i64 %1979, 3
-  %1984 = sub nsw i64 %1979, %1983
-  %1985 = shl nsw i64 %1984, 3
-  %1986 = add nsw i64 %1985, %1965
-  %1987 = inttoptr i64 %1986 to ptr
-  %1988 = load atomic i64, ptr %1987 acquire, align 8
-  %1989 = and i64 %1988, 4294967295
-  %1990 = sub nsw i64 %1944, %1989
-  %1991 = ashr i64 %1990, 32
-  %1992 = add nsw i64 %1989, -4026531841
-  %1993 = mul nsw i64 %1992, %1953
-  %1994 = add nsw i64 %1948, %1993
-  %1995 = add nsw i64 %1989, -1
-  %1996 = sub nsw i64 %1943, %1989
-  %1997 = ashr i64 %1996, 32
-  %1998 = and i64 %1997, %1995
-  %1999 = mul nsw i64 %1998, %1946
-  %2000 = add nsw i64 %1999, %1938
-  %2001 = xor i64 %2000, %1994
-  %2002 = and i64 %2001, %1991
-  %2003 = xor i64 %2002, %2000
-  %2004 = add i64 %1959, %1942
-  %2005 = inttoptr i64 %2004 to ptr
-  store i64 %1986, ptr %2005, align 8
-  %2006 = add i64 %1959, %1941
-  %2007 = inttoptr i64 %2006 to ptr
-  store i64 %2003, ptr %2007, align 8
-  %2008 = shl i64 %2003, 3
-  %2009 = and i64 %2008, 8
-  %2010 = sub nsw i64 %2003, %2009
-  %2011 = inttoptr i64 %2010 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2011, i32 0, i32 3, i32 1)
-  %2012 = add nsw i64 %2003, %1954
-  %2013 = inttoptr i64 %2012 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2013, i32 0, i32 3, i32 1)
-  %2014 = add i64 %1955, %2003
-  %2015 = inttoptr i64 %2014 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2015, i32 0, i32 3, i32 1)
-  %2016 = icmp eq i64 %1958, %1936
-  br i1 %2016, label %2017, label %1956
-2017:
-  %2018 = load i64, ptr %52, align 8
-  br label %2019
+  %1921 = load i64, ptr %1920, align 8
+  %1922 = add i64 %1918, %1760
+  %1923 = inttoptr i64 %1922 to ptr
+  store i64 %1921, ptr %1923, align 8
+  br label %1924
+1924:
+  br i1 %1906, label %1795, label %1787
+1925:
+  %1926 = add nsw i64 %374, %126
+  %1927 = add nsw i64 %125, 1
+  %1928 = load i64, ptr %37, align 8
+  %1929 = inttoptr i64 %1928 to ptr
+  %1930 = load i64, ptr %1929, align 8
+  %1931 = icmp eq i64 %1930, 0
+  br i1 %1931, label %124, label %400
+1932:
+  %1933 = phi i64 [ %1678, %1677 ], [ 0, %410 ]
+  %1934 = phi i64 [ %402, %1677 ], [ 1, %410 ]
+  %1935 = load i64, ptr %29, align 8
+  %1936 = load i64, ptr %47, align 8
+  %1937 = load i64, ptr %44, align 8
+  %1938 = load i64, ptr %45, align 8
+  %1939 = load i64, ptr %51, align 8
+  %1940 = load i64, ptr %52, align 8
+  %1941 = load i64, ptr %53, align 8
+  %1942 = load i64, ptr %1, align 8
+  %1943 = shl nsw i64 %1942, 3
+  %1944 = load i64, ptr %55, align 8
+  %1945 = add nsw i64 %1944, 9
+  %1946 = icmp slt i64 %1933, 1
+  br i1 %1946, label %2016, label %1947
+1947:
+  %1948 = load i64, ptr %48, align 8
+  %1949 = sub nsw i64 64, %1948
+  %1950 = add nsw i64 %1943, 8
+  %1951 = shl nsw i64 %1942, 2
+  %1952 = add i64 %1943, -8
+  br label %1953
+1953:
+  %1954 = phi i64 [ 0, %1947 ], [ %1955, %1953 ]
+  %1955 = add nuw nsw i64 %1954, 1
+  %1956 = shl i64 %1954, 3
+  %1957 = add i64 %1956, %1937
+  %1958 = inttoptr i64 %1957 to ptr
+  %1959 = load i64, ptr %1958, align 8
+  %1960 = lshr i64 %1959, %1949
+  %1961 = shl nsw i64 %1960, 6
+  %1962 = add nsw i64 %1961, %1936
+  %1963 = inttoptr i64 %1962 to ptr
+  %1964 = load <16 x i32>, ptr %1963, align 64
+  %1965 = shufflevector <16 x i32> %1964, <16 x i32> poison, <8 x i32> <i32 1, i32 3, i32 5, i32 7, i32 9, i32 11, i32 13, i32 15>
+  %1966 = lshr i64 %1959, 32
+  %1967 = trunc nuw i64 %1966 to i32
+  %1968 = insertelement <8 x i32> poison, i32 %1967, i64 0
+  %1969 = shufflevector <8 x i32> %1968, <8 x i32> poison, <8 x i32> zeroinitializer
+  %1970 = icmp eq <8 x i32> %1965, %1969
+  %1971 = icmp eq <8 x i32> %1965, zeroinitializer
+  %1972 = or <8 x i1> %1971, %1970
+  %1973 = bitcast <8 x i1> %1972 to i8
+  %1974 = zext i8 %1973 to i64
+  %1975 = or disjoint i64 %1974, 256
+  %1976 = tail call i64 @llvm.cttz.i64(i64 %1975, i1 true)
+  %1977 = shl nuw nsw i64 %1976, 3
+  %1978 = add nsw i64 %1977, %1962
+  %1979 = inttoptr i64 %1978 to ptr
+  tail call void @llvm.prefetch.p0(ptr %1979, i32 0, i32 3, i32 1)
+  %1980 = lshr i64 %1976, 3
+  %1981 = sub nsw i64 %1976, %1980
+  %1982 = shl nsw i64 %1981, 3
+  %1983 = add nsw i64 %1982, %1962
+  %1984 = inttoptr i64 %1983 to ptr
+  %1985 = load atomic i64, ptr %1984 acquire, align 8
+  %1986 = and i64 %1985, 4294967295
+  %1987 = sub nsw i64 %1941, %1986
+  %1988 = ashr i64 %1987, 32
+  %1989 = add nsw i64 %1986, -4026531841
+  %1990 = mul nsw i64 %1989, %1950
+  %1991 = add nsw i64 %1945, %1990
+  %1992 = add nsw i64 %1986, -1
+  %1993 = sub nsw i64 %1940, %1986
+  %1994 = ashr i64 %1993, 32
+  %1995 = and i64 %1994, %1992
+  %1996 = mul nsw i64 %1995, %1943
+  %1997 = add nsw i64 %1996, %1935
+  %1998 = xor i64 %1997, %1991
+  %1999 = and i64 %1998, %1988
+  %2000 = xor i64 %1999, %1997
+  %2001 = add i64 %1956, %1939
+  %2002 = inttoptr i64 %2001 to ptr
+  store i64 %1983, ptr %2002, align 8
+  %2003 = add i64 %1956, %1938
+  %2004 = inttoptr i64 %2003 to ptr
+  store i64 %2000, ptr %2004, align 8
+  %2005 = shl i64 %2000, 3
+  %2006 = and i64 %2005, 8
+  %2007 = sub nsw i64 %2000, %2006
+  %2008 = inttoptr i64 %2007 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2008, i32 0, i32 3, i32 1)
+  %2009 = add nsw i64 %2000, %1951
+  %2010 = inttoptr i64 %2009 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2010, i32 0, i32 3, i32 1)
+  %2011 = add i64 %1952, %2000
+  %2012 = inttoptr i64 %2011 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2012, i32 0, i32 3, i32 1)
+  %2013 = icmp eq i64 %1955, %1933
+  br i1 %2013, label %2014, label %1953
+2014:
+  %2015 = load i64, ptr %52, align 8
+  br label %2016
+2016:
+  %2017 = phi i64 [ %2015, %2014 ], [ %1940, %1932 ]
+  %2018 = icmp eq i64 %2017, 0
+  br i1 %2018, label %2186, label %2019
 2019:
-  %2020 = phi i64 [ %2018, %2017 ], [ %1943, %1935 ]
-  %2021 = icmp eq i64 %2020, 0
-  br i1 %2021, label %2190, label %2022
-2022:
-  %2023 = load i64, ptr %27, align 8
-  %2024 = load i64, ptr %40, align 8
-  %2025 = load i64, ptr %51, align 8
-  %2026 = load i64, ptr %45, align 8
-  %2027 = load i64, ptr %56, align 8
-  %2028 = icmp slt i64 %2024, 1
-  br i1 %2028, label %2190, label %2149
-2029:
-  %2030 = icmp eq i64 %2188, 0
-  br i1 %2030, label %2147, label %2031
-2031:
-  %2032 = load i64, ptr %2157, align 8
-  %2033 = shl nsw i64 -1, %2032
-  %2034 = xor i64 %2033, -1
-  br label %2035
-2035:
-  %2036 = phi i64 [ %2063, %2035 ], [ %2188, %2031 ]
-  %2037 = tail call i64 @llvm.cttz.i64(i64 %2036, i1 true)
-  %2038 = add nsw i64 %2037, %2161
-  %2039 = shl i64 %2038, 3
-  %2040 = add i64 %2039, %2025
-  %2041 = inttoptr i64 %2040 to ptr
-  %2042 = load i64, ptr %2041, align 8
-  %2043 = inttoptr i64 %2042 to ptr
-  %2044 = load i32, ptr %2043, align 4
-  %2045 = zext i32 %2044 to i64
-  %2046 = add nsw i64 %2045, -1
-  %2047 = ashr i64 %2046, %2032
-  %2048 = shl nsw i64 %2047, 3
-  %2049 = add i64 %2048, %2158
-  %2050 = inttoptr i64 %2049 to ptr
-  %2051 = load i64, ptr %2050, align 8
-  %2052 = add i64 %2051, 8
-  %2053 = inttoptr i64 %2052 to ptr
-  %2054 = load i64, ptr %2053, align 8
-  %2055 = add nsw i64 %2054, %2051
-  %2056 = and i64 %2046, %2034
-  %2057 = inttoptr i64 %2051 to ptr
-  %2058 = load i64, ptr %2057, align 8
-  %2059 = mul nsw i64 %2058, %2056
-  %2060 = add nsw i64 %2055, %2059
-  %2061 = inttoptr i64 %2060 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2061, i32 0, i32 3, i32 1)
-  %2062 = add nsw i64 %2036, -1
-  %2063 = and i64 %2062, %2036
-  %2064 = icmp eq i64 %2063, 0
-  br i1 %2064, label %2065, label %2035
-2065:
-  %2066 = load i64, ptr %57, align 8
-  %2067 = tail call i64 @llvm.ctpop.i64(i64 %2188)
-  %2068 = add nsw i64 %2066, %2067
-  store i64 %2068, ptr %57, align 8
-  br label %2069
-2069:
-  %2070 = phi i64 [ %2188, %2065 ], [ %2074, %2145 ]
-  %2071 = tail call i64 @llvm.cttz.i64(i64 %2070, i1 true)
-  %2072 = add nsw i64 %2071, %2161
-  %2073 = add nsw i64 %2070, -1
-  %2074 = and i64 %2073, %2070
-  %2075 = load i64, ptr %1, align 8
-  %2076 = shl nsw i64 %2075, 3
-  %2077 = mul nsw i64 %2076, %2072
-  %2078 = add nsw i64 %2077, %2023
-  %2079 = shl i64 %2072, 3
-  %2080 = add i64 %2079, %2025
-  %2081 = inttoptr i64 %2080 to ptr
-  %2082 = load i64, ptr %2081, align 8
-  %2083 = inttoptr i64 %2082 to ptr
-  %2084 = load i32, ptr %2083, align 4
-  %2085 = zext i32 %2084 to i64
-  %2086 = add nsw i64 %2085, -1
-  %2087 = load i64, ptr %41, align 8
-  %2088 = load i64, ptr %2157, align 8
-  %2089 = ashr i64 %2086, %2088
-  %2090 = shl nsw i64 %2089, 3
-  %2091 = add i64 %2090, %2158
-  %2092 = inttoptr i64 %2091 to ptr
-  %2093 = load i64, ptr %2092, align 8
-  %2094 = add i64 %2093, 8
-  %2095 = inttoptr i64 %2094 to ptr
-  %2096 = load i64, ptr %2095, align 8
-  %2097 = add nsw i64 %2096, %2093
-  %2098 = shl nsw i64 -1, %2088
-  %2099 = xor i64 %2098, -1
-  %2100 = and i64 %2086, %2099
-  %2101 = inttoptr i64 %2093 to ptr
-  %2102 = load i64, ptr %2101, align 8
-  %2103 = mul nsw i64 %2102, %2100
-  %2104 = add nsw i64 %2097, %2103
-  %2105 = icmp slt i64 %2087, 1
-  br i1 %2105, label %2142, label %2106
-2106:
-  %2107 = add i64 %2093, 16
-  br label %2108
+  %2020 = load i64, ptr %27, align 8
+  %2021 = load i64, ptr %40, align 8
+  %2022 = load i64, ptr %51, align 8
+  %2023 = load i64, ptr %45, align 8
+  %2024 = load i64, ptr %56, align 8
+  %2025 = icmp slt i64 %2021, 1
+  br i1 %2025, label %2186, label %2115
+2026:
+  %2027 = icmp sgt i64 %2126, 1
+  br i1 %2027, label %2125, label %2186
+2028:
+  %2029 = icmp eq i64 %2154, 0
+  br i1 %2029, label %2026, label %2030
+2030:
+  %2031 = load i64, ptr %2123, align 8
+  %2032 = shl nsw i64 -1, %2031
+  %2033 = xor i64 %2032, -1
+  br label %2156
+2034:
+  %2035 = load i64, ptr %57, align 8
+  %2036 = tail call i64 @llvm.ctpop.i64(i64 %2154)
+  %2037 = add nsw i64 %2035, %2036
+  store i64 %2037, ptr %57, align 8
+  br label %2038
+2038:
+  %2039 = phi i64 [ %2043, %2113 ], [ %2154, %2034 ]
+  %2040 = tail call i64 @llvm.cttz.i64(i64 %2039, i1 true)
+  %2041 = add nsw i64 %2040, %2127
+  %2042 = add nsw i64 %2039, -1
+  %2043 = and i64 %2042, %2039
+  %2044 = load i64, ptr %1, align 8
+  %2045 = shl i64 %2041, 3
+  %2046 = mul i64 %2045, %2044
+  %2047 = add nsw i64 %2046, %2020
+  %2048 = add i64 %2045, %2022
+  %2049 = inttoptr i64 %2048 to ptr
+  %2050 = load i64, ptr %2049, align 8
+  %2051 = inttoptr i64 %2050 to ptr
+  %2052 = load i32, ptr %2051, align 4
+  %2053 = zext i32 %2052 to i64
+  %2054 = add nsw i64 %2053, -1
+  %2055 = load i64, ptr %41, align 8
+  %2056 = load i64, ptr %2123, align 8
+  %2057 = ashr i64 %2054, %2056
+  %2058 = shl nsw i64 %2057, 3
+  %2059 = add i64 %2058, %2124
+  %2060 = inttoptr i64 %2059 to ptr
+  %2061 = load i64, ptr %2060, align 8
+  %2062 = add i64 %2061, 8
+  %2063 = inttoptr i64 %2062 to ptr
+  %2064 = load i64, ptr %2063, align 8
+  %2065 = add nsw i64 %2064, %2061
+  %2066 = shl nsw i64 -1, %2056
+  %2067 = xor i64 %2066, -1
+  %2068 = and i64 %2054, %2067
+  %2069 = inttoptr i64 %2061 to ptr
+  %2070 = load i64, ptr %2069, align 8
+  %2071 = mul nsw i64 %2070, %2068
+  %2072 = add nsw i64 %2065, %2071
+  %2073 = icmp slt i64 %2055, 1
+  br i1 %2073, label %2110, label %2074
+2074:
+  %2075 = add i64 %2061, 16
+  br label %2076
+2076:
+  %2077 = phi i64 [ 0, %2074 ], [ %2106, %2076 ]
+  %2078 = phi i64 [ 0, %2074 ], [ %2079, %2076 ]
+  %2079 = add nuw nsw i64 %2078, 1
+  %2080 = shl i64 %2078, 3
+  %2081 = add i64 %2075, %2080
+  %2082 = inttoptr i64 %2081 to ptr
+  %2083 = load i64, ptr %2082, align 8
+  %2084 = and i64 %2083, 15
+  %2085 = lshr i64 %2083, 4
+  %2086 = lshr i64 %2083, 7
+  %2087 = and i64 %2086, 33554431
+  %2088 = add nsw i64 %2072, %2087
+  %2089 = inttoptr i64 %2088 to ptr
+  %2090 = load i64, ptr %2089, align 1
+  %2091 = and i64 %2085, 7
+  %2092 = ashr i64 %2090, %2091
+  %2093 = shl nsw i64 -1, %2084
+  %2094 = xor i64 %2093, -1
+  %2095 = and i64 %2092, %2094
+  %2096 = ashr i64 %2083, 32
+  %2097 = add nsw i64 %2095, %2096
+  %2098 = shl nsw i64 %2097, 3
+  %2099 = add i64 %2098, %2061
+  %2100 = inttoptr i64 %2099 to ptr
+  %2101 = load i64, ptr %2100, align 8
+  %2102 = add i64 %2080, %2047
+  %2103 = inttoptr i64 %2102 to ptr
+  %2104 = load i64, ptr %2103, align 8
+  %2105 = xor i64 %2104, %2101
+  %2106 = or i64 %2105, %2077
+  %2107 = icmp eq i64 %2079, %2055
+  br i1 %2107, label %2108, label %2076
 2108:
-  %2109 = phi i64 [ 0, %2106 ], [ %2138, %2108 ]
-  %2110 = phi i64 [ 0, %2106 ], [ %2111, %2108 ]
-  %2111 = add nuw nsw i64 %2110, 1
-  %2112 = shl i64 %2110, 3
-  %2113 = add i64 %2107, %2112
-  %2114 = inttoptr i64 %2113 to ptr
-  %2115 = load i64, ptr %2114, align 8
-  %2116 = and i64 %2115, 15
-  %2117 = lshr i64 %2115, 4
-  %2118 = lshr i64 %2115, 7
-  %2119 = and i64 %2118, 33554431
-  %2120 = add nsw i64 %2104, %2119
-  %2121 = inttoptr i64 %2120 to ptr
-  %2122 = load i64, ptr %2121, align 1
-  %2123 = and i64 %2117, 7
-  %2124 = ashr i64 %2122, %2123
-  %2125 = shl nsw i64 -1, %2116
-  %2126 = xor i64 %2125, -1
-  %2127 = and i64 %2124, %2126
-  %2128 = ashr i64 %2115, 32
-  %2129 = add nsw i64 %2127, %2128
-  %2130 = shl nsw i64 %2129, 3
-  %2131 = add i64 %2130, %2093
-  %2132 = inttoptr i64 %2131 to ptr
-  %2133 = load i64, ptr %2132, align 8
-  %2134 = add i64 %2112, %2078
-  %2135 = inttoptr i64 %2134 to ptr
-  %2136 = load i64, ptr %2135, align 8
-  %2137 = xor i64 %2136, %2133
-  %2138 = or i64 %2137, %2109
-  %2139 = icmp eq i64 %2111, %2087
-  br i1 %2139, label %2140, label %2108
-2140:
-  %2141 = icmp eq i64 %2138, 0
-  br i1 %2141, label %2142, label %2145
-2142:
-  %2143 = add i64 %2079, %2026
-  %2144 = inttoptr i64 %2143 to ptr
-  store i64 %2078, ptr %2144, align 8
-  br label %2145
-2145:
-  %2146 = icmp eq i64 %2074, 0
-  br i1 %2146, label %2147, label %2069
-2147:
-  %2148 = icmp sgt i64 %2160, 1
-  br i1 %2148, label %2159, label %2190
-2149:
-  %2150 = urem i64 %2024, 60
-  %2151 = icmp ne i64 %2150, 0
-  %2152 = udiv i64 %2024, 60
-  %2153 = zext i1 %2151 to i64
-  %2154 = add nuw nsw i64 %2152, %2153
-  %2155 = icmp eq i64 %2154, 0
-  br i1 %2155, label %2190, label %2156
+  %2109 = icmp eq i64 %2106, 0
+  br i1 %2109, label %2110, label %2113
+2110:
+  %2111 = add i64 %2045, %2023
+  %2112 = inttoptr i64 %2111 to ptr
+  store i64 %2047, ptr %2112, align 8
+  br label %2113
+2113:
+  %2114 = icmp eq i64 %2043, 0
+  br i1 %2114, label %2026, label %2038
+2115:
+  %2116 = urem i64 %2021, 60
+  %2117 = icmp ne i64 %2116, 0
+  %2118 = udiv i64 %2021, 60
+  %2119 = zext i1 %2117 to i64
+  %2120 = add nuw nsw i64 %2118, %2119
+  %2121 = icmp eq i64 %2120, 0
+  br i1 %2121, label %2186, label %2122
+2122:
+  %2123 = inttoptr i64 %2024 to ptr
+  %2124 = add i64 %2024, 16
+  br label %2125
+2125:
+  %2126 = phi i64 [ %2120, %2122 ], [ %2128, %2026 ]
+  %2127 = phi i64 [ 0, %2122 ], [ %2129, %2026 ]
+  %2128 = add nsw i64 %2126, -1
+  %2129 = add i64 %2127, 60
+  %2130 = tail call i64 @llvm.smin.i64(i64 %2021, i64 %2129)
+  %2131 = sub i64 %2130, %2127
+  %2132 = icmp slt i64 %2131, 1
+  br i1 %2132, label %2026, label %2133
+2133:
+  %2134 = load i64, ptr %52, align 8
+  br label %2135
+2135:
+  %2136 = phi i64 [ 0, %2133 ], [ %2154, %2135 ]
+  %2137 = phi i64 [ %2131, %2133 ], [ %2139, %2135 ]
+  %2138 = phi i64 [ %2127, %2133 ], [ %2140, %2135 ]
+  %2139 = add nsw i64 %2137, -1
+  %2140 = add i64 %2138, 1
+  %2141 = shl i64 %2138, 3
+  %2142 = add i64 %2141, %2022
+  %2143 = inttoptr i64 %2142 to ptr
+  %2144 = load i64, ptr %2143, align 8
+  %2145 = inttoptr i64 %2144 to ptr
+  %2146 = load i32, ptr %2145, align 4
+  %2147 = zext i32 %2146 to i64
+  %2148 = icmp ne i32 %2146, 0
+  %2149 = icmp sge i64 %2134, %2147
+  %2150 = and i1 %2148, %2149
+  %2151 = zext i1 %2150 to i64
+  %2152 = sub nsw i64 %2138, %2127
+  %2153 = shl nuw i64 %2151, %2152
+  %2154 = or i64 %2153, %2136
+  %2155 = icmp samesign ugt i64 %2137, 1
+  br i1 %2155, label %2135, label %2028
 2156:
-  %2157 = inttoptr i64 %2027 to ptr
-  %2158 = add i64 %2027, 16
-  br label %2159
-2159:
-  %2160 = phi i64 [ %2154, %2156 ], [ %2162, %2147 ]
-  %2161 = phi i64 [ 0, %2156 ], [ %2163, %2147 ]
-  %2162 = add nsw i64 %2160, -1
-  %2163 = add i64 %2161, 60
-  %2164 = tail call i64 @llvm.smin.i64(i64 %2024, i64 %2163)
-  %2165 = sub i64 %2164, %2161
-  %2166 = icmp slt i64 %2165, 1
-  br i1 %2166, label %2147, label %2167
-2167:
-  %2168 = load i64, ptr %52, align 8
-  br label %2169
-2169:
-  %2170 = phi i64 [ 0, %2167 ], [ %2188, %2169 ]
-  %2171 = phi i64 [ %2165, %2167 ], [ %2173, %2169 ]
-  %2172 = phi i64 [ %2161, %2167 ], [ %2174, %2169 ]
-  %2173 = add nsw i64 %2171, -1
-  %2174 = add i64 %2172, 1
-  %2175 = shl i64 %2172, 3
-  %2176 = add i64 %2175, %2025
-  %2177 = inttoptr i64 %2176 to ptr
-  %2178 = load i64, ptr %2177, align 8
-  %2179 = inttoptr i64 %2178 to ptr
-  %2180 = load i32, ptr %2179, align 4
-  %2181 = zext i32 %2180 to i64
-  %2182 = icmp ne i32 %2180, 0
-  %2183 = icmp sge i64 %2168, %2181
-  %2184 = and i1 %2182, %2183
-  %2185 = zext i1 %2184 to i64
-  %2186 = sub nsw i64 %2172, %2161
-  %2187 = shl nuw i64 %2185, %2186
-  %2188 = or i64 %2187, %2170
-  %2189 = icmp samesign ugt i64 %2171, 1
-  br i1 %2189, label %2169, label %2029
-2190:
-  %2191 = load i64, ptr %1, align 8
-  %2192 = icmp sgt i64 %2191, 3
-  %2193 = load i64, ptr %41, align 8
-  %2194 = icmp slt i64 %2193, %2191
-  %2195 = select i1 %2192, i1 true, i1 %2194
-  %2196 = load i64, ptr %29, align 8
-  %2197 = load i64, ptr %27, align 8
-  %2198 = load i64, ptr %28, align 8
-  %2199 = load i64, ptr %45, align 8
-  %2200 = load i64, ptr %55, align 8
-  %2201 = load i64, ptr %59, align 8
-  %2202 = shl nuw i64 1, %2201
-  br i1 %2195, label %2203, label %2839
-2203:
-  %2204 = shl nsw i64 %2191, 3
-  %2205 = load i64, ptr %18, align 8
-  %2206 = load i64, ptr %40, align 8
-  %2207 = icmp slt i64 %2206, 1
-  br i1 %2207, label %2782, label %2785
-2208:
-  %2209 = phi i64 [ %2205, %2792 ], [ %2780, %2779 ]
-  %2210 = phi i64 [ %2790, %2792 ], [ %2212, %2779 ]
-  %2211 = phi i64 [ 0, %2792 ], [ %2213, %2779 ]
-  %2212 = add nsw i64 %2210, -1
-  %2213 = add i64 %2211, 60
-  %2214 = load i64, ptr %40, align 8
-  %2215 = tail call i64 @llvm.smin.i64(i64 %2214, i64 %2213)
-  %2216 = sub i64 %2215, %2211
-  %2217 = icmp slt i64 %2216, 1
-  br i1 %2217, label %2779, label %2813
-2218:
-  br i1 %2799, label %2219, label %2252
+  %2157 = phi i64 [ %2154, %2030 ], [ %2184, %2156 ]
+  %2158 = tail call i64 @llvm.cttz.i64(i64 %2157, i1 true)
+  %2159 = add nsw i64 %2158, %2127
+  %2160 = shl i64 %2159, 3
+  %2161 = add i64 %2160, %2022
+  %2162 = inttoptr i64 %2161 to ptr
+  %2163 = load i64, ptr %2162, align 8
+  %2164 = inttoptr i64 %2163 to ptr
+  %2165 = load i32, ptr %2164, align 4
+  %2166 = zext i32 %2165 to i64
+  %2167 = add nsw i64 %2166, -1
+  %2168 = ashr i64 %2167, %2031
+  %2169 = shl nsw i64 %2168, 3
+  %2170 = add i64 %2169, %2124
+  %2171 = inttoptr i64 %2170 to ptr
+  %2172 = load i64, ptr %2171, align 8
+  %2173 = add i64 %2172, 8
+  %2174 = inttoptr i64 %2173 to ptr
+  %2175 = load i64, ptr %2174, align 8
+  %2176 = add nsw i64 %2175, %2172
+  %2177 = and i64 %2167, %2033
+  %2178 = inttoptr i64 %2172 to ptr
+  %2179 = load i64, ptr %2178, align 8
+  %2180 = mul nsw i64 %2179, %2177
+  %2181 = add nsw i64 %2176, %2180
+  %2182 = inttoptr i64 %2181 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2182, i32 0, i32 3, i32 1)
+  %2183 = add nsw i64 %2157, -1
+  %2184 = and i64 %2183, %2157
+  %2185 = icmp eq i64 %2184, 0
+  br i1 %2185, label %2034, label %2156
+2186:
+  %2187 = load i64, ptr %1, align 8
+  %2188 = icmp sgt i64 %2187, 3
+  %2189 = load i64, ptr %41, align 8
+  %2190 = icmp slt i64 %2189, %2187
+  %2191 = select i1 %2188, i1 true, i1 %2190
+  %2192 = load i64, ptr %29, align 8
+  %2193 = load i64, ptr %27, align 8
+  %2194 = load i64, ptr %28, align 8
+  %2195 = load i64, ptr %45, align 8
+  %2196 = load i64, ptr %55, align 8
+  %2197 = load i64, ptr %59, align 8
+  %2198 = shl nuw i64 1, %2197
+  br i1 %2191, label %2199, label %2824
+2199:
+  %2200 = shl nsw i64 %2187, 3
+  %2201 = load i64, ptr %18, align 8
+  %2202 = load i64, ptr %40, align 8
+  %2203 = icmp slt i64 %2202, 1
+  br i1 %2203, label %2763, label %2769
+2204:
+  %2205 = phi i64 [ %2208, %2217 ], [ %2208, %2207 ], [ %2767, %2766 ]
+  %2206 = icmp sgt i64 %2209, 1
+  br i1 %2206, label %2207, label %2763
+2207:
+  %2208 = phi i64 [ %2201, %2776 ], [ %2205, %2204 ]
+  %2209 = phi i64 [ %2774, %2776 ], [ %2211, %2204 ]
+  %2210 = phi i64 [ 0, %2776 ], [ %2212, %2204 ]
+  %2211 = add nsw i64 %2209, -1
+  %2212 = add i64 %2210, 60
+  %2213 = load i64, ptr %40, align 8
+  %2214 = tail call i64 @llvm.smin.i64(i64 %2213, i64 %2212)
+  %2215 = sub i64 %2214, %2210
+  %2216 = icmp slt i64 %2215, 1
+  br i1 %2216, label %2204, label %2798
+2217:
+  %2218 = icmp eq i64 %2312, 0
+  br i1 %2218, label %2204, label %2314
 2219:
-  %2220 = phi i64 [ %2249, %2219 ], [ 0, %2218 ]
-  %2221 = phi i64 [ %2250, %2219 ], [ 0, %2218 ]
-  %2222 = shl nsw i64 %2221, 3
-  %2223 = add nsw i64 %2222, %2823
-  %2224 = add nsw i64 %2222, %2838
-  %2225 = inttoptr i64 %2223 to ptr
-  %2226 = load <4 x i64>, ptr %2225, align 8
-  %2227 = add i64 %2223, 32
-  %2228 = inttoptr i64 %2227 to ptr
-  %2229 = load <4 x i64>, ptr %2228, align 8
-  %2230 = add i64 %2223, 64
-  %2231 = inttoptr i64 %2230 to ptr
-  %2232 = load <4 x i64>, ptr %2231, align 8
-  %2233 = inttoptr i64 %2224 to ptr
-  %2234 = load <4 x i64>, ptr %2233, align 8
-  %2235 = add i64 %2224, 32
-  %2236 = inttoptr i64 %2235 to ptr
-  %2237 = load <4 x i64>, ptr %2236, align 8
-  %2238 = add i64 %2224, 64
-  %2239 = inttoptr i64 %2238 to ptr
-  %2240 = load <4 x i64>, ptr %2239, align 8
-  %2241 = icmp ne <4 x i64> %2226, %2234
-  %2242 = icmp ne <4 x i64> %2229, %2237
-  %2243 = or <4 x i1> %2241, %2242
-  %2244 = icmp ne <4 x i64> %2232, %2240
-  %2245 = or <4 x i1> %2243, %2244
-  %2246 = bitcast <4 x i1> %2245 to i4
-  %2247 = icmp ne i4 %2246, 0
-  %2248 = zext i1 %2247 to i64
-  %2249 = or i64 %2220, %2248
-  %2250 = add nuw nsw i64 %2221, 12
-  %2251 = icmp slt i64 %2250, %2798
-  br i1 %2251, label %2219, label %2252
-2252:
-  %2253 = phi i64 [ 0, %2218 ], [ %2249, %2219 ]
-  %2254 = add nsw i64 %2823, %2800
-  %2255 = add nsw i64 %2838, %2800
-  %2256 = inttoptr i64 %2254 to ptr
-  %2257 = load <4 x i64>, ptr %2256, align 8
-  %2258 = add i64 %2254, %2804
-  %2259 = inttoptr i64 %2258 to ptr
-  %2260 = load <4 x i64>, ptr %2259, align 8
-  %2261 = add i64 %2254, %2805
-  %2262 = inttoptr i64 %2261 to ptr
-  %2263 = load <4 x i64>, ptr %2262, align 8
-  %2264 = inttoptr i64 %2255 to ptr
-  %2265 = load <4 x i64>, ptr %2264, align 8
-  %2266 = add i64 %2255, %2804
-  %2267 = inttoptr i64 %2266 to ptr
-  %2268 = load <4 x i64>, ptr %2267, align 8
-  %2269 = add i64 %2255, %2805
-  %2270 = inttoptr i64 %2269 to ptr
-  %2271 = load <4 x i64>, ptr %2270, align 8
-  %2272 = icmp ne <4 x i64> %2257, %2265
-  %2273 = icmp ne <4 x i64> %2260, %2268
-  %2274 = or <4 x i1> %2272, %2273
-  %2275 = icmp ne <4 x i64> %2263, %2271
-  %2276 = or <4 x i1> %2274, %2275
-  %2277 = bitcast <4 x i1> %2276 to i4
-  %2278 = icmp ne i4 %2277, 0
-  %2279 = zext i1 %2278 to i64
-  %2280 = or i64 %2253, %2279
-  br label %2303
-2281:
-  br i1 %2795, label %2290, label %2282
+  br i1 %2783, label %2220, label %2253
+2220:
+  %2221 = phi i64 [ %2251, %2220 ], [ 0, %2219 ]
+  %2222 = phi i64 [ %2250, %2220 ], [ 0, %2219 ]
+  %2223 = shl nsw i64 %2221, 3
+  %2224 = add nsw i64 %2223, %2808
+  %2225 = add nsw i64 %2223, %2823
+  %2226 = inttoptr i64 %2224 to ptr
+  %2227 = load <4 x i64>, ptr %2226, align 8
+  %2228 = add i64 %2224, 32
+  %2229 = inttoptr i64 %2228 to ptr
+  %2230 = load <4 x i64>, ptr %2229, align 8
+  %2231 = add i64 %2224, 64
+  %2232 = inttoptr i64 %2231 to ptr
+  %2233 = load <4 x i64>, ptr %2232, align 8
+  %2234 = inttoptr i64 %2225 to ptr
+  %2235 = load <4 x i64>, ptr %2234, align 8
+  %2236 = add i64 %2225, 32
+  %2237 = inttoptr i64 %2236 to ptr
+  %2238 = load <4 x i64>, ptr %2237, align 8
+  %2239 = add i64 %2225, 64
+  %2240 = inttoptr i64 %2239 to ptr
+  %2241 = load <4 x i64>, ptr %2240, align 8
+  %2242 = icmp ne <4 x i64> %2227, %2235
+  %2243 = icmp ne <4 x i64> %2230, %2238
+  %2244 = or <4 x i1> %2242, %2243
+  %2245 = icmp ne <4 x i64> %2233, %2241
+  %2246 = or <4 x i1> %2244, %2245
+  %2247 = bitcast <4 x i1> %2246 to i4
+  %2248 = icmp ne i4 %2247, 0
+  %2249 = zext i1 %2248 to i64
+  %2250 = or i64 %2222, %2249
+  %2251 = add nuw nsw i64 %2221, 12
+  %2252 = icmp slt i64 %2251, %2782
+  br i1 %2252, label %2220, label %2253
+2253:
+  %2254 = phi i64 [ 0, %2219 ], [ %2250, %2220 ]
+  %2255 = add nsw i64 %2808, %2784
+  %2256 = add nsw i64 %2823, %2784
+  %2257 = inttoptr i64 %2255 to ptr
+  %2258 = load <4 x i64>, ptr %2257, align 8
+  %2259 = add i64 %2255, %2788
+  %2260 = inttoptr i64 %2259 to ptr
+  %2261 = load <4 x i64>, ptr %2260, align 8
+  %2262 = add i64 %2255, %2789
+  %2263 = inttoptr i64 %2262 to ptr
+  %2264 = load <4 x i64>, ptr %2263, align 8
+  %2265 = inttoptr i64 %2256 to ptr
+  %2266 = load <4 x i64>, ptr %2265, align 8
+  %2267 = add i64 %2256, %2788
+  %2268 = inttoptr i64 %2267 to ptr
+  %2269 = load <4 x i64>, ptr %2268, align 8
+  %2270 = add i64 %2256, %2789
+  %2271 = inttoptr i64 %2270 to ptr
+  %2272 = load <4 x i64>, ptr %2271, align 8
+  %2273 = icmp ne <4 x i64> %2258, %2266
+  %2274 = icmp ne <4 x i64> %2261, %2269
+  %2275 = or <4 x i1> %2273, %2274
+  %2276 = icmp ne <4 x i64> %2264, %2272
+  %2277 = or <4 x i1> %2275, %2276
+  %2278 = bitcast <4 x i1> %2277 to i4
+  %2279 = icmp ne i4 %2278, 0
+  %2280 = zext i1 %2279 to i64
+  %2281 = or i64 %2254, %2280
+  br label %2304
 2282:
-  %2283 = inttoptr i64 %2823 to ptr
-  %2284 = load <2 x i64>, ptr %2283, align 8
-  %2285 = inttoptr i64 %2838 to ptr
-  %2286 = load <2 x i64>, ptr %2285, align 8
-  %2287 = icmp ne <2 x i64> %2284, %2286
-  %2288 = bitcast <2 x i1> %2287 to i2
-  %2289 = zext i2 %2288 to i64
-  br label %2290
-2290:
-  %2291 = phi i64 [ %2289, %2282 ], [ 0, %2281 ]
-  %2292 = phi i64 [ 16, %2282 ], [ 0, %2281 ]
-  br i1 %2797, label %2303, label %2293
-2293:
-  %2294 = add i64 %2292, %2823
-  %2295 = inttoptr i64 %2294 to ptr
-  %2296 = load i64, ptr %2295, align 8
-  %2297 = add i64 %2292, %2838
-  %2298 = inttoptr i64 %2297 to ptr
-  %2299 = load i64, ptr %2298, align 8
-  %2300 = icmp ne i64 %2296, %2299
-  %2301 = zext i1 %2300 to i64
-  %2302 = or i64 %2291, %2301
-  br label %2303
-2303:
-  %2304 = phi i64 [ %2280, %2252 ], [ %2302, %2293 ], [ %2291, %2290 ]
-  %2305 = icmp ne i64 %2304, 0
-  %2306 = or i1 %2836, %2305
-  %2307 = zext i1 %2306 to i64
-  %2308 = or i64 %2835, %2307
-  %2309 = sub nsw i64 %2816, %2211
-  %2310 = shl nuw i64 %2308, %2309
-  %2311 = or i64 %2310, %2814
-  %2312 = icmp samesign ugt i64 %2815, 1
-  br i1 %2312, label %2813, label %2313
-2313:
-  %2314 = icmp eq i64 %2311, 0
-  br i1 %2314, label %2779, label %2315
-2315:
-  %2316 = phi i64 [ %2777, %2776 ], [ %2209, %2313 ]
-  %2317 = phi i64 [ %2321, %2776 ], [ %2311, %2313 ]
-  %2318 = tail call i64 @llvm.cttz.i64(i64 %2317, i1 true)
-  %2319 = add nsw i64 %2318, %2211
-  %2320 = add nsw i64 %2317, -1
-  %2321 = and i64 %2320, %2317
-  %2322 = icmp slt i64 %2316, 0
-  br i1 %2322, label %2327, label %2323
-2323:
-  %2324 = shl i64 %2319, 2
-  %2325 = add i64 %2324, %2198
-  %2326 = inttoptr i64 %2325 to ptr
-  br label %2341
-2327:
-  %2328 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %2329 = shl i64 %2328, %2201
-  %2330 = load i64, ptr %61, align 8
-  %2331 = load i64, ptr %59, align 8
-  %2332 = ashr i64 %2329, %2331
-  %2333 = shl nsw i64 %2332, 6
-  %2334 = add nsw i64 %2333, %2330
-  %2335 = shl i64 %2319, 2
-  %2336 = add i64 %2335, %2198
-  %2337 = inttoptr i64 %2336 to ptr
-  %2338 = load i32, ptr %2337, align 4
-  %2339 = zext i32 %2338 to i64
-  %2340 = inttoptr i64 %2334 to ptr
-  store i64 %2339, ptr %2340, align 8
-  br label %2341
-2341:
-  %2342 = phi ptr [ %2326, %2323 ], [ %2337, %2327 ]
-  %2343 = phi i64 [ %2316, %2323 ], [ %2329, %2327 ]
-  %2344 = load i64, ptr %44, align 8
-  %2345 = shl i64 %2319, 3
-  %2346 = add i64 %2344, %2345
-  %2347 = inttoptr i64 %2346 to ptr
-  %2348 = load i64, ptr %2347, align 8
-  %2349 = and i64 %2348, -4294967296
-  %2350 = mul nsw i64 %2343, %2806
-  %2351 = add nsw i64 %2350, %2200
-  %2352 = load i64, ptr %51, align 8
-  %2353 = add i64 %2352, %2345
-  %2354 = inttoptr i64 %2353 to ptr
-  %2355 = load i64, ptr %2354, align 8
-  %2356 = add nsw i64 %2351, %2807
-  %2357 = inttoptr i64 %2356 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2357, i32 0, i32 3, i32 1)
-  %2358 = load i64, ptr %47, align 8
-  %2359 = sub nsw i64 %2355, %2358
-  %2360 = shl i64 %2359, 29
-  %2361 = and i64 %2360, -4294967296
-  %2362 = load i32, ptr %2342, align 4
-  %2363 = zext i32 %2362 to i64
-  %2364 = or disjoint i64 %2361, %2363
-  %2365 = inttoptr i64 %2351 to ptr
-  store i64 %2364, ptr %2365, align 8
-  %2366 = mul nsw i64 %2319, %2204
-  %2367 = add nsw i64 %2366, %2197
-  %2368 = add nsw i64 %2351, 8
-  br i1 %2192, label %2369, label %2380
-2369:
-  %2370 = phi i64 [ %2377, %2369 ], [ 0, %2341 ]
+  br i1 %2779, label %2291, label %2283
+2283:
+  %2284 = inttoptr i64 %2808 to ptr
+  %2285 = load <2 x i64>, ptr %2284, align 8
+  %2286 = inttoptr i64 %2823 to ptr
+  %2287 = load <2 x i64>, ptr %2286, align 8
+  %2288 = icmp ne <2 x i64> %2285, %2287
+  %2289 = bitcast <2 x i1> %2288 to i2
+  %2290 = zext i2 %2289 to i64
+  br label %2291
+2291:
+  %2292 = phi i64 [ %2290, %2283 ], [ 0, %2282 ]
+  %2293 = phi i64 [ 16, %2283 ], [ 0, %2282 ]
+  br i1 %2781, label %2304, label %2294
+2294:
+  %2295 = add i64 %2293, %2808
+  %2296 = inttoptr i64 %2295 to ptr
+  %2297 = load i64, ptr %2296, align 8
+  %2298 = add i64 %2293, %2823
+  %2299 = inttoptr i64 %2298 to ptr
+  %2300 = load i64, ptr %2299, align 8
+  %2301 = icmp ne i64 %2297, %2300
+  %2302 = zext i1 %2301 to i64
+  %2303 = or i64 %2292, %2302
+  br label %2304
+2304:
+  %2305 = phi i64 [ %2281, %2253 ], [ %2303, %2294 ], [ %2292, %2291 ]
+  %2306 = icmp ne i64 %2305, 0
+  %2307 = or i1 %2821, %2306
+  %2308 = zext i1 %2307 to i64
+  %2309 = or i64 %2820, %2308
+  %2310 = sub nsw i64 %2801, %2210
+  %2311 = shl nuw i64 %2309, %2310
+  %2312 = or i64 %2311, %2799
+  %2313 = icmp samesign ugt i64 %2800, 1
+  br i1 %2313, label %2798, label %2217
+2314:
+  %2315 = phi i64 [ %2320, %2766 ], [ %2312, %2217 ]
+  %2316 = phi i64 [ %2767, %2766 ], [ %2208, %2217 ]
+  %2317 = tail call i64 @llvm.cttz.i64(i64 %2315, i1 true)
+  %2318 = add nsw i64 %2317, %2210
+  %2319 = add nsw i64 %2315, -1
+  %2320 = and i64 %2319, %2315
+  %2321 = icmp slt i64 %2316, 0
+  br i1 %2321, label %2326, label %2322
+2322:
+  %2323 = shl i64 %2318, 2
+  %2324 = add i64 %2323, %2194
+  %2325 = inttoptr i64 %2324 to ptr
+  br label %2340
+2326:
+  %2327 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %2328 = shl i64 %2327, %2197
+  %2329 = load i64, ptr %61, align 8
+  %2330 = load i64, ptr %59, align 8
+  %2331 = ashr i64 %2328, %2330
+  %2332 = shl nsw i64 %2331, 6
+  %2333 = add nsw i64 %2332, %2329
+  %2334 = shl i64 %2318, 2
+  %2335 = add i64 %2334, %2194
+  %2336 = inttoptr i64 %2335 to ptr
+  %2337 = load i32, ptr %2336, align 4
+  %2338 = zext i32 %2337 to i64
+  %2339 = inttoptr i64 %2333 to ptr
+  store i64 %2338, ptr %2339, align 8
+  br label %2340
+2340:
+  %2341 = phi ptr [ %2325, %2322 ], [ %2336, %2326 ]
+  %2342 = phi i64 [ %2316, %2322 ], [ %2328, %2326 ]
+  %2343 = load i64, ptr %44, align 8
+  %2344 = shl i64 %2318, 3
+  %2345 = add i64 %2343, %2344
+  %2346 = inttoptr i64 %2345 to ptr
+  %2347 = load i64, ptr %2346, align 8
+  %2348 = and i64 %2347, -4294967296
+  %2349 = mul nsw i64 %2342, %2790
+  %2350 = add nsw i64 %2349, %2196
+  %2351 = load i64, ptr %51, align 8
+  %2352 = add i64 %2351, %2344
+  %2353 = inttoptr i64 %2352 to ptr
+  %2354 = load i64, ptr %2353, align 8
+  %2355 = add nsw i64 %2350, %2791
+  %2356 = inttoptr i64 %2355 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2356, i32 0, i32 3, i32 1)
+  %2357 = load i64, ptr %47, align 8
+  %2358 = sub nsw i64 %2354, %2357
+  %2359 = shl i64 %2358, 29
+  %2360 = and i64 %2359, -4294967296
+  %2361 = load i32, ptr %2341, align 4
+  %2362 = zext i32 %2361 to i64
+  %2363 = or disjoint i64 %2360, %2362
+  %2364 = inttoptr i64 %2350 to ptr
+  store i64 %2363, ptr %2364, align 8
+  %2365 = mul nsw i64 %2318, %2200
+  %2366 = add nsw i64 %2365, %2193
+  %2367 = add nsw i64 %2350, 8
+  br i1 %2792, label %2379, label %2368
+2368:
+  %2369 = phi i64 [ %2377, %2368 ], [ 4, %2340 ]
+  %2370 = phi i64 [ %2369, %2368 ], [ 0, %2340 ]
   %2371 = shl nsw i64 %2370, 3
-  %2372 = add nsw i64 %2371, %2367
-  %2373 = add nsw i64 %2371, %2368
+  %2372 = add nsw i64 %2371, %2366
+  %2373 = add nsw i64 %2371, %2367
   %2374 = inttoptr i64 %2372 to ptr
   %2375 = load <4 x i64>, ptr %2374, align 8
   %2376 = inttoptr i64 %2373 to ptr
   store <4 x i64> %2375, ptr %2376, align 8
-  %2377 = add nuw nsw i64 %2370, 4
-  %2378 = add nuw nsw i64 %2370, 8
-  %2379 = icmp sgt i64 %2378, %2191
-  br i1 %2379, label %2380, label %2369
-2380:
-  %2381 = phi i64 [ 0, %2341 ], [ %2377, %2369 ]
-  br i1 %2809, label %2390, label %2382
-2382:
-  %2383 = shl nsw i64 %2381, 3
-  %2384 = add nsw i64 %2383, %2367
-  %2385 = add nsw i64 %2383, %2368
-  %2386 = inttoptr i64 %2384 to ptr
-  %2387 = load <2 x i64>, ptr %2386, align 8
-  %2388 = inttoptr i64 %2385 to ptr
-  store <2 x i64> %2387, ptr %2388, align 8
-  %2389 = add nsw i64 %2381, 2
-  br label %2390
-2390:
-  %2391 = phi i64 [ %2389, %2382 ], [ %2381, %2380 ]
-  br i1 %2811, label %2399, label %2392
-2392:
-  %2393 = shl i64 %2391, 3
-  %2394 = add i64 %2393, %2367
-  %2395 = inttoptr i64 %2394 to ptr
-  %2396 = load i64, ptr %2395, align 8
-  %2397 = add i64 %2393, %2368
-  %2398 = inttoptr i64 %2397 to ptr
-  store i64 %2396, ptr %2398, align 8
-  br label %2399
-2399:
-  %2400 = add nsw i64 %2343, 4026531841
-  %2401 = or i64 %2349, %2400
-  %2402 = inttoptr i64 %2355 to ptr
-  %2403 = load atomic i64, ptr %2402 acquire, align 8
-  %2404 = icmp eq i64 %2403, 0
-  br i1 %2404, label %2405, label %2408
-2405:
-  %2406 = cmpxchg ptr %2402, i64 0, i64 %2401 acq_rel acquire, align 8
-  %2407 = extractvalue { i64, i1 } %2406, 1
-  br i1 %2407, label %2764, label %2408
-2408:
-  %2409 = add i64 %2351, 4
-  %2410 = inttoptr i64 %2409 to ptr
-  %2411 = inttoptr i64 %2368 to ptr
-  br label %2412
-2412:
-  %2413 = phi i64 [ %2355, %2408 ], [ %2738, %2737 ]
-  %2414 = inttoptr i64 %2413 to ptr
-  %2415 = load atomic i64, ptr %2414 acquire, align 8
-  %2416 = load i64, ptr %47, align 8
-  %2417 = sub nsw i64 %2413, %2416
-  %2418 = lshr i64 %2417, 3
-  %2419 = trunc i64 %2418 to i32
-  store i32 %2419, ptr %2410, align 4
-  %2420 = icmp eq i64 %2415, 0
-  br i1 %2420, label %2421, label %2440
-2421:
-  %2422 = phi i64 [ %2413, %2412 ], [ %2756, %2748 ]
-  %2423 = phi ptr [ %2414, %2412 ], [ %2757, %2748 ]
-  %2424 = cmpxchg ptr %2423, i64 0, i64 %2401 acq_rel acquire, align 8
-  %2425 = extractvalue { i64, i1 } %2424, 1
-  br i1 %2425, label %2426, label %2737
-2426:
-  %2427 = load i64, ptr %47, align 8
-  %2428 = load i64, ptr %48, align 8
-  %2429 = sub nsw i64 64, %2428
-  %2430 = lshr i64 %2401, %2429
-  %2431 = shl i64 %2430, 6
-  %2432 = add i64 %2427, %2431
-  %2433 = sub i64 %2422, %2432
-  %2434 = shl i64 64, %2428
-  %2435 = add nsw i64 %2434, -1
-  %2436 = and i64 %2433, %2435
-  %2437 = ashr i64 %2436, 6
-  %2438 = load i64, ptr %62, align 8
-  %2439 = tail call i64 @llvm.smax.i64(i64 %2437, i64 %2438)
-  store i64 %2439, ptr %62, align 8
-  br label %2764
-2440:
-  %2441 = phi i64 [ %2758, %2748 ], [ %2415, %2412 ]
-  %2442 = phi ptr [ %2757, %2748 ], [ %2414, %2412 ]
-  %2443 = phi i64 [ %2756, %2748 ], [ %2413, %2412 ]
-  %2444 = and i64 %2441, 4294967295
-  %2445 = xor i64 %2441, %2401
-  %2446 = icmp ult i64 %2445, 4294967296
-  br i1 %2446, label %2447, label %2748
-2447:
-  %2448 = load i64, ptr %55, align 8
-  %2449 = load i64, ptr %1, align 8
-  %2450 = shl i64 %2449, 3
-  %2451 = add i64 %2450, 8
-  %2452 = add nsw i64 %2444, -4026531841
-  %2453 = mul nsw i64 %2451, %2452
-  %2454 = add nsw i64 %2453, %2448
-  %2455 = icmp samesign ult i64 %2444, 4026531841
-  br i1 %2455, label %2456, label %2626
-2456:
-  %2457 = add nsw i64 %2444, -1
-  %2458 = load i64, ptr %52, align 8
-  %2459 = icmp sgt i64 %2444, %2458
-  br i1 %2459, label %2460, label %2565
-2460:
-  %2461 = load i64, ptr %29, align 8
-  %2462 = mul nsw i64 %2450, %2457
-  %2463 = add nsw i64 %2461, %2462
-  %2464 = load i64, ptr %41, align 8
-  %2465 = icmp sgt i64 %2464, 3
-  br i1 %2465, label %2466, label %2537
-2466:
-  %2467 = tail call i64 @llvm.usub.sat.i64(i64 %2464, i64 12)
-  %2468 = icmp samesign ult i64 %2464, 13
-  br i1 %2468, label %2502, label %2469
-2469:
-  %2470 = phi i64 [ %2499, %2469 ], [ 0, %2466 ]
-  %2471 = phi i64 [ %2500, %2469 ], [ 0, %2466 ]
-  %2472 = shl nsw i64 %2471, 3
-  %2473 = add nsw i64 %2472, %2463
-  %2474 = add nsw i64 %2472, %2368
-  %2475 = inttoptr i64 %2473 to ptr
-  %2476 = load <4 x i64>, ptr %2475, align 8
-  %2477 = add i64 %2473, 32
-  %2478 = inttoptr i64 %2477 to ptr
+  %2377 = add nuw nsw i64 %2369, 4
+  %2378 = icmp sgt i64 %2377, %2187
+  br i1 %2378, label %2379, label %2368
+2379:
+  %2380 = phi i64 [ 0, %2340 ], [ %2369, %2368 ]
+  br i1 %2794, label %2389, label %2381
+2381:
+  %2382 = shl nsw i64 %2380, 3
+  %2383 = add nsw i64 %2382, %2366
+  %2384 = add nsw i64 %2382, %2367
+  %2385 = inttoptr i64 %2383 to ptr
+  %2386 = load <2 x i64>, ptr %2385, align 8
+  %2387 = inttoptr i64 %2384 to ptr
+  store <2 x i64> %2386, ptr %2387, align 8
+  %2388 = or disjoint i64 %2380, 2
+  br label %2389
+2389:
+  %2390 = phi i64 [ %2388, %2381 ], [ %2380, %2379 ]
+  br i1 %2796, label %2398, label %2391
+2391:
+  %2392 = shl i64 %2390, 3
+  %2393 = add i64 %2392, %2366
+  %2394 = inttoptr i64 %2393 to ptr
+  %2395 = load i64, ptr %2394, align 8
+  %2396 = add i64 %2392, %2367
+  %2397 = inttoptr i64 %2396 to ptr
+  store i64 %2395, ptr %2397, align 8
+  br label %2398
+2398:
+  %2399 = add nsw i64 %2342, 4026531841
+  %2400 = or i64 %2348, %2399
+  %2401 = inttoptr i64 %2354 to ptr
+  %2402 = load atomic i64, ptr %2401 acquire, align 8
+  %2403 = icmp eq i64 %2402, 0
+  br i1 %2403, label %2404, label %2407
+2404:
+  %2405 = cmpxchg ptr %2401, i64 0, i64 %2400 acq_rel acquire, align 8
+  %2406 = extractvalue { i64, i1 } %2405, 1
+  br i1 %2406, label %2751, label %2407
+2407:
+  %2408 = add i64 %2350, 4
+  %2409 = inttoptr i64 %2408 to ptr
+  %2410 = inttoptr i64 %2367 to ptr
+  br label %2411
+2411:
+  %2412 = phi i64 [ %2750, %2742 ], [ %2354, %2407 ]
+  %2413 = inttoptr i64 %2412 to ptr
+  br label %2414
+2414:
+  %2415 = load atomic i64, ptr %2413 acquire, align 8
+  %2416 = and i64 %2415, 4294967295
+  %2417 = load i64, ptr %47, align 8
+  %2418 = sub nsw i64 %2412, %2417
+  %2419 = lshr i64 %2418, 3
+  %2420 = trunc i64 %2419 to i32
+  store i32 %2420, ptr %2409, align 4
+  %2421 = icmp eq i64 %2415, 0
+  br i1 %2421, label %2422, label %2439
+2422:
+  %2423 = cmpxchg ptr %2413, i64 0, i64 %2400 acq_rel acquire, align 8
+  %2424 = extractvalue { i64, i1 } %2423, 1
+  br i1 %2424, label %2425, label %2732
+2425:
+  %2426 = load i64, ptr %47, align 8
+  %2427 = load i64, ptr %48, align 8
+  %2428 = sub nsw i64 64, %2427
+  %2429 = lshr i64 %2400, %2428
+  %2430 = shl i64 %2429, 6
+  %2431 = add i64 %2426, %2430
+  %2432 = sub i64 %2412, %2431
+  %2433 = shl i64 64, %2427
+  %2434 = add nsw i64 %2433, -1
+  %2435 = and i64 %2432, %2434
+  %2436 = ashr i64 %2435, 6
+  %2437 = load i64, ptr %62, align 8
+  %2438 = tail call i64 @llvm.smax.i64(i64 %2436, i64 %2437)
+  store i64 %2438, ptr %62, align 8
+  br label %2751
+2439:
+  %2440 = xor i64 %2415, %2400
+  %2441 = icmp ult i64 %2440, 4294967296
+  br i1 %2441, label %2442, label %2742
+2442:
+  %2443 = load i64, ptr %55, align 8
+  %2444 = load i64, ptr %1, align 8
+  %2445 = shl i64 %2444, 3
+  %2446 = add i64 %2445, 8
+  %2447 = add nsw i64 %2416, -4026531841
+  %2448 = mul nsw i64 %2446, %2447
+  %2449 = add nsw i64 %2448, %2443
+  %2450 = icmp samesign ult i64 %2416, 4026531841
+  br i1 %2450, label %2451, label %2621
+2451:
+  %2452 = add nsw i64 %2416, -1
+  %2453 = load i64, ptr %52, align 8
+  %2454 = icmp sgt i64 %2416, %2453
+  br i1 %2454, label %2455, label %2560
+2455:
+  %2456 = load i64, ptr %29, align 8
+  %2457 = mul nsw i64 %2445, %2452
+  %2458 = add nsw i64 %2456, %2457
+  %2459 = load i64, ptr %41, align 8
+  %2460 = icmp sgt i64 %2459, 3
+  br i1 %2460, label %2461, label %2532
+2461:
+  %2462 = tail call i64 @llvm.usub.sat.i64(i64 %2459, i64 12)
+  %2463 = icmp samesign ult i64 %2459, 13
+  br i1 %2463, label %2497, label %2464
+2464:
+  %2465 = phi i64 [ %2495, %2464 ], [ 0, %2461 ]
+  %2466 = phi i64 [ %2494, %2464 ], [ 0, %2461 ]
+  %2467 = shl nsw i64 %2465, 3
+  %2468 = add nsw i64 %2467, %2458
+  %2469 = add nsw i64 %2467, %2367
+  %2470 = inttoptr i64 %2468 to ptr
+  %2471 = load <4 x i64>, ptr %2470, align 8
+  %2472 = add i64 %2468, 32
+  %2473 = inttoptr i64 %2472 to ptr
+  %2474 = load <4 x i64>, ptr %2473, align 8
+  %2475 = add i64 %2468, 64
+  %2476 = inttoptr i64 %2475 to ptr
+  %2477 = load <4 x i64>, ptr %2476, align 8
+  %2478 = inttoptr i64 %2469 to ptr
   %2479 = load <4 x i64>, ptr %2478, align 8
-  %2480 = add i64 %2473, 64
+  %2480 = add i64 %2469, 32
   %2481 = inttoptr i64 %2480 to ptr
   %2482 = load <4 x i64>, ptr %2481, align 8
-  %2483 = inttoptr i64 %2474 to ptr
-  %2484 = load <4 x i64>, ptr %2483, align 8
-  %2485 = add i64 %2474, 32
-  %2486 = inttoptr i64 %2485 to ptr
-  %2487 = load <4 x i64>, ptr %2486, align 8
-  %2488 = add i64 %2474, 64
-  %2489 = inttoptr i64 %2488 to ptr
-  %2490 = load <4 x i64>, ptr %2489, align 8
-  %2491 = icmp ne <4 x i64> %2476, %2484
-  %2492 = icmp ne <4 x i64> %2479, %2487
-  %2493 = or <4 x i1> %2491, %2492
-  %2494 = icmp ne <4 x i64> %2482, %2490
-  %2495 = or <4 x i1> %2493, %2494
-  %2496 = bitcast <4 x i1> %2495 to i4
-  %2497 = icmp ne i4 %2496, 0
-  %2498 = zext i1 %2497 to i64
-  %2499 = or i64 %2470, %2498
-  %2500 = add nuw nsw i64 %2471, 12
-  %2501 = icmp slt i64 %2500, %2467
-  br i1 %2501, label %2469, label %2502
-2502:
-  %2503 = phi i64 [ 0, %2466 ], [ %2499, %2469 ]
-  %2504 = shl nsw i64 %2467, 3
-  %2505 = add nsw i64 %2504, %2463
-  %2506 = add nsw i64 %2504, %2368
-  %2507 = sub nsw i64 %2464, %2467
-  %2508 = add nsw i64 %2507, -4
-  %2509 = inttoptr i64 %2505 to ptr
+  %2483 = add i64 %2469, 64
+  %2484 = inttoptr i64 %2483 to ptr
+  %2485 = load <4 x i64>, ptr %2484, align 8
+  %2486 = icmp ne <4 x i64> %2471, %2479
+  %2487 = icmp ne <4 x i64> %2474, %2482
+  %2488 = or <4 x i1> %2486, %2487
+  %2489 = icmp ne <4 x i64> %2477, %2485
+  %2490 = or <4 x i1> %2488, %2489
+  %2491 = bitcast <4 x i1> %2490 to i4
+  %2492 = icmp ne i4 %2491, 0
+  %2493 = zext i1 %2492 to i64
+  %2494 = or i64 %2466, %2493
+  %2495 = add nuw nsw i64 %2465, 12
+  %2496 = icmp slt i64 %2495, %2462
+  br i1 %2496, label %2464, label %2497
+2497:
+  %2498 = phi i64 [ 0, %2461 ], [ %2494, %2464 ]
+  %2499 = shl nsw i64 %2462, 3
+  %2500 = add nsw i64 %2499, %2458
+  %2501 = add nsw i64 %2499, %2367
+  %2502 = sub nsw i64 %2459, %2462
+  %2503 = add nsw i64 %2502, -4
+  %2504 = inttoptr i64 %2500 to ptr
+  %2505 = load <4 x i64>, ptr %2504, align 8
+  %2506 = shl i64 %2503, 2
+  %2507 = and i64 %2506, -8
+  %2508 = add i64 %2507, %2500
+  %2509 = inttoptr i64 %2508 to ptr
   %2510 = load <4 x i64>, ptr %2509, align 8
-  %2511 = shl i64 %2508, 2
-  %2512 = and i64 %2511, -8
-  %2513 = add i64 %2512, %2505
-  %2514 = inttoptr i64 %2513 to ptr
-  %2515 = load <4 x i64>, ptr %2514, align 8
-  %2516 = shl i64 %2508, 3
-  %2517 = add i64 %2516, %2505
+  %2511 = shl i64 %2503, 3
+  %2512 = add i64 %2511, %2500
+  %2513 = inttoptr i64 %2512 to ptr
+  %2514 = load <4 x i64>, ptr %2513, align 8
+  %2515 = inttoptr i64 %2501 to ptr
+  %2516 = load <4 x i64>, ptr %2515, align 8
+  %2517 = add i64 %2507, %2501
   %2518 = inttoptr i64 %2517 to ptr
   %2519 = load <4 x i64>, ptr %2518, align 8
-  %2520 = inttoptr i64 %2506 to ptr
-  %2521 = load <4 x i64>, ptr %2520, align 8
-  %2522 = add i64 %2512, %2506
-  %2523 = inttoptr i64 %2522 to ptr
-  %2524 = load <4 x i64>, ptr %2523, align 8
-  %2525 = add i64 %2516, %2506
-  %2526 = inttoptr i64 %2525 to ptr
-  %2527 = load <4 x i64>, ptr %2526, align 8
-  %2528 = icmp ne <4 x i64> %2510, %2521
-  %2529 = icmp ne <4 x i64> %2515, %2524
-  %2530 = or <4 x i1> %2528, %2529
-  %2531 = icmp ne <4 x i64> %2519, %2527
-  %2532 = or <4 x i1> %2530, %2531
-  %2533 = bitcast <4 x i1> %2532 to i4
-  %2534 = icmp ne i4 %2533, 0
-  %2535 = zext i1 %2534 to i64
-  %2536 = or i64 %2503, %2535
-  br label %2562
-2537:
-  %2538 = and i64 %2464, 2
-  %2539 = icmp eq i64 %2538, 0
-  br i1 %2539, label %2547, label %2540
-2540:
-  %2541 = inttoptr i64 %2463 to ptr
-  %2542 = load <2 x i64>, ptr %2541, align 8
-  %2543 = load <2 x i64>, ptr %2411, align 8
-  %2544 = icmp ne <2 x i64> %2542, %2543
-  %2545 = bitcast <2 x i1> %2544 to i2
-  %2546 = zext i2 %2545 to i64
-  br label %2547
+  %2520 = add i64 %2511, %2501
+  %2521 = inttoptr i64 %2520 to ptr
+  %2522 = load <4 x i64>, ptr %2521, align 8
+  %2523 = icmp ne <4 x i64> %2505, %2516
+  %2524 = icmp ne <4 x i64> %2510, %2519
+  %2525 = or <4 x i1> %2523, %2524
+  %2526 = icmp ne <4 x i64> %2514, %2522
+  %2527 = or <4 x i1> %2525, %2526
+  %2528 = bitcast <4 x i1> %2527 to i4
+  %2529 = icmp ne i4 %2528, 0
+  %2530 = zext i1 %2529 to i64
+  %2531 = or i64 %2498, %2530
+  br label %2557
+2532:
+  %2533 = and i64 %2459, 2
+  %2534 = icmp eq i64 %2533, 0
+  br i1 %2534, label %2542, label %2535
+2535:
+  %2536 = inttoptr i64 %2458 to ptr
+  %2537 = load <2 x i64>, ptr %2536, align 8
+  %2538 = load <2 x i64>, ptr %2410, align 8
+  %2539 = icmp ne <2 x i64> %2537, %2538
+  %2540 = bitcast <2 x i1> %2539 to i2
+  %2541 = zext i2 %2540 to i64
+  br label %2542
+2542:
+  %2543 = phi i64 [ %2541, %2535 ], [ 0, %2532 ]
+  %2544 = phi i64 [ 16, %2535 ], [ 0, %2532 ]
+  %2545 = and i64 %2459, 1
+  %2546 = icmp eq i64 %2545, 0
+  br i1 %2546, label %2557, label %2547
 2547:
-  %2548 = phi i64 [ %2546, %2540 ], [ 0, %2537 ]
-  %2549 = phi i64 [ 16, %2540 ], [ 0, %2537 ]
-  %2550 = and i64 %2464, 1
-  %2551 = icmp eq i64 %2550, 0
-  br i1 %2551, label %2562, label %2552
-2552:
-  %2553 = add i64 %2549, %2463
-  %2554 = inttoptr i64 %2553 to ptr
-  %2555 = load i64, ptr %2554, align 8
-  %2556 = add i64 %2549, %2368
-  %2557 = inttoptr i64 %2556 to ptr
-  %2558 = load i64, ptr %2557, align 8
-  %2559 = icmp ne i64 %2555, %2558
-  %2560 = zext i1 %2559 to i64
-  %2561 = or i64 %2548, %2560
-  br label %2562
-2562:
-  %2563 = phi i64 [ %2536, %2502 ], [ %2561, %2552 ], [ %2548, %2547 ]
-  %2564 = icmp eq i64 %2563, 0
-  br i1 %2564, label %2776, label %2748
-2565:
-  %2566 = load i64, ptr %57, align 8
-  %2567 = add nsw i64 %2566, 1
-  store i64 %2567, ptr %57, align 8
-  %2568 = load i64, ptr %56, align 8
-  %2569 = load i64, ptr %41, align 8
-  %2570 = inttoptr i64 %2568 to ptr
-  %2571 = load i64, ptr %2570, align 8
-  %2572 = ashr i64 %2457, %2571
-  %2573 = shl nsw i64 %2572, 3
-  %2574 = add i64 %2568, 16
-  %2575 = add i64 %2574, %2573
-  %2576 = inttoptr i64 %2575 to ptr
-  %2577 = load i64, ptr %2576, align 8
-  %2578 = add i64 %2577, 8
-  %2579 = inttoptr i64 %2578 to ptr
-  %2580 = load i64, ptr %2579, align 8
-  %2581 = add nsw i64 %2580, %2577
-  %2582 = shl nsw i64 -1, %2571
-  %2583 = xor i64 %2582, -1
-  %2584 = and i64 %2457, %2583
-  %2585 = inttoptr i64 %2577 to ptr
-  %2586 = load i64, ptr %2585, align 8
-  %2587 = mul nsw i64 %2586, %2584
-  %2588 = add nsw i64 %2581, %2587
-  %2589 = icmp slt i64 %2569, 1
-  br i1 %2589, label %2776, label %2590
-2590:
-  %2591 = add i64 %2577, 16
-  br label %2592
-2592:
-  %2593 = phi i64 [ 0, %2590 ], [ %2622, %2592 ]
-  %2594 = phi i64 [ 0, %2590 ], [ %2595, %2592 ]
-  %2595 = add nuw nsw i64 %2594, 1
-  %2596 = shl i64 %2594, 3
-  %2597 = add i64 %2591, %2596
-  %2598 = inttoptr i64 %2597 to ptr
-  %2599 = load i64, ptr %2598, align 8
-  %2600 = and i64 %2599, 15
-  %2601 = lshr i64 %2599, 4
-  %2602 = lshr i64 %2599, 7
-  %2603 = and i64 %2602, 33554431
-  %2604 = add nsw i64 %2588, %2603
-  %2605 = inttoptr i64 %2604 to ptr
-  %2606 = load i64, ptr %2605, align 1
-  %2607 = and i64 %2601, 7
-  %2608 = ashr i64 %2606, %2607
-  %2609 = shl nsw i64 -1, %2600
-  %2610 = xor i64 %2609, -1
-  %2611 = and i64 %2608, %2610
-  %2612 = ashr i64 %2599, 32
-  %2613 = add nsw i64 %2611, %2612
-  %2614 = shl nsw i64 %2613, 3
-  %2615 = add i64 %2614, %2577
-  %2616 = inttoptr i64 %2615 to ptr
-  %2617 = load i64, ptr %2616, align 8
-  %2618 = add i64 %2596, %2368
-  %2619 = inttoptr i64 %2618 to ptr
-  %2620 = load i64, ptr %2619, align 8
-  %2621 = xor i64 %2620, %2617
-  %2622 = or i64 %2621, %2593
-  %2623 = icmp eq i64 %2595, %2569
-  br i1 %2623, label %2624, label %2592
-2624:
-  %2625 = icmp eq i64 %2622, 0
-  br i1 %2625, label %2776, label %2748
-2626:
-  %2627 = add nsw i64 %2454, 8
-  %2628 = load i64, ptr %41, align 8
-  %2629 = icmp sgt i64 %2628, 3
-  br i1 %2629, label %2630, label %2701
-2630:
-  %2631 = tail call i64 @llvm.usub.sat.i64(i64 %2628, i64 12)
-  %2632 = icmp samesign ult i64 %2628, 13
-  br i1 %2632, label %2666, label %2633
-2633:
-  %2634 = phi i64 [ %2663, %2633 ], [ 0, %2630 ]
-  %2635 = phi i64 [ %2664, %2633 ], [ 0, %2630 ]
-  %2636 = shl nsw i64 %2635, 3
-  %2637 = add nsw i64 %2636, %2627
-  %2638 = add nsw i64 %2636, %2368
-  %2639 = inttoptr i64 %2637 to ptr
-  %2640 = load <4 x i64>, ptr %2639, align 8
-  %2641 = add i64 %2637, 32
-  %2642 = inttoptr i64 %2641 to ptr
+  %2548 = add i64 %2544, %2458
+  %2549 = inttoptr i64 %2548 to ptr
+  %2550 = load i64, ptr %2549, align 8
+  %2551 = add i64 %2544, %2367
+  %2552 = inttoptr i64 %2551 to ptr
+  %2553 = load i64, ptr %2552, align 8
+  %2554 = icmp ne i64 %2550, %2553
+  %2555 = zext i1 %2554 to i64
+  %2556 = or i64 %2543, %2555
+  br label %2557
+2557:
+  %2558 = phi i64 [ %2531, %2497 ], [ %2556, %2547 ], [ %2543, %2542 ]
+  %2559 = icmp eq i64 %2558, 0
+  br i1 %2559, label %2766, label %2742
+2560:
+  %2561 = load i64, ptr %57, align 8
+  %2562 = add nsw i64 %2561, 1
+  store i64 %2562, ptr %57, align 8
+  %2563 = load i64, ptr %56, align 8
+  %2564 = load i64, ptr %41, align 8
+  %2565 = inttoptr i64 %2563 to ptr
+  %2566 = load i64, ptr %2565, align 8
+  %2567 = ashr i64 %2452, %2566
+  %2568 = shl nsw i64 %2567, 3
+  %2569 = add i64 %2563, 16
+  %2570 = add i64 %2569, %2568
+  %2571 = inttoptr i64 %2570 to ptr
+  %2572 = load i64, ptr %2571, align 8
+  %2573 = add i64 %2572, 8
+  %2574 = inttoptr i64 %2573 to ptr
+  %2575 = load i64, ptr %2574, align 8
+  %2576 = add nsw i64 %2575, %2572
+  %2577 = shl nsw i64 -1, %2566
+  %2578 = xor i64 %2577, -1
+  %2579 = and i64 %2452, %2578
+  %2580 = inttoptr i64 %2572 to ptr
+  %2581 = load i64, ptr %2580, align 8
+  %2582 = mul nsw i64 %2581, %2579
+  %2583 = add nsw i64 %2576, %2582
+  %2584 = icmp slt i64 %2564, 1
+  br i1 %2584, label %2766, label %2585
+2585:
+  %2586 = add i64 %2572, 16
+  br label %2587
+2587:
+  %2588 = phi i64 [ 0, %2585 ], [ %2617, %2587 ]
+  %2589 = phi i64 [ 0, %2585 ], [ %2590, %2587 ]
+  %2590 = add nuw nsw i64 %2589, 1
+  %2591 = shl i64 %2589, 3
+  %2592 = add i64 %2586, %2591
+  %2593 = inttoptr i64 %2592 to ptr
+  %2594 = load i64, ptr %2593, align 8
+  %2595 = and i64 %2594, 15
+  %2596 = lshr i64 %2594, 4
+  %2597 = lshr i64 %2594, 7
+  %2598 = and i64 %2597, 33554431
+  %2599 = add nsw i64 %2583, %2598
+  %2600 = inttoptr i64 %2599 to ptr
+  %2601 = load i64, ptr %2600, align 1
+  %2602 = and i64 %2596, 7
+  %2603 = ashr i64 %2601, %2602
+  %2604 = shl nsw i64 -1, %2595
+  %2605 = xor i64 %2604, -1
+  %2606 = and i64 %2603, %2605
+  %2607 = ashr i64 %2594, 32
+  %2608 = add nsw i64 %2606, %2607
+  %2609 = shl nsw i64 %2608, 3
+  %2610 = add i64 %2609, %2572
+  %2611 = inttoptr i64 %2610 to ptr
+  %2612 = load i64, ptr %2611, align 8
+  %2613 = add i64 %2591, %2367
+  %2614 = inttoptr i64 %2613 to ptr
+  %2615 = load i64, ptr %2614, align 8
+  %2616 = xor i64 %2615, %2612
+  %2617 = or i64 %2616, %2588
+  %2618 = icmp eq i64 %2590, %2564
+  br i1 %2618, label %2619, label %2587
+2619:
+  %2620 = icmp eq i64 %2617, 0
+  br i1 %2620, label %2766, label %2742
+2621:
+  %2622 = add nsw i64 %2449, 8
+  %2623 = load i64, ptr %41, align 8
+  %2624 = icmp sgt i64 %2623, 3
+  br i1 %2624, label %2625, label %2696
+2625:
+  %2626 = tail call i64 @llvm.usub.sat.i64(i64 %2623, i64 12)
+  %2627 = icmp samesign ult i64 %2623, 13
+  br i1 %2627, label %2661, label %2628
+2628:
+  %2629 = phi i64 [ %2659, %2628 ], [ 0, %2625 ]
+  %2630 = phi i64 [ %2658, %2628 ], [ 0, %2625 ]
+  %2631 = shl nsw i64 %2629, 3
+  %2632 = add nsw i64 %2631, %2622
+  %2633 = add nsw i64 %2631, %2367
+  %2634 = inttoptr i64 %2632 to ptr
+  %2635 = load <4 x i64>, ptr %2634, align 8
+  %2636 = add i64 %2632, 32
+  %2637 = inttoptr i64 %2636 to ptr
+  %2638 = load <4 x i64>, ptr %2637, align 8
+  %2639 = add i64 %2632, 64
+  %2640 = inttoptr i64 %2639 to ptr
+  %2641 = load <4 x i64>, ptr %2640, align 8
+  %2642 = inttoptr i64 %2633 to ptr
   %2643 = load <4 x i64>, ptr %2642, align 8
-  %2644 = add i64 %2637, 64
+  %2644 = add i64 %2633, 32
   %2645 = inttoptr i64 %2644 to ptr
   %2646 = load <4 x i64>, ptr %2645, align 8
-  %2647 = inttoptr i64 %2638 to ptr
-  %2648 = load <4 x i64>, ptr %2647, align 8
-  %2649 = add i64 %2638, 32
-  %2650 = inttoptr i64 %2649 to ptr
-  %2651 = load <4 x i64>, ptr %2650, align 8
-  %2652 = add i64 %2638, 64
-  %2653 = inttoptr i64 %2652 to ptr
-  %2654 = load <4 x i64>, ptr %2653, align 8
-  %2655 = icmp ne <4 x i64> %2640, %2648
-  %2656 = icmp ne <4 x i64> %2643, %2651
-  %2657 = or <4 x i1> %2655, %2656
-  %2658 = icmp ne <4 x i64> %2646, %2654
-  %2659 = or <4 x i1> %2657, %2658
-  %2660 = bitcast <4 x i1> %2659 to i4
-  %2661 = icmp ne i4 %2660, 0
-  %2662 = zext i1 %2661 to i64
-  %2663 = or i64 %2634, %2662
-  %2664 = add nuw nsw i64 %2635, 12
-  %2665 = icmp slt i64 %2664, %2631
-  br i1 %2665, label %2633, label %2666
-2666:
-  %2667 = phi i64 [ 0, %2630 ], [ %2663, %2633 ]
-  %2668 = shl nsw i64 %2631, 3
-  %2669 = add nsw i64 %2668, %2627
-  %2670 = add nsw i64 %2668, %2368
-  %2671 = sub nsw i64 %2628, %2631
-  %2672 = add nsw i64 %2671, -4
-  %2673 = inttoptr i64 %2669 to ptr
+  %2647 = add i64 %2633, 64
+  %2648 = inttoptr i64 %2647 to ptr
+  %2649 = load <4 x i64>, ptr %2648, align 8
+  %2650 = icmp ne <4 x i64> %2635, %2643
+  %2651 = icmp ne <4 x i64> %2638, %2646
+  %2652 = or <4 x i1> %2650, %2651
+  %2653 = icmp ne <4 x i64> %2641, %2649
+  %2654 = or <4 x i1> %2652, %2653
+  %2655 = bitcast <4 x i1> %2654 to i4
+  %2656 = icmp ne i4 %2655, 0
+  %2657 = zext i1 %2656 to i64
+  %2658 = or i64 %2630, %2657
+  %2659 = add nuw nsw i64 %2629, 12
+  %2660 = icmp slt i64 %2659, %2626
+  br i1 %2660, label %2628, label %2661
+2661:
+  %2662 = phi i64 [ 0, %2625 ], [ %2658, %2628 ]
+  %2663 = shl nsw i64 %2626, 3
+  %2664 = add nsw i64 %2663, %2622
+  %2665 = add nsw i64 %2663, %2367
+  %2666 = sub nsw i64 %2623, %2626
+  %2667 = add nsw i64 %2666, -4
+  %2668 = inttoptr i64 %2664 to ptr
+  %2669 = load <4 x i64>, ptr %2668, align 8
+  %2670 = shl i64 %2667, 2
+  %2671 = and i64 %2670, -8
+  %2672 = add i64 %2671, %2664
+  %2673 = inttoptr i64 %2672 to ptr
   %2674 = load <4 x i64>, ptr %2673, align 8
-  %2675 = shl i64 %2672, 2
-  %2676 = and i64 %2675, -8
-  %2677 = add i64 %2676, %2669
-  %2678 = inttoptr i64 %2677 to ptr
-  %2679 = load <4 x i64>, ptr %2678, align 8
-  %2680 = shl i64 %2672, 3
-  %2681 = add i64 %2680, %2669
+  %2675 = shl i64 %2667, 3
+  %2676 = add i64 %2675, %2664
+  %2677 = inttoptr i64 %2676 to ptr
+  %2678 = load <4 x i64>, ptr %2677, align 8
+  %2679 = inttoptr i64 %2665 to ptr
+  %2680 = load <4 x i64>, ptr %2679, align 8
+  %2681 = add i64 %2671, %2665
   %2682 = inttoptr i64 %2681 to ptr
   %2683 = load <4 x i64>, ptr %2682, align 8
-  %2684 = inttoptr i64 %2670 to ptr
-  %2685 = load <4 x i64>, ptr %2684, align 8
-  %2686 = add i64 %2676, %2670
-  %2687 = inttoptr i64 %2686 to ptr
-  %2688 = load <4 x i64>, ptr %2687, align 8
-  %2689 = add i64 %2680, %2670
-  %2690 = inttoptr i64 %2689 to ptr
-  %2691 = load <4 x i64>, ptr %2690, align 8
-  %2692 = icmp ne <4 x i64> %2674, %2685
-  %2693 = icmp ne <4 x i64> %2679, %2688
-  %2694 = or <4 x i1> %2692, %2693
-  %2695 = icmp ne <4 x i64> %2683, %2691
-  %2696 = or <4 x i1> %2694, %2695
-  %2697 = bitcast <4 x i1> %2696 to i4
-  %2698 = icmp ne i4 %2697, 0
-  %2699 = zext i1 %2698 to i64
-  %2700 = or i64 %2667, %2699
-  br label %2726
-2701:
-  %2702 = and i64 %2628, 2
-  %2703 = icmp eq i64 %2702, 0
-  br i1 %2703, label %2711, label %2704
-2704:
-  %2705 = inttoptr i64 %2627 to ptr
-  %2706 = load <2 x i64>, ptr %2705, align 8
-  %2707 = load <2 x i64>, ptr %2411, align 8
-  %2708 = icmp ne <2 x i64> %2706, %2707
-  %2709 = bitcast <2 x i1> %2708 to i2
-  %2710 = zext i2 %2709 to i64
-  br label %2711
+  %2684 = add i64 %2675, %2665
+  %2685 = inttoptr i64 %2684 to ptr
+  %2686 = load <4 x i64>, ptr %2685, align 8
+  %2687 = icmp ne <4 x i64> %2669, %2680
+  %2688 = icmp ne <4 x i64> %2674, %2683
+  %2689 = or <4 x i1> %2687, %2688
+  %2690 = icmp ne <4 x i64> %2678, %2686
+  %2691 = or <4 x i1> %2689, %2690
+  %2692 = bitcast <4 x i1> %2691 to i4
+  %2693 = icmp ne i4 %2692, 0
+  %2694 = zext i1 %2693 to i64
+  %2695 = or i64 %2662, %2694
+  br label %2721
+2696:
+  %2697 = and i64 %2623, 2
+  %2698 = icmp eq i64 %2697, 0
+  br i1 %2698, label %2706, label %2699
+2699:
+  %2700 = inttoptr i64 %2622 to ptr
+  %2701 = load <2 x i64>, ptr %2700, align 8
+  %2702 = load <2 x i64>, ptr %2410, align 8
+  %2703 = icmp ne <2 x i64> %2701, %2702
+  %2704 = bitcast <2 x i1> %2703 to i2
+  %2705 = zext i2 %2704 to i64
+  br label %2706
+2706:
+  %2707 = phi i64 [ %2705, %2699 ], [ 0, %2696 ]
+  %2708 = phi i64 [ 16, %2699 ], [ 0, %2696 ]
+  %2709 = and i64 %2623, 1
+  %2710 = icmp eq i64 %2709, 0
+  br i1 %2710, label %2721, label %2711
 2711:
-  %2712 = phi i64 [ %2710, %2704 ], [ 0, %2701 ]
-  %2713 = phi i64 [ 16, %2704 ], [ 0, %2701 ]
-  %2714 = and i64 %2628, 1
-  %2715 = icmp eq i64 %2714, 0
-  br i1 %2715, label %2726, label %2716
-2716:
-  %2717 = add i64 %2713, %2627
-  %2718 = inttoptr i64 %2717 to ptr
-  %2719 = load i64, ptr %2718, align 8
-  %2720 = add i64 %2713, %2368
-  %2721 = inttoptr i64 %2720 to ptr
-  %2722 = load i64, ptr %2721, align 8
-  %2723 = icmp ne i64 %2719, %2722
-  %2724 = zext i1 %2723 to i64
-  %2725 = or i64 %2712, %2724
-  br label %2726
-2726:
-  %2727 = phi i64 [ %2700, %2666 ], [ %2725, %2716 ], [ %2712, %2711 ]
-  %2728 = icmp eq i64 %2727, 0
-  br i1 %2728, label %2729, label %2748
+  %2712 = add i64 %2708, %2622
+  %2713 = inttoptr i64 %2712 to ptr
+  %2714 = load i64, ptr %2713, align 8
+  %2715 = add i64 %2708, %2367
+  %2716 = inttoptr i64 %2715 to ptr
+  %2717 = load i64, ptr %2716, align 8
+  %2718 = icmp ne i64 %2714, %2717
+  %2719 = zext i1 %2718 to i64
+  %2720 = or i64 %2707, %2719
+  br label %2721
+2721:
+  %2722 = phi i64 [ %2695, %2661 ], [ %2720, %2711 ], [ %2707, %2706 ]
+  %2723 = icmp eq i64 %2722, 0
+  br i1 %2723, label %2724, label %2742
+2724:
+  %2725 = inttoptr i64 %2449 to ptr
+  %2726 = load i32, ptr %2725, align 4
+  %2727 = load i32, ptr %2364, align 4
+  %2728 = icmp ugt i32 %2726, %2727
+  br i1 %2728, label %2729, label %2766
 2729:
-  %2730 = inttoptr i64 %2454 to ptr
-  %2731 = load i32, ptr %2730, align 4
-  %2732 = load i32, ptr %2365, align 4
-  %2733 = icmp ugt i32 %2731, %2732
-  br i1 %2733, label %2734, label %2776
-2734:
-  %2735 = cmpxchg ptr %2442, i64 %2441, i64 %2401 acq_rel acquire, align 8
-  %2736 = extractvalue { i64, i1 } %2735, 1
-  br i1 %2736, label %2739, label %2737
-2737:
-  %2738 = phi i64 [ %2443, %2734 ], [ %2422, %2421 ]
-  br label %2412
-2739:
-  store i32 -1, ptr %2730, align 4
-  %2740 = load i64, ptr %61, align 8
-  %2741 = load i64, ptr %59, align 8
-  %2742 = lshr i64 %2452, %2741
-  %2743 = shl nuw nsw i64 %2742, 6
-  %2744 = add i64 %2740, 16
-  %2745 = add i64 %2744, %2743
-  %2746 = inttoptr i64 %2745 to ptr
-  %2747 = atomicrmw add ptr %2746, i64 1 acq_rel, align 8
-  br label %2764
-2748:
-  %2749 = load i64, ptr %47, align 8
-  %2750 = add nsw i64 %2443, 8
-  %2751 = sub i64 %2750, %2749
-  %2752 = load i64, ptr %48, align 8
-  %2753 = shl i64 64, %2752
-  %2754 = add nsw i64 %2753, -1
-  %2755 = and i64 %2754, %2751
-  %2756 = add nsw i64 %2755, %2749
-  %2757 = inttoptr i64 %2756 to ptr
-  %2758 = load atomic i64, ptr %2757 acquire, align 8
-  %2759 = load i64, ptr %47, align 8
-  %2760 = sub nsw i64 %2756, %2759
-  %2761 = lshr i64 %2760, 3
-  %2762 = trunc i64 %2761 to i32
-  store i32 %2762, ptr %2410, align 4
-  %2763 = icmp eq i64 %2758, 0
-  br i1 %2763, label %2421, label %2440
-2764:
-  %2765 = add nsw i64 %2343, 1
-  %2766 = and i64 %2765, %2812
-  %2767 = icmp eq i64 %2766, 0
-  br i1 %2767, label %2768, label %2776
-2768:
-  %2769 = load i64, ptr %61, align 8
-  %2770 = load i64, ptr %59, align 8
-  %2771 = ashr i64 %2343, %2770
-  %2772 = shl nsw i64 %2771, 6
-  %2773 = add i64 %2769, 8
-  %2774 = add i64 %2773, %2772
-  %2775 = inttoptr i64 %2774 to ptr
-  store i64 %2202, ptr %2775, align 8
-  br label %2776
+  %2730 = cmpxchg ptr %2413, i64 %2415, i64 %2400 acq_rel acquire, align 8
+  %2731 = extractvalue { i64, i1 } %2730, 1
+  br i1 %2731, label %2733, label %2732
+2732:
+  br label %2414
+2733:
+  store i32 -1, ptr %2725, align 4
+  %2734 = load i64, ptr %61, align 8
+  %2735 = load i64, ptr %59, align 8
+  %2736 = lshr i64 %2447, %2735
+  %2737 = shl nuw nsw i64 %2736, 6
+  %2738 = add i64 %2734, 16
+  %2739 = add i64 %2738, %2737
+  %2740 = inttoptr i64 %2739 to ptr
+  %2741 = atomicrmw add ptr %2740, i64 1 acq_rel, align 8
+  br label %2751
+2742:
+  %2743 = load i64, ptr %47, align 8
+  %2744 = add nsw i64 %2412, 8
+  %2745 = sub i64 %2744, %2743
+  %2746 = load i64, ptr %48, align 8
+  %2747 = shl i64 64, %2746
+  %2748 = add nsw i64 %2747, -1
+  %2749 = and i64 %2748, %2745
+  %2750 = add nsw i64 %2749, %2743
+  br label %2411
+2751:
+  %2752 = add nsw i64 %2342, 1
+  %2753 = and i64 %2752, %2797
+  %2754 = icmp eq i64 %2753, 0
+  br i1 %2754, label %2755, label %2766
+2755:
+  %2756 = load i64, ptr %61, align 8
+  %2757 = load i64, ptr %59, align 8
+  %2758 = ashr i64 %2342, %2757
+  %2759 = shl nsw i64 %2758, 6
+  %2760 = add i64 %2756, 8
+  %2761 = add i64 %2760, %2759
+  %2762 = inttoptr i64 %2761 to ptr
+  store i64 %2198, ptr %2762, align 8
+  br label %2766
+2763:
+  %2764 = phi i64 [ %2201, %2769 ], [ %2201, %2199 ], [ %2205, %2204 ]
+  %2765 = icmp sgt i64 %2764, -1
+  br i1 %2765, label %4311, label %4322
+2766:
+  %2767 = phi i64 [ -1, %2755 ], [ %2752, %2751 ], [ %2342, %2557 ], [ %2342, %2560 ], [ %2342, %2619 ], [ %2342, %2724 ]
+  %2768 = icmp eq i64 %2320, 0
+  br i1 %2768, label %2204, label %2314
+2769:
+  %2770 = urem i64 %2202, 60
+  %2771 = icmp ne i64 %2770, 0
+  %2772 = udiv i64 %2202, 60
+  %2773 = zext i1 %2771 to i64
+  %2774 = add nuw nsw i64 %2772, %2773
+  %2775 = icmp eq i64 %2774, 0
+  br i1 %2775, label %2763, label %2776
 2776:
-  %2777 = phi i64 [ -1, %2768 ], [ %2765, %2764 ], [ %2343, %2624 ], [ %2343, %2562 ], [ %2343, %2565 ], [ %2343, %2729 ]
-  %2778 = icmp eq i64 %2321, 0
-  br i1 %2778, label %2779, label %2315
-2779:
-  %2780 = phi i64 [ %2209, %2313 ], [ %2209, %2208 ], [ %2777, %2776 ]
-  %2781 = icmp sgt i64 %2210, 1
-  br i1 %2781, label %2208, label %2782
-2782:
-  %2783 = phi i64 [ %2205, %2785 ], [ %2205, %2203 ], [ %2780, %2779 ]
-  %2784 = icmp sgt i64 %2783, -1
-  br i1 %2784, label %4362, label %4373
-2785:
-  %2786 = urem i64 %2206, 60
-  %2787 = icmp ne i64 %2786, 0
-  %2788 = udiv i64 %2206, 60
-  %2789 = zext i1 %2787 to i64
-  %2790 = add nuw nsw i64 %2788, %2789
-  %2791 = icmp eq i64 %2790, 0
-  br i1 %2791, label %2782, label %2792
-2792:
-  %2793 = icmp sgt i64 %2193, 3
-  %2794 = and i64 %2193, 2
-  %2795 = icmp eq i64 %2794, 0
-  %2796 = and i64 %2193, 1
-  %2797 = icmp eq i64 %2796, 0
-  %2798 = tail call i64 @llvm.usub.sat.i64(i64 %2193, i64 12)
-  %2799 = icmp sgt i64 %2798, 0
-  %2800 = shl nsw i64 %2798, 3
-  %2801 = sub nsw i64 %2193, %2798
-  %2802 = add nsw i64 %2801, -4
-  %2803 = shl i64 %2802, 2
-  %2804 = and i64 %2803, -8
-  %2805 = shl i64 %2802, 3
-  %2806 = add nsw i64 %2204, 8
-  %2807 = shl nsw i64 %2806, 4
-  %2808 = and i64 %2191, 2
-  %2809 = icmp eq i64 %2808, 0
-  %2810 = and i64 %2191, 1
-  %2811 = icmp eq i64 %2810, 0
-  %2812 = add nsw i64 %2202, -1
-  br label %2208
-2813:
-  %2814 = phi i64 [ %2311, %2303 ], [ 0, %2208 ]
-  %2815 = phi i64 [ %2817, %2303 ], [ %2216, %2208 ]
-  %2816 = phi i64 [ %2818, %2303 ], [ %2211, %2208 ]
-  %2817 = add nsw i64 %2815, -1
-  %2818 = add i64 %2816, 1
-  %2819 = shl i64 %2816, 3
-  %2820 = add i64 %2819, %2199
-  %2821 = inttoptr i64 %2820 to ptr
-  %2822 = load i64, ptr %2821, align 8
-  %2823 = and i64 %2822, -2
-  %2824 = shl i64 %2816, 2
-  %2825 = add i64 %2824, %2198
-  %2826 = inttoptr i64 %2825 to ptr
-  %2827 = load i32, ptr %2826, align 4
-  %2828 = shl i64 %2822, 3
-  %2829 = and i64 %2828, 8
-  %2830 = sub nsw i64 %2823, %2829
-  %2831 = inttoptr i64 %2830 to ptr
-  %2832 = load i32, ptr %2831, align 4
-  %2833 = icmp ult i32 %2827, %2832
-  %2834 = and i64 %2822, 1
-  %2835 = select i1 %2833, i64 %2834, i64 0
-  %2836 = icmp eq i64 %2823, %2196
-  %2837 = mul nsw i64 %2816, %2204
-  %2838 = add nsw i64 %2837, %2197
-  br i1 %2793, label %2218, label %2281
-2839:
-  %2840 = load i64, ptr %18, align 8
-  %2841 = load i64, ptr %40, align 8
-  %2842 = icmp slt i64 %2841, 1
-  switch i64 %2191, label %3845 [
-    i64 1, label %2843
-    i64 2, label %3342
+  %2777 = icmp sgt i64 %2189, 3
+  %2778 = and i64 %2189, 2
+  %2779 = icmp eq i64 %2778, 0
+  %2780 = and i64 %2189, 1
+  %2781 = icmp eq i64 %2780, 0
+  %2782 = tail call i64 @llvm.usub.sat.i64(i64 %2189, i64 12)
+  %2783 = icmp sgt i64 %2782, 0
+  %2784 = shl nsw i64 %2782, 3
+  %2785 = sub nsw i64 %2189, %2782
+  %2786 = add nsw i64 %2785, -4
+  %2787 = shl i64 %2786, 2
+  %2788 = and i64 %2787, -8
+  %2789 = shl i64 %2786, 3
+  %2790 = add nsw i64 %2200, 8
+  %2791 = shl nsw i64 %2790, 4
+  %2792 = icmp slt i64 %2187, 4
+  %2793 = and i64 %2187, 2
+  %2794 = icmp eq i64 %2793, 0
+  %2795 = and i64 %2187, 1
+  %2796 = icmp eq i64 %2795, 0
+  %2797 = add nsw i64 %2198, -1
+  br label %2207
+2798:
+  %2799 = phi i64 [ %2312, %2304 ], [ 0, %2207 ]
+  %2800 = phi i64 [ %2802, %2304 ], [ %2215, %2207 ]
+  %2801 = phi i64 [ %2803, %2304 ], [ %2210, %2207 ]
+  %2802 = add nsw i64 %2800, -1
+  %2803 = add i64 %2801, 1
+  %2804 = shl i64 %2801, 3
+  %2805 = add i64 %2804, %2195
+  %2806 = inttoptr i64 %2805 to ptr
+  %2807 = load i64, ptr %2806, align 8
+  %2808 = and i64 %2807, -2
+  %2809 = shl i64 %2801, 2
+  %2810 = add i64 %2809, %2194
+  %2811 = inttoptr i64 %2810 to ptr
+  %2812 = load i32, ptr %2811, align 4
+  %2813 = shl i64 %2807, 3
+  %2814 = and i64 %2813, 8
+  %2815 = sub nsw i64 %2808, %2814
+  %2816 = inttoptr i64 %2815 to ptr
+  %2817 = load i32, ptr %2816, align 4
+  %2818 = icmp ult i32 %2812, %2817
+  %2819 = and i64 %2807, 1
+  %2820 = select i1 %2818, i64 %2819, i64 0
+  %2821 = icmp eq i64 %2808, %2192
+  %2822 = mul nsw i64 %2801, %2200
+  %2823 = add nsw i64 %2822, %2193
+  br i1 %2777, label %2219, label %2282
+2824:
+  %2825 = load i64, ptr %18, align 8
+  %2826 = load i64, ptr %40, align 8
+  %2827 = icmp slt i64 %2826, 1
+  switch i64 %2187, label %3806 [
+    i64 1, label %2828
+    i64 2, label %3315
   ]
-2843:
-  br i1 %2842, label %3293, label %3296
+2828:
+  br i1 %2827, label %3263, label %3269
+2829:
+  %2830 = phi i64 [ %2833, %2842 ], [ %2833, %2832 ], [ %3267, %3266 ]
+  %2831 = icmp sgt i64 %2834, 1
+  br i1 %2831, label %2832, label %3263
+2832:
+  %2833 = phi i64 [ %2825, %3276 ], [ %2830, %2829 ]
+  %2834 = phi i64 [ %3274, %3276 ], [ %2836, %2829 ]
+  %2835 = phi i64 [ 0, %3276 ], [ %2837, %2829 ]
+  %2836 = add nsw i64 %2834, -1
+  %2837 = add i64 %2835, 60
+  %2838 = load i64, ptr %40, align 8
+  %2839 = tail call i64 @llvm.smin.i64(i64 %2838, i64 %2837)
+  %2840 = sub i64 %2839, %2835
+  %2841 = icmp slt i64 %2840, 1
+  br i1 %2841, label %2829, label %3278
+2842:
+  %2843 = icmp eq i64 %3313, 0
+  br i1 %2843, label %2829, label %2844
 2844:
-  %2845 = phi i64 [ %2840, %3303 ], [ %3291, %3290 ]
-  %2846 = phi i64 [ %3301, %3303 ], [ %2848, %3290 ]
-  %2847 = phi i64 [ 0, %3303 ], [ %2849, %3290 ]
-  %2848 = add nsw i64 %2846, -1
-  %2849 = add i64 %2847, 60
-  %2850 = load i64, ptr %40, align 8
-  %2851 = tail call i64 @llvm.smin.i64(i64 %2850, i64 %2849)
-  %2852 = sub i64 %2851, %2847
-  %2853 = icmp slt i64 %2852, 1
-  br i1 %2853, label %3290, label %3305
-2854:
-  %2855 = icmp eq i64 %3340, 0
-  br i1 %2855, label %3290, label %2856
+  %2845 = phi i64 [ %2850, %3266 ], [ %3313, %2842 ]
+  %2846 = phi i64 [ %3267, %3266 ], [ %2833, %2842 ]
+  %2847 = tail call i64 @llvm.cttz.i64(i64 %2845, i1 true)
+  %2848 = add nsw i64 %2847, %2835
+  %2849 = add nsw i64 %2845, -1
+  %2850 = and i64 %2849, %2845
+  %2851 = icmp slt i64 %2846, 0
+  br i1 %2851, label %2856, label %2852
+2852:
+  %2853 = shl i64 %2848, 2
+  %2854 = add i64 %2853, %2194
+  %2855 = inttoptr i64 %2854 to ptr
+  br label %2870
 2856:
-  %2857 = phi i64 [ %3288, %3287 ], [ %2845, %2854 ]
-  %2858 = phi i64 [ %2862, %3287 ], [ %3340, %2854 ]
-  %2859 = tail call i64 @llvm.cttz.i64(i64 %2858, i1 true)
-  %2860 = add nsw i64 %2859, %2847
-  %2861 = add nsw i64 %2858, -1
-  %2862 = and i64 %2861, %2858
-  %2863 = icmp slt i64 %2857, 0
-  br i1 %2863, label %2868, label %2864
-2864:
-  %2865 = shl i64 %2860, 2
-  %2866 = add i64 %2865, %2198
-  %2867 = inttoptr i64 %2866 to ptr
-  br label %2882
-2868:
-  %2869 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %2870 = shl i64 %2869, %2201
-  %2871 = load i64, ptr %61, align 8
-  %2872 = load i64, ptr %59, align 8
-  %2873 = ashr i64 %2870, %2872
-  %2874 = shl nsw i64 %2873, 6
-  %2875 = add nsw i64 %2874, %2871
-  %2876 = shl i64 %2860, 2
-  %2877 = add i64 %2876, %2198
-  %2878 = inttoptr i64 %2877 to ptr
-  %2879 = load i32, ptr %2878, align 4
-  %2880 = zext i32 %2879 to i64
-  %2881 = inttoptr i64 %2875 to ptr
-  store i64 %2880, ptr %2881, align 8
-  br label %2882
-2882:
-  %2883 = phi ptr [ %2867, %2864 ], [ %2878, %2868 ]
-  %2884 = phi i64 [ %2857, %2864 ], [ %2870, %2868 ]
-  %2885 = load i64, ptr %44, align 8
-  %2886 = shl i64 %2860, 3
-  %2887 = add i64 %2885, %2886
-  %2888 = inttoptr i64 %2887 to ptr
-  %2889 = load i64, ptr %2888, align 8
+  %2857 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %2858 = shl i64 %2857, %2197
+  %2859 = load i64, ptr %61, align 8
+  %2860 = load i64, ptr %59, align 8
+  %2861 = ashr i64 %2858, %2860
+  %2862 = shl nsw i64 %2861, 6
+  %2863 = add nsw i64 %2862, %2859
+  %2864 = shl i64 %2848, 2
+  %2865 = add i64 %2864, %2194
+  %2866 = inttoptr i64 %2865 to ptr
+  %2867 = load i32, ptr %2866, align 4
+  %2868 = zext i32 %2867 to i64
+  %2869 = inttoptr i64 %2863 to ptr
+  store i64 %2868, ptr %2869, align 8
+  br label %2870
+2870:
+  %2871 = phi ptr [ %2855, %2852 ], [ %2866, %2856 ]
+  %2872 = phi i64 [ %2846, %2852 ], [ %2858, %2856 ]
+  %2873 = load i64, ptr %44, align 8
+  %2874 = shl i64 %2848, 3
+  %2875 = add i64 %2873, %2874
+  %2876 = inttoptr i64 %2875 to ptr
+  %2877 = load i64, ptr %2876, align 8
+  %2878 = and i64 %2877, -4294967296
+  %2879 = shl nsw i64 %2872, 4
+  %2880 = add nsw i64 %2879, %2196
+  %2881 = load i64, ptr %51, align 8
+  %2882 = add i64 %2881, %2874
+  %2883 = inttoptr i64 %2882 to ptr
+  %2884 = load i64, ptr %2883, align 8
+  %2885 = add nsw i64 %2880, 256
+  %2886 = inttoptr i64 %2885 to ptr
+  tail call void @llvm.prefetch.p0(ptr %2886, i32 0, i32 3, i32 1)
+  %2887 = load i64, ptr %47, align 8
+  %2888 = sub nsw i64 %2884, %2887
+  %2889 = shl i64 %2888, 29
   %2890 = and i64 %2889, -4294967296
-  %2891 = shl nsw i64 %2884, 4
-  %2892 = add nsw i64 %2891, %2200
-  %2893 = load i64, ptr %51, align 8
-  %2894 = add i64 %2893, %2886
-  %2895 = inttoptr i64 %2894 to ptr
-  %2896 = load i64, ptr %2895, align 8
-  %2897 = add nsw i64 %2892, 256
-  %2898 = inttoptr i64 %2897 to ptr
-  tail call void @llvm.prefetch.p0(ptr %2898, i32 0, i32 3, i32 1)
-  %2899 = load i64, ptr %47, align 8
-  %2900 = sub nsw i64 %2896, %2899
-  %2901 = shl i64 %2900, 29
-  %2902 = and i64 %2901, -4294967296
-  %2903 = load i32, ptr %2883, align 4
-  %2904 = zext i32 %2903 to i64
-  %2905 = or disjoint i64 %2902, %2904
-  %2906 = inttoptr i64 %2892 to ptr
-  store i64 %2905, ptr %2906, align 8
-  %2907 = add nsw i64 %2886, %2197
-  %2908 = add nsw i64 %2892, 8
-  %2909 = inttoptr i64 %2907 to ptr
-  %2910 = load i64, ptr %2909, align 8
-  %2911 = inttoptr i64 %2908 to ptr
-  store i64 %2910, ptr %2911, align 8
-  %2912 = add nsw i64 %2884, 4026531841
-  %2913 = or i64 %2890, %2912
-  %2914 = inttoptr i64 %2896 to ptr
-  %2915 = load atomic i64, ptr %2914 acquire, align 8
-  %2916 = icmp eq i64 %2915, 0
-  br i1 %2916, label %2917, label %2920
-2917:
-  %2918 = cmpxchg ptr %2914, i64 0, i64 %2913 acq_rel acquire, align 8
-  %2919 = extractvalue { i64, i1 } %2918, 1
-  br i1 %2919, label %3275, label %2920
-2920:
-  %2921 = add i64 %2892, 4
-  %2922 = inttoptr i64 %2921 to ptr
-  br label %2923
-2923:
-  %2924 = phi i64 [ %2896, %2920 ], [ %3249, %3248 ]
-  %2925 = inttoptr i64 %2924 to ptr
-  %2926 = load atomic i64, ptr %2925 acquire, align 8
-  %2927 = load i64, ptr %47, align 8
-  %2928 = sub nsw i64 %2924, %2927
-  %2929 = lshr i64 %2928, 3
-  %2930 = trunc i64 %2929 to i32
-  store i32 %2930, ptr %2922, align 4
-  %2931 = icmp eq i64 %2926, 0
-  br i1 %2931, label %2932, label %2951
-2932:
-  %2933 = phi i64 [ %2924, %2923 ], [ %3267, %3259 ]
-  %2934 = phi ptr [ %2925, %2923 ], [ %3268, %3259 ]
-  %2935 = cmpxchg ptr %2934, i64 0, i64 %2913 acq_rel acquire, align 8
-  %2936 = extractvalue { i64, i1 } %2935, 1
-  br i1 %2936, label %2937, label %3248
-2937:
-  %2938 = load i64, ptr %47, align 8
-  %2939 = load i64, ptr %48, align 8
-  %2940 = sub nsw i64 64, %2939
-  %2941 = lshr i64 %2913, %2940
-  %2942 = shl i64 %2941, 6
-  %2943 = add i64 %2938, %2942
-  %2944 = sub i64 %2933, %2943
-  %2945 = shl i64 64, %2939
-  %2946 = add nsw i64 %2945, -1
-  %2947 = and i64 %2944, %2946
-  %2948 = ashr i64 %2947, 6
-  %2949 = load i64, ptr %62, align 8
-  %2950 = tail call i64 @llvm.smax.i64(i64 %2948, i64 %2949)
-  store i64 %2950, ptr %62, align 8
-  br label %3275
+  %2891 = load i32, ptr %2871, align 4
+  %2892 = zext i32 %2891 to i64
+  %2893 = or disjoint i64 %2890, %2892
+  %2894 = inttoptr i64 %2880 to ptr
+  store i64 %2893, ptr %2894, align 8
+  %2895 = add nsw i64 %2874, %2193
+  %2896 = add nsw i64 %2880, 8
+  %2897 = inttoptr i64 %2895 to ptr
+  %2898 = load i64, ptr %2897, align 8
+  %2899 = inttoptr i64 %2896 to ptr
+  store i64 %2898, ptr %2899, align 8
+  %2900 = add nsw i64 %2872, 4026531841
+  %2901 = or i64 %2878, %2900
+  %2902 = inttoptr i64 %2884 to ptr
+  %2903 = load atomic i64, ptr %2902 acquire, align 8
+  %2904 = icmp eq i64 %2903, 0
+  br i1 %2904, label %2905, label %2908
+2905:
+  %2906 = cmpxchg ptr %2902, i64 0, i64 %2901 acq_rel acquire, align 8
+  %2907 = extractvalue { i64, i1 } %2906, 1
+  br i1 %2907, label %3251, label %2908
+2908:
+  %2909 = add i64 %2880, 4
+  %2910 = inttoptr i64 %2909 to ptr
+  br label %2911
+2911:
+  %2912 = phi i64 [ %3250, %3242 ], [ %2884, %2908 ]
+  %2913 = inttoptr i64 %2912 to ptr
+  br label %2914
+2914:
+  %2915 = load atomic i64, ptr %2913 acquire, align 8
+  %2916 = and i64 %2915, 4294967295
+  %2917 = load i64, ptr %47, align 8
+  %2918 = sub nsw i64 %2912, %2917
+  %2919 = lshr i64 %2918, 3
+  %2920 = trunc i64 %2919 to i32
+  store i32 %2920, ptr %2910, align 4
+  %2921 = icmp eq i64 %2915, 0
+  br i1 %2921, label %2922, label %2939
+2922:
+  %2923 = cmpxchg ptr %2913, i64 0, i64 %2901 acq_rel acquire, align 8
+  %2924 = extractvalue { i64, i1 } %2923, 1
+  br i1 %2924, label %2925, label %3232
+2925:
+  %2926 = load i64, ptr %47, align 8
+  %2927 = load i64, ptr %48, align 8
+  %2928 = sub nsw i64 64, %2927
+  %2929 = lshr i64 %2901, %2928
+  %2930 = shl i64 %2929, 6
+  %2931 = add i64 %2926, %2930
+  %2932 = sub i64 %2912, %2931
+  %2933 = shl i64 64, %2927
+  %2934 = add nsw i64 %2933, -1
+  %2935 = and i64 %2932, %2934
+  %2936 = ashr i64 %2935, 6
+  %2937 = load i64, ptr %62, align 8
+  %2938 = tail call i64 @llvm.smax.i64(i64 %2936, i64 %2937)
+  store i64 %2938, ptr %62, align 8
+  br label %3251
+2939:
+  %2940 = xor i64 %2915, %2901
+  %2941 = icmp ult i64 %2940, 4294967296
+  br i1 %2941, label %2942, label %3242
+2942:
+  %2943 = load i64, ptr %55, align 8
+  %2944 = load i64, ptr %1, align 8
+  %2945 = shl i64 %2944, 3
+  %2946 = add i64 %2945, 8
+  %2947 = add nsw i64 %2916, -4026531841
+  %2948 = mul nsw i64 %2946, %2947
+  %2949 = add nsw i64 %2948, %2943
+  %2950 = icmp samesign ult i64 %2916, 4026531841
+  br i1 %2950, label %2951, label %3121
 2951:
-  %2952 = phi i64 [ %3269, %3259 ], [ %2926, %2923 ]
-  %2953 = phi ptr [ %3268, %3259 ], [ %2925, %2923 ]
-  %2954 = phi i64 [ %3267, %3259 ], [ %2924, %2923 ]
-  %2955 = and i64 %2952, 4294967295
-  %2956 = xor i64 %2952, %2913
-  %2957 = icmp ult i64 %2956, 4294967296
-  br i1 %2957, label %2958, label %3259
-2958:
-  %2959 = load i64, ptr %55, align 8
-  %2960 = load i64, ptr %1, align 8
-  %2961 = shl i64 %2960, 3
-  %2962 = add i64 %2961, 8
-  %2963 = add nsw i64 %2955, -4026531841
-  %2964 = mul nsw i64 %2962, %2963
-  %2965 = add nsw i64 %2964, %2959
-  %2966 = icmp samesign ult i64 %2955, 4026531841
-  br i1 %2966, label %2967, label %3137
-2967:
-  %2968 = add nsw i64 %2955, -1
-  %2969 = load i64, ptr %52, align 8
-  %2970 = icmp sgt i64 %2955, %2969
-  br i1 %2970, label %2971, label %3076
-2971:
-  %2972 = load i64, ptr %29, align 8
-  %2973 = mul nsw i64 %2961, %2968
-  %2974 = add nsw i64 %2972, %2973
-  %2975 = load i64, ptr %41, align 8
-  %2976 = icmp sgt i64 %2975, 3
-  br i1 %2976, label %2977, label %3048
-2977:
-  %2978 = tail call i64 @llvm.usub.sat.i64(i64 %2975, i64 12)
-  %2979 = icmp samesign ult i64 %2975, 13
-  br i1 %2979, label %3013, label %2980
-2980:
-  %2981 = phi i64 [ %3010, %2980 ], [ 0, %2977 ]
-  %2982 = phi i64 [ %3011, %2980 ], [ 0, %2977 ]
-  %2983 = shl nsw i64 %2982, 3
-  %2984 = add nsw i64 %2983, %2974
-  %2985 = add nsw i64 %2983, %2908
-  %2986 = inttoptr i64 %2984 to ptr
-  %2987 = load <4 x i64>, ptr %2986, align 8
-  %2988 = add i64 %2984, 32
-  %2989 = inttoptr i64 %2988 to ptr
-  %2990 = load <4 x i64>, ptr %2989, align 8
-  %2991 = add i64 %2984, 64
-  %2992 = inttoptr i64 %2991 to ptr
-  %2993 = load <4 x i64>, ptr %2992, align 8
-  %2994 = inttoptr i64 %2985 to ptr
-  %2995 = load <4 x i64>, ptr %2994, align 8
-  %2996 = add i64 %2985, 32
-  %2997 = inttoptr i64 %2996 to ptr
-  %2998 = load <4 x i64>, ptr %2997, align 8
-  %2999 = add i64 %2985, 64
-  %3000 = inttoptr i64 %2999 to ptr
-  %3001 = load <4 x i64>, ptr %3000, align 8
-  %3002 = icmp ne <4 x i64> %2987, %2995
-  %3003 = icmp ne <4 x i64> %2990, %2998
-  %3004 = or <4 x i1> %3002, %3003
-  %3005 = icmp ne <4 x i64> %2993, %3001
-  %3006 = or <4 x i1> %3004, %3005
-  %3007 = bitcast <4 x i1> %3006 to i4
-  %3008 = icmp ne i4 %3007, 0
-  %3009 = zext i1 %3008 to i64
-  %3010 = or i64 %2981, %3009
-  %3011 = add nuw nsw i64 %2982, 12
-  %3012 = icmp slt i64 %3011, %2978
-  br i1 %3012, label %2980, label %3013
-3013:
-  %3014 = phi i64 [ 0, %2977 ], [ %3010, %2980 ]
-  %3015 = shl nsw i64 %2978, 3
-  %3016 = add nsw i64 %3015, %2974
-  %3017 = add nsw i64 %3015, %2908
-  %3018 = sub nsw i64 %2975, %2978
-  %3019 = add nsw i64 %3018, -4
-  %3020 = inttoptr i64 %3016 to ptr
-  %3021 = load <4 x i64>, ptr %3020, align 8
-  %3022 = shl i64 %3019, 2
-  %3023 = and i64 %3022, -8
-  %3024 = add i64 %3023, %3016
-  %3025 = inttoptr i64 %3024 to ptr
-  %3026 = load <4 x i64>, ptr %3025, align 8
-  %3027 = shl i64 %3019, 3
-  %3028 = add i64 %3027, %3016
-  %3029 = inttoptr i64 %3028 to ptr
-  %3030 = load <4 x i64>, ptr %3029, align 8
-  %3031 = inttoptr i64 %3017 to ptr
-  %3032 = load <4 x i64>, ptr %3031, align 8
-  %3033 = add i64 %3023, %3017
-  %3034 = inttoptr i64 %3033 to ptr
-  %3035 = load <4 x i64>, ptr %3034, align 8
-  %3036 = add i64 %3027, %3017
-  %3037 = inttoptr i64 %3036 to ptr
-  %3038 = load <4 x i64>, ptr %3037, align 8
-  %3039 = icmp ne <4 x i64> %3021, %3032
-  %3040 = icmp ne <4 x i64> %3026, %3035
-  %3041 = or <4 x i1> %3039, %3040
-  %3042 = icmp ne <4 x i64> %3030, %3038
-  %3043 = or <4 x i1> %3041, %3042
-  %3044 = bitcast <4 x i1> %3043 to i4
-  %3045 = icmp ne i4 %3044, 0
-  %3046 = zext i1 %3045 to i64
-  %3047 = or i64 %3014, %3046
-  br label %3073
-3048:
-  %3049 = and i64 %2975, 2
-  %3050 = icmp eq i64 %3049, 0
-  br i1 %3050, label %3058, label %3051
-3051:
-  %3052 = inttoptr i64 %2974 to ptr
-  %3053 = load <2 x i64>, ptr %3052, align 8
-  %3054 = load <2 x i64>, ptr %2911, align 8
-  %3055 = icmp ne <2 x i64> %3053, %3054
-  %3056 = bitcast <2 x i1> %3055 to i2
-  %3057 = zext i2 %3056 to i64
-  br label %3058
-3058:
-  %3059 = phi i64 [ %3057, %3051 ], [ 0, %3048 ]
-  %3060 = phi i64 [ 16, %3051 ], [ 0, %3048 ]
-  %3061 = and i64 %2975, 1
-  %3062 = icmp eq i64 %3061, 0
-  br i1 %3062, label %3073, label %3063
-3063:
-  %3064 = add i64 %3060, %2974
-  %3065 = inttoptr i64 %3064 to ptr
+  %2952 = add nsw i64 %2916, -1
+  %2953 = load i64, ptr %52, align 8
+  %2954 = icmp sgt i64 %2916, %2953
+  br i1 %2954, label %2955, label %3060
+2955:
+  %2956 = load i64, ptr %29, align 8
+  %2957 = mul nsw i64 %2945, %2952
+  %2958 = add nsw i64 %2956, %2957
+  %2959 = load i64, ptr %41, align 8
+  %2960 = icmp sgt i64 %2959, 3
+  br i1 %2960, label %2961, label %3032
+2961:
+  %2962 = tail call i64 @llvm.usub.sat.i64(i64 %2959, i64 12)
+  %2963 = icmp samesign ult i64 %2959, 13
+  br i1 %2963, label %2997, label %2964
+2964:
+  %2965 = phi i64 [ %2995, %2964 ], [ 0, %2961 ]
+  %2966 = phi i64 [ %2994, %2964 ], [ 0, %2961 ]
+  %2967 = shl nsw i64 %2965, 3
+  %2968 = add nsw i64 %2967, %2958
+  %2969 = add nsw i64 %2967, %2896
+  %2970 = inttoptr i64 %2968 to ptr
+  %2971 = load <4 x i64>, ptr %2970, align 8
+  %2972 = add i64 %2968, 32
+  %2973 = inttoptr i64 %2972 to ptr
+  %2974 = load <4 x i64>, ptr %2973, align 8
+  %2975 = add i64 %2968, 64
+  %2976 = inttoptr i64 %2975 to ptr
+  %2977 = load <4 x i64>, ptr %2976, align 8
+  %2978 = inttoptr i64 %2969 to ptr
+  %2979 = load <4 x i64>, ptr %2978, align 8
+  %2980 = add i64 %2969, 32
+  %2981 = inttoptr i64 %2980 to ptr
+  %2982 = load <4 x i64>, ptr %2981, align 8
+  %2983 = add i64 %2969, 64
+  %2984 = inttoptr i64 %2983 to ptr
+  %2985 = load <4 x i64>, ptr %2984, align 8
+  %2986 = icmp ne <4 x i64> %2971, %2979
+  %2987 = icmp ne <4 x i64> %2974, %2982
+  %2988 = or <4 x i1> %2986, %2987
+  %2989 = icmp ne <4 x i64> %2977, %2985
+  %2990 = or <4 x i1> %2988, %2989
+  %2991 = bitcast <4 x i1> %2990 to i4
+  %2992 = icmp ne i4 %2991, 0
+  %2993 = zext i1 %2992 to i64
+  %2994 = or i64 %2966, %2993
+  %2995 = add nuw nsw i64 %2965, 12
+  %2996 = icmp slt i64 %2995, %2962
+  br i1 %2996, label %2964, label %2997
+2997:
+  %2998 = phi i64 [ 0, %2961 ], [ %2994, %2964 ]
+  %2999 = shl nsw i64 %2962, 3
+  %3000 = add nsw i64 %2999, %2958
+  %3001 = add nsw i64 %2999, %2896
+  %3002 = sub nsw i64 %2959, %2962
+  %3003 = add nsw i64 %3002, -4
+  %3004 = inttoptr i64 %3000 to ptr
+  %3005 = load <4 x i64>, ptr %3004, align 8
+  %3006 = shl i64 %3003, 2
+  %3007 = and i64 %3006, -8
+  %3008 = add i64 %3007, %3000
+  %3009 = inttoptr i64 %3008 to ptr
+  %3010 = load <4 x i64>, ptr %3009, align 8
+  %3011 = shl i64 %3003, 3
+  %3012 = add i64 %3011, %3000
+  %3013 = inttoptr i64 %3012 to ptr
+  %3014 = load <4 x i64>, ptr %3013, align 8
+  %3015 = inttoptr i64 %3001 to ptr
+  %3016 = load <4 x i64>, ptr %3015, align 8
+  %3017 = add i64 %3007, %3001
+  %3018 = inttoptr i64 %3017 to ptr
+  %3019 = load <4 x i64>, ptr %3018, align 8
+  %3020 = add i64 %3011, %3001
+  %3021 = inttoptr i64 %3020 to ptr
+  %3022 = load <4 x i64>, ptr %3021, align 8
+  %3023 = icmp ne <4 x i64> %3005, %3016
+  %3024 = icmp ne <4 x i64> %3010, %3019
+  %3025 = or <4 x i1> %3023, %3024
+  %3026 = icmp ne <4 x i64> %3014, %3022
+  %3027 = or <4 x i1> %3025, %3026
+  %3028 = bitcast <4 x i1> %3027 to i4
+  %3029 = icmp ne i4 %3028, 0
+  %3030 = zext i1 %3029 to i64
+  %3031 = or i64 %2998, %3030
+  br label %3057
+3032:
+  %3033 = and i64 %2959, 2
+  %3034 = icmp eq i64 %3033, 0
+  br i1 %3034, label %3042, label %3035
+3035:
+  %3036 = inttoptr i64 %2958 to ptr
+  %3037 = load <2 x i64>, ptr %3036, align 8
+  %3038 = load <2 x i64>, ptr %2899, align 8
+  %3039 = icmp ne <2 x i64> %3037, %3038
+  %3040 = bitcast <2 x i1> %3039 to i2
+  %3041 = zext i2 %3040 to i64
+  br label %3042
+3042:
+  %3043 = phi i64 [ %3041, %3035 ], [ 0, %3032 ]
+  %3044 = phi i64 [ 16, %3035 ], [ 0, %3032 ]
+  %3045 = and i64 %2959, 1
+  %3046 = icmp eq i64 %3045, 0
+  br i1 %3046, label %3057, label %3047
+3047:
+  %3048 = add i64 %3044, %2958
+  %3049 = inttoptr i64 %3048 to ptr
+  %3050 = load i64, ptr %3049, align 8
+  %3051 = add i64 %3044, %2896
+  %3052 = inttoptr i64 %3051 to ptr
+  %3053 = load i64, ptr %3052, align 8
+  %3054 = icmp ne i64 %3050, %3053
+  %3055 = zext i1 %3054 to i64
+  %3056 = or i64 %3043, %3055
+  br label %3057
+3057:
+  %3058 = phi i64 [ %3031, %2997 ], [ %3056, %3047 ], [ %3043, %3042 ]
+  %3059 = icmp eq i64 %3058, 0
+  br i1 %3059, label %3266, label %3242
+3060:
+  %3061 = load i64, ptr %57, align 8
+  %3062 = add nsw i64 %3061, 1
+  store i64 %3062, ptr %57, align 8
+  %3063 = load i64, ptr %56, align 8
+  %3064 = load i64, ptr %41, align 8
+  %3065 = inttoptr i64 %3063 to ptr
   %3066 = load i64, ptr %3065, align 8
-  %3067 = add i64 %3060, %2908
-  %3068 = inttoptr i64 %3067 to ptr
-  %3069 = load i64, ptr %3068, align 8
-  %3070 = icmp ne i64 %3066, %3069
-  %3071 = zext i1 %3070 to i64
-  %3072 = or i64 %3059, %3071
-  br label %3073
-3073:
-  %3074 = phi i64 [ %3047, %3013 ], [ %3072, %3063 ], [ %3059, %3058 ]
-  %3075 = icmp eq i64 %3074, 0
-  br i1 %3075, label %3287, label %3259
-3076:
-  %3077 = load i64, ptr %57, align 8
-  %3078 = add nsw i64 %3077, 1
-  store i64 %3078, ptr %57, align 8
-  %3079 = load i64, ptr %56, align 8
-  %3080 = load i64, ptr %41, align 8
-  %3081 = inttoptr i64 %3079 to ptr
-  %3082 = load i64, ptr %3081, align 8
-  %3083 = ashr i64 %2968, %3082
-  %3084 = shl nsw i64 %3083, 3
-  %3085 = add i64 %3079, 16
-  %3086 = add i64 %3085, %3084
-  %3087 = inttoptr i64 %3086 to ptr
-  %3088 = load i64, ptr %3087, align 8
-  %3089 = add i64 %3088, 8
-  %3090 = inttoptr i64 %3089 to ptr
-  %3091 = load i64, ptr %3090, align 8
-  %3092 = add nsw i64 %3091, %3088
-  %3093 = shl nsw i64 -1, %3082
-  %3094 = xor i64 %3093, -1
-  %3095 = and i64 %2968, %3094
-  %3096 = inttoptr i64 %3088 to ptr
-  %3097 = load i64, ptr %3096, align 8
-  %3098 = mul nsw i64 %3097, %3095
-  %3099 = add nsw i64 %3092, %3098
-  %3100 = icmp slt i64 %3080, 1
-  br i1 %3100, label %3287, label %3101
-3101:
-  %3102 = add i64 %3088, 16
-  br label %3103
-3103:
-  %3104 = phi i64 [ 0, %3101 ], [ %3133, %3103 ]
-  %3105 = phi i64 [ 0, %3101 ], [ %3106, %3103 ]
-  %3106 = add nuw nsw i64 %3105, 1
-  %3107 = shl i64 %3105, 3
-  %3108 = add i64 %3102, %3107
-  %3109 = inttoptr i64 %3108 to ptr
-  %3110 = load i64, ptr %3109, align 8
-  %3111 = and i64 %3110, 15
-  %3112 = lshr i64 %3110, 4
-  %3113 = lshr i64 %3110, 7
-  %3114 = and i64 %3113, 33554431
-  %3115 = add nsw i64 %3099, %3114
-  %3116 = inttoptr i64 %3115 to ptr
-  %3117 = load i64, ptr %3116, align 1
-  %3118 = and i64 %3112, 7
-  %3119 = ashr i64 %3117, %3118
-  %3120 = shl nsw i64 -1, %3111
-  %3121 = xor i64 %3120, -1
-  %3122 = and i64 %3119, %3121
-  %3123 = ashr i64 %3110, 32
-  %3124 = add nsw i64 %3122, %3123
-  %3125 = shl nsw i64 %3124, 3
-  %3126 = add i64 %3125, %3088
-  %3127 = inttoptr i64 %3126 to ptr
-  %3128 = load i64, ptr %3127, align 8
-  %3129 = add i64 %3107, %2908
-  %3130 = inttoptr i64 %3129 to ptr
-  %3131 = load i64, ptr %3130, align 8
-  %3132 = xor i64 %3131, %3128
-  %3133 = or i64 %3132, %3104
-  %3134 = icmp eq i64 %3106, %3080
-  br i1 %3134, label %3135, label %3103
-3135:
-  %3136 = icmp eq i64 %3133, 0
-  br i1 %3136, label %3287, label %3259
-3137:
-  %3138 = add nsw i64 %2965, 8
-  %3139 = load i64, ptr %41, align 8
-  %3140 = icmp sgt i64 %3139, 3
-  br i1 %3140, label %3141, label %3212
-3141:
-  %3142 = tail call i64 @llvm.usub.sat.i64(i64 %3139, i64 12)
-  %3143 = icmp samesign ult i64 %3139, 13
-  br i1 %3143, label %3177, label %3144
-3144:
-  %3145 = phi i64 [ %3174, %3144 ], [ 0, %3141 ]
-  %3146 = phi i64 [ %3175, %3144 ], [ 0, %3141 ]
-  %3147 = shl nsw i64 %3146, 3
-  %3148 = add nsw i64 %3147, %3138
-  %3149 = add nsw i64 %3147, %2908
-  %3150 = inttoptr i64 %3148 to ptr
-  %3151 = load <4 x i64>, ptr %3150, align 8
-  %3152 = add i64 %3148, 32
-  %3153 = inttoptr i64 %3152 to ptr
-  %3154 = load <4 x i64>, ptr %3153, align 8
-  %3155 = add i64 %3148, 64
-  %3156 = inttoptr i64 %3155 to ptr
-  %3157 = load <4 x i64>, ptr %3156, align 8
-  %3158 = inttoptr i64 %3149 to ptr
-  %3159 = load <4 x i64>, ptr %3158, align 8
-  %3160 = add i64 %3149, 32
-  %3161 = inttoptr i64 %3160 to ptr
-  %3162 = load <4 x i64>, ptr %3161, align 8
-  %3163 = add i64 %3149, 64
-  %3164 = inttoptr i64 %3163 to ptr
-  %3165 = load <4 x i64>, ptr %3164, align 8
-  %3166 = icmp ne <4 x i64> %3151, %3159
-  %3167 = icmp ne <4 x i64> %3154, %3162
-  %3168 = or <4 x i1> %3166, %3167
-  %3169 = icmp ne <4 x i64> %3157, %3165
-  %3170 = or <4 x i1> %3168, %3169
-  %3171 = bitcast <4 x i1> %3170 to i4
-  %3172 = icmp ne i4 %3171, 0
-  %3173 = zext i1 %3172 to i64
-  %3174 = or i64 %3145, %3173
-  %3175 = add nuw nsw i64 %3146, 12
-  %3176 = icmp slt i64 %3175, %3142
-  br i1 %3176, label %3144, label %3177
-3177:
-  %3178 = phi i64 [ 0, %3141 ], [ %3174, %3144 ]
-  %3179 = shl nsw i64 %3142, 3
-  %3180 = add nsw i64 %3179, %3138
-  %3181 = add nsw i64 %3179, %2908
-  %3182 = sub nsw i64 %3139, %3142
-  %3183 = add nsw i64 %3182, -4
-  %3184 = inttoptr i64 %3180 to ptr
-  %3185 = load <4 x i64>, ptr %3184, align 8
-  %3186 = shl i64 %3183, 2
-  %3187 = and i64 %3186, -8
-  %3188 = add i64 %3187, %3180
-  %3189 = inttoptr i64 %3188 to ptr
-  %3190 = load <4 x i64>, ptr %3189, align 8
-  %3191 = shl i64 %3183, 3
-  %3192 = add i64 %3191, %3180
-  %3193 = inttoptr i64 %3192 to ptr
-  %3194 = load <4 x i64>, ptr %3193, align 8
-  %3195 = inttoptr i64 %3181 to ptr
-  %3196 = load <4 x i64>, ptr %3195, align 8
-  %3197 = add i64 %3187, %3181
-  %3198 = inttoptr i64 %3197 to ptr
-  %3199 = load <4 x i64>, ptr %3198, align 8
-  %3200 = add i64 %3191, %3181
-  %3201 = inttoptr i64 %3200 to ptr
-  %3202 = load <4 x i64>, ptr %3201, align 8
-  %3203 = icmp ne <4 x i64> %3185, %3196
-  %3204 = icmp ne <4 x i64> %3190, %3199
-  %3205 = or <4 x i1> %3203, %3204
-  %3206 = icmp ne <4 x i64> %3194, %3202
-  %3207 = or <4 x i1> %3205, %3206
-  %3208 = bitcast <4 x i1> %3207 to i4
-  %3209 = icmp ne i4 %3208, 0
-  %3210 = zext i1 %3209 to i64
-  %3211 = or i64 %3178, %3210
-  br label %3237
-3212:
-  %3213 = and i64 %3139, 2
-  %3214 = icmp eq i64 %3213, 0
-  br i1 %3214, label %3222, label %3215
-3215:
-  %3216 = inttoptr i64 %3138 to ptr
-  %3217 = load <2 x i64>, ptr %3216, align 8
-  %3218 = load <2 x i64>, ptr %2911, align 8
-  %3219 = icmp ne <2 x i64> %3217, %3218
-  %3220 = bitcast <2 x i1> %3219 to i2
-  %3221 = zext i2 %3220 to i64
-  br label %3222
-3222:
-  %3223 = phi i64 [ %3221, %3215 ], [ 0, %3212 ]
-  %3224 = phi i64 [ 16, %3215 ], [ 0, %3212 ]
-  %3225 = and i64 %3139, 1
-  %3226 = icmp eq i64 %3225, 0
-  br i1 %3226, label %3237, label %3227
-3227:
-  %3228 = add i64 %3224, %3138
-  %3229 = inttoptr i64 %3228 to ptr
-  %3230 = load i64, ptr %3229, align 8
-  %3231 = add i64 %3224, %2908
-  %3232 = inttoptr i64 %3231 to ptr
-  %3233 = load i64, ptr %3232, align 8
-  %3234 = icmp ne i64 %3230, %3233
-  %3235 = zext i1 %3234 to i64
-  %3236 = or i64 %3223, %3235
-  br label %3237
-3237:
-  %3238 = phi i64 [ %3211, %3177 ], [ %3236, %3227 ], [ %3223, %3222 ]
-  %3239 = icmp eq i64 %3238, 0
-  br i1 %3239, label %3240, label %3259
-3240:
-  %3241 = inttoptr i64 %2965 to ptr
-  %3242 = load i32, ptr %3241, align 4
-  %3243 = load i32, ptr %2906, align 4
-  %3244 = icmp ugt i32 %3242, %3243
-  br i1 %3244, label %3245, label %3287
-3245:
-  %3246 = cmpxchg ptr %2953, i64 %2952, i64 %2913 acq_rel acquire, align 8
-  %3247 = extractvalue { i64, i1 } %3246, 1
-  br i1 %3247, label %3250, label %3248
-3248:
-  %3249 = phi i64 [ %2954, %3245 ], [ %2933, %2932 ]
-  br label %2923
-3250:
-  store i32 -1, ptr %3241, align 4
-  %3251 = load i64, ptr %61, align 8
-  %3252 = load i64, ptr %59, align 8
-  %3253 = lshr i64 %2963, %3252
-  %3254 = shl nuw nsw i64 %3253, 6
-  %3255 = add i64 %3251, 16
-  %3256 = add i64 %3255, %3254
-  %3257 = inttoptr i64 %3256 to ptr
-  %3258 = atomicrmw add ptr %3257, i64 1 acq_rel, align 8
-  br label %3275
-3259:
-  %3260 = load i64, ptr %47, align 8
-  %3261 = add nsw i64 %2954, 8
-  %3262 = sub i64 %3261, %3260
-  %3263 = load i64, ptr %48, align 8
-  %3264 = shl i64 64, %3263
-  %3265 = add nsw i64 %3264, -1
-  %3266 = and i64 %3265, %3262
-  %3267 = add nsw i64 %3266, %3260
-  %3268 = inttoptr i64 %3267 to ptr
-  %3269 = load atomic i64, ptr %3268 acquire, align 8
-  %3270 = load i64, ptr %47, align 8
-  %3271 = sub nsw i64 %3267, %3270
-  %3272 = lshr i64 %3271, 3
-  %3273 = trunc i64 %3272 to i32
-  store i32 %3273, ptr %2922, align 4
-  %3274 = icmp eq i64 %3269, 0
-  br i1 %3274, label %2932, label %2951
-3275:
-  %3276 = add nsw i64 %2884, 1
-  %3277 = and i64 %3276, %3304
-  %3278 = icmp eq i64 %3277, 0
-  br i1 %3278, label %3279, label %3287
-3279:
-  %3280 = load i64, ptr %61, align 8
-  %3281 = load i64, ptr %59, align 8
-  %3282 = ashr i64 %2884, %3281
-  %3283 = shl nsw i64 %3282, 6
-  %3284 = add i64 %3280, 8
-  %3285 = add i64 %3284, %3283
+  %3067 = ashr i64 %2952, %3066
+  %3068 = shl nsw i64 %3067, 3
+  %3069 = add i64 %3063, 16
+  %3070 = add i64 %3069, %3068
+  %3071 = inttoptr i64 %3070 to ptr
+  %3072 = load i64, ptr %3071, align 8
+  %3073 = add i64 %3072, 8
+  %3074 = inttoptr i64 %3073 to ptr
+  %3075 = load i64, ptr %3074, align 8
+  %3076 = add nsw i64 %3075, %3072
+  %3077 = shl nsw i64 -1, %3066
+  %3078 = xor i64 %3077, -1
+  %3079 = and i64 %2952, %3078
+  %3080 = inttoptr i64 %3072 to ptr
+  %3081 = load i64, ptr %3080, align 8
+  %3082 = mul nsw i64 %3081, %3079
+  %3083 = add nsw i64 %3076, %3082
+  %3084 = icmp slt i64 %3064, 1
+  br i1 %3084, label %3266, label %3085
+3085:
+  %3086 = add i64 %3072, 16
+  br label %3087
+3087:
+  %3088 = phi i64 [ 0, %3085 ], [ %3117, %3087 ]
+  %3089 = phi i64 [ 0, %3085 ], [ %3090, %3087 ]
+  %3090 = add nuw nsw i64 %3089, 1
+  %3091 = shl i64 %3089, 3
+  %3092 = add i64 %3086, %3091
+  %3093 = inttoptr i64 %3092 to ptr
+  %3094 = load i64, ptr %3093, align 8
+  %3095 = and i64 %3094, 15
+  %3096 = lshr i64 %3094, 4
+  %3097 = lshr i64 %3094, 7
+  %3098 = and i64 %3097, 33554431
+  %3099 = add nsw i64 %3083, %3098
+  %3100 = inttoptr i64 %3099 to ptr
+  %3101 = load i64, ptr %3100, align 1
+  %3102 = and i64 %3096, 7
+  %3103 = ashr i64 %3101, %3102
+  %3104 = shl nsw i64 -1, %3095
+  %3105 = xor i64 %3104, -1
+  %3106 = and i64 %3103, %3105
+  %3107 = ashr i64 %3094, 32
+  %3108 = add nsw i64 %3106, %3107
+  %3109 = shl nsw i64 %3108, 3
+  %3110 = add i64 %3109, %3072
+  %3111 = inttoptr i64 %3110 to ptr
+  %3112 = load i64, ptr %3111, align 8
+  %3113 = add i64 %3091, %2896
+  %3114 = inttoptr i64 %3113 to ptr
+  %3115 = load i64, ptr %3114, align 8
+  %3116 = xor i64 %3115, %3112
+  %3117 = or i64 %3116, %3088
+  %3118 = icmp eq i64 %3090, %3064
+  br i1 %3118, label %3119, label %3087
+3119:
+  %3120 = icmp eq i64 %3117, 0
+  br i1 %3120, label %3266, label %3242
+3121:
+  %3122 = add nsw i64 %2949, 8
+  %3123 = load i64, ptr %41, align 8
+  %3124 = icmp sgt i64 %3123, 3
+  br i1 %3124, label %3125, label %3196
+3125:
+  %3126 = tail call i64 @llvm.usub.sat.i64(i64 %3123, i64 12)
+  %3127 = icmp samesign ult i64 %3123, 13
+  br i1 %3127, label %3161, label %3128
+3128:
+  %3129 = phi i64 [ %3159, %3128 ], [ 0, %3125 ]
+  %3130 = phi i64 [ %3158, %3128 ], [ 0, %3125 ]
+  %3131 = shl nsw i64 %3129, 3
+  %3132 = add nsw i64 %3131, %3122
+  %3133 = add nsw i64 %3131, %2896
+  %3134 = inttoptr i64 %3132 to ptr
+  %3135 = load <4 x i64>, ptr %3134, align 8
+  %3136 = add i64 %3132, 32
+  %3137 = inttoptr i64 %3136 to ptr
+  %3138 = load <4 x i64>, ptr %3137, align 8
+  %3139 = add i64 %3132, 64
+  %3140 = inttoptr i64 %3139 to ptr
+  %3141 = load <4 x i64>, ptr %3140, align 8
+  %3142 = inttoptr i64 %3133 to ptr
+  %3143 = load <4 x i64>, ptr %3142, align 8
+  %3144 = add i64 %3133, 32
+  %3145 = inttoptr i64 %3144 to ptr
+  %3146 = load <4 x i64>, ptr %3145, align 8
+  %3147 = add i64 %3133, 64
+  %3148 = inttoptr i64 %3147 to ptr
+  %3149 = load <4 x i64>, ptr %3148, align 8
+  %3150 = icmp ne <4 x i64> %3135, %3143
+  %3151 = icmp ne <4 x i64> %3138, %3146
+  %3152 = or <4 x i1> %3150, %3151
+  %3153 = icmp ne <4 x i64> %3141, %3149
+  %3154 = or <4 x i1> %3152, %3153
+  %3155 = bitcast <4 x i1> %3154 to i4
+  %3156 = icmp ne i4 %3155, 0
+  %3157 = zext i1 %3156 to i64
+  %3158 = or i64 %3130, %3157
+  %3159 = add nuw nsw i64 %3129, 12
+  %3160 = icmp slt i64 %3159, %3126
+  br i1 %3160, label %3128, label %3161
+3161:
+  %3162 = phi i64 [ 0, %3125 ], [ %3158, %3128 ]
+  %3163 = shl nsw i64 %3126, 3
+  %3164 = add nsw i64 %3163, %3122
+  %3165 = add nsw i64 %3163, %2896
+  %3166 = sub nsw i64 %3123, %3126
+  %3167 = add nsw i64 %3166, -4
+  %3168 = inttoptr i64 %3164 to ptr
+  %3169 = load <4 x i64>, ptr %3168, align 8
+  %3170 = shl i64 %3167, 2
+  %3171 = and i64 %3170, -8
+  %3172 = add i64 %3171, %3164
+  %3173 = inttoptr i64 %3172 to ptr
+  %3174 = load <4 x i64>, ptr %3173, align 8
+  %3175 = shl i64 %3167, 3
+  %3176 = add i64 %3175, %3164
+  %3177 = inttoptr i64 %3176 to ptr
+  %3178 = load <4 x i64>, ptr %3177, align 8
+  %3179 = inttoptr i64 %3165 to ptr
+  %3180 = load <4 x i64>, ptr %3179, align 8
+  %3181 = add i64 %3171, %3165
+  %3182 = inttoptr i64 %3181 to ptr
+  %3183 = load <4 x i64>, ptr %3182, align 8
+  %3184 = add i64 %3175, %3165
+  %3185 = inttoptr i64 %3184 to ptr
+  %3186 = load <4 x i64>, ptr %3185, align 8
+  %3187 = icmp ne <4 x i64> %3169, %3180
+  %3188 = icmp ne <4 x i64> %3174, %3183
+  %3189 = or <4 x i1> %3187, %3188
+  %3190 = icmp ne <4 x i64> %3178, %3186
+  %3191 = or <4 x i1> %3189, %3190
+  %3192 = bitcast <4 x i1> %3191 to i4
+  %3193 = icmp ne i4 %3192, 0
+  %3194 = zext i1 %3193 to i64
+  %3195 = or i64 %3162, %3194
+  br label %3221
+3196:
+  %3197 = and i64 %3123, 2
+  %3198 = icmp eq i64 %3197, 0
+  br i1 %3198, label %3206, label %3199
+3199:
+  %3200 = inttoptr i64 %3122 to ptr
+  %3201 = load <2 x i64>, ptr %3200, align 8
+  %3202 = load <2 x i64>, ptr %2899, align 8
+  %3203 = icmp ne <2 x i64> %3201, %3202
+  %3204 = bitcast <2 x i1> %3203 to i2
+  %3205 = zext i2 %3204 to i64
+  br label %3206
+3206:
+  %3207 = phi i64 [ %3205, %3199 ], [ 0, %3196 ]
+  %3208 = phi i64 [ 16, %3199 ], [ 0, %3196 ]
+  %3209 = and i64 %3123, 1
+  %3210 = icmp eq i64 %3209, 0
+  br i1 %3210, label %3221, label %3211
+3211:
+  %3212 = add i64 %3208, %3122
+  %3213 = inttoptr i64 %3212 to ptr
+  %3214 = load i64, ptr %3213, align 8
+  %3215 = add i64 %3208, %2896
+  %3216 = inttoptr i64 %3215 to ptr
+  %3217 = load i64, ptr %3216, align 8
+  %3218 = icmp ne i64 %3214, %3217
+  %3219 = zext i1 %3218 to i64
+  %3220 = or i64 %3207, %3219
+  br label %3221
+3221:
+  %3222 = phi i64 [ %3195, %3161 ], [ %3220, %3211 ], [ %3207, %3206 ]
+  %3223 = icmp eq i64 %3222, 0
+  br i1 %3223, label %3224, label %3242
+3224:
+  %3225 = inttoptr i64 %2949 to ptr
+  %3226 = load i32, ptr %3225, align 4
+  %3227 = load i32, ptr %2894, align 4
+  %3228 = icmp ugt i32 %3226, %3227
+  br i1 %3228, label %3229, label %3266
+3229:
+  %3230 = cmpxchg ptr %2913, i64 %2915, i64 %2901 acq_rel acquire, align 8
+  %3231 = extractvalue { i64, i1 } %3230, 1
+  br i1 %3231, label %3233, label %3232
+3232:
+  br label %2914
+3233:
+  store i32 -1, ptr %3225, align 4
+  %3234 = load i64, ptr %61, align 8
+  %3235 = load i64, ptr %59, align 8
+  %3236 = lshr i64 %2947, %3235
+  %3237 = shl nuw nsw i64 %3236, 6
+  %3238 = add i64 %3234, 16
+  %3239 = add i64 %3238, %3237
+  %3240 = inttoptr i64 %3239 to ptr
+  %3241 = atomicrmw add ptr %3240, i64 1 acq_rel, align 8
+  br label %3251
+3242:
+  %3243 = load i64, ptr %47, align 8
+  %3244 = add nsw i64 %2912, 8
+  %3245 = sub i64 %3244, %3243
+  %3246 = load i64, ptr %48, align 8
+  %3247 = shl i64 64, %3246
+  %3248 = add nsw i64 %3247, -1
+  %3249 = and i64 %3248, %3245
+  %3250 = add nsw i64 %3249, %3243
+  br label %2911
+3251:
+  %3252 = add nsw i64 %2872, 1
+  %3253 = and i64 %3252, %3277
+  %3254 = icmp eq i64 %3253, 0
+  br i1 %3254, label %3255, label %3266
+3255:
+  %3256 = load i64, ptr %61, align 8
+  %3257 = load i64, ptr %59, align 8
+  %3258 = ashr i64 %2872, %3257
+  %3259 = shl nsw i64 %3258, 6
+  %3260 = add i64 %3256, 8
+  %3261 = add i64 %3260, %3259
+  %3262 = inttoptr i64 %3261 to ptr
+  store i64 %2198, ptr %3262, align 8
+  br label %3266
+3263:
+  %3264 = phi i64 [ %2825, %3269 ], [ %2825, %2828 ], [ %2830, %2829 ]
+  %3265 = icmp sgt i64 %3264, -1
+  br i1 %3265, label %4311, label %4322
+3266:
+  %3267 = phi i64 [ -1, %3255 ], [ %3252, %3251 ], [ %2872, %3057 ], [ %2872, %3060 ], [ %2872, %3119 ], [ %2872, %3224 ]
+  %3268 = icmp eq i64 %2850, 0
+  br i1 %3268, label %2829, label %2844
+3269:
+  %3270 = urem i64 %2826, 60
+  %3271 = icmp ne i64 %3270, 0
+  %3272 = udiv i64 %2826, 60
+  %3273 = zext i1 %3271 to i64
+  %3274 = add nuw nsw i64 %3272, %3273
+  %3275 = icmp eq i64 %3274, 0
+  br i1 %3275, label %3263, label %3276
+3276:
+  %3277 = add nsw i64 %2198, -1
+  br label %2832
+3278:
+  %3279 = phi i64 [ %3313, %3278 ], [ 0, %2832 ]
+  %3280 = phi i64 [ %3282, %3278 ], [ %2840, %2832 ]
+  %3281 = phi i64 [ %3283, %3278 ], [ %2835, %2832 ]
+  %3282 = add nsw i64 %3280, -1
+  %3283 = add i64 %3281, 1
+  %3284 = shl i64 %3281, 3
+  %3285 = add i64 %3284, %2195
   %3286 = inttoptr i64 %3285 to ptr
-  store i64 %2202, ptr %3286, align 8
-  br label %3287
-3287:
-  %3288 = phi i64 [ -1, %3279 ], [ %3276, %3275 ], [ %2884, %3135 ], [ %2884, %3073 ], [ %2884, %3076 ], [ %2884, %3240 ]
-  %3289 = icmp eq i64 %2862, 0
-  br i1 %3289, label %3290, label %2856
-3290:
-  %3291 = phi i64 [ %2845, %2854 ], [ %2845, %2844 ], [ %3288, %3287 ]
-  %3292 = icmp sgt i64 %2846, 1
-  br i1 %3292, label %2844, label %3293
-3293:
-  %3294 = phi i64 [ %2840, %3296 ], [ %2840, %2843 ], [ %3291, %3290 ]
-  %3295 = icmp sgt i64 %3294, -1
-  br i1 %3295, label %4362, label %4373
-3296:
-  %3297 = urem i64 %2841, 60
-  %3298 = icmp ne i64 %3297, 0
-  %3299 = udiv i64 %2841, 60
-  %3300 = zext i1 %3298 to i64
-  %3301 = add nuw nsw i64 %3299, %3300
-  %3302 = icmp eq i64 %3301, 0
-  br i1 %3302, label %3293, label %3303
-3303:
-  %3304 = add nsw i64 %2202, -1
-  br label %2844
-3305:
-  %3306 = phi i64 [ %3340, %3305 ], [ 0, %2844 ]
-  %3307 = phi i64 [ %3309, %3305 ], [ %2852, %2844 ]
-  %3308 = phi i64 [ %3310, %3305 ], [ %2847, %2844 ]
-  %3309 = add nsw i64 %3307, -1
-  %3310 = add i64 %3308, 1
-  %3311 = shl i64 %3308, 3
-  %3312 = add i64 %3311, %2199
-  %3313 = inttoptr i64 %3312 to ptr
-  %3314 = load i64, ptr %3313, align 8
-  %3315 = and i64 %3314, -2
-  %3316 = shl i64 %3308, 2
-  %3317 = add i64 %3316, %2198
-  %3318 = inttoptr i64 %3317 to ptr
-  %3319 = load i32, ptr %3318, align 4
-  %3320 = shl i64 %3314, 3
-  %3321 = and i64 %3320, 8
-  %3322 = sub nsw i64 %3315, %3321
-  %3323 = inttoptr i64 %3322 to ptr
-  %3324 = load i32, ptr %3323, align 4
-  %3325 = icmp ult i32 %3319, %3324
-  %3326 = and i64 %3314, 1
-  %3327 = select i1 %3325, i64 %3326, i64 0
-  %3328 = icmp eq i64 %3315, %2196
-  %3329 = add nsw i64 %3311, %2197
-  %3330 = inttoptr i64 %3315 to ptr
-  %3331 = load i64, ptr %3330, align 8
-  %3332 = inttoptr i64 %3329 to ptr
-  %3333 = load i64, ptr %3332, align 8
-  %3334 = icmp ne i64 %3331, %3333
-  %3335 = or i1 %3328, %3334
-  %3336 = zext i1 %3335 to i64
-  %3337 = or i64 %3327, %3336
-  %3338 = sub nsw i64 %3308, %2847
-  %3339 = shl nuw i64 %3337, %3338
-  %3340 = or i64 %3339, %3306
-  %3341 = icmp samesign ugt i64 %3307, 1
-  br i1 %3341, label %3305, label %2854
-3342:
-  br i1 %2842, label %3793, label %3796
+  %3287 = load i64, ptr %3286, align 8
+  %3288 = and i64 %3287, -2
+  %3289 = shl i64 %3281, 2
+  %3290 = add i64 %3289, %2194
+  %3291 = inttoptr i64 %3290 to ptr
+  %3292 = load i32, ptr %3291, align 4
+  %3293 = shl i64 %3287, 3
+  %3294 = and i64 %3293, 8
+  %3295 = sub nsw i64 %3288, %3294
+  %3296 = inttoptr i64 %3295 to ptr
+  %3297 = load i32, ptr %3296, align 4
+  %3298 = icmp ult i32 %3292, %3297
+  %3299 = and i64 %3287, 1
+  %3300 = select i1 %3298, i64 %3299, i64 0
+  %3301 = icmp eq i64 %3288, %2192
+  %3302 = add nsw i64 %3284, %2193
+  %3303 = inttoptr i64 %3288 to ptr
+  %3304 = load i64, ptr %3303, align 8
+  %3305 = inttoptr i64 %3302 to ptr
+  %3306 = load i64, ptr %3305, align 8
+  %3307 = icmp ne i64 %3304, %3306
+  %3308 = or i1 %3301, %3307
+  %3309 = zext i1 %3308 to i64
+  %3310 = or i64 %3300, %3309
+  %3311 = sub nsw i64 %3281, %2835
+  %3312 = shl nuw i64 %3310, %3311
+  %3313 = or i64 %3312, %3279
+  %3314 = icmp samesign ugt i64 %3280, 1
+  br i1 %3314, label %3278, label %2842
+3315:
+  br i1 %2827, label %3751, label %3757
+3316:
+  %3317 = phi i64 [ %3320, %3329 ], [ %3320, %3319 ], [ %3755, %3754 ]
+  %3318 = icmp sgt i64 %3321, 1
+  br i1 %3318, label %3319, label %3751
+3319:
+  %3320 = phi i64 [ %2825, %3764 ], [ %3317, %3316 ]
+  %3321 = phi i64 [ %3762, %3764 ], [ %3323, %3316 ]
+  %3322 = phi i64 [ 0, %3764 ], [ %3324, %3316 ]
+  %3323 = add nsw i64 %3321, -1
+  %3324 = add i64 %3322, 60
+  %3325 = load i64, ptr %40, align 8
+  %3326 = tail call i64 @llvm.smin.i64(i64 %3325, i64 %3324)
+  %3327 = sub i64 %3326, %3322
+  %3328 = icmp slt i64 %3327, 1
+  br i1 %3328, label %3316, label %3766
+3329:
+  %3330 = icmp eq i64 %3804, 0
+  br i1 %3330, label %3316, label %3331
+3331:
+  %3332 = phi i64 [ %3337, %3754 ], [ %3804, %3329 ]
+  %3333 = phi i64 [ %3755, %3754 ], [ %3320, %3329 ]
+  %3334 = tail call i64 @llvm.cttz.i64(i64 %3332, i1 true)
+  %3335 = add nsw i64 %3334, %3322
+  %3336 = add nsw i64 %3332, -1
+  %3337 = and i64 %3336, %3332
+  %3338 = icmp slt i64 %3333, 0
+  br i1 %3338, label %3343, label %3339
+3339:
+  %3340 = shl i64 %3335, 2
+  %3341 = add i64 %3340, %2194
+  %3342 = inttoptr i64 %3341 to ptr
+  br label %3357
 3343:
-  %3344 = phi i64 [ %2840, %3803 ], [ %3791, %3790 ]
-  %3345 = phi i64 [ %3801, %3803 ], [ %3347, %3790 ]
-  %3346 = phi i64 [ 0, %3803 ], [ %3348, %3790 ]
-  %3347 = add nsw i64 %3345, -1
-  %3348 = add i64 %3346, 60
-  %3349 = load i64, ptr %40, align 8
-  %3350 = tail call i64 @llvm.smin.i64(i64 %3349, i64 %3348)
-  %3351 = sub i64 %3350, %3346
-  %3352 = icmp slt i64 %3351, 1
-  br i1 %3352, label %3790, label %3805
-3353:
-  %3354 = icmp eq i64 %3843, 0
-  br i1 %3354, label %3790, label %3355
-3355:
-  %3356 = phi i64 [ %3788, %3787 ], [ %3344, %3353 ]
-  %3357 = phi i64 [ %3361, %3787 ], [ %3843, %3353 ]
-  %3358 = tail call i64 @llvm.cttz.i64(i64 %3357, i1 true)
-  %3359 = add nsw i64 %3358, %3346
-  %3360 = add nsw i64 %3357, -1
-  %3361 = and i64 %3360, %3357
-  %3362 = icmp slt i64 %3356, 0
-  br i1 %3362, label %3367, label %3363
-3363:
-  %3364 = shl i64 %3359, 2
-  %3365 = add i64 %3364, %2198
-  %3366 = inttoptr i64 %3365 to ptr
-  br label %3381
-3367:
-  %3368 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3369 = shl i64 %3368, %2201
-  %3370 = load i64, ptr %61, align 8
-  %3371 = load i64, ptr %59, align 8
-  %3372 = ashr i64 %3369, %3371
-  %3373 = shl nsw i64 %3372, 6
-  %3374 = add nsw i64 %3373, %3370
-  %3375 = shl i64 %3359, 2
-  %3376 = add i64 %3375, %2198
-  %3377 = inttoptr i64 %3376 to ptr
-  %3378 = load i32, ptr %3377, align 4
+  %3344 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3345 = shl i64 %3344, %2197
+  %3346 = load i64, ptr %61, align 8
+  %3347 = load i64, ptr %59, align 8
+  %3348 = ashr i64 %3345, %3347
+  %3349 = shl nsw i64 %3348, 6
+  %3350 = add nsw i64 %3349, %3346
+  %3351 = shl i64 %3335, 2
+  %3352 = add i64 %3351, %2194
+  %3353 = inttoptr i64 %3352 to ptr
+  %3354 = load i32, ptr %3353, align 4
+  %3355 = zext i32 %3354 to i64
+  %3356 = inttoptr i64 %3350 to ptr
+  store i64 %3355, ptr %3356, align 8
+  br label %3357
+3357:
+  %3358 = phi ptr [ %3342, %3339 ], [ %3353, %3343 ]
+  %3359 = phi i64 [ %3333, %3339 ], [ %3345, %3343 ]
+  %3360 = load i64, ptr %44, align 8
+  %3361 = shl i64 %3335, 3
+  %3362 = add i64 %3360, %3361
+  %3363 = inttoptr i64 %3362 to ptr
+  %3364 = load i64, ptr %3363, align 8
+  %3365 = and i64 %3364, -4294967296
+  %3366 = mul nsw i64 %3359, 24
+  %3367 = add nsw i64 %3366, %2196
+  %3368 = load i64, ptr %51, align 8
+  %3369 = add i64 %3368, %3361
+  %3370 = inttoptr i64 %3369 to ptr
+  %3371 = load i64, ptr %3370, align 8
+  %3372 = add nsw i64 %3367, 384
+  %3373 = inttoptr i64 %3372 to ptr
+  tail call void @llvm.prefetch.p0(ptr %3373, i32 0, i32 3, i32 1)
+  %3374 = load i64, ptr %47, align 8
+  %3375 = sub nsw i64 %3371, %3374
+  %3376 = shl i64 %3375, 29
+  %3377 = and i64 %3376, -4294967296
+  %3378 = load i32, ptr %3358, align 4
   %3379 = zext i32 %3378 to i64
-  %3380 = inttoptr i64 %3374 to ptr
-  store i64 %3379, ptr %3380, align 8
-  br label %3381
-3381:
-  %3382 = phi ptr [ %3366, %3363 ], [ %3377, %3367 ]
-  %3383 = phi i64 [ %3356, %3363 ], [ %3369, %3367 ]
-  %3384 = load i64, ptr %44, align 8
-  %3385 = shl i64 %3359, 3
-  %3386 = add i64 %3384, %3385
-  %3387 = inttoptr i64 %3386 to ptr
-  %3388 = load i64, ptr %3387, align 8
-  %3389 = and i64 %3388, -4294967296
-  %3390 = mul nsw i64 %3383, 24
-  %3391 = add nsw i64 %3390, %2200
-  %3392 = load i64, ptr %51, align 8
-  %3393 = add i64 %3392, %3385
-  %3394 = inttoptr i64 %3393 to ptr
-  %3395 = load i64, ptr %3394, align 8
-  %3396 = add nsw i64 %3391, 384
-  %3397 = inttoptr i64 %3396 to ptr
-  tail call void @llvm.prefetch.p0(ptr %3397, i32 0, i32 3, i32 1)
-  %3398 = load i64, ptr %47, align 8
-  %3399 = sub nsw i64 %3395, %3398
-  %3400 = shl i64 %3399, 29
-  %3401 = and i64 %3400, -4294967296
-  %3402 = load i32, ptr %3382, align 4
-  %3403 = zext i32 %3402 to i64
-  %3404 = or disjoint i64 %3401, %3403
-  %3405 = inttoptr i64 %3391 to ptr
-  store i64 %3404, ptr %3405, align 8
-  %3406 = shl nsw i64 %3359, 4
-  %3407 = add nsw i64 %3406, %2197
-  %3408 = add nsw i64 %3391, 8
-  %3409 = inttoptr i64 %3407 to ptr
-  %3410 = load <2 x i64>, ptr %3409, align 8
-  %3411 = inttoptr i64 %3408 to ptr
-  store <2 x i64> %3410, ptr %3411, align 8
-  %3412 = add nsw i64 %3383, 4026531841
-  %3413 = or i64 %3389, %3412
-  %3414 = inttoptr i64 %3395 to ptr
-  %3415 = load atomic i64, ptr %3414 acquire, align 8
-  %3416 = icmp eq i64 %3415, 0
-  br i1 %3416, label %3417, label %3420
-3417:
-  %3418 = cmpxchg ptr %3414, i64 0, i64 %3413 acq_rel acquire, align 8
-  %3419 = extractvalue { i64, i1 } %3418, 1
-  br i1 %3419, label %3775, label %3420
-3420:
-  %3421 = add i64 %3391, 4
-  %3422 = inttoptr i64 %3421 to ptr
-  br label %3423
-3423:
-  %3424 = phi i64 [ %3395, %3420 ], [ %3749, %3748 ]
-  %3425 = inttoptr i64 %3424 to ptr
-  %3426 = load atomic i64, ptr %3425 acquire, align 8
-  %3427 = load i64, ptr %47, align 8
-  %3428 = sub nsw i64 %3424, %3427
-  %3429 = lshr i64 %3428, 3
-  %3430 = trunc i64 %3429 to i32
-  store i32 %3430, ptr %3422, align 4
-  %3431 = icmp eq i64 %3426, 0
-  br i1 %3431, label %3432, label %3451
-3432:
-  %3433 = phi i64 [ %3424, %3423 ], [ %3767, %3759 ]
-  %3434 = phi ptr [ %3425, %3423 ], [ %3768, %3759 ]
-  %3435 = cmpxchg ptr %3434, i64 0, i64 %3413 acq_rel acquire, align 8
-  %3436 = extractvalue { i64, i1 } %3435, 1
-  br i1 %3436, label %3437, label %3748
-3437:
-  %3438 = load i64, ptr %47, align 8
-  %3439 = load i64, ptr %48, align 8
-  %3440 = sub nsw i64 64, %3439
-  %3441 = lshr i64 %3413, %3440
-  %3442 = shl i64 %3441, 6
-  %3443 = add i64 %3438, %3442
-  %3444 = sub i64 %3433, %3443
-  %3445 = shl i64 64, %3439
-  %3446 = add nsw i64 %3445, -1
-  %3447 = and i64 %3444, %3446
-  %3448 = ashr i64 %3447, 6
-  %3449 = load i64, ptr %62, align 8
-  %3450 = tail call i64 @llvm.smax.i64(i64 %3448, i64 %3449)
-  store i64 %3450, ptr %62, align 8
-  br label %3775
-3451:
-  %3452 = phi i64 [ %3769, %3759 ], [ %3426, %3423 ]
-  %3453 = phi ptr [ %3768, %3759 ], [ %3425, %3423 ]
-  %3454 = phi i64 [ %3767, %3759 ], [ %3424, %3423 ]
-  %3455 = and i64 %3452, 4294967295
-  %3456 = xor i64 %3452, %3413
-  %3457 = icmp ult i64 %3456, 4294967296
-  br i1 %3457, label %3458, label %3759
-3458:
-  %3459 = load i64, ptr %55, align 8
-  %3460 = load i64, ptr %1, align 8
-  %3461 = shl i64 %3460, 3
-  %3462 = add i64 %3461, 8
-  %3463 = add nsw i64 %3455, -4026531841
-  %3464 = mul nsw i64 %3462, %3463
-  %3465 = add nsw i64 %3464, %3459
-  %3466 = icmp samesign ult i64 %3455, 4026531841
-  br i1 %3466, label %3467, label %3637
-3467:
-  %3468 = add nsw i64 %3455, -1
-  %3469 = load i64, ptr %52, align 8
-  %3470 = icmp sgt i64 %3455, %3469
-  br i1 %3470, label %3471, label %3576
-3471:
-  %3472 = load i64, ptr %29, align 8
-  %3473 = mul nsw i64 %3461, %3468
-  %3474 = add nsw i64 %3472, %3473
-  %3475 = load i64, ptr %41, align 8
-  %3476 = icmp sgt i64 %3475, 3
-  br i1 %3476, label %3477, label %3548
-3477:
-  %3478 = tail call i64 @llvm.usub.sat.i64(i64 %3475, i64 12)
-  %3479 = icmp samesign ult i64 %3475, 13
-  br i1 %3479, label %3513, label %3480
-3480:
-  %3481 = phi i64 [ %3510, %3480 ], [ 0, %3477 ]
-  %3482 = phi i64 [ %3511, %3480 ], [ 0, %3477 ]
-  %3483 = shl nsw i64 %3482, 3
-  %3484 = add nsw i64 %3483, %3474
-  %3485 = add nsw i64 %3483, %3408
-  %3486 = inttoptr i64 %3484 to ptr
-  %3487 = load <4 x i64>, ptr %3486, align 8
-  %3488 = add i64 %3484, 32
-  %3489 = inttoptr i64 %3488 to ptr
-  %3490 = load <4 x i64>, ptr %3489, align 8
-  %3491 = add i64 %3484, 64
-  %3492 = inttoptr i64 %3491 to ptr
+  %3380 = or disjoint i64 %3377, %3379
+  %3381 = inttoptr i64 %3367 to ptr
+  store i64 %3380, ptr %3381, align 8
+  %3382 = shl nsw i64 %3335, 4
+  %3383 = add nsw i64 %3382, %2193
+  %3384 = add nsw i64 %3367, 8
+  %3385 = inttoptr i64 %3383 to ptr
+  %3386 = load <2 x i64>, ptr %3385, align 8
+  %3387 = inttoptr i64 %3384 to ptr
+  store <2 x i64> %3386, ptr %3387, align 8
+  %3388 = add nsw i64 %3359, 4026531841
+  %3389 = or i64 %3365, %3388
+  %3390 = inttoptr i64 %3371 to ptr
+  %3391 = load atomic i64, ptr %3390 acquire, align 8
+  %3392 = icmp eq i64 %3391, 0
+  br i1 %3392, label %3393, label %3396
+3393:
+  %3394 = cmpxchg ptr %3390, i64 0, i64 %3389 acq_rel acquire, align 8
+  %3395 = extractvalue { i64, i1 } %3394, 1
+  br i1 %3395, label %3739, label %3396
+3396:
+  %3397 = add i64 %3367, 4
+  %3398 = inttoptr i64 %3397 to ptr
+  br label %3399
+3399:
+  %3400 = phi i64 [ %3738, %3730 ], [ %3371, %3396 ]
+  %3401 = inttoptr i64 %3400 to ptr
+  br label %3402
+3402:
+  %3403 = load atomic i64, ptr %3401 acquire, align 8
+  %3404 = and i64 %3403, 4294967295
+  %3405 = load i64, ptr %47, align 8
+  %3406 = sub nsw i64 %3400, %3405
+  %3407 = lshr i64 %3406, 3
+  %3408 = trunc i64 %3407 to i32
+  store i32 %3408, ptr %3398, align 4
+  %3409 = icmp eq i64 %3403, 0
+  br i1 %3409, label %3410, label %3427
+3410:
+  %3411 = cmpxchg ptr %3401, i64 0, i64 %3389 acq_rel acquire, align 8
+  %3412 = extractvalue { i64, i1 } %3411, 1
+  br i1 %3412, label %3413, label %3720
+3413:
+  %3414 = load i64, ptr %47, align 8
+  %3415 = load i64, ptr %48, align 8
+  %3416 = sub nsw i64 64, %3415
+  %3417 = lshr i64 %3389, %3416
+  %3418 = shl i64 %3417, 6
+  %3419 = add i64 %3414, %3418
+  %3420 = sub i64 %3400, %3419
+  %3421 = shl i64 64, %3415
+  %3422 = add nsw i64 %3421, -1
+  %3423 = and i64 %3420, %3422
+  %3424 = ashr i64 %3423, 6
+  %3425 = load i64, ptr %62, align 8
+  %3426 = tail call i64 @llvm.smax.i64(i64 %3424, i64 %3425)
+  store i64 %3426, ptr %62, align 8
+  br label %3739
+3427:
+  %3428 = xor i64 %3403, %3389
+  %3429 = icmp ult i64 %3428, 4294967296
+  br i1 %3429, label %3430, label %3730
+3430:
+  %3431 = load i64, ptr %55, align 8
+  %3432 = load i64, ptr %1, align 8
+  %3433 = shl i64 %3432, 3
+  %3434 = add i64 %3433, 8
+  %3435 = add nsw i64 %3404, -4026531841
+  %3436 = mul nsw i64 %3434, %3435
+  %3437 = add nsw i64 %3436, %3431
+  %3438 = icmp samesign ult i64 %3404, 4026531841
+  br i1 %3438, label %3439, label %3609
+3439:
+  %3440 = add nsw i64 %3404, -1
+  %3441 = load i64, ptr %52, align 8
+  %3442 = icmp sgt i64 %3404, %3441
+  br i1 %3442, label %3443, label %3548
+3443:
+  %3444 = load i64, ptr %29, align 8
+  %3445 = mul nsw i64 %3433, %3440
+  %3446 = add nsw i64 %3444, %3445
+  %3447 = load i64, ptr %41, align 8
+  %3448 = icmp sgt i64 %3447, 3
+  br i1 %3448, label %3449, label %3520
+3449:
+  %3450 = tail call i64 @llvm.usub.sat.i64(i64 %3447, i64 12)
+  %3451 = icmp samesign ult i64 %3447, 13
+  br i1 %3451, label %3485, label %3452
+3452:
+  %3453 = phi i64 [ %3482, %3452 ], [ 0, %3449 ]
+  %3454 = phi i64 [ %3483, %3452 ], [ 0, %3449 ]
+  %3455 = shl nsw i64 %3454, 3
+  %3456 = add nsw i64 %3455, %3446
+  %3457 = add nsw i64 %3455, %3384
+  %3458 = inttoptr i64 %3456 to ptr
+  %3459 = load <4 x i64>, ptr %3458, align 8
+  %3460 = add i64 %3456, 32
+  %3461 = inttoptr i64 %3460 to ptr
+  %3462 = load <4 x i64>, ptr %3461, align 8
+  %3463 = add i64 %3456, 64
+  %3464 = inttoptr i64 %3463 to ptr
+  %3465 = load <4 x i64>, ptr %3464, align 8
+  %3466 = inttoptr i64 %3457 to ptr
+  %3467 = load <4 x i64>, ptr %3466, align 8
+  %3468 = add i64 %3457, 32
+  %3469 = inttoptr i64 %3468 to ptr
+  %3470 = load <4 x i64>, ptr %3469, align 8
+  %3471 = add i64 %3457, 64
+  %3472 = inttoptr i64 %3471 to ptr
+  %3473 = load <4 x i64>, ptr %3472, align 8
+  %3474 = icmp ne <4 x i64> %3459, %3467
+  %3475 = icmp ne <4 x i64> %3462, %3470
+  %3476 = or <4 x i1> %3474, %3475
+  %3477 = icmp ne <4 x i64> %3465, %3473
+  %3478 = or <4 x i1> %3476, %3477
+  %3479 = bitcast <4 x i1> %3478 to i4
+  %3480 = icmp ne i4 %3479, 0
+  %3481 = zext i1 %3480 to i64
+  %3482 = or i64 %3453, %3481
+  %3483 = add nuw nsw i64 %3454, 12
+  %3484 = icmp slt i64 %3483, %3450
+  br i1 %3484, label %3452, label %3485
+3485:
+  %3486 = phi i64 [ 0, %3449 ], [ %3482, %3452 ]
+  %3487 = shl nsw i64 %3450, 3
+  %3488 = add nsw i64 %3487, %3446
+  %3489 = add nsw i64 %3487, %3384
+  %3490 = sub nsw i64 %3447, %3450
+  %3491 = add nsw i64 %3490, -4
+  %3492 = inttoptr i64 %3488 to ptr
   %3493 = load <4 x i64>, ptr %3492, align 8
-  %3494 = inttoptr i64 %3485 to ptr
-  %3495 = load <4 x i64>, ptr %3494, align 8
-  %3496 = add i64 %3485, 32
+  %3494 = shl i64 %3491, 2
+  %3495 = and i64 %3494, -8
+  %3496 = add i64 %3495, %3488
   %3497 = inttoptr i64 %3496 to ptr
   %3498 = load <4 x i64>, ptr %3497, align 8
-  %3499 = add i64 %3485, 64
-  %3500 = inttoptr i64 %3499 to ptr
-  %3501 = load <4 x i64>, ptr %3500, align 8
-  %3502 = icmp ne <4 x i64> %3487, %3495
-  %3503 = icmp ne <4 x i64> %3490, %3498
-  %3504 = or <4 x i1> %3502, %3503
-  %3505 = icmp ne <4 x i64> %3493, %3501
-  %3506 = or <4 x i1> %3504, %3505
-  %3507 = bitcast <4 x i1> %3506 to i4
-  %3508 = icmp ne i4 %3507, 0
-  %3509 = zext i1 %3508 to i64
-  %3510 = or i64 %3481, %3509
-  %3511 = add nuw nsw i64 %3482, 12
-  %3512 = icmp slt i64 %3511, %3478
-  br i1 %3512, label %3480, label %3513
-3513:
-  %3514 = phi i64 [ 0, %3477 ], [ %3510, %3480 ]
-  %3515 = shl nsw i64 %3478, 3
-  %3516 = add nsw i64 %3515, %3474
-  %3517 = add nsw i64 %3515, %3408
-  %3518 = sub nsw i64 %3475, %3478
-  %3519 = add nsw i64 %3518, -4
-  %3520 = inttoptr i64 %3516 to ptr
-  %3521 = load <4 x i64>, ptr %3520, align 8
-  %3522 = shl i64 %3519, 2
-  %3523 = and i64 %3522, -8
-  %3524 = add i64 %3523, %3516
-  %3525 = inttoptr i64 %3524 to ptr
-  %3526 = load <4 x i64>, ptr %3525, align 8
-  %3527 = shl i64 %3519, 3
-  %3528 = add i64 %3527, %3516
-  %3529 = inttoptr i64 %3528 to ptr
-  %3530 = load <4 x i64>, ptr %3529, align 8
-  %3531 = inttoptr i64 %3517 to ptr
-  %3532 = load <4 x i64>, ptr %3531, align 8
-  %3533 = add i64 %3523, %3517
-  %3534 = inttoptr i64 %3533 to ptr
-  %3535 = load <4 x i64>, ptr %3534, align 8
-  %3536 = add i64 %3527, %3517
+  %3499 = shl i64 %3491, 3
+  %3500 = add i64 %3499, %3488
+  %3501 = inttoptr i64 %3500 to ptr
+  %3502 = load <4 x i64>, ptr %3501, align 8
+  %3503 = inttoptr i64 %3489 to ptr
+  %3504 = load <4 x i64>, ptr %3503, align 8
+  %3505 = add i64 %3495, %3489
+  %3506 = inttoptr i64 %3505 to ptr
+  %3507 = load <4 x i64>, ptr %3506, align 8
+  %3508 = add i64 %3499, %3489
+  %3509 = inttoptr i64 %3508 to ptr
+  %3510 = load <4 x i64>, ptr %3509, align 8
+  %3511 = icmp ne <4 x i64> %3493, %3504
+  %3512 = icmp ne <4 x i64> %3498, %3507
+  %3513 = or <4 x i1> %3511, %3512
+  %3514 = icmp ne <4 x i64> %3502, %3510
+  %3515 = or <4 x i1> %3513, %3514
+  %3516 = bitcast <4 x i1> %3515 to i4
+  %3517 = icmp ne i4 %3516, 0
+  %3518 = zext i1 %3517 to i64
+  %3519 = or i64 %3486, %3518
+  br label %3545
+3520:
+  %3521 = and i64 %3447, 2
+  %3522 = icmp eq i64 %3521, 0
+  br i1 %3522, label %3530, label %3523
+3523:
+  %3524 = inttoptr i64 %3446 to ptr
+  %3525 = load <2 x i64>, ptr %3524, align 8
+  %3526 = load <2 x i64>, ptr %3387, align 8
+  %3527 = icmp ne <2 x i64> %3525, %3526
+  %3528 = bitcast <2 x i1> %3527 to i2
+  %3529 = zext i2 %3528 to i64
+  br label %3530
+3530:
+  %3531 = phi i64 [ %3529, %3523 ], [ 0, %3520 ]
+  %3532 = phi i64 [ 16, %3523 ], [ 0, %3520 ]
+  %3533 = and i64 %3447, 1
+  %3534 = icmp eq i64 %3533, 0
+  br i1 %3534, label %3545, label %3535
+3535:
+  %3536 = add i64 %3532, %3446
   %3537 = inttoptr i64 %3536 to ptr
-  %3538 = load <4 x i64>, ptr %3537, align 8
-  %3539 = icmp ne <4 x i64> %3521, %3532
-  %3540 = icmp ne <4 x i64> %3526, %3535
-  %3541 = or <4 x i1> %3539, %3540
-  %3542 = icmp ne <4 x i64> %3530, %3538
-  %3543 = or <4 x i1> %3541, %3542
-  %3544 = bitcast <4 x i1> %3543 to i4
-  %3545 = icmp ne i4 %3544, 0
-  %3546 = zext i1 %3545 to i64
-  %3547 = or i64 %3514, %3546
-  br label %3573
+  %3538 = load i64, ptr %3537, align 8
+  %3539 = add i64 %3532, %3384
+  %3540 = inttoptr i64 %3539 to ptr
+  %3541 = load i64, ptr %3540, align 8
+  %3542 = icmp ne i64 %3538, %3541
+  %3543 = zext i1 %3542 to i64
+  %3544 = or i64 %3531, %3543
+  br label %3545
+3545:
+  %3546 = phi i64 [ %3519, %3485 ], [ %3544, %3535 ], [ %3531, %3530 ]
+  %3547 = icmp eq i64 %3546, 0
+  br i1 %3547, label %3754, label %3730
 3548:
-  %3549 = and i64 %3475, 2
-  %3550 = icmp eq i64 %3549, 0
-  br i1 %3550, label %3558, label %3551
-3551:
-  %3552 = inttoptr i64 %3474 to ptr
-  %3553 = load <2 x i64>, ptr %3552, align 8
-  %3554 = load <2 x i64>, ptr %3411, align 8
-  %3555 = icmp ne <2 x i64> %3553, %3554
-  %3556 = bitcast <2 x i1> %3555 to i2
-  %3557 = zext i2 %3556 to i64
-  br label %3558
-3558:
-  %3559 = phi i64 [ %3557, %3551 ], [ 0, %3548 ]
-  %3560 = phi i64 [ 16, %3551 ], [ 0, %3548 ]
-  %3561 = and i64 %3475, 1
-  %3562 = icmp eq i64 %3561, 0
-  br i1 %3562, label %3573, label %3563
-3563:
-  %3564 = add i64 %3560, %3474
-  %3565 = inttoptr i64 %3564 to ptr
-  %3566 = load i64, ptr %3565, align 8
-  %3567 = add i64 %3560, %3408
-  %3568 = inttoptr i64 %3567 to ptr
+  %3549 = load i64, ptr %57, align 8
+  %3550 = add nsw i64 %3549, 1
+  store i64 %3550, ptr %57, align 8
+  %3551 = load i64, ptr %56, align 8
+  %3552 = load i64, ptr %41, align 8
+  %3553 = inttoptr i64 %3551 to ptr
+  %3554 = load i64, ptr %3553, align 8
+  %3555 = ashr i64 %3440, %3554
+  %3556 = shl nsw i64 %3555, 3
+  %3557 = add i64 %3551, 16
+  %3558 = add i64 %3557, %3556
+  %3559 = inttoptr i64 %3558 to ptr
+  %3560 = load i64, ptr %3559, align 8
+  %3561 = add i64 %3560, 8
+  %3562 = inttoptr i64 %3561 to ptr
+  %3563 = load i64, ptr %3562, align 8
+  %3564 = add nsw i64 %3563, %3560
+  %3565 = shl nsw i64 -1, %3554
+  %3566 = xor i64 %3565, -1
+  %3567 = and i64 %3440, %3566
+  %3568 = inttoptr i64 %3560 to ptr
   %3569 = load i64, ptr %3568, align 8
-  %3570 = icmp ne i64 %3566, %3569
-  %3571 = zext i1 %3570 to i64
-  %3572 = or i64 %3559, %3571
-  br label %3573
+  %3570 = mul nsw i64 %3569, %3567
+  %3571 = add nsw i64 %3564, %3570
+  %3572 = icmp slt i64 %3552, 1
+  br i1 %3572, label %3754, label %3573
 3573:
-  %3574 = phi i64 [ %3547, %3513 ], [ %3572, %3563 ], [ %3559, %3558 ]
-  %3575 = icmp eq i64 %3574, 0
-  br i1 %3575, label %3787, label %3759
-3576:
-  %3577 = load i64, ptr %57, align 8
-  %3578 = add nsw i64 %3577, 1
-  store i64 %3578, ptr %57, align 8
-  %3579 = load i64, ptr %56, align 8
-  %3580 = load i64, ptr %41, align 8
-  %3581 = inttoptr i64 %3579 to ptr
+  %3574 = add i64 %3560, 16
+  br label %3575
+3575:
+  %3576 = phi i64 [ 0, %3573 ], [ %3605, %3575 ]
+  %3577 = phi i64 [ 0, %3573 ], [ %3578, %3575 ]
+  %3578 = add nuw nsw i64 %3577, 1
+  %3579 = shl i64 %3577, 3
+  %3580 = add i64 %3574, %3579
+  %3581 = inttoptr i64 %3580 to ptr
   %3582 = load i64, ptr %3581, align 8
-  %3583 = ashr i64 %3468, %3582
-  %3584 = shl nsw i64 %3583, 3
-  %3585 = add i64 %3579, 16
-  %3586 = add i64 %3585, %3584
-  %3587 = inttoptr i64 %3586 to ptr
-  %3588 = load i64, ptr %3587, align 8
-  %3589 = add i64 %3588, 8
-  %3590 = inttoptr i64 %3589 to ptr
-  %3591 = load i64, ptr %3590, align 8
-  %3592 = add nsw i64 %3591, %3588
-  %3593 = shl nsw i64 -1, %3582
-  %3594 = xor i64 %3593, -1
-  %3595 = and i64 %3468, %3594
-  %3596 = inttoptr i64 %3588 to ptr
-  %3597 = load i64, ptr %3596, align 8
-  %3598 = mul nsw i64 %3597, %3595
-  %3599 = add nsw i64 %3592, %3598
-  %3600 = icmp slt i64 %3580, 1
-  br i1 %3600, label %3787, label %3601
-3601:
-  %3602 = add i64 %3588, 16
-  br label %3603
-3603:
-  %3604 = phi i64 [ 0, %3601 ], [ %3633, %3603 ]
-  %3605 = phi i64 [ 0, %3601 ], [ %3606, %3603 ]
-  %3606 = add nuw nsw i64 %3605, 1
-  %3607 = shl i64 %3605, 3
-  %3608 = add i64 %3602, %3607
-  %3609 = inttoptr i64 %3608 to ptr
-  %3610 = load i64, ptr %3609, align 8
-  %3611 = and i64 %3610, 15
-  %3612 = lshr i64 %3610, 4
-  %3613 = lshr i64 %3610, 7
-  %3614 = and i64 %3613, 33554431
-  %3615 = add nsw i64 %3599, %3614
-  %3616 = inttoptr i64 %3615 to ptr
-  %3617 = load i64, ptr %3616, align 1
-  %3618 = and i64 %3612, 7
-  %3619 = ashr i64 %3617, %3618
-  %3620 = shl nsw i64 -1, %3611
-  %3621 = xor i64 %3620, -1
-  %3622 = and i64 %3619, %3621
-  %3623 = ashr i64 %3610, 32
-  %3624 = add nsw i64 %3622, %3623
-  %3625 = shl nsw i64 %3624, 3
-  %3626 = add i64 %3625, %3588
-  %3627 = inttoptr i64 %3626 to ptr
-  %3628 = load i64, ptr %3627, align 8
-  %3629 = add i64 %3607, %3408
-  %3630 = inttoptr i64 %3629 to ptr
-  %3631 = load i64, ptr %3630, align 8
-  %3632 = xor i64 %3631, %3628
-  %3633 = or i64 %3632, %3604
-  %3634 = icmp eq i64 %3606, %3580
-  br i1 %3634, label %3635, label %3603
-3635:
-  %3636 = icmp eq i64 %3633, 0
-  br i1 %3636, label %3787, label %3759
-3637:
-  %3638 = add nsw i64 %3465, 8
-  %3639 = load i64, ptr %41, align 8
-  %3640 = icmp sgt i64 %3639, 3
-  br i1 %3640, label %3641, label %3712
-3641:
-  %3642 = tail call i64 @llvm.usub.sat.i64(i64 %3639, i64 12)
-  %3643 = icmp samesign ult i64 %3639, 13
-  br i1 %3643, label %3677, label %3644
-3644:
-  %3645 = phi i64 [ %3675, %3644 ], [ 0, %3641 ]
-  %3646 = phi i64 [ %3674, %3644 ], [ 0, %3641 ]
-  %3647 = shl nsw i64 %3645, 3
-  %3648 = add nsw i64 %3647, %3638
-  %3649 = add nsw i64 %3647, %3408
-  %3650 = inttoptr i64 %3648 to ptr
-  %3651 = load <4 x i64>, ptr %3650, align 8
-  %3652 = add i64 %3648, 32
-  %3653 = inttoptr i64 %3652 to ptr
-  %3654 = load <4 x i64>, ptr %3653, align 8
-  %3655 = add i64 %3648, 64
-  %3656 = inttoptr i64 %3655 to ptr
+  %3583 = and i64 %3582, 15
+  %3584 = lshr i64 %3582, 4
+  %3585 = lshr i64 %3582, 7
+  %3586 = and i64 %3585, 33554431
+  %3587 = add nsw i64 %3571, %3586
+  %3588 = inttoptr i64 %3587 to ptr
+  %3589 = load i64, ptr %3588, align 1
+  %3590 = and i64 %3584, 7
+  %3591 = ashr i64 %3589, %3590
+  %3592 = shl nsw i64 -1, %3583
+  %3593 = xor i64 %3592, -1
+  %3594 = and i64 %3591, %3593
+  %3595 = ashr i64 %3582, 32
+  %3596 = add nsw i64 %3594, %3595
+  %3597 = shl nsw i64 %3596, 3
+  %3598 = add i64 %3597, %3560
+  %3599 = inttoptr i64 %3598 to ptr
+  %3600 = load i64, ptr %3599, align 8
+  %3601 = add i64 %3579, %3384
+  %3602 = inttoptr i64 %3601 to ptr
+  %3603 = load i64, ptr %3602, align 8
+  %3604 = xor i64 %3603, %3600
+  %3605 = or i64 %3604, %3576
+  %3606 = icmp eq i64 %3578, %3552
+  br i1 %3606, label %3607, label %3575
+3607:
+  %3608 = icmp eq i64 %3605, 0
+  br i1 %3608, label %3754, label %3730
+3609:
+  %3610 = add nsw i64 %3437, 8
+  %3611 = load i64, ptr %41, align 8
+  %3612 = icmp sgt i64 %3611, 3
+  br i1 %3612, label %3613, label %3684
+3613:
+  %3614 = tail call i64 @llvm.usub.sat.i64(i64 %3611, i64 12)
+  %3615 = icmp samesign ult i64 %3611, 13
+  br i1 %3615, label %3649, label %3616
+3616:
+  %3617 = phi i64 [ %3646, %3616 ], [ 0, %3613 ]
+  %3618 = phi i64 [ %3647, %3616 ], [ 0, %3613 ]
+  %3619 = shl nsw i64 %3618, 3
+  %3620 = add nsw i64 %3619, %3610
+  %3621 = add nsw i64 %3619, %3384
+  %3622 = inttoptr i64 %3620 to ptr
+  %3623 = load <4 x i64>, ptr %3622, align 8
+  %3624 = add i64 %3620, 32
+  %3625 = inttoptr i64 %3624 to ptr
+  %3626 = load <4 x i64>, ptr %3625, align 8
+  %3627 = add i64 %3620, 64
+  %3628 = inttoptr i64 %3627 to ptr
+  %3629 = load <4 x i64>, ptr %3628, align 8
+  %3630 = inttoptr i64 %3621 to ptr
+  %3631 = load <4 x i64>, ptr %3630, align 8
+  %3632 = add i64 %3621, 32
+  %3633 = inttoptr i64 %3632 to ptr
+  %3634 = load <4 x i64>, ptr %3633, align 8
+  %3635 = add i64 %3621, 64
+  %3636 = inttoptr i64 %3635 to ptr
+  %3637 = load <4 x i64>, ptr %3636, align 8
+  %3638 = icmp ne <4 x i64> %3623, %3631
+  %3639 = icmp ne <4 x i64> %3626, %3634
+  %3640 = or <4 x i1> %3638, %3639
+  %3641 = icmp ne <4 x i64> %3629, %3637
+  %3642 = or <4 x i1> %3640, %3641
+  %3643 = bitcast <4 x i1> %3642 to i4
+  %3644 = icmp ne i4 %3643, 0
+  %3645 = zext i1 %3644 to i64
+  %3646 = or i64 %3617, %3645
+  %3647 = add nuw nsw i64 %3618, 12
+  %3648 = icmp slt i64 %3647, %3614
+  br i1 %3648, label %3616, label %3649
+3649:
+  %3650 = phi i64 [ 0, %3613 ], [ %3646, %3616 ]
+  %3651 = shl nsw i64 %3614, 3
+  %3652 = add nsw i64 %3651, %3610
+  %3653 = add nsw i64 %3651, %3384
+  %3654 = sub nsw i64 %3611, %3614
+  %3655 = add nsw i64 %3654, -4
+  %3656 = inttoptr i64 %3652 to ptr
   %3657 = load <4 x i64>, ptr %3656, align 8
-  %3658 = inttoptr i64 %3649 to ptr
-  %3659 = load <4 x i64>, ptr %3658, align 8
-  %3660 = add i64 %3649, 32
+  %3658 = shl i64 %3655, 2
+  %3659 = and i64 %3658, -8
+  %3660 = add i64 %3659, %3652
   %3661 = inttoptr i64 %3660 to ptr
   %3662 = load <4 x i64>, ptr %3661, align 8
-  %3663 = add i64 %3649, 64
-  %3664 = inttoptr i64 %3663 to ptr
-  %3665 = load <4 x i64>, ptr %3664, align 8
-  %3666 = icmp ne <4 x i64> %3651, %3659
-  %3667 = icmp ne <4 x i64> %3654, %3662
-  %3668 = or <4 x i1> %3666, %3667
-  %3669 = icmp ne <4 x i64> %3657, %3665
-  %3670 = or <4 x i1> %3668, %3669
-  %3671 = bitcast <4 x i1> %3670 to i4
-  %3672 = icmp ne i4 %3671, 0
-  %3673 = zext i1 %3672 to i64
-  %3674 = or i64 %3646, %3673
-  %3675 = add nuw nsw i64 %3645, 12
-  %3676 = icmp slt i64 %3675, %3642
-  br i1 %3676, label %3644, label %3677
-3677:
-  %3678 = phi i64 [ 0, %3641 ], [ %3674, %3644 ]
-  %3679 = shl nsw i64 %3642, 3
-  %3680 = add nsw i64 %3679, %3638
-  %3681 = add nsw i64 %3679, %3408
-  %3682 = sub nsw i64 %3639, %3642
-  %3683 = add nsw i64 %3682, -4
-  %3684 = inttoptr i64 %3680 to ptr
-  %3685 = load <4 x i64>, ptr %3684, align 8
-  %3686 = shl i64 %3683, 2
-  %3687 = and i64 %3686, -8
-  %3688 = add i64 %3687, %3680
-  %3689 = inttoptr i64 %3688 to ptr
-  %3690 = load <4 x i64>, ptr %3689, align 8
-  %3691 = shl i64 %3683, 3
-  %3692 = add i64 %3691, %3680
-  %3693 = inttoptr i64 %3692 to ptr
-  %3694 = load <4 x i64>, ptr %3693, align 8
-  %3695 = inttoptr i64 %3681 to ptr
-  %3696 = load <4 x i64>, ptr %3695, align 8
-  %3697 = add i64 %3687, %3681
-  %3698 = inttoptr i64 %3697 to ptr
-  %3699 = load <4 x i64>, ptr %3698, align 8
-  %3700 = add i64 %3691, %3681
+  %3663 = shl i64 %3655, 3
+  %3664 = add i64 %3663, %3652
+  %3665 = inttoptr i64 %3664 to ptr
+  %3666 = load <4 x i64>, ptr %3665, align 8
+  %3667 = inttoptr i64 %3653 to ptr
+  %3668 = load <4 x i64>, ptr %3667, align 8
+  %3669 = add i64 %3659, %3653
+  %3670 = inttoptr i64 %3669 to ptr
+  %3671 = load <4 x i64>, ptr %3670, align 8
+  %3672 = add i64 %3663, %3653
+  %3673 = inttoptr i64 %3672 to ptr
+  %3674 = load <4 x i64>, ptr %3673, align 8
+  %3675 = icmp ne <4 x i64> %3657, %3668
+  %3676 = icmp ne <4 x i64> %3662, %3671
+  %3677 = or <4 x i1> %3675, %3676
+  %3678 = icmp ne <4 x i64> %3666, %3674
+  %3679 = or <4 x i1> %3677, %3678
+  %3680 = bitcast <4 x i1> %3679 to i4
+  %3681 = icmp ne i4 %3680, 0
+  %3682 = zext i1 %3681 to i64
+  %3683 = or i64 %3650, %3682
+  br label %3709
+3684:
+  %3685 = and i64 %3611, 2
+  %3686 = icmp eq i64 %3685, 0
+  br i1 %3686, label %3694, label %3687
+3687:
+  %3688 = inttoptr i64 %3610 to ptr
+  %3689 = load <2 x i64>, ptr %3688, align 8
+  %3690 = load <2 x i64>, ptr %3387, align 8
+  %3691 = icmp ne <2 x i64> %3689, %3690
+  %3692 = bitcast <2 x i1> %3691 to i2
+  %3693 = zext i2 %3692 to i64
+  br label %3694
+3694:
+  %3695 = phi i64 [ 16, %3687 ], [ 0, %3684 ]
+  %3696 = phi i64 [ %3693, %3687 ], [ 0, %3684 ]
+  %3697 = and i64 %3611, 1
+  %3698 = icmp eq i64 %3697, 0
+  br i1 %3698, label %3709, label %3699
+3699:
+  %3700 = add i64 %3695, %3610
   %3701 = inttoptr i64 %3700 to ptr
-  %3702 = load <4 x i64>, ptr %3701, align 8
-  %3703 = icmp ne <4 x i64> %3685, %3696
-  %3704 = icmp ne <4 x i64> %3690, %3699
-  %3705 = or <4 x i1> %3703, %3704
-  %3706 = icmp ne <4 x i64> %3694, %3702
-  %3707 = or <4 x i1> %3705, %3706
-  %3708 = bitcast <4 x i1> %3707 to i4
-  %3709 = icmp ne i4 %3708, 0
-  %3710 = zext i1 %3709 to i64
-  %3711 = or i64 %3678, %3710
-  br label %3737
+  %3702 = load i64, ptr %3701, align 8
+  %3703 = add i64 %3695, %3384
+  %3704 = inttoptr i64 %3703 to ptr
+  %3705 = load i64, ptr %3704, align 8
+  %3706 = icmp ne i64 %3702, %3705
+  %3707 = zext i1 %3706 to i64
+  %3708 = or i64 %3696, %3707
+  br label %3709
+3709:
+  %3710 = phi i64 [ %3683, %3649 ], [ %3708, %3699 ], [ %3696, %3694 ]
+  %3711 = icmp eq i64 %3710, 0
+  br i1 %3711, label %3712, label %3730
 3712:
-  %3713 = and i64 %3639, 2
-  %3714 = icmp eq i64 %3713, 0
-  br i1 %3714, label %3722, label %3715
-3715:
-  %3716 = inttoptr i64 %3638 to ptr
-  %3717 = load <2 x i64>, ptr %3716, align 8
-  %3718 = load <2 x i64>, ptr %3411, align 8
-  %3719 = icmp ne <2 x i64> %3717, %3718
-  %3720 = bitcast <2 x i1> %3719 to i2
-  %3721 = zext i2 %3720 to i64
-  br label %3722
-3722:
-  %3723 = phi i64 [ 16, %3715 ], [ 0, %3712 ]
-  %3724 = phi i64 [ %3721, %3715 ], [ 0, %3712 ]
-  %3725 = and i64 %3639, 1
-  %3726 = icmp eq i64 %3725, 0
-  br i1 %3726, label %3737, label %3727
-3727:
-  %3728 = add i64 %3723, %3638
-  %3729 = inttoptr i64 %3728 to ptr
-  %3730 = load i64, ptr %3729, align 8
-  %3731 = add i64 %3723, %3408
-  %3732 = inttoptr i64 %3731 to ptr
-  %3733 = load i64, ptr %3732, align 8
-  %3734 = icmp ne i64 %3730, %3733
-  %3735 = zext i1 %3734 to i64
-  %3736 = or i64 %3724, %3735
-  br label %3737
-3737:
-  %3738 = phi i64 [ %3711, %3677 ], [ %3736, %3727 ], [ %3724, %3722 ]
-  %3739 = icmp eq i64 %3738, 0
-  br i1 %3739, label %3740, label %3759
-3740:
-  %3741 = inttoptr i64 %3465 to ptr
-  %3742 = load i32, ptr %3741, align 4
-  %3743 = load i32, ptr %3405, align 4
-  %3744 = icmp ugt i32 %3742, %3743
-  br i1 %3744, label %3745, label %3787
-3745:
-  %3746 = cmpxchg ptr %3453, i64 %3452, i64 %3413 acq_rel acquire, align 8
-  %3747 = extractvalue { i64, i1 } %3746, 1
-  br i1 %3747, label %3750, label %3748
-3748:
-  %3749 = phi i64 [ %3454, %3745 ], [ %3433, %3432 ]
-  br label %3423
-3750:
-  store i32 -1, ptr %3741, align 4
-  %3751 = load i64, ptr %61, align 8
-  %3752 = load i64, ptr %59, align 8
-  %3753 = lshr i64 %3463, %3752
-  %3754 = shl nuw nsw i64 %3753, 6
-  %3755 = add i64 %3751, 16
-  %3756 = add i64 %3755, %3754
-  %3757 = inttoptr i64 %3756 to ptr
-  %3758 = atomicrmw add ptr %3757, i64 1 acq_rel, align 8
-  br label %3775
-3759:
-  %3760 = load i64, ptr %47, align 8
-  %3761 = add nsw i64 %3454, 8
-  %3762 = sub i64 %3761, %3760
-  %3763 = load i64, ptr %48, align 8
-  %3764 = shl i64 64, %3763
-  %3765 = add nsw i64 %3764, -1
-  %3766 = and i64 %3765, %3762
-  %3767 = add nsw i64 %3766, %3760
-  %3768 = inttoptr i64 %3767 to ptr
-  %3769 = load atomic i64, ptr %3768 acquire, align 8
-  %3770 = load i64, ptr %47, align 8
-  %3771 = sub nsw i64 %3767, %3770
-  %3772 = lshr i64 %3771, 3
-  %3773 = trunc i64 %3772 to i32
-  store i32 %3773, ptr %3422, align 4
-  %3774 = icmp eq i64 %3769, 0
-  br i1 %3774, label %3432, label %3451
-3775:
-  %3776 = add nsw i64 %3383, 1
-  %3777 = and i64 %3776, %3804
-  %3778 = icmp eq i64 %3777, 0
-  br i1 %3778, label %3779, label %3787
-3779:
-  %3780 = load i64, ptr %61, align 8
-  %3781 = load i64, ptr %59, align 8
-  %3782 = ashr i64 %3383, %3781
-  %3783 = shl nsw i64 %3782, 6
-  %3784 = add i64 %3780, 8
-  %3785 = add i64 %3784, %3783
-  %3786 = inttoptr i64 %3785 to ptr
-  store i64 %2202, ptr %3786, align 8
-  br label %3787
-3787:
-  %3788 = phi i64 [ -1, %3779 ], [ %3776, %3775 ], [ %3383, %3635 ], [ %3383, %3573 ], [ %3383, %3576 ], [ %3383, %3740 ]
-  %3789 = icmp eq i64 %3361, 0
-  br i1 %3789, label %3790, label %3355
-3790:
-  %3791 = phi i64 [ %3344, %3353 ], [ %3344, %3343 ], [ %3788, %3787 ]
-  %3792 = icmp sgt i64 %3345, 1
-  br i1 %3792, label %3343, label %3793
-3793:
-  %3794 = phi i64 [ %2840, %3796 ], [ %2840, %3342 ], [ %3791, %3790 ]
-  %3795 = icmp sgt i64 %3794, -1
-  br i1 %3795, label %4362, label %4373
-3796:
-  %3797 = urem i64 %2841, 60
-  %3798 = icmp ne i64 %3797, 0
-  %3799 = udiv i64 %2841, 60
-  %3800 = zext i1 %3798 to i64
-  %3801 = add nuw nsw i64 %3799, %3800
-  %3802 = icmp eq i64 %3801, 0
-  br i1 %3802, label %3793, label %3803
-3803:
-  %3804 = add nsw i64 %2202, -1
-  br label %3343
-3805:
-  %3806 = phi i64 [ %3843, %3805 ], [ 0, %3343 ]
-  %3807 = phi i64 [ %3809, %3805 ], [ %3351, %3343 ]
-  %3808 = phi i64 [ %3810, %3805 ], [ %3346, %3343 ]
-  %3809 = add nsw i64 %3807, -1
-  %3810 = add i64 %3808, 1
-  %3811 = shl i64 %3808, 3
-  %3812 = add i64 %3811, %2199
-  %3813 = inttoptr i64 %3812 to ptr
-  %3814 = load i64, ptr %3813, align 8
-  %3815 = and i64 %3814, -2
-  %3816 = shl i64 %3808, 2
-  %3817 = add i64 %3816, %2198
-  %3818 = inttoptr i64 %3817 to ptr
-  %3819 = load i32, ptr %3818, align 4
-  %3820 = shl i64 %3814, 3
-  %3821 = and i64 %3820, 8
-  %3822 = sub nsw i64 %3815, %3821
-  %3823 = inttoptr i64 %3822 to ptr
-  %3824 = load i32, ptr %3823, align 4
-  %3825 = icmp ult i32 %3819, %3824
-  %3826 = and i64 %3814, 1
-  %3827 = select i1 %3825, i64 %3826, i64 0
-  %3828 = icmp eq i64 %3815, %2196
-  %3829 = shl nsw i64 %3808, 4
-  %3830 = add nsw i64 %3829, %2197
-  %3831 = inttoptr i64 %3815 to ptr
-  %3832 = load <2 x i64>, ptr %3831, align 8
-  %3833 = inttoptr i64 %3830 to ptr
-  %3834 = load <2 x i64>, ptr %3833, align 8
-  %3835 = icmp ne <2 x i64> %3832, %3834
-  %3836 = bitcast <2 x i1> %3835 to i2
-  %3837 = icmp ne i2 %3836, 0
-  %3838 = or i1 %3828, %3837
-  %3839 = zext i1 %3838 to i64
-  %3840 = or i64 %3827, %3839
-  %3841 = sub nsw i64 %3808, %3346
-  %3842 = shl nuw i64 %3840, %3841
-  %3843 = or i64 %3842, %3806
-  %3844 = icmp samesign ugt i64 %3807, 1
-  br i1 %3844, label %3805, label %3353
-3845:
-  br i1 %2842, label %4301, label %4304
-3846:
-  %3847 = phi i64 [ %2840, %4311 ], [ %4299, %4298 ]
-  %3848 = phi i64 [ %4309, %4311 ], [ %3850, %4298 ]
-  %3849 = phi i64 [ 0, %4311 ], [ %3851, %4298 ]
-  %3850 = add nsw i64 %3848, -1
-  %3851 = add i64 %3849, 60
-  %3852 = load i64, ptr %40, align 8
-  %3853 = tail call i64 @llvm.smin.i64(i64 %3852, i64 %3851)
-  %3854 = sub i64 %3853, %3849
-  %3855 = icmp slt i64 %3854, 1
-  br i1 %3855, label %4298, label %4313
-3856:
-  %3857 = icmp eq i64 %4360, 0
-  br i1 %3857, label %4298, label %3858
-3858:
-  %3859 = phi i64 [ %3864, %4295 ], [ %4360, %3856 ]
-  %3860 = phi i64 [ %4296, %4295 ], [ %3847, %3856 ]
-  %3861 = tail call i64 @llvm.cttz.i64(i64 %3859, i1 true)
-  %3862 = add nsw i64 %3861, %3849
-  %3863 = add nsw i64 %3859, -1
-  %3864 = and i64 %3863, %3859
-  %3865 = icmp slt i64 %3860, 0
-  br i1 %3865, label %3870, label %3866
-3866:
-  %3867 = shl i64 %3862, 2
-  %3868 = add i64 %3867, %2198
-  %3869 = inttoptr i64 %3868 to ptr
-  br label %3884
-3870:
-  %3871 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
-  %3872 = shl i64 %3871, %2201
-  %3873 = load i64, ptr %61, align 8
-  %3874 = load i64, ptr %59, align 8
-  %3875 = ashr i64 %3872, %3874
-  %3876 = shl nsw i64 %3875, 6
-  %3877 = add nsw i64 %3876, %3873
-  %3878 = shl i64 %3862, 2
-  %3879 = add i64 %3878, %2198
+  %3713 = inttoptr i64 %3437 to ptr
+  %3714 = load i32, ptr %3713, align 4
+  %3715 = load i32, ptr %3381, align 4
+  %3716 = icmp ugt i32 %3714, %3715
+  br i1 %3716, label %3717, label %3754
+3717:
+  %3718 = cmpxchg ptr %3401, i64 %3403, i64 %3389 acq_rel acquire, align 8
+  %3719 = extractvalue { i64, i1 } %3718, 1
+  br i1 %3719, label %3721, label %3720
+3720:
+  br label %3402
+3721:
+  store i32 -1, ptr %3713, align 4
+  %3722 = load i64, ptr %61, align 8
+  %3723 = load i64, ptr %59, align 8
+  %3724 = lshr i64 %3435, %3723
+  %3725 = shl nuw nsw i64 %3724, 6
+  %3726 = add i64 %3722, 16
+  %3727 = add i64 %3726, %3725
+  %3728 = inttoptr i64 %3727 to ptr
+  %3729 = atomicrmw add ptr %3728, i64 1 acq_rel, align 8
+  br label %3739
+3730:
+  %3731 = load i64, ptr %47, align 8
+  %3732 = add nsw i64 %3400, 8
+  %3733 = sub i64 %3732, %3731
+  %3734 = load i64, ptr %48, align 8
+  %3735 = shl i64 64, %3734
+  %3736 = add nsw i64 %3735, -1
+  %3737 = and i64 %3736, %3733
+  %3738 = add nsw i64 %3737, %3731
+  br label %3399
+3739:
+  %3740 = add nsw i64 %3359, 1
+  %3741 = and i64 %3740, %3765
+  %3742 = icmp eq i64 %3741, 0
+  br i1 %3742, label %3743, label %3754
+3743:
+  %3744 = load i64, ptr %61, align 8
+  %3745 = load i64, ptr %59, align 8
+  %3746 = ashr i64 %3359, %3745
+  %3747 = shl nsw i64 %3746, 6
+  %3748 = add i64 %3744, 8
+  %3749 = add i64 %3748, %3747
+  %3750 = inttoptr i64 %3749 to ptr
+  store i64 %2198, ptr %3750, align 8
+  br label %3754
+3751:
+  %3752 = phi i64 [ %2825, %3757 ], [ %2825, %3315 ], [ %3317, %3316 ]
+  %3753 = icmp sgt i64 %3752, -1
+  br i1 %3753, label %4311, label %4322
+3754:
+  %3755 = phi i64 [ -1, %3743 ], [ %3740, %3739 ], [ %3359, %3545 ], [ %3359, %3548 ], [ %3359, %3607 ], [ %3359, %3712 ]
+  %3756 = icmp eq i64 %3337, 0
+  br i1 %3756, label %3316, label %3331
+3757:
+  %3758 = urem i64 %2826, 60
+  %3759 = icmp ne i64 %3758, 0
+  %3760 = udiv i64 %2826, 60
+  %3761 = zext i1 %3759 to i64
+  %3762 = add nuw nsw i64 %3760, %3761
+  %3763 = icmp eq i64 %3762, 0
+  br i1 %3763, label %3751, label %3764
+3764:
+  %3765 = add nsw i64 %2198, -1
+  br label %3319
+3766:
+  %3767 = phi i64 [ %3804, %3766 ], [ 0, %3319 ]
+  %3768 = phi i64 [ %3770, %3766 ], [ %3327, %3319 ]
+  %3769 = phi i64 [ %3771, %3766 ], [ %3322, %3319 ]
+  %3770 = add nsw i64 %3768, -1
+  %3771 = add i64 %3769, 1
+  %3772 = shl i64 %3769, 3
+  %3773 = add i64 %3772, %2195
+  %3774 = inttoptr i64 %3773 to ptr
+  %3775 = load i64, ptr %3774, align 8
+  %3776 = and i64 %3775, -2
+  %3777 = shl i64 %3769, 2
+  %3778 = add i64 %3777, %2194
+  %3779 = inttoptr i64 %3778 to ptr
+  %3780 = load i32, ptr %3779, align 4
+  %3781 = shl i64 %3775, 3
+  %3782 = and i64 %3781, 8
+  %3783 = sub nsw i64 %3776, %3782
+  %3784 = inttoptr i64 %3783 to ptr
+  %3785 = load i32, ptr %3784, align 4
+  %3786 = icmp ult i32 %3780, %3785
+  %3787 = and i64 %3775, 1
+  %3788 = select i1 %3786, i64 %3787, i64 0
+  %3789 = icmp eq i64 %3776, %2192
+  %3790 = shl nsw i64 %3769, 4
+  %3791 = add nsw i64 %3790, %2193
+  %3792 = inttoptr i64 %3776 to ptr
+  %3793 = load <2 x i64>, ptr %3792, align 8
+  %3794 = inttoptr i64 %3791 to ptr
+  %3795 = load <2 x i64>, ptr %3794, align 8
+  %3796 = icmp ne <2 x i64> %3793, %3795
+  %3797 = bitcast <2 x i1> %3796 to i2
+  %3798 = icmp ne i2 %3797, 0
+  %3799 = or i1 %3789, %3798
+  %3800 = zext i1 %3799 to i64
+  %3801 = or i64 %3788, %3800
+  %3802 = sub nsw i64 %3769, %3322
+  %3803 = shl nuw i64 %3801, %3802
+  %3804 = or i64 %3803, %3767
+  %3805 = icmp samesign ugt i64 %3768, 1
+  br i1 %3805, label %3766, label %3329
+3806:
+  br i1 %2827, label %4247, label %4253
+3807:
+  %3808 = phi i64 [ %3811, %3820 ], [ %3811, %3810 ], [ %4251, %4250 ]
+  %3809 = icmp sgt i64 %3812, 1
+  br i1 %3809, label %3810, label %4247
+3810:
+  %3811 = phi i64 [ %2825, %4260 ], [ %3808, %3807 ]
+  %3812 = phi i64 [ %4258, %4260 ], [ %3814, %3807 ]
+  %3813 = phi i64 [ 0, %4260 ], [ %3815, %3807 ]
+  %3814 = add nsw i64 %3812, -1
+  %3815 = add i64 %3813, 60
+  %3816 = load i64, ptr %40, align 8
+  %3817 = tail call i64 @llvm.smin.i64(i64 %3816, i64 %3815)
+  %3818 = sub i64 %3817, %3813
+  %3819 = icmp slt i64 %3818, 1
+  br i1 %3819, label %3807, label %4262
+3820:
+  %3821 = icmp eq i64 %4309, 0
+  br i1 %3821, label %3807, label %3822
+3822:
+  %3823 = phi i64 [ %4251, %4250 ], [ %3811, %3820 ]
+  %3824 = phi i64 [ %3828, %4250 ], [ %4309, %3820 ]
+  %3825 = tail call i64 @llvm.cttz.i64(i64 %3824, i1 true)
+  %3826 = add nsw i64 %3825, %3813
+  %3827 = add nsw i64 %3824, -1
+  %3828 = and i64 %3827, %3824
+  %3829 = icmp slt i64 %3823, 0
+  br i1 %3829, label %3834, label %3830
+3830:
+  %3831 = shl i64 %3826, 2
+  %3832 = add i64 %3831, %2194
+  %3833 = inttoptr i64 %3832 to ptr
+  br label %3848
+3834:
+  %3835 = atomicrmw add ptr %9, i64 1 acq_rel, align 8
+  %3836 = shl i64 %3835, %2197
+  %3837 = load i64, ptr %61, align 8
+  %3838 = load i64, ptr %59, align 8
+  %3839 = ashr i64 %3836, %3838
+  %3840 = shl nsw i64 %3839, 6
+  %3841 = add nsw i64 %3840, %3837
+  %3842 = shl i64 %3826, 2
+  %3843 = add i64 %3842, %2194
+  %3844 = inttoptr i64 %3843 to ptr
+  %3845 = load i32, ptr %3844, align 4
+  %3846 = zext i32 %3845 to i64
+  %3847 = inttoptr i64 %3841 to ptr
+  store i64 %3846, ptr %3847, align 8
+  br label %3848
+3848:
+  %3849 = phi ptr [ %3833, %3830 ], [ %3844, %3834 ]
+  %3850 = phi i64 [ %3823, %3830 ], [ %3836, %3834 ]
+  %3851 = load i64, ptr %44, align 8
+  %3852 = shl i64 %3826, 3
+  %3853 = add i64 %3851, %3852
+  %3854 = inttoptr i64 %3853 to ptr
+  %3855 = load i64, ptr %3854, align 8
+  %3856 = and i64 %3855, -4294967296
+  %3857 = shl nsw i64 %3850, 5
+  %3858 = add nsw i64 %3857, %2196
+  %3859 = load i64, ptr %51, align 8
+  %3860 = add i64 %3859, %3852
+  %3861 = inttoptr i64 %3860 to ptr
+  %3862 = load i64, ptr %3861, align 8
+  %3863 = add nsw i64 %3858, 512
+  %3864 = inttoptr i64 %3863 to ptr
+  tail call void @llvm.prefetch.p0(ptr %3864, i32 0, i32 3, i32 1)
+  %3865 = load i64, ptr %47, align 8
+  %3866 = sub nsw i64 %3862, %3865
+  %3867 = shl i64 %3866, 29
+  %3868 = and i64 %3867, -4294967296
+  %3869 = load i32, ptr %3849, align 4
+  %3870 = zext i32 %3869 to i64
+  %3871 = or disjoint i64 %3868, %3870
+  %3872 = inttoptr i64 %3858 to ptr
+  store i64 %3871, ptr %3872, align 8
+  %3873 = mul nsw i64 %3826, 24
+  %3874 = add nsw i64 %3873, %2193
+  %3875 = add nsw i64 %3858, 8
+  %3876 = inttoptr i64 %3874 to ptr
+  %3877 = load <2 x i64>, ptr %3876, align 8
+  %3878 = inttoptr i64 %3875 to ptr
+  store <2 x i64> %3877, ptr %3878, align 8
+  %3879 = add i64 %3874, 16
   %3880 = inttoptr i64 %3879 to ptr
-  %3881 = load i32, ptr %3880, align 4
-  %3882 = zext i32 %3881 to i64
-  %3883 = inttoptr i64 %3877 to ptr
-  store i64 %3882, ptr %3883, align 8
-  br label %3884
-3884:
-  %3885 = phi ptr [ %3869, %3866 ], [ %3880, %3870 ]
-  %3886 = phi i64 [ %3860, %3866 ], [ %3872, %3870 ]
-  %3887 = load i64, ptr %44, align 8
-  %3888 = shl i64 %3862, 3
-  %3889 = add i64 %3887, %3888
-  %3890 = inttoptr i64 %3889 to ptr
-  %3891 = load i64, ptr %3890, align 8
-  %3892 = and i64 %3891, -4294967296
-  %3893 = shl nsw i64 %3886, 5
-  %3894 = add nsw i64 %3893, %2200
-  %3895 = load i64, ptr %51, align 8
-  %3896 = add i64 %3895, %3888
+  %3881 = load i64, ptr %3880, align 8
+  %3882 = add i64 %3858, 24
+  %3883 = inttoptr i64 %3882 to ptr
+  store i64 %3881, ptr %3883, align 8
+  %3884 = add nsw i64 %3850, 4026531841
+  %3885 = or i64 %3856, %3884
+  %3886 = inttoptr i64 %3862 to ptr
+  %3887 = load atomic i64, ptr %3886 acquire, align 8
+  %3888 = icmp eq i64 %3887, 0
+  br i1 %3888, label %3889, label %3892
+3889:
+  %3890 = cmpxchg ptr %3886, i64 0, i64 %3885 acq_rel acquire, align 8
+  %3891 = extractvalue { i64, i1 } %3890, 1
+  br i1 %3891, label %4235, label %3892
+3892:
+  %3893 = add i64 %3858, 4
+  %3894 = inttoptr i64 %3893 to ptr
+  br label %3895
+3895:
+  %3896 = phi i64 [ %4234, %4226 ], [ %3862, %3892 ]
   %3897 = inttoptr i64 %3896 to ptr
-  %3898 = load i64, ptr %3897, align 8
-  %3899 = add nsw i64 %3894, 512
-  %3900 = inttoptr i64 %3899 to ptr
-  tail call void @llvm.prefetch.p0(ptr %3900, i32 0, i32 3, i32 1)
+  br label %3898
+3898:
+  %3899 = load atomic i64, ptr %3897 acquire, align 8
+  %3900 = and i64 %3899, 4294967295
   %3901 = load i64, ptr %47, align 8
-  %3902 = sub nsw i64 %3898, %3901
-  %3903 = shl i64 %3902, 29
-  %3904 = and i64 %3903, -4294967296
-  %3905 = load i32, ptr %3885, align 4
-  %3906 = zext i32 %3905 to i64
-  %3907 = or disjoint i64 %3904, %3906
-  %3908 = inttoptr i64 %3894 to ptr
-  store i64 %3907, ptr %3908, align 8
-  %3909 = mul nsw i64 %3862, 24
-  %3910 = add nsw i64 %3909, %2197
-  %3911 = add nsw i64 %3894, 8
-  %3912 = inttoptr i64 %3910 to ptr
-  %3913 = load <2 x i64>, ptr %3912, align 8
-  %3914 = inttoptr i64 %3911 to ptr
-  store <2 x i64> %3913, ptr %3914, align 8
-  %3915 = add i64 %3910, 16
-  %3916 = inttoptr i64 %3915 to ptr
-  %3917 = load i64, ptr %3916, align 8
-  %3918 = add i64 %3894, 24
-  %3919 = inttoptr i64 %3918 to ptr
-  store i64 %3917, ptr %3919, align 8
-  %3920 = add nsw i64 %3886, 4026531841
-  %3921 = or i64 %3892, %3920
-  %3922 = inttoptr i64 %3898 to ptr
-  %3923 = load atomic i64, ptr %3922 acquire, align 8
-  %3924 = icmp eq i64 %3923, 0
-  br i1 %3924, label %3925, label %3928
-3925:
-  %3926 = cmpxchg ptr %3922, i64 0, i64 %3921 acq_rel acquire, align 8
-  %3927 = extractvalue { i64, i1 } %3926, 1
-  br i1 %3927, label %4283, label %3928
-3928:
-  %3929 = add i64 %3894, 4
-  %3930 = inttoptr i64 %3929 to ptr
-  br label %3931
-3931:
-  %3932 = phi i64 [ %3898, %3928 ], [ %4257, %4256 ]
-  %3933 = inttoptr i64 %3932 to ptr
-  %3934 = load atomic i64, ptr %3933 acquire, align 8
-  %3935 = load i64, ptr %47, align 8
-  %3936 = sub nsw i64 %3932, %3935
-  %3937 = lshr i64 %3936, 3
-  %3938 = trunc i64 %3937 to i32
-  store i32 %3938, ptr %3930, align 4
-  %3939 = icmp eq i64 %3934, 0
-  br i1 %3939, label %3940, label %3959
-3940:
-  %3941 = phi i64 [ %3932, %3931 ], [ %4275, %4267 ]
-  %3942 = phi ptr [ %3933, %3931 ], [ %4276, %4267 ]
-  %3943 = cmpxchg ptr %3942, i64 0, i64 %3921 acq_rel acquire, align 8
-  %3944 = extractvalue { i64, i1 } %3943, 1
-  br i1 %3944, label %3945, label %4256
+  %3902 = sub nsw i64 %3896, %3901
+  %3903 = lshr i64 %3902, 3
+  %3904 = trunc i64 %3903 to i32
+  store i32 %3904, ptr %3894, align 4
+  %3905 = icmp eq i64 %3899, 0
+  br i1 %3905, label %3906, label %3923
+3906:
+  %3907 = cmpxchg ptr %3897, i64 0, i64 %3885 acq_rel acquire, align 8
+  %3908 = extractvalue { i64, i1 } %3907, 1
+  br i1 %3908, label %3909, label %4216
+3909:
+  %3910 = load i64, ptr %47, align 8
+  %3911 = load i64, ptr %48, align 8
+  %3912 = sub nsw i64 64, %3911
+  %3913 = lshr i64 %3885, %3912
+  %3914 = shl i64 %3913, 6
+  %3915 = add i64 %3910, %3914
+  %3916 = sub i64 %3896, %3915
+  %3917 = shl i64 64, %3911
+  %3918 = add nsw i64 %3917, -1
+  %3919 = and i64 %3916, %3918
+  %3920 = ashr i64 %3919, 6
+  %3921 = load i64, ptr %62, align 8
+  %3922 = tail call i64 @llvm.smax.i64(i64 %3920, i64 %3921)
+  store i64 %3922, ptr %62, align 8
+  br label %4235
+3923:
+  %3924 = xor i64 %3899, %3885
+  %3925 = icmp ult i64 %3924, 4294967296
+  br i1 %3925, label %3926, label %4226
+3926:
+  %3927 = load i64, ptr %55, align 8
+  %3928 = load i64, ptr %1, align 8
+  %3929 = shl i64 %3928, 3
+  %3930 = add i64 %3929, 8
+  %3931 = add nsw i64 %3900, -4026531841
+  %3932 = mul nsw i64 %3930, %3931
+  %3933 = add nsw i64 %3932, %3927
+  %3934 = icmp samesign ult i64 %3900, 4026531841
+  br i1 %3934, label %3935, label %4105
+3935:
+  %3936 = add nsw i64 %3900, -1
+  %3937 = load i64, ptr %52, align 8
+  %3938 = icmp sgt i64 %3900, %3937
+  br i1 %3938, label %3939, label %4044
+3939:
+  %3940 = load i64, ptr %29, align 8
+  %3941 = mul nsw i64 %3929, %3936
+  %3942 = add nsw i64 %3940, %3941
+  %3943 = load i64, ptr %41, align 8
+  %3944 = icmp sgt i64 %3943, 3
+  br i1 %3944, label %3945, label %4016
 3945:
-  %3946 = load i64, ptr %47, align 8
-  %3947 = load i64, ptr %48, align 8
-  %3948 = sub nsw i64 64, %3947
-  %3949 = lshr i64 %3921, %3948
-  %3950 = shl i64 %3949, 6
-  %3951 = add i64 %3946, %3950
-  %3952 = sub i64 %3941, %3951
-  %3953 = shl i64 64, %3947
-  %3954 = add nsw i64 %3953, -1
-  %3955 = and i64 %3952, %3954
-  %3956 = ashr i64 %3955, 6
-  %3957 = load i64, ptr %62, align 8
-  %3958 = tail call i64 @llvm.smax.i64(i64 %3956, i64 %3957)
-  store i64 %3958, ptr %62, align 8
-  br label %4283
-3959:
-  %3960 = phi i64 [ %4277, %4267 ], [ %3934, %3931 ]
-  %3961 = phi ptr [ %4276, %4267 ], [ %3933, %3931 ]
-  %3962 = phi i64 [ %4275, %4267 ], [ %3932, %3931 ]
-  %3963 = and i64 %3960, 4294967295
-  %3964 = xor i64 %3960, %3921
-  %3965 = icmp ult i64 %3964, 4294967296
-  br i1 %3965, label %3966, label %4267
-3966:
-  %3967 = load i64, ptr %55, align 8
-  %3968 = load i64, ptr %1, align 8
-  %3969 = shl i64 %3968, 3
-  %3970 = add i64 %3969, 8
-  %3971 = add nsw i64 %3963, -4026531841
-  %3972 = mul nsw i64 %3970, %3971
-  %3973 = add nsw i64 %3972, %3967
-  %3974 = icmp samesign ult i64 %3963, 4026531841
-  br i1 %3974, label %3975, label %4145
-3975:
-  %3976 = add nsw i64 %3963, -1
-  %3977 = load i64, ptr %52, align 8
-  %3978 = icmp sgt i64 %3963, %3977
-  br i1 %3978, label %3979, label %4084
-3979:
-  %3980 = load i64, ptr %29, align 8
-  %3981 = mul nsw i64 %3969, %3976
-  %3982 = add nsw i64 %3980, %3981
-  %3983 = load i64, ptr %41, align 8
-  %3984 = icmp sgt i64 %3983, 3
-  br i1 %3984, label %3985, label %4056
-3985:
-  %3986 = tail call i64 @llvm.usub.sat.i64(i64 %3983, i64 12)
-  %3987 = icmp samesign ult i64 %3983, 13
-  br i1 %3987, label %4021, label %3988
-3988:
-  %3989 = phi i64 [ %4019, %3988 ], [ 0, %3985 ]
-  %3990 = phi i64 [ %4018, %3988 ], [ 0, %3985 ]
-  %3991 = shl nsw i64 %3989, 3
-  %3992 = add nsw i64 %3991, %3982
-  %3993 = add nsw i64 %3991, %3911
-  %3994 = inttoptr i64 %3992 to ptr
-  %3995 = load <4 x i64>, ptr %3994, align 8
-  %3996 = add i64 %3992, 32
+  %3946 = tail call i64 @llvm.usub.sat.i64(i64 %3943, i64 12)
+  %3947 = icmp samesign ult i64 %3943, 13
+  br i1 %3947, label %3981, label %3948
+3948:
+  %3949 = phi i64 [ %3978, %3948 ], [ 0, %3945 ]
+  %3950 = phi i64 [ %3979, %3948 ], [ 0, %3945 ]
+  %3951 = shl nsw i64 %3950, 3
+  %3952 = add nsw i64 %3951, %3942
+  %3953 = add nsw i64 %3951, %3875
+  %3954 = inttoptr i64 %3952 to ptr
+  %3955 = load <4 x i64>, ptr %3954, align 8
+  %3956 = add i64 %3952, 32
+  %3957 = inttoptr i64 %3956 to ptr
+  %3958 = load <4 x i64>, ptr %3957, align 8
+  %3959 = add i64 %3952, 64
+  %3960 = inttoptr i64 %3959 to ptr
+  %3961 = load <4 x i64>, ptr %3960, align 8
+  %3962 = inttoptr i64 %3953 to ptr
+  %3963 = load <4 x i64>, ptr %3962, align 8
+  %3964 = add i64 %3953, 32
+  %3965 = inttoptr i64 %3964 to ptr
+  %3966 = load <4 x i64>, ptr %3965, align 8
+  %3967 = add i64 %3953, 64
+  %3968 = inttoptr i64 %3967 to ptr
+  %3969 = load <4 x i64>, ptr %3968, align 8
+  %3970 = icmp ne <4 x i64> %3955, %3963
+  %3971 = icmp ne <4 x i64> %3958, %3966
+  %3972 = or <4 x i1> %3970, %3971
+  %3973 = icmp ne <4 x i64> %3961, %3969
+  %3974 = or <4 x i1> %3972, %3973
+  %3975 = bitcast <4 x i1> %3974 to i4
+  %3976 = icmp ne i4 %3975, 0
+  %3977 = zext i1 %3976 to i64
+  %3978 = or i64 %3949, %3977
+  %3979 = add nuw nsw i64 %3950, 12
+  %3980 = icmp slt i64 %3979, %3946
+  br i1 %3980, label %3948, label %3981
+3981:
+  %3982 = phi i64 [ 0, %3945 ], [ %3978, %3948 ]
+  %3983 = shl nsw i64 %3946, 3
+  %3984 = add nsw i64 %3983, %3942
+  %3985 = add nsw i64 %3983, %3875
+  %3986 = sub nsw i64 %3943, %3946
+  %3987 = add nsw i64 %3986, -4
+  %3988 = inttoptr i64 %3984 to ptr
+  %3989 = load <4 x i64>, ptr %3988, align 8
+  %3990 = shl i64 %3987, 2
+  %3991 = and i64 %3990, -8
+  %3992 = add i64 %3991, %3984
+  %3993 = inttoptr i64 %3992 to ptr
+  %3994 = load <4 x i64>, ptr %3993, align 8
+  %3995 = shl i64 %3987, 3
+  %3996 = add i64 %3995, %3984
   %3997 = inttoptr i64 %3996 to ptr
   %3998 = load <4 x i64>, ptr %3997, align 8
-  %3999 = add i64 %3992, 64
-  %4000 = inttoptr i64 %3999 to ptr
-  %4001 = load <4 x i64>, ptr %4000, align 8
-  %4002 = inttoptr i64 %3993 to ptr
+  %3999 = inttoptr i64 %3985 to ptr
+  %4000 = load <4 x i64>, ptr %3999, align 8
+  %4001 = add i64 %3991, %3985
+  %4002 = inttoptr i64 %4001 to ptr
   %4003 = load <4 x i64>, ptr %4002, align 8
-  %4004 = add i64 %3993, 32
+  %4004 = add i64 %3995, %3985
   %4005 = inttoptr i64 %4004 to ptr
   %4006 = load <4 x i64>, ptr %4005, align 8
-  %4007 = add i64 %3993, 64
-  %4008 = inttoptr i64 %4007 to ptr
-  %4009 = load <4 x i64>, ptr %4008, align 8
-  %4010 = icmp ne <4 x i64> %3995, %4003
-  %4011 = icmp ne <4 x i64> %3998, %4006
-  %4012 = or <4 x i1> %4010, %4011
-  %4013 = icmp ne <4 x i64> %4001, %4009
-  %4014 = or <4 x i1> %4012, %4013
-  %4015 = bitcast <4 x i1> %4014 to i4
-  %4016 = icmp ne i4 %4015, 0
-  %4017 = zext i1 %4016 to i64
-  %4018 = or i64 %3990, %4017
-  %4019 = add nuw nsw i64 %3989, 12
-  %4020 = icmp slt i64 %4019, %3986
-  br i1 %4020, label %3988, label %4021
-4021:
-  %4022 = phi i64 [ 0, %3985 ], [ %4018, %3988 ]
-  %4023 = shl nsw i64 %3986, 3
-  %4024 = add nsw i64 %4023, %3982
-  %4025 = add nsw i64 %4023, %3911
-  %4026 = sub nsw i64 %3983, %3986
-  %4027 = add nsw i64 %4026, -4
-  %4028 = inttoptr i64 %4024 to ptr
-  %4029 = load <4 x i64>, ptr %4028, align 8
-  %4030 = shl i64 %4027, 2
-  %4031 = and i64 %4030, -8
-  %4032 = add i64 %4031, %4024
+  %4007 = icmp ne <4 x i64> %3989, %4000
+  %4008 = icmp ne <4 x i64> %3994, %4003
+  %4009 = or <4 x i1> %4007, %4008
+  %4010 = icmp ne <4 x i64> %3998, %4006
+  %4011 = or <4 x i1> %4009, %4010
+  %4012 = bitcast <4 x i1> %4011 to i4
+  %4013 = icmp ne i4 %4012, 0
+  %4014 = zext i1 %4013 to i64
+  %4015 = or i64 %3982, %4014
+  br label %4041
+4016:
+  %4017 = and i64 %3943, 2
+  %4018 = icmp eq i64 %4017, 0
+  br i1 %4018, label %4026, label %4019
+4019:
+  %4020 = inttoptr i64 %3942 to ptr
+  %4021 = load <2 x i64>, ptr %4020, align 8
+  %4022 = load <2 x i64>, ptr %3878, align 8
+  %4023 = icmp ne <2 x i64> %4021, %4022
+  %4024 = bitcast <2 x i1> %4023 to i2
+  %4025 = zext i2 %4024 to i64
+  br label %4026
+4026:
+  %4027 = phi i64 [ 16, %4019 ], [ 0, %4016 ]
+  %4028 = phi i64 [ %4025, %4019 ], [ 0, %4016 ]
+  %4029 = and i64 %3943, 1
+  %4030 = icmp eq i64 %4029, 0
+  br i1 %4030, label %4041, label %4031
+4031:
+  %4032 = add i64 %4027, %3942
   %4033 = inttoptr i64 %4032 to ptr
-  %4034 = load <4 x i64>, ptr %4033, align 8
-  %4035 = shl i64 %4027, 3
-  %4036 = add i64 %4035, %4024
-  %4037 = inttoptr i64 %4036 to ptr
-  %4038 = load <4 x i64>, ptr %4037, align 8
-  %4039 = inttoptr i64 %4025 to ptr
-  %4040 = load <4 x i64>, ptr %4039, align 8
-  %4041 = add i64 %4031, %4025
-  %4042 = inttoptr i64 %4041 to ptr
-  %4043 = load <4 x i64>, ptr %4042, align 8
-  %4044 = add i64 %4035, %4025
-  %4045 = inttoptr i64 %4044 to ptr
-  %4046 = load <4 x i64>, ptr %4045, align 8
-  %4047 = icmp ne <4 x i64> %4029, %4040
-  %4048 = icmp ne <4 x i64> %4034, %4043
-  %4049 = or <4 x i1> %4047, %4048
-  %4050 = icmp ne <4 x i64> %4038, %4046
-  %4051 = or <4 x i1> %4049, %4050
-  %4052 = bitcast <4 x i1> %4051 to i4
-  %4053 = icmp ne i4 %4052, 0
-  %4054 = zext i1 %4053 to i64
-  %4055 = or i64 %4022, %4054
-  br label %4081
-4056:
-  %4057 = and i64 %3983, 2
-  %4058 = icmp eq i64 %4057, 0
-  br i1 %4058, label %4066, label %4059
-4059:
-  %4060 = inttoptr i64 %3982 to ptr
-  %4061 = load <2 x i64>, ptr %4060, align 8
-  %4062 = load <2 x i64>, ptr %3914, align 8
-  %4063 = icmp ne <2 x i64> %4061, %4062
-  %4064 = bitcast <2 x i1> %4063 to i2
-  %4065 = zext i2 %4064 to i64
-  br label %4066
-4066:
-  %4067 = phi i64 [ 16, %4059 ], [ 0, %4056 ]
-  %4068 = phi i64 [ %4065, %4059 ], [ 0, %4056 ]
-  %4069 = and i64 %3983, 1
-  %4070 = icmp eq i64 %4069, 0
-  br i1 %4070, label %4081, label %4071
+  %4034 = load i64, ptr %4033, align 8
+  %4035 = add i64 %4027, %3875
+  %4036 = inttoptr i64 %4035 to ptr
+  %4037 = load i64, ptr %4036, align 8
+  %4038 = icmp ne i64 %4034, %4037
+  %4039 = zext i1 %4038 to i64
+  %4040 = or i64 %4028, %4039
+  br label %4041
+4041:
+  %4042 = phi i64 [ %4015, %3981 ], [ %4040, %4031 ], [ %4028, %4026 ]
+  %4043 = icmp eq i64 %4042, 0
+  br i1 %4043, label %4250, label %4226
+4044:
+  %4045 = load i64, ptr %57, align 8
+  %4046 = add nsw i64 %4045, 1
+  store i64 %4046, ptr %57, align 8
+  %4047 = load i64, ptr %56, align 8
+  %4048 = load i64, ptr %41, align 8
+  %4049 = inttoptr i64 %4047 to ptr
+  %4050 = load i64, ptr %4049, align 8
+  %4051 = ashr i64 %3936, %4050
+  %4052 = shl nsw i64 %4051, 3
+  %4053 = add i64 %4047, 16
+  %4054 = add i64 %4053, %4052
+  %4055 = inttoptr i64 %4054 to ptr
+  %4056 = load i64, ptr %4055, align 8
+  %4057 = add i64 %4056, 8
+  %4058 = inttoptr i64 %4057 to ptr
+  %4059 = load i64, ptr %4058, align 8
+  %4060 = add nsw i64 %4059, %4056
+  %4061 = shl nsw i64 -1, %4050
+  %4062 = xor i64 %4061, -1
+  %4063 = and i64 %3936, %4062
+  %4064 = inttoptr i64 %4056 to ptr
+  %4065 = load i64, ptr %4064, align 8
+  %4066 = mul nsw i64 %4065, %4063
+  %4067 = add nsw i64 %4060, %4066
+  %4068 = icmp slt i64 %4048, 1
+  br i1 %4068, label %4250, label %4069
+4069:
+  %4070 = add i64 %4056, 16
+  br label %4071
 4071:
-  %4072 = add i64 %4067, %3982
-  %4073 = inttoptr i64 %4072 to ptr
-  %4074 = load i64, ptr %4073, align 8
-  %4075 = add i64 %4067, %3911
-  %4076 = inttoptr i64 %4075 to ptr
-  %4077 = load i64, ptr %4076, align 8
-  %4078 = icmp ne i64 %4074, %4077
-  %4079 = zext i1 %4078 to i64
-  %4080 = or i64 %4068, %4079
-  br label %4081
-4081:
-  %4082 = phi i64 [ %4055, %4021 ], [ %4080, %4071 ], [ %4068, %4066 ]
-  %4083 = icmp eq i64 %4082, 0
-  br i1 %4083, label %4295, label %4267
-4084:
-  %4085 = load i64, ptr %57, align 8
-  %4086 = add nsw i64 %4085, 1
-  store i64 %4086, ptr %57, align 8
-  %4087 = load i64, ptr %56, align 8
-  %4088 = load i64, ptr %41, align 8
-  %4089 = inttoptr i64 %4087 to ptr
-  %4090 = load i64, ptr %4089, align 8
-  %4091 = ashr i64 %3976, %4090
-  %4092 = shl nsw i64 %4091, 3
-  %4093 = add i64 %4087, 16
-  %4094 = add i64 %4093, %4092
+  %4072 = phi i64 [ 0, %4069 ], [ %4101, %4071 ]
+  %4073 = phi i64 [ 0, %4069 ], [ %4074, %4071 ]
+  %4074 = add nuw nsw i64 %4073, 1
+  %4075 = shl i64 %4073, 3
+  %4076 = add i64 %4070, %4075
+  %4077 = inttoptr i64 %4076 to ptr
+  %4078 = load i64, ptr %4077, align 8
+  %4079 = and i64 %4078, 15
+  %4080 = lshr i64 %4078, 4
+  %4081 = lshr i64 %4078, 7
+  %4082 = and i64 %4081, 33554431
+  %4083 = add nsw i64 %4067, %4082
+  %4084 = inttoptr i64 %4083 to ptr
+  %4085 = load i64, ptr %4084, align 1
+  %4086 = and i64 %4080, 7
+  %4087 = ashr i64 %4085, %4086
+  %4088 = shl nsw i64 -1, %4079
+  %4089 = xor i64 %4088, -1
+  %4090 = and i64 %4087, %4089
+  %4091 = ashr i64 %4078, 32
+  %4092 = add nsw i64 %4090, %4091
+  %4093 = shl nsw i64 %4092, 3
+  %4094 = add i64 %4093, %4056
   %4095 = inttoptr i64 %4094 to ptr
   %4096 = load i64, ptr %4095, align 8
-  %4097 = add i64 %4096, 8
+  %4097 = add i64 %4075, %3875
   %4098 = inttoptr i64 %4097 to ptr
   %4099 = load i64, ptr %4098, align 8
-  %4100 = add nsw i64 %4099, %4096
-  %4101 = shl nsw i64 -1, %4090
-  %4102 = xor i64 %4101, -1
-  %4103 = and i64 %3976, %4102
-  %4104 = inttoptr i64 %4096 to ptr
-  %4105 = load i64, ptr %4104, align 8
-  %4106 = mul nsw i64 %4105, %4103
-  %4107 = add nsw i64 %4100, %4106
-  %4108 = icmp slt i64 %4088, 1
-  br i1 %4108, label %4295, label %4109
+  %4100 = xor i64 %4099, %4096
+  %4101 = or i64 %4100, %4072
+  %4102 = icmp eq i64 %4074, %4048
+  br i1 %4102, label %4103, label %4071
+4103:
+  %4104 = icmp eq i64 %4101, 0
+  br i1 %4104, label %4250, label %4226
+4105:
+  %4106 = add nsw i64 %3933, 8
+  %4107 = load i64, ptr %41, align 8
+  %4108 = icmp sgt i64 %4107, 3
+  br i1 %4108, label %4109, label %4180
 4109:
-  %4110 = add i64 %4096, 16
-  br label %4111
-4111:
-  %4112 = phi i64 [ 0, %4109 ], [ %4141, %4111 ]
-  %4113 = phi i64 [ 0, %4109 ], [ %4114, %4111 ]
-  %4114 = add nuw nsw i64 %4113, 1
-  %4115 = shl i64 %4113, 3
-  %4116 = add i64 %4110, %4115
-  %4117 = inttoptr i64 %4116 to ptr
-  %4118 = load i64, ptr %4117, align 8
-  %4119 = and i64 %4118, 15
-  %4120 = lshr i64 %4118, 4
-  %4121 = lshr i64 %4118, 7
-  %4122 = and i64 %4121, 33554431
-  %4123 = add nsw i64 %4107, %4122
+  %4110 = tail call i64 @llvm.usub.sat.i64(i64 %4107, i64 12)
+  %4111 = icmp samesign ult i64 %4107, 13
+  br i1 %4111, label %4145, label %4112
+4112:
+  %4113 = phi i64 [ %4142, %4112 ], [ 0, %4109 ]
+  %4114 = phi i64 [ %4143, %4112 ], [ 0, %4109 ]
+  %4115 = shl nsw i64 %4114, 3
+  %4116 = add nsw i64 %4115, %4106
+  %4117 = add nsw i64 %4115, %3875
+  %4118 = inttoptr i64 %4116 to ptr
+  %4119 = load <4 x i64>, ptr %4118, align 8
+  %4120 = add i64 %4116, 32
+  %4121 = inttoptr i64 %4120 to ptr
+  %4122 = load <4 x i64>, ptr %4121, align 8
+  %4123 = add i64 %4116, 64
   %4124 = inttoptr i64 %4123 to ptr
-  %4125 = load i64, ptr %4124, align 1
-  %4126 = and i64 %4120, 7
-  %4127 = ashr i64 %4125, %4126
-  %4128 = shl nsw i64 -1, %4119
-  %4129 = xor i64 %4128, -1
-  %4130 = and i64 %4127, %4129
-  %4131 = ashr i64 %4118, 32
-  %4132 = add nsw i64 %4130, %4131
-  %4133 = shl nsw i64 %4132, 3
-  %4134 = add i64 %4133, %4096
-  %4135 = inttoptr i64 %4134 to ptr
-  %4136 = load i64, ptr %4135, align 8
-  %4137 = add i64 %4115, %3911
-  %4138 = inttoptr i64 %4137 to ptr
-  %4139 = load i64, ptr %4138, align 8
-  %4140 = xor i64 %4139, %4136
-  %4141 = or i64 %4140, %4112
-  %4142 = icmp eq i64 %4114, %4088
-  br i1 %4142, label %4143, label %4111
-4143:
-  %4144 = icmp eq i64 %4141, 0
-  br i1 %4144, label %4295, label %4267
+  %4125 = load <4 x i64>, ptr %4124, align 8
+  %4126 = inttoptr i64 %4117 to ptr
+  %4127 = load <4 x i64>, ptr %4126, align 8
+  %4128 = add i64 %4117, 32
+  %4129 = inttoptr i64 %4128 to ptr
+  %4130 = load <4 x i64>, ptr %4129, align 8
+  %4131 = add i64 %4117, 64
+  %4132 = inttoptr i64 %4131 to ptr
+  %4133 = load <4 x i64>, ptr %4132, align 8
+  %4134 = icmp ne <4 x i64> %4119, %4127
+  %4135 = icmp ne <4 x i64> %4122, %4130
+  %4136 = or <4 x i1> %4134, %4135
+  %4137 = icmp ne <4 x i64> %4125, %4133
+  %4138 = or <4 x i1> %4136, %4137
+  %4139 = bitcast <4 x i1> %4138 to i4
+  %4140 = icmp ne i4 %4139, 0
+  %4141 = zext i1 %4140 to i64
+  %4142 = or i64 %4113, %4141
+  %4143 = add nuw nsw i64 %4114, 12
+  %4144 = icmp slt i64 %4143, %4110
+  br i1 %4144, label %4112, label %4145
 4145:
-  %4146 = add nsw i64 %3973, 8
-  %4147 = load i64, ptr %41, align 8
-  %4148 = icmp sgt i64 %4147, 3
-  br i1 %4148, label %4149, label %4220
-4149:
-  %4150 = tail call i64 @llvm.usub.sat.i64(i64 %4147, i64 12)
-  %4151 = icmp samesign ult i64 %4147, 13
-  br i1 %4151, label %4185, label %4152
-4152:
-  %4153 = phi i64 [ %4183, %4152 ], [ 0, %4149 ]
-  %4154 = phi i64 [ %4182, %4152 ], [ 0, %4149 ]
-  %4155 = shl nsw i64 %4153, 3
-  %4156 = add nsw i64 %4155, %4146
-  %4157 = add nsw i64 %4155, %3911
-  %4158 = inttoptr i64 %4156 to ptr
-  %4159 = load <4 x i64>, ptr %4158, align 8
-  %4160 = add i64 %4156, 32
+  %4146 = phi i64 [ 0, %4109 ], [ %4142, %4112 ]
+  %4147 = shl nsw i64 %4110, 3
+  %4148 = add nsw i64 %4147, %4106
+  %4149 = add nsw i64 %4147, %3875
+  %4150 = sub nsw i64 %4107, %4110
+  %4151 = add nsw i64 %4150, -4
+  %4152 = inttoptr i64 %4148 to ptr
+  %4153 = load <4 x i64>, ptr %4152, align 8
+  %4154 = shl i64 %4151, 2
+  %4155 = and i64 %4154, -8
+  %4156 = add i64 %4155, %4148
+  %4157 = inttoptr i64 %4156 to ptr
+  %4158 = load <4 x i64>, ptr %4157, align 8
+  %4159 = shl i64 %4151, 3
+  %4160 = add i64 %4159, %4148
   %4161 = inttoptr i64 %4160 to ptr
   %4162 = load <4 x i64>, ptr %4161, align 8
-  %4163 = add i64 %4156, 64
-  %4164 = inttoptr i64 %4163 to ptr
-  %4165 = load <4 x i64>, ptr %4164, align 8
-  %4166 = inttoptr i64 %4157 to ptr
+  %4163 = inttoptr i64 %4149 to ptr
+  %4164 = load <4 x i64>, ptr %4163, align 8
+  %4165 = add i64 %4155, %4149
+  %4166 = inttoptr i64 %4165 to ptr
   %4167 = load <4 x i64>, ptr %4166, align 8
-  %4168 = add i64 %4157, 32
+  %4168 = add i64 %4159, %4149
   %4169 = inttoptr i64 %4168 to ptr
   %4170 = load <4 x i64>, ptr %4169, align 8
-  %4171 = add i64 %4157, 64
-  %4172 = inttoptr i64 %4171 to ptr
-  %4173 = load <4 x i64>, ptr %4172, align 8
-  %4174 = icmp ne <4 x i64> %4159, %4167
-  %4175 = icmp ne <4 x i64> %4162, %4170
-  %4176 = or <4 x i1> %4174, %4175
-  %4177 = icmp ne <4 x i64> %4165, %4173
-  %4178 = or <4 x i1> %4176, %4177
-  %4179 = bitcast <4 x i1> %4178 to i4
-  %4180 = icmp ne i4 %4179, 0
-  %4181 = zext i1 %4180 to i64
-  %4182 = or i64 %4154, %4181
-  %4183 = add nuw nsw i64 %4153, 12
-  %4184 = icmp slt i64 %4183, %4150
-  br i1 %4184, label %4152, label %4185
-4185:
-  %4186 = phi i64 [ 0, %4149 ], [ %4182, %4152 ]
-  %4187 = shl nsw i64 %4150, 3
-  %4188 = add nsw i64 %4187, %4146
-  %4189 = add nsw i64 %4187, %3911
-  %4190 = sub nsw i64 %4147, %4150
-  %4191 = add nsw i64 %4190, -4
-  %4192 = inttoptr i64 %4188 to ptr
-  %4193 = load <4 x i64>, ptr %4192, align 8
-  %4194 = shl i64 %4191, 2
-  %4195 = and i64 %4194, -8
-  %4196 = add i64 %4195, %4188
+  %4171 = icmp ne <4 x i64> %4153, %4164
+  %4172 = icmp ne <4 x i64> %4158, %4167
+  %4173 = or <4 x i1> %4171, %4172
+  %4174 = icmp ne <4 x i64> %4162, %4170
+  %4175 = or <4 x i1> %4173, %4174
+  %4176 = bitcast <4 x i1> %4175 to i4
+  %4177 = icmp ne i4 %4176, 0
+  %4178 = zext i1 %4177 to i64
+  %4179 = or i64 %4146, %4178
+  br label %4205
+4180:
+  %4181 = and i64 %4107, 2
+  %4182 = icmp eq i64 %4181, 0
+  br i1 %4182, label %4190, label %4183
+4183:
+  %4184 = inttoptr i64 %4106 to ptr
+  %4185 = load <2 x i64>, ptr %4184, align 8
+  %4186 = load <2 x i64>, ptr %3878, align 8
+  %4187 = icmp ne <2 x i64> %4185, %4186
+  %4188 = bitcast <2 x i1> %4187 to i2
+  %4189 = zext i2 %4188 to i64
+  br label %4190
+4190:
+  %4191 = phi i64 [ 16, %4183 ], [ 0, %4180 ]
+  %4192 = phi i64 [ %4189, %4183 ], [ 0, %4180 ]
+  %4193 = and i64 %4107, 1
+  %4194 = icmp eq i64 %4193, 0
+  br i1 %4194, label %4205, label %4195
+4195:
+  %4196 = add i64 %4191, %4106
   %4197 = inttoptr i64 %4196 to ptr
-  %4198 = load <4 x i64>, ptr %4197, align 8
-  %4199 = shl i64 %4191, 3
-  %4200 = add i64 %4199, %4188
-  %4201 = inttoptr i64 %4200 to ptr
-  %4202 = load <4 x i64>, ptr %4201, align 8
-  %4203 = inttoptr i64 %4189 to ptr
-  %4204 = load <4 x i64>, ptr %4203, align 8
-  %4205 = add i64 %4195, %4189
-  %4206 = inttoptr i64 %4205 to ptr
-  %4207 = load <4 x i64>, ptr %4206, align 8
-  %4208 = add i64 %4199, %4189
-  %4209 = inttoptr i64 %4208 to ptr
-  %4210 = load <4 x i64>, ptr %4209, align 8
-  %4211 = icmp ne <4 x i64> %4193, %4204
-  %4212 = icmp ne <4 x i64> %4198, %4207
-  %4213 = or <4 x i1> %4211, %4212
-  %4214 = icmp ne <4 x i64> %4202, %4210
-  %4215 = or <4 x i1> %4213, %4214
-  %4216 = bitcast <4 x i1> %4215 to i4
-  %4217 = icmp ne i4 %4216, 0
-  %4218 = zext i1 %4217 to i64
-  %4219 = or i64 %4186, %4218
-  br label %4245
-4220:
-  %4221 = and i64 %4147, 2
-  %4222 = icmp eq i64 %4221, 0
-  br i1 %4222, label %4230, label %4223
-4223:
-  %4224 = inttoptr i64 %4146 to ptr
-  %4225 = load <2 x i64>, ptr %4224, align 8
-  %4226 = load <2 x i64>, ptr %3914, align 8
-  %4227 = icmp ne <2 x i64> %4225, %4226
-  %4228 = bitcast <2 x i1> %4227 to i2
-  %4229 = zext i2 %4228 to i64
-  br label %4230
-4230:
-  %4231 = phi i64 [ 16, %4223 ], [ 0, %4220 ]
-  %4232 = phi i64 [ %4229, %4223 ], [ 0, %4220 ]
-  %4233 = and i64 %4147, 1
-  %4234 = icmp eq i64 %4233, 0
-  br i1 %4234, label %4245, label %4235
+  %4198 = load i64, ptr %4197, align 8
+  %4199 = add i64 %4191, %3875
+  %4200 = inttoptr i64 %4199 to ptr
+  %4201 = load i64, ptr %4200, align 8
+  %4202 = icmp ne i64 %4198, %4201
+  %4203 = zext i1 %4202 to i64
+  %4204 = or i64 %4192, %4203
+  br label %4205
+4205:
+  %4206 = phi i64 [ %4179, %4145 ], [ %4204, %4195 ], [ %4192, %4190 ]
+  %4207 = icmp eq i64 %4206, 0
+  br i1 %4207, label %4208, label %4226
+4208:
+  %4209 = inttoptr i64 %3933 to ptr
+  %4210 = load i32, ptr %4209, align 4
+  %4211 = load i32, ptr %3872, align 4
+  %4212 = icmp ugt i32 %4210, %4211
+  br i1 %4212, label %4213, label %4250
+4213:
+  %4214 = cmpxchg ptr %3897, i64 %3899, i64 %3885 acq_rel acquire, align 8
+  %4215 = extractvalue { i64, i1 } %4214, 1
+  br i1 %4215, label %4217, label %4216
+4216:
+  br label %3898
+4217:
+  store i32 -1, ptr %4209, align 4
+  %4218 = load i64, ptr %61, align 8
+  %4219 = load i64, ptr %59, align 8
+  %4220 = lshr i64 %3931, %4219
+  %4221 = shl nuw nsw i64 %4220, 6
+  %4222 = add i64 %4218, 16
+  %4223 = add i64 %4222, %4221
+  %4224 = inttoptr i64 %4223 to ptr
+  %4225 = atomicrmw add ptr %4224, i64 1 acq_rel, align 8
+  br label %4235
+4226:
+  %4227 = load i64, ptr %47, align 8
+  %4228 = add nsw i64 %3896, 8
+  %4229 = sub i64 %4228, %4227
+  %4230 = load i64, ptr %48, align 8
+  %4231 = shl i64 64, %4230
+  %4232 = add nsw i64 %4231, -1
+  %4233 = and i64 %4232, %4229
+  %4234 = add nsw i64 %4233, %4227
+  br label %3895
 4235:
-  %4236 = add i64 %4231, %4146
-  %4237 = inttoptr i64 %4236 to ptr
-  %4238 = load i64, ptr %4237, align 8
-  %4239 = add i64 %4231, %3911
-  %4240 = inttoptr i64 %4239 to ptr
-  %4241 = load i64, ptr %4240, align 8
-  %4242 = icmp ne i64 %4238, %4241
-  %4243 = zext i1 %4242 to i64
-  %4244 = or i64 %4232, %4243
-  br label %4245
-4245:
-  %4246 = phi i64 [ %4219, %4185 ], [ %4244, %4235 ], [ %4232, %4230 ]
-  %4247 = icmp eq i64 %4246, 0
-  br i1 %4247, label %4248, label %4267
-4248:
-  %4249 = inttoptr i64 %3973 to ptr
-  %4250 = load i32, ptr %4249, align 4
-  %4251 = load i32, ptr %3908, align 4
-  %4252 = icmp ugt i32 %4250, %4251
-  br i1 %4252, label %4253, label %4295
+  %4236 = add nsw i64 %3850, 1
+  %4237 = and i64 %4236, %4261
+  %4238 = icmp eq i64 %4237, 0
+  br i1 %4238, label %4239, label %4250
+4239:
+  %4240 = load i64, ptr %61, align 8
+  %4241 = load i64, ptr %59, align 8
+  %4242 = ashr i64 %3850, %4241
+  %4243 = shl nsw i64 %4242, 6
+  %4244 = add i64 %4240, 8
+  %4245 = add i64 %4244, %4243
+  %4246 = inttoptr i64 %4245 to ptr
+  store i64 %2198, ptr %4246, align 8
+  br label %4250
+4247:
+  %4248 = phi i64 [ %2825, %4253 ], [ %2825, %3806 ], [ %3808, %3807 ]
+  %4249 = icmp sgt i64 %4248, -1
+  br i1 %4249, label %4311, label %4322
+4250:
+  %4251 = phi i64 [ -1, %4239 ], [ %4236, %4235 ], [ %3850, %4041 ], [ %3850, %4044 ], [ %3850, %4103 ], [ %3850, %4208 ]
+  %4252 = icmp eq i64 %3828, 0
+  br i1 %4252, label %3807, label %3822
 4253:
-  %4254 = cmpxchg ptr %3961, i64 %3960, i64 %3921 acq_rel acquire, align 8
-  %4255 = extractvalue { i64, i1 } %4254, 1
-  br i1 %4255, label %4258, label %4256
-4256:
-  %4257 = phi i64 [ %3962, %4253 ], [ %3941, %3940 ]
-  br label %3931
-4258:
-  store i32 -1, ptr %4249, align 4
-  %4259 = load i64, ptr %61, align 8
-  %4260 = load i64, ptr %59, align 8
-  %4261 = lshr i64 %3971, %4260
-  %4262 = shl nuw nsw i64 %4261, 6
-  %4263 = add i64 %4259, 16
-  %4264 = add i64 %4263, %4262
-  %4265 = inttoptr i64 %4264 to ptr
-  %4266 = atomicrmw add ptr %4265, i64 1 acq_rel, align 8
-  br label %4283
-4267:
-  %4268 = load i64, ptr %47, align 8
-  %4269 = add nsw i64 %3962, 8
-  %4270 = sub i64 %4269, %4268
-  %4271 = load i64, ptr %48, align 8
-  %4272 = shl i64 64, %4271
-  %4273 = add nsw i64 %4272, -1
-  %4274 = and i64 %4273, %4270
-  %4275 = add nsw i64 %4274, %4268
-  %4276 = inttoptr i64 %4275 to ptr
-  %4277 = load atomic i64, ptr %4276 acquire, align 8
-  %4278 = load i64, ptr %47, align 8
-  %4279 = sub nsw i64 %4275, %4278
-  %4280 = lshr i64 %4279, 3
-  %4281 = trunc i64 %4280 to i32
-  store i32 %4281, ptr %3930, align 4
-  %4282 = icmp eq i64 %4277, 0
-  br i1 %4282, label %3940, label %3959
-4283:
-  %4284 = add nsw i64 %3886, 1
-  %4285 = and i64 %4284, %4312
-  %4286 = icmp eq i64 %4285, 0
-  br i1 %4286, label %4287, label %4295
-4287:
-  %4288 = load i64, ptr %61, align 8
-  %4289 = load i64, ptr %59, align 8
-  %4290 = ashr i64 %3886, %4289
-  %4291 = shl nsw i64 %4290, 6
-  %4292 = add i64 %4288, 8
-  %4293 = add i64 %4292, %4291
-  %4294 = inttoptr i64 %4293 to ptr
-  store i64 %2202, ptr %4294, align 8
-  br label %4295
-4295:
-  %4296 = phi i64 [ -1, %4287 ], [ %4284, %4283 ], [ %3886, %4143 ], [ %3886, %4081 ], [ %3886, %4084 ], [ %3886, %4248 ]
-  %4297 = icmp eq i64 %3864, 0
-  br i1 %4297, label %4298, label %3858
-4298:
-  %4299 = phi i64 [ %3847, %3856 ], [ %3847, %3846 ], [ %4296, %4295 ]
-  %4300 = icmp sgt i64 %3848, 1
-  br i1 %4300, label %3846, label %4301
-4301:
-  %4302 = phi i64 [ %2840, %4304 ], [ %2840, %3845 ], [ %4299, %4298 ]
-  %4303 = icmp sgt i64 %4302, -1
-  br i1 %4303, label %4362, label %4373
-4304:
-  %4305 = urem i64 %2841, 60
-  %4306 = icmp ne i64 %4305, 0
-  %4307 = udiv i64 %2841, 60
-  %4308 = zext i1 %4306 to i64
-  %4309 = add nuw nsw i64 %4307, %4308
-  %4310 = icmp eq i64 %4309, 0
-  br i1 %4310, label %4301, label %4311
+  %4254 = urem i64 %2826, 60
+  %4255 = icmp ne i64 %4254, 0
+  %4256 = udiv i64 %2826, 60
+  %4257 = zext i1 %4255 to i64
+  %4258 = add nuw nsw i64 %4256, %4257
+  %4259 = icmp eq i64 %4258, 0
+  br i1 %4259, label %4247, label %4260
+4260:
+  %4261 = add nsw i64 %2198, -1
+  br label %3810
+4262:
+  %4263 = phi i64 [ %4309, %4262 ], [ 0, %3810 ]
+  %4264 = phi i64 [ %4266, %4262 ], [ %3818, %3810 ]
+  %4265 = phi i64 [ %4267, %4262 ], [ %3813, %3810 ]
+  %4266 = add nsw i64 %4264, -1
+  %4267 = add i64 %4265, 1
+  %4268 = shl i64 %4265, 3
+  %4269 = add i64 %4268, %2195
+  %4270 = inttoptr i64 %4269 to ptr
+  %4271 = load i64, ptr %4270, align 8
+  %4272 = and i64 %4271, -2
+  %4273 = shl i64 %4265, 2
+  %4274 = add i64 %4273, %2194
+  %4275 = inttoptr i64 %4274 to ptr
+  %4276 = load i32, ptr %4275, align 4
+  %4277 = shl i64 %4271, 3
+  %4278 = and i64 %4277, 8
+  %4279 = sub nsw i64 %4272, %4278
+  %4280 = inttoptr i64 %4279 to ptr
+  %4281 = load i32, ptr %4280, align 4
+  %4282 = icmp ult i32 %4276, %4281
+  %4283 = and i64 %4271, 1
+  %4284 = select i1 %4282, i64 %4283, i64 0
+  %4285 = icmp eq i64 %4272, %2192
+  %4286 = mul nsw i64 %4265, 24
+  %4287 = add nsw i64 %4286, %2193
+  %4288 = inttoptr i64 %4272 to ptr
+  %4289 = load <2 x i64>, ptr %4288, align 8
+  %4290 = inttoptr i64 %4287 to ptr
+  %4291 = load <2 x i64>, ptr %4290, align 8
+  %4292 = icmp ne <2 x i64> %4289, %4291
+  %4293 = bitcast <2 x i1> %4292 to i2
+  %4294 = add i64 %4272, 16
+  %4295 = inttoptr i64 %4294 to ptr
+  %4296 = load i64, ptr %4295, align 8
+  %4297 = add i64 %4287, 16
+  %4298 = inttoptr i64 %4297 to ptr
+  %4299 = load i64, ptr %4298, align 8
+  %4300 = icmp ne i64 %4296, %4299
+  %4301 = zext i1 %4300 to i2
+  %4302 = or i2 %4301, %4293
+  %4303 = icmp ne i2 %4302, 0
+  %4304 = or i1 %4285, %4303
+  %4305 = zext i1 %4304 to i64
+  %4306 = or i64 %4284, %4305
+  %4307 = sub nsw i64 %4265, %3813
+  %4308 = shl nuw i64 %4306, %4307
+  %4309 = or i64 %4308, %4263
+  %4310 = icmp samesign ugt i64 %4264, 1
+  br i1 %4310, label %4262, label %3820
 4311:
-  %4312 = add nsw i64 %2202, -1
-  br label %3846
-4313:
-  %4314 = phi i64 [ %4360, %4313 ], [ 0, %3846 ]
-  %4315 = phi i64 [ %4317, %4313 ], [ %3854, %3846 ]
-  %4316 = phi i64 [ %4318, %4313 ], [ %3849, %3846 ]
-  %4317 = add nsw i64 %4315, -1
-  %4318 = add i64 %4316, 1
-  %4319 = shl i64 %4316, 3
-  %4320 = add i64 %4319, %2199
+  %4312 = phi i64 [ %3752, %3751 ], [ %3264, %3263 ], [ %2764, %2763 ], [ %4248, %4247 ]
+  %4313 = load i64, ptr %61, align 8
+  %4314 = load i64, ptr %59, align 8
+  %4315 = lshr i64 %4312, %4314
+  %4316 = shl nsw i64 %4315, 6
+  %4317 = add nsw i64 %2198, -1
+  %4318 = and i64 %4312, %4317
+  %4319 = add i64 %4313, 8
+  %4320 = add i64 %4319, %4316
   %4321 = inttoptr i64 %4320 to ptr
-  %4322 = load i64, ptr %4321, align 8
-  %4323 = and i64 %4322, -2
-  %4324 = shl i64 %4316, 2
-  %4325 = add i64 %4324, %2198
-  %4326 = inttoptr i64 %4325 to ptr
-  %4327 = load i32, ptr %4326, align 4
-  %4328 = shl i64 %4322, 3
-  %4329 = and i64 %4328, 8
-  %4330 = sub nsw i64 %4323, %4329
-  %4331 = inttoptr i64 %4330 to ptr
-  %4332 = load i32, ptr %4331, align 4
-  %4333 = icmp ult i32 %4327, %4332
-  %4334 = and i64 %4322, 1
-  %4335 = select i1 %4333, i64 %4334, i64 0
-  %4336 = icmp eq i64 %4323, %2196
-  %4337 = mul nsw i64 %4316, 24
-  %4338 = add nsw i64 %4337, %2197
-  %4339 = inttoptr i64 %4323 to ptr
-  %4340 = load <2 x i64>, ptr %4339, align 8
-  %4341 = inttoptr i64 %4338 to ptr
-  %4342 = load <2 x i64>, ptr %4341, align 8
-  %4343 = icmp ne <2 x i64> %4340, %4342
-  %4344 = bitcast <2 x i1> %4343 to i2
-  %4345 = add i64 %4323, 16
-  %4346 = inttoptr i64 %4345 to ptr
-  %4347 = load i64, ptr %4346, align 8
-  %4348 = add i64 %4338, 16
-  %4349 = inttoptr i64 %4348 to ptr
-  %4350 = load i64, ptr %4349, align 8
-  %4351 = icmp ne i64 %4347, %4350
-  %4352 = zext i1 %4351 to i2
-  %4353 = or i2 %4352, %4344
-  %4354 = icmp ne i2 %4353, 0
-  %4355 = or i1 %4336, %4354
-  %4356 = zext i1 %4355 to i64
-  %4357 = or i64 %4335, %4356
-  %4358 = sub nsw i64 %4316, %3849
-  %4359 = shl nuw i64 %4357, %4358
-  %4360 = or i64 %4359, %4314
-  %4361 = icmp samesign ugt i64 %4315, 1
-  br i1 %4361, label %4313, label %3856
-4362:
-  %4363 = phi i64 [ %3794, %3793 ], [ %3294, %3293 ], [ %2783, %2782 ], [ %4302, %4301 ]
-  %4364 = load i64, ptr %61, align 8
-  %4365 = load i64, ptr %59, align 8
-  %4366 = lshr i64 %4363, %4365
-  %4367 = shl nsw i64 %4366, 6
-  %4368 = add nsw i64 %2202, -1
-  %4369 = and i64 %4363, %4368
-  %4370 = add i64 %4364, 8
-  %4371 = add i64 %4370, %4367
-  %4372 = inttoptr i64 %4371 to ptr
-  store i64 %4369, ptr %4372, align 8
-  br label %4373
-4373:
-  %4374 = phi i64 [ %3794, %3793 ], [ %2783, %2782 ], [ %3294, %3293 ], [ %4302, %4301 ], [ %4363, %4362 ]
-  store i64 %4374, ptr %18, align 8
-  %4375 = load i64, ptr %42, align 8
-  %4376 = icmp eq i64 %4375, 0
-  br i1 %4376, label %4619, label %4377
-4377:
-  %4378 = load i64, ptr %55, align 8
-  %4379 = load i64, ptr %6, align 8
-  %4380 = load i64, ptr %40, align 8
-  %4381 = inttoptr i64 %4375 to ptr
-  %4382 = load i64, ptr %4381, align 8
-  %4383 = add i64 %4375, 128
-  %4384 = inttoptr i64 %4383 to ptr
-  %4385 = atomicrmw add ptr %4384, i64 %4380 acq_rel, align 8
-  %4386 = add nsw i64 %4385, %4380
-  %4387 = sub nsw i64 %4379, %4382
-  %4388 = tail call i64 @llvm.smax.i64(i64 %4387, i64 %4386)
-  %4389 = add i64 %4375, 8
-  %4390 = inttoptr i64 %4389 to ptr
-  %4391 = load i64, ptr %4390, align 8
-  %4392 = icmp sgt i64 %4388, %4391
-  br i1 %4392, label %4619, label %4393
+  store i64 %4318, ptr %4321, align 8
+  br label %4322
+4322:
+  %4323 = phi i64 [ %3752, %3751 ], [ %2764, %2763 ], [ %3264, %3263 ], [ %4248, %4247 ], [ %4312, %4311 ]
+  store i64 %4323, ptr %18, align 8
+  %4324 = load i64, ptr %42, align 8
+  %4325 = icmp eq i64 %4324, 0
+  br i1 %4325, label %4559, label %4326
+4326:
+  %4327 = load i64, ptr %55, align 8
+  %4328 = load i64, ptr %6, align 8
+  %4329 = load i64, ptr %40, align 8
+  %4330 = inttoptr i64 %4324 to ptr
+  %4331 = load i64, ptr %4330, align 8
+  %4332 = add i64 %4324, 128
+  %4333 = inttoptr i64 %4332 to ptr
+  %4334 = atomicrmw add ptr %4333, i64 %4329 acq_rel, align 8
+  %4335 = add nsw i64 %4334, %4329
+  %4336 = sub nsw i64 %4328, %4331
+  %4337 = tail call i64 @llvm.smax.i64(i64 %4336, i64 %4335)
+  %4338 = add i64 %4324, 8
+  %4339 = inttoptr i64 %4338 to ptr
+  %4340 = load i64, ptr %4339, align 8
+  %4341 = icmp sgt i64 %4337, %4340
+  br i1 %4341, label %4559, label %4342
+4342:
+  %4343 = sub i64 %4328, %103
+  %4344 = icmp slt i64 %4343, 1
+  br i1 %4344, label %4534, label %4345
+4345:
+  %4346 = add i64 %4327, 8
+  %4347 = add i64 %4324, 16
+  %4348 = inttoptr i64 %4347 to ptr
+  %4349 = add i64 %4324, 24
+  %4350 = inttoptr i64 %4349 to ptr
+  %4351 = add i64 %4324, 32
+  %4352 = inttoptr i64 %4351 to ptr
+  br label %4538
+4353:
+  %4354 = phi i64 [ %4557, %4546 ], [ %4539, %4538 ]
+  %4355 = phi i64 [ %4556, %4546 ], [ %4540, %4538 ]
+  %4356 = load i64, ptr %28, align 8
+  %4357 = shl i64 %4354, 2
+  %4358 = add i64 %4356, %4357
+  %4359 = inttoptr i64 %4358 to ptr
+  %4360 = load i32, ptr %4359, align 4
+  %4361 = zext i32 %4360 to i64
+  %4362 = icmp eq i64 %4542, %4361
+  br i1 %4362, label %4363, label %4519
+4363:
+  %4364 = load i64, ptr %27, align 8
+  %4365 = load i64, ptr %1, align 8
+  %4366 = shl i64 %4354, 3
+  %4367 = mul i64 %4365, %4366
+  %4368 = add nsw i64 %4367, %4364
+  %4369 = load i64, ptr %44, align 8
+  %4370 = add i64 %4369, %4366
+  %4371 = inttoptr i64 %4370 to ptr
+  %4372 = load i64, ptr %4371, align 8
+  %4373 = load i64, ptr %51, align 8
+  %4374 = add i64 %4373, %4366
+  %4375 = inttoptr i64 %4374 to ptr
+  %4376 = load i64, ptr %4375, align 8
+  %4377 = inttoptr i64 %4376 to ptr
+  %4378 = load atomic i64, ptr %4377 acquire, align 8
+  %4379 = and i64 %4378, 4294967295
+  %4380 = icmp eq i64 %4379, 0
+  br i1 %4380, label %4546, label %4381
+4381:
+  %4382 = inttoptr i64 %4368 to ptr
+  br label %4383
+4383:
+  %4384 = phi i64 [ %4379, %4381 ], [ %4418, %4407 ]
+  %4385 = phi i64 [ %4378, %4381 ], [ %4417, %4407 ]
+  %4386 = phi i64 [ %4376, %4381 ], [ %4415, %4407 ]
+  %4387 = xor i64 %4385, %4372
+  %4388 = icmp ult i64 %4387, 4294967296
+  br i1 %4388, label %4389, label %4407
+4389:
+  %4390 = load i64, ptr %1, align 8
+  %4391 = shl nsw i64 %4390, 3
+  %4392 = icmp samesign ult i64 %4384, 4026531841
+  br i1 %4392, label %4393, label %4398
 4393:
-  %4394 = sub i64 %4379, %103
-  %4395 = icmp slt i64 %4394, 1
-  br i1 %4395, label %4595, label %4396
-4396:
-  %4397 = add i64 %4375, 16
-  %4398 = inttoptr i64 %4397 to ptr
-  %4399 = add i64 %4378, 8
-  %4400 = add i64 %4375, 24
-  %4401 = inttoptr i64 %4400 to ptr
-  %4402 = add i64 %4375, 32
-  %4403 = inttoptr i64 %4402 to ptr
-  %4404 = add i64 %4380, -1
-  br label %4599
-4405:
-  %4406 = load i64, ptr %28, align 8
-  %4407 = shl i64 %4600, 2
-  %4408 = add i64 %4406, %4407
-  %4409 = inttoptr i64 %4408 to ptr
-  %4410 = load i32, ptr %4409, align 4
-  %4411 = zext i32 %4410 to i64
-  %4412 = icmp eq i64 %4603, %4411
-  br i1 %4412, label %4413, label %4580
-4413:
-  %4414 = phi i64 [ %4617, %4571 ], [ %4601, %4405 ]
-  %4415 = phi i64 [ %4572, %4571 ], [ %4600, %4405 ]
-  %4416 = load i64, ptr %27, align 8
-  %4417 = load i64, ptr %1, align 8
-  %4418 = shl i64 %4415, 3
-  %4419 = mul i64 %4417, %4418
-  %4420 = add nsw i64 %4419, %4416
-  %4421 = load i64, ptr %44, align 8
-  %4422 = add i64 %4421, %4418
-  %4423 = inttoptr i64 %4422 to ptr
-  %4424 = load i64, ptr %4423, align 8
-  %4425 = load i64, ptr %51, align 8
-  %4426 = add i64 %4425, %4418
-  %4427 = inttoptr i64 %4426 to ptr
-  %4428 = load i64, ptr %4427, align 8
-  %4429 = inttoptr i64 %4428 to ptr
-  %4430 = load atomic i64, ptr %4429 acquire, align 8
-  %4431 = and i64 %4430, 4294967295
-  %4432 = icmp eq i64 %4431, 0
-  br i1 %4432, label %4607, label %4433
-4433:
-  %4434 = inttoptr i64 %4420 to ptr
-  br label %4435
-4435:
-  %4436 = phi i64 [ %4431, %4433 ], [ %4470, %4459 ]
-  %4437 = phi i64 [ %4430, %4433 ], [ %4469, %4459 ]
-  %4438 = phi i64 [ %4428, %4433 ], [ %4467, %4459 ]
-  %4439 = xor i64 %4437, %4424
-  %4440 = icmp ult i64 %4439, 4294967296
-  br i1 %4440, label %4441, label %4459
-4441:
-  %4442 = load i64, ptr %1, align 8
-  %4443 = shl nsw i64 %4442, 3
-  %4444 = icmp samesign ult i64 %4436, 4026531841
-  br i1 %4444, label %4445, label %4450
-4445:
-  %4446 = load i64, ptr %29, align 8
-  %4447 = add nsw i64 %4436, -1
-  %4448 = mul nsw i64 %4443, %4447
-  %4449 = add nsw i64 %4446, %4448
-  br label %4455
-4450:
-  %4451 = add nsw i64 %4436, -4026531841
-  %4452 = add nsw i64 %4443, 8
-  %4453 = mul nsw i64 %4452, %4451
-  %4454 = add i64 %4399, %4453
-  br label %4455
-4455:
-  %4456 = phi i64 [ %4449, %4445 ], [ %4454, %4450 ]
-  %4457 = load i64, ptr %41, align 8
-  %4458 = icmp sgt i64 %4457, 3
-  br i1 %4458, label %4472, label %4543
-4459:
-  %4460 = load i64, ptr %47, align 8
-  %4461 = add nsw i64 %4438, 8
-  %4462 = sub i64 %4461, %4460
-  %4463 = load i64, ptr %48, align 8
-  %4464 = shl i64 64, %4463
-  %4465 = add nsw i64 %4464, -1
-  %4466 = and i64 %4465, %4462
-  %4467 = add nsw i64 %4466, %4460
+  %4394 = load i64, ptr %29, align 8
+  %4395 = add nsw i64 %4384, -1
+  %4396 = mul nsw i64 %4391, %4395
+  %4397 = add nsw i64 %4394, %4396
+  br label %4403
+4398:
+  %4399 = add nsw i64 %4384, -4026531841
+  %4400 = add nsw i64 %4391, 8
+  %4401 = mul nsw i64 %4400, %4399
+  %4402 = add i64 %4346, %4401
+  br label %4403
+4403:
+  %4404 = phi i64 [ %4397, %4393 ], [ %4402, %4398 ]
+  %4405 = load i64, ptr %41, align 8
+  %4406 = icmp sgt i64 %4405, 3
+  br i1 %4406, label %4420, label %4491
+4407:
+  %4408 = load i64, ptr %47, align 8
+  %4409 = add nsw i64 %4386, 8
+  %4410 = sub i64 %4409, %4408
+  %4411 = load i64, ptr %48, align 8
+  %4412 = shl i64 64, %4411
+  %4413 = add nsw i64 %4412, -1
+  %4414 = and i64 %4413, %4410
+  %4415 = add nsw i64 %4414, %4408
+  %4416 = inttoptr i64 %4415 to ptr
+  %4417 = load atomic i64, ptr %4416 acquire, align 8
+  %4418 = and i64 %4417, 4294967295
+  %4419 = icmp eq i64 %4418, 0
+  br i1 %4419, label %4546, label %4383
+4420:
+  %4421 = tail call i64 @llvm.usub.sat.i64(i64 %4405, i64 12)
+  %4422 = icmp samesign ult i64 %4405, 13
+  br i1 %4422, label %4456, label %4423
+4423:
+  %4424 = phi i64 [ %4453, %4423 ], [ 0, %4420 ]
+  %4425 = phi i64 [ %4454, %4423 ], [ 0, %4420 ]
+  %4426 = shl nsw i64 %4425, 3
+  %4427 = add nsw i64 %4426, %4404
+  %4428 = add nsw i64 %4426, %4368
+  %4429 = inttoptr i64 %4427 to ptr
+  %4430 = load <4 x i64>, ptr %4429, align 8
+  %4431 = add i64 %4427, 32
+  %4432 = inttoptr i64 %4431 to ptr
+  %4433 = load <4 x i64>, ptr %4432, align 8
+  %4434 = add i64 %4427, 64
+  %4435 = inttoptr i64 %4434 to ptr
+  %4436 = load <4 x i64>, ptr %4435, align 8
+  %4437 = inttoptr i64 %4428 to ptr
+  %4438 = load <4 x i64>, ptr %4437, align 8
+  %4439 = add i64 %4428, 32
+  %4440 = inttoptr i64 %4439 to ptr
+  %4441 = load <4 x i64>, ptr %4440, align 8
+  %4442 = add i64 %4428, 64
+  %4443 = inttoptr i64 %4442 to ptr
+  %4444 = load <4 x i64>, ptr %4443, align 8
+  %4445 = icmp ne <4 x i64> %4430, %4438
+  %4446 = icmp ne <4 x i64> %4433, %4441
+  %4447 = or <4 x i1> %4445, %4446
+  %4448 = icmp ne <4 x i64> %4436, %4444
+  %4449 = or <4 x i1> %4447, %4448
+  %4450 = bitcast <4 x i1> %4449 to i4
+  %4451 = icmp ne i4 %4450, 0
+  %4452 = zext i1 %4451 to i64
+  %4453 = or i64 %4424, %4452
+  %4454 = add nuw nsw i64 %4425, 12
+  %4455 = icmp slt i64 %4454, %4421
+  br i1 %4455, label %4423, label %4456
+4456:
+  %4457 = phi i64 [ 0, %4420 ], [ %4453, %4423 ]
+  %4458 = shl nsw i64 %4421, 3
+  %4459 = add nsw i64 %4458, %4404
+  %4460 = add nsw i64 %4458, %4368
+  %4461 = sub nsw i64 %4405, %4421
+  %4462 = add nsw i64 %4461, -4
+  %4463 = inttoptr i64 %4459 to ptr
+  %4464 = load <4 x i64>, ptr %4463, align 8
+  %4465 = shl i64 %4462, 2
+  %4466 = and i64 %4465, -8
+  %4467 = add i64 %4466, %4459
   %4468 = inttoptr i64 %4467 to ptr
-  %4469 = load atomic i64, ptr %4468 acquire, align 8
-  %4470 = and i64 %4469, 4294967295
-  %4471 = icmp eq i64 %4470, 0
-  br i1 %4471, label %4607, label %4435
-4472:
-  %4473 = tail call i64 @llvm.usub.sat.i64(i64 %4457, i64 12)
-  %4474 = icmp samesign ult i64 %4457, 13
-  br i1 %4474, label %4508, label %4475
-4475:
-  %4476 = phi i64 [ %4506, %4475 ], [ 0, %4472 ]
-  %4477 = phi i64 [ %4505, %4475 ], [ 0, %4472 ]
-  %4478 = shl nsw i64 %4476, 3
-  %4479 = add nsw i64 %4478, %4456
-  %4480 = add nsw i64 %4478, %4420
-  %4481 = inttoptr i64 %4479 to ptr
-  %4482 = load <4 x i64>, ptr %4481, align 8
-  %4483 = add i64 %4479, 32
-  %4484 = inttoptr i64 %4483 to ptr
-  %4485 = load <4 x i64>, ptr %4484, align 8
-  %4486 = add i64 %4479, 64
-  %4487 = inttoptr i64 %4486 to ptr
-  %4488 = load <4 x i64>, ptr %4487, align 8
-  %4489 = inttoptr i64 %4480 to ptr
-  %4490 = load <4 x i64>, ptr %4489, align 8
-  %4491 = add i64 %4480, 32
-  %4492 = inttoptr i64 %4491 to ptr
-  %4493 = load <4 x i64>, ptr %4492, align 8
-  %4494 = add i64 %4480, 64
-  %4495 = inttoptr i64 %4494 to ptr
-  %4496 = load <4 x i64>, ptr %4495, align 8
-  %4497 = icmp ne <4 x i64> %4482, %4490
-  %4498 = icmp ne <4 x i64> %4485, %4493
-  %4499 = or <4 x i1> %4497, %4498
-  %4500 = icmp ne <4 x i64> %4488, %4496
-  %4501 = or <4 x i1> %4499, %4500
-  %4502 = bitcast <4 x i1> %4501 to i4
-  %4503 = icmp ne i4 %4502, 0
-  %4504 = zext i1 %4503 to i64
-  %4505 = or i64 %4477, %4504
-  %4506 = add nuw nsw i64 %4476, 12
-  %4507 = icmp slt i64 %4506, %4473
-  br i1 %4507, label %4475, label %4508
-4508:
-  %4509 = phi i64 [ 0, %4472 ], [ %4505, %4475 ]
-  %4510 = shl nsw i64 %4473, 3
-  %4511 = add nsw i64 %4510, %4456
-  %4512 = add nsw i64 %4510, %4420
-  %4513 = sub nsw i64 %4457, %4473
-  %4514 = add nsw i64 %4513, -4
-  %4515 = inttoptr i64 %4511 to ptr
-  %4516 = load <4 x i64>, ptr %4515, align 8
-  %4517 = shl i64 %4514, 2
-  %4518 = and i64 %4517, -8
-  %4519 = add i64 %4518, %4511
-  %4520 = inttoptr i64 %4519 to ptr
-  %4521 = load <4 x i64>, ptr %4520, align 8
-  %4522 = shl i64 %4514, 3
-  %4523 = add i64 %4522, %4511
-  %4524 = inttoptr i64 %4523 to ptr
-  %4525 = load <4 x i64>, ptr %4524, align 8
-  %4526 = inttoptr i64 %4512 to ptr
-  %4527 = load <4 x i64>, ptr %4526, align 8
-  %4528 = add i64 %4518, %4512
-  %4529 = inttoptr i64 %4528 to ptr
-  %4530 = load <4 x i64>, ptr %4529, align 8
-  %4531 = add i64 %4522, %4512
+  %4469 = load <4 x i64>, ptr %4468, align 8
+  %4470 = shl i64 %4462, 3
+  %4471 = add i64 %4470, %4459
+  %4472 = inttoptr i64 %4471 to ptr
+  %4473 = load <4 x i64>, ptr %4472, align 8
+  %4474 = inttoptr i64 %4460 to ptr
+  %4475 = load <4 x i64>, ptr %4474, align 8
+  %4476 = add i64 %4466, %4460
+  %4477 = inttoptr i64 %4476 to ptr
+  %4478 = load <4 x i64>, ptr %4477, align 8
+  %4479 = add i64 %4470, %4460
+  %4480 = inttoptr i64 %4479 to ptr
+  %4481 = load <4 x i64>, ptr %4480, align 8
+  %4482 = icmp ne <4 x i64> %4464, %4475
+  %4483 = icmp ne <4 x i64> %4469, %4478
+  %4484 = or <4 x i1> %4482, %4483
+  %4485 = icmp ne <4 x i64> %4473, %4481
+  %4486 = or <4 x i1> %4484, %4485
+  %4487 = bitcast <4 x i1> %4486 to i4
+  %4488 = icmp ne i4 %4487, 0
+  %4489 = zext i1 %4488 to i64
+  %4490 = or i64 %4457, %4489
+  br label %4516
+4491:
+  %4492 = and i64 %4405, 2
+  %4493 = icmp eq i64 %4492, 0
+  br i1 %4493, label %4501, label %4494
+4494:
+  %4495 = inttoptr i64 %4404 to ptr
+  %4496 = load <2 x i64>, ptr %4495, align 8
+  %4497 = load <2 x i64>, ptr %4382, align 8
+  %4498 = icmp ne <2 x i64> %4496, %4497
+  %4499 = bitcast <2 x i1> %4498 to i2
+  %4500 = zext i2 %4499 to i64
+  br label %4501
+4501:
+  %4502 = phi i64 [ 16, %4494 ], [ 0, %4491 ]
+  %4503 = phi i64 [ %4500, %4494 ], [ 0, %4491 ]
+  %4504 = and i64 %4405, 1
+  %4505 = icmp eq i64 %4504, 0
+  br i1 %4505, label %4516, label %4506
+4506:
+  %4507 = add i64 %4502, %4404
+  %4508 = inttoptr i64 %4507 to ptr
+  %4509 = load i64, ptr %4508, align 8
+  %4510 = add i64 %4502, %4368
+  %4511 = inttoptr i64 %4510 to ptr
+  %4512 = load i64, ptr %4511, align 8
+  %4513 = icmp ne i64 %4509, %4512
+  %4514 = zext i1 %4513 to i64
+  %4515 = or i64 %4503, %4514
+  br label %4516
+4516:
+  %4517 = phi i64 [ %4490, %4456 ], [ %4515, %4506 ], [ %4503, %4501 ]
+  %4518 = icmp eq i64 %4517, 0
+  br i1 %4518, label %4546, label %4407
+4519:
+  %4520 = phi i64 [ %4540, %4538 ], [ %4556, %4546 ], [ %4355, %4353 ]
+  %4521 = phi i64 [ %4539, %4538 ], [ %4329, %4546 ], [ %4354, %4353 ]
+  %4522 = load i64, ptr %4350, align 8
+  %4523 = sub nsw i64 %4542, %4331
+  %4524 = trunc i64 %4540 to i32
+  %4525 = shl i64 %4523, 2
+  %4526 = add i64 %4522, %4525
+  %4527 = inttoptr i64 %4526 to ptr
+  store i32 %4524, ptr %4527, align 4
+  %4528 = load i64, ptr %4352, align 8
+  %4529 = sub nsw i64 %4520, %4540
+  %4530 = trunc i64 %4529 to i32
+  %4531 = add i64 %4528, %4525
   %4532 = inttoptr i64 %4531 to ptr
-  %4533 = load <4 x i64>, ptr %4532, align 8
-  %4534 = icmp ne <4 x i64> %4516, %4527
-  %4535 = icmp ne <4 x i64> %4521, %4530
-  %4536 = or <4 x i1> %4534, %4535
-  %4537 = icmp ne <4 x i64> %4525, %4533
-  %4538 = or <4 x i1> %4536, %4537
-  %4539 = bitcast <4 x i1> %4538 to i4
-  %4540 = icmp ne i4 %4539, 0
-  %4541 = zext i1 %4540 to i64
-  %4542 = or i64 %4509, %4541
-  br label %4568
-4543:
-  %4544 = and i64 %4457, 2
-  %4545 = icmp eq i64 %4544, 0
-  br i1 %4545, label %4553, label %4546
+  store i32 %4530, ptr %4532, align 4
+  %4533 = icmp sgt i64 %4541, 1
+  br i1 %4533, label %4538, label %4534
+4534:
+  %4535 = add i64 %4324, 136
+  %4536 = inttoptr i64 %4535 to ptr
+  %4537 = atomicrmw add ptr %4536, i64 %4343 acq_rel, align 8
+  br label %4559
+4538:
+  %4539 = phi i64 [ 0, %4345 ], [ %4521, %4519 ]
+  %4540 = phi i64 [ %4334, %4345 ], [ %4520, %4519 ]
+  %4541 = phi i64 [ %4343, %4345 ], [ %4543, %4519 ]
+  %4542 = phi i64 [ %103, %4345 ], [ %4544, %4519 ]
+  %4543 = add nsw i64 %4541, -1
+  %4544 = add i64 %4542, 1
+  %4545 = icmp slt i64 %4539, %4329
+  br i1 %4545, label %4353, label %4519
 4546:
-  %4547 = inttoptr i64 %4456 to ptr
-  %4548 = load <2 x i64>, ptr %4547, align 8
-  %4549 = load <2 x i64>, ptr %4434, align 8
-  %4550 = icmp ne <2 x i64> %4548, %4549
-  %4551 = bitcast <2 x i1> %4550 to i2
-  %4552 = zext i2 %4551 to i64
-  br label %4553
-4553:
-  %4554 = phi i64 [ 16, %4546 ], [ 0, %4543 ]
-  %4555 = phi i64 [ %4552, %4546 ], [ 0, %4543 ]
-  %4556 = and i64 %4457, 1
-  %4557 = icmp eq i64 %4556, 0
-  br i1 %4557, label %4568, label %4558
-4558:
-  %4559 = add i64 %4554, %4456
-  %4560 = inttoptr i64 %4559 to ptr
-  %4561 = load i64, ptr %4560, align 8
-  %4562 = add i64 %4554, %4420
-  %4563 = inttoptr i64 %4562 to ptr
-  %4564 = load i64, ptr %4563, align 8
-  %4565 = icmp ne i64 %4561, %4564
-  %4566 = zext i1 %4565 to i64
-  %4567 = or i64 %4555, %4566
-  br label %4568
-4568:
-  %4569 = phi i64 [ %4542, %4508 ], [ %4567, %4558 ], [ %4555, %4553 ]
-  %4570 = icmp eq i64 %4569, 0
-  br i1 %4570, label %4607, label %4459
-4571:
-  %4572 = add i64 %4415, 1
-  %4573 = load i64, ptr %28, align 8
-  %4574 = shl i64 %4572, 2
-  %4575 = add i64 %4573, %4574
-  %4576 = inttoptr i64 %4575 to ptr
-  %4577 = load i32, ptr %4576, align 4
-  %4578 = zext i32 %4577 to i64
-  %4579 = icmp eq i64 %4603, %4578
-  br i1 %4579, label %4413, label %4580
-4580:
-  %4581 = phi i64 [ %4601, %4405 ], [ %4601, %4599 ], [ %4617, %4571 ], [ %4617, %4607 ]
-  %4582 = phi i64 [ %4600, %4405 ], [ %4600, %4599 ], [ %4380, %4607 ], [ %4572, %4571 ]
-  %4583 = load i64, ptr %4401, align 8
-  %4584 = sub nsw i64 %4603, %4382
-  %4585 = trunc i64 %4601 to i32
-  %4586 = shl i64 %4584, 2
-  %4587 = add i64 %4583, %4586
-  %4588 = inttoptr i64 %4587 to ptr
-  store i32 %4585, ptr %4588, align 4
-  %4589 = load i64, ptr %4403, align 8
-  %4590 = sub nsw i64 %4581, %4601
-  %4591 = trunc i64 %4590 to i32
-  %4592 = add i64 %4589, %4586
-  %4593 = inttoptr i64 %4592 to ptr
-  store i32 %4591, ptr %4593, align 4
-  %4594 = icmp sgt i64 %4602, 1
-  br i1 %4594, label %4599, label %4595
-4595:
-  %4596 = add i64 %4375, 136
-  %4597 = inttoptr i64 %4596 to ptr
-  %4598 = atomicrmw add ptr %4597, i64 %4394 acq_rel, align 8
-  br label %4619
-4599:
-  %4600 = phi i64 [ 0, %4396 ], [ %4582, %4580 ]
-  %4601 = phi i64 [ %4385, %4396 ], [ %4581, %4580 ]
-  %4602 = phi i64 [ %4394, %4396 ], [ %4604, %4580 ]
-  %4603 = phi i64 [ %103, %4396 ], [ %4605, %4580 ]
-  %4604 = add nsw i64 %4602, -1
-  %4605 = add i64 %4603, 1
-  %4606 = icmp slt i64 %4600, %4380
-  br i1 %4606, label %4405, label %4580
-4607:
-  %4608 = phi i64 [ %4430, %4413 ], [ %4469, %4459 ], [ %4437, %4568 ]
-  %4609 = phi i64 [ 0, %4413 ], [ 0, %4459 ], [ %4436, %4568 ]
-  %4610 = load i64, ptr %4398, align 8
-  %4611 = trunc i64 %4608 to i32
-  %4612 = shl i64 %4414, 2
-  %4613 = add i64 %4610, %4612
-  %4614 = inttoptr i64 %4613 to ptr
-  store i32 %4611, ptr %4614, align 4
-  %4615 = icmp ne i64 %4609, %4605
-  %4616 = zext i1 %4615 to i64
-  %4617 = add nsw i64 %4414, %4616
-  %4618 = icmp eq i64 %4415, %4404
-  br i1 %4618, label %4580, label %4571
-4619:
-  %4620 = icmp eq i64 %1937, 0
-  br i1 %4620, label %73, label %81
+  %4547 = phi i64 [ %4378, %4363 ], [ %4385, %4516 ], [ %4417, %4407 ]
+  %4548 = phi i64 [ 0, %4363 ], [ %4384, %4516 ], [ 0, %4407 ]
+  %4549 = load i64, ptr %4348, align 8
+  %4550 = trunc i64 %4547 to i32
+  %4551 = shl i64 %4355, 2
+  %4552 = add i64 %4549, %4551
+  %4553 = inttoptr i64 %4552 to ptr
+  store i32 %4550, ptr %4553, align 4
+  %4554 = icmp ne i64 %4548, %4544
+  %4555 = zext i1 %4554 to i64
+  %4556 = add nsw i64 %4355, %4555
+  %4557 = add i64 %4354, 1
+  %4558 = icmp eq i64 %4557, %4329
+  br i1 %4558, label %4519, label %4353
+4559:
+  %4560 = icmp eq i64 %1934, 0
+  br i1 %4560, label %73, label %81
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
@@ -5245,97 +5184,97 @@ define i64 @expand_chunks(ptr %0, i64 %1, i64 %2) nounwind {
 }
 define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr
-  br label %42
+  br label %5
 5:
-  %6 = add i64 %2, 8
-  %7 = inttoptr i64 %6 to ptr
-  %8 = load i64, ptr %7, align 8
-  %9 = add i64 %2, 256
-  %10 = inttoptr i64 %9 to ptr
-  %11 = add i64 %2, 16
-  %12 = inttoptr i64 %11 to ptr
-  %13 = atomicrmw add ptr %10, i64 1 acq_rel, align 8
-  %14 = load i64, ptr %12, align 8
-  %15 = icmp slt i64 %13, %14
-  br i1 %15, label %16, label %556
-16:
-  %17 = add i64 %8, 8
-  %18 = add i64 %2, 48
-  %19 = inttoptr i64 %18 to ptr
-  %20 = add i64 %2, 32
-  %21 = inttoptr i64 %20 to ptr
-  %22 = getelementptr i8, ptr %0, i64 96
-  %23 = getelementptr i8, ptr %0, i64 64
-  %24 = getelementptr i8, ptr %0, i64 88
-  %25 = getelementptr i8, ptr %0, i64 136
-  %26 = add i64 %2, 24
-  %27 = inttoptr i64 %26 to ptr
-  %28 = getelementptr i8, ptr %0, i64 440
-  %29 = add i64 %2, 40
-  %30 = inttoptr i64 %29 to ptr
-  %31 = getelementptr i8, ptr %0, i64 432
-  %32 = getelementptr i8, ptr %0, i64 104
-  %33 = getelementptr i8, ptr %0, i64 56
-  %34 = getelementptr i8, ptr %0, i64 392
-  %35 = getelementptr i8, ptr %0, i64 416
-  %36 = getelementptr i8, ptr %0, i64 424
-  %37 = getelementptr i8, ptr %0, i64 24
-  %38 = getelementptr i8, ptr %0, i64 408
-  %39 = getelementptr i8, ptr %0, i64 16
-  %40 = getelementptr i8, ptr %0, i64 344
-  %41 = getelementptr i8, ptr %0, i64 352
-  br label %56
-42:
-  %43 = phi i64 [ 7, %3 ], [ %44, %42 ]
-  %44 = add nuw nsw i64 %43, 1
-  %45 = load i64, ptr %4, align 8
-  %46 = shl i64 %43, 3
-  %47 = add i64 %45, %46
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load i64, ptr %48, align 8
-  %50 = getelementptr i64, ptr %0, i64 %43
-  store i64 %49, ptr %50, align 8
-  %51 = icmp eq i64 %44, 18
-  br i1 %51, label %5, label %42
-52:
-  %53 = atomicrmw add ptr %10, i64 1 acq_rel, align 8
-  %54 = load i64, ptr %12, align 8
-  %55 = icmp slt i64 %53, %54
-  br i1 %55, label %56, label %556
-56:
-  %57 = phi i64 [ %13, %16 ], [ %53, %52 ]
-  %58 = shl i64 %57, 3
-  %59 = add i64 %58, %8
-  %60 = inttoptr i64 %59 to ptr
-  %61 = load i64, ptr %60, align 8
-  %62 = add i64 %17, %58
-  %63 = inttoptr i64 %62 to ptr
-  %64 = load i64, ptr %63, align 8
-  %65 = sub i64 %64, %61
-  %66 = icmp slt i64 %65, 1
-  br i1 %66, label %52, label %67
+  %6 = phi i64 [ 7, %3 ], [ %7, %5 ]
+  %7 = add nuw nsw i64 %6, 1
+  %8 = load i64, ptr %4, align 8
+  %9 = shl i64 %6, 3
+  %10 = add i64 %8, %9
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = getelementptr i64, ptr %0, i64 %6
+  store i64 %12, ptr %13, align 8
+  %14 = icmp eq i64 %7, 18
+  br i1 %14, label %30, label %5
+15:
+  %16 = atomicrmw add ptr %35, i64 1 acq_rel, align 8
+  %17 = load i64, ptr %37, align 8
+  %18 = icmp slt i64 %16, %17
+  br i1 %18, label %19, label %556
+19:
+  %20 = phi i64 [ %38, %41 ], [ %16, %15 ]
+  %21 = shl i64 %20, 3
+  %22 = add i64 %21, %33
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = add i64 %42, %21
+  %26 = inttoptr i64 %25 to ptr
+  %27 = load i64, ptr %26, align 8
+  %28 = sub i64 %27, %24
+  %29 = icmp slt i64 %28, 1
+  br i1 %29, label %15, label %67
+30:
+  %31 = add i64 %2, 8
+  %32 = inttoptr i64 %31 to ptr
+  %33 = load i64, ptr %32, align 8
+  %34 = add i64 %2, 256
+  %35 = inttoptr i64 %34 to ptr
+  %36 = add i64 %2, 16
+  %37 = inttoptr i64 %36 to ptr
+  %38 = atomicrmw add ptr %35, i64 1 acq_rel, align 8
+  %39 = load i64, ptr %37, align 8
+  %40 = icmp slt i64 %38, %39
+  br i1 %40, label %41, label %556
+41:
+  %42 = add i64 %33, 8
+  %43 = add i64 %2, 48
+  %44 = inttoptr i64 %43 to ptr
+  %45 = add i64 %2, 32
+  %46 = inttoptr i64 %45 to ptr
+  %47 = getelementptr i8, ptr %0, i64 96
+  %48 = getelementptr i8, ptr %0, i64 64
+  %49 = getelementptr i8, ptr %0, i64 88
+  %50 = getelementptr i8, ptr %0, i64 136
+  %51 = add i64 %2, 24
+  %52 = inttoptr i64 %51 to ptr
+  %53 = getelementptr i8, ptr %0, i64 440
+  %54 = add i64 %2, 40
+  %55 = inttoptr i64 %54 to ptr
+  %56 = getelementptr i8, ptr %0, i64 432
+  %57 = getelementptr i8, ptr %0, i64 104
+  %58 = getelementptr i8, ptr %0, i64 56
+  %59 = getelementptr i8, ptr %0, i64 392
+  %60 = getelementptr i8, ptr %0, i64 416
+  %61 = getelementptr i8, ptr %0, i64 424
+  %62 = getelementptr i8, ptr %0, i64 24
+  %63 = getelementptr i8, ptr %0, i64 408
+  %64 = getelementptr i8, ptr %0, i64 16
+  %65 = getelementptr i8, ptr %0, i64 344
+  %66 = getelementptr i8, ptr %0, i64 352
+  br label %19
 67:
-  %68 = phi i64 [ %70, %554 ], [ %65, %56 ]
-  %69 = phi i64 [ %71, %554 ], [ %61, %56 ]
+  %68 = phi i64 [ %70, %554 ], [ %28, %19 ]
+  %69 = phi i64 [ %71, %554 ], [ %24, %19 ]
   %70 = add nsw i64 %68, -1
   %71 = add i64 %69, 1
   %72 = shl i64 %69, 3
-  %73 = load i64, ptr %19, align 8
+  %73 = load i64, ptr %44, align 8
   %74 = add i64 %73, %72
   %75 = inttoptr i64 %74 to ptr
   %76 = load i64, ptr %75, align 8
-  %77 = load i64, ptr %21, align 8
+  %77 = load i64, ptr %46, align 8
   %78 = shl i64 %76, %77
   %79 = load i64, ptr %0, align 8
-  %80 = load i64, ptr %22, align 8
-  %81 = load i64, ptr %23, align 8
-  %82 = load i64, ptr %24, align 8
-  %83 = load i64, ptr %25, align 8
-  %84 = load i64, ptr %27, align 8
+  %80 = load i64, ptr %47, align 8
+  %81 = load i64, ptr %48, align 8
+  %82 = load i64, ptr %49, align 8
+  %83 = load i64, ptr %50, align 8
+  %84 = load i64, ptr %52, align 8
   %85 = shl i64 %79, 3
   %86 = add i64 %85, 8
-  %87 = load i64, ptr %28, align 8
-  %88 = load i64, ptr %30, align 8
+  %87 = load i64, ptr %53, align 8
+  %88 = load i64, ptr %55, align 8
   %89 = ashr exact i64 %78, %77
   %90 = shl nsw i64 %89, 6
   %91 = add nsw i64 %88, %90
@@ -5360,7 +5299,7 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %106 = add i64 %91, 24
   %107 = inttoptr i64 %106 to ptr
   %108 = load i64, ptr %107, align 8
-  %109 = icmp sgt i64 %79, 3
+  %109 = icmp slt i64 %79, 4
   %110 = and i64 %79, 2
   %111 = icmp eq i64 %110, 0
   %112 = and i64 %79, 1
@@ -5402,9 +5341,9 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %145 = icmp eq i64 %144, %143
   br i1 %145, label %321, label %146
 146:
-  %147 = load i64, ptr %22, align 8
+  %147 = load i64, ptr %47, align 8
   %148 = add nsw i64 %134, 8
-  %149 = load i64, ptr %31, align 8
+  %149 = load i64, ptr %56, align 8
   %150 = icmp sgt i64 %149, 4
   br i1 %150, label %151, label %241
 151:
@@ -5412,9 +5351,9 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %153 = icmp samesign ult i64 %149, 13
   br i1 %153, label %196, label %154
 154:
-  %155 = phi i64 [ %194, %154 ], [ 0, %151 ]
-  %156 = phi i64 [ %193, %154 ], [ -7046029254386353131, %151 ]
-  %157 = shl nsw i64 %155, 3
+  %155 = phi i64 [ %193, %154 ], [ -7046029254386353131, %151 ]
+  %156 = phi i64 [ %194, %154 ], [ 0, %151 ]
+  %157 = shl nsw i64 %156, 3
   %158 = add nsw i64 %157, %148
   %159 = inttoptr i64 %158 to ptr
   %160 = load <8 x i32>, ptr %159, align 8
@@ -5445,13 +5384,13 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %185 = add <4 x i64> %178, %172
   %186 = add <4 x i64> %185, %184
   %187 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %186)
-  %188 = xor i64 %187, %156
+  %188 = xor i64 %187, %155
   %189 = zext i64 %188 to i128
   %190 = mul nuw i128 %189, 15485907386658061715
   %191 = lshr i128 %190, 64
   %192 = xor i128 %191, %190
   %193 = trunc i128 %192 to i64
-  %194 = add nuw nsw i64 %155, 12
+  %194 = add nuw nsw i64 %156, 12
   %195 = icmp slt i64 %194, %152
   br i1 %195, label %154, label %196
 196:
@@ -5499,7 +5438,7 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %238 = lshr i128 %237, 64
   %239 = xor i128 %238, %237
   %240 = trunc i128 %239 to i64
-  br label %306
+  br label %296
 241:
   %242 = add nsw i64 %149, -1
   %243 = icmp slt i64 %149, 2
@@ -5526,7 +5465,7 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %261 = mul i64 %260, -2960836687051489901
   %262 = lshr i64 %261, 32
   %263 = xor i64 %262, %261
-  br label %306
+  br label %296
 264:
   %265 = and i64 %242, -9223372036854775807
   %266 = icmp eq i64 %265, 1
@@ -5563,35 +5502,35 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %295 = icmp samesign ugt i64 %276, 1
   br i1 %295, label %274, label %244
 296:
-  %297 = phi i64 [ %301, %296 ], [ %313, %318 ]
-  %298 = sub i64 %297, %147
-  %299 = add i64 %298, 8
-  %300 = and i64 %299, %320
-  %301 = add nsw i64 %300, %147
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load i32, ptr %302, align 4
-  %304 = zext i32 %303 to i64
-  %305 = icmp eq i64 %144, %304
-  br i1 %305, label %321, label %296
-306:
-  %307 = phi i64 [ %240, %196 ], [ %263, %254 ]
-  %308 = or i64 %307, 4294967296
-  %309 = load i64, ptr %32, align 8
-  %310 = sub nsw i64 64, %309
-  %311 = lshr i64 %308, %310
-  %312 = shl nsw i64 %311, 6
-  %313 = add nsw i64 %312, %147
-  %314 = inttoptr i64 %313 to ptr
-  %315 = load i32, ptr %314, align 4
-  %316 = zext i32 %315 to i64
-  %317 = icmp eq i64 %144, %316
-  br i1 %317, label %321, label %318
-318:
-  %319 = shl i64 64, %309
-  %320 = add nsw i64 %319, -1
-  br label %296
+  %297 = phi i64 [ %240, %196 ], [ %263, %254 ]
+  %298 = or i64 %297, 4294967296
+  %299 = load i64, ptr %57, align 8
+  %300 = sub nsw i64 64, %299
+  %301 = lshr i64 %298, %300
+  %302 = shl nsw i64 %301, 6
+  %303 = add nsw i64 %302, %147
+  %304 = inttoptr i64 %303 to ptr
+  %305 = load i32, ptr %304, align 4
+  %306 = zext i32 %305 to i64
+  %307 = icmp eq i64 %144, %306
+  br i1 %307, label %321, label %308
+308:
+  %309 = shl i64 64, %299
+  %310 = add nsw i64 %309, -1
+  br label %311
+311:
+  %312 = phi i64 [ %303, %308 ], [ %316, %311 ]
+  %313 = sub i64 %312, %147
+  %314 = add i64 %313, 8
+  %315 = and i64 %314, %310
+  %316 = add nsw i64 %315, %147
+  %317 = inttoptr i64 %316 to ptr
+  %318 = load i32, ptr %317, align 4
+  %319 = zext i32 %318 to i64
+  %320 = icmp eq i64 %144, %319
+  br i1 %320, label %321, label %311
 321:
-  %322 = phi i64 [ %140, %127 ], [ %313, %306 ], [ %301, %296 ]
+  %322 = phi i64 [ %140, %127 ], [ %303, %296 ], [ %316, %311 ]
   %323 = icmp slt i64 %128, %83
   br i1 %323, label %324, label %378
 324:
@@ -5602,22 +5541,22 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %328 = add nsw i64 %134, 8
   %329 = mul nsw i64 %128, %85
   %330 = add nsw i64 %329, %81
-  br i1 %109, label %331, label %342
+  br i1 %109, label %342, label %331
 331:
-  %332 = phi i64 [ %339, %331 ], [ 0, %324 ]
-  %333 = shl nsw i64 %332, 3
-  %334 = add nsw i64 %333, %328
-  %335 = add nsw i64 %333, %330
-  %336 = inttoptr i64 %334 to ptr
-  %337 = load <4 x i64>, ptr %336, align 8
-  %338 = inttoptr i64 %335 to ptr
-  store <4 x i64> %337, ptr %338, align 8
-  %339 = add nuw nsw i64 %332, 4
-  %340 = add nuw nsw i64 %332, 8
+  %332 = phi i64 [ %340, %331 ], [ 4, %324 ]
+  %333 = phi i64 [ %332, %331 ], [ 0, %324 ]
+  %334 = shl nsw i64 %333, 3
+  %335 = add nsw i64 %334, %328
+  %336 = add nsw i64 %334, %330
+  %337 = inttoptr i64 %335 to ptr
+  %338 = load <4 x i64>, ptr %337, align 8
+  %339 = inttoptr i64 %336 to ptr
+  store <4 x i64> %338, ptr %339, align 8
+  %340 = add nuw nsw i64 %332, 4
   %341 = icmp sgt i64 %340, %79
   br i1 %341, label %342, label %331
 342:
-  %343 = phi i64 [ 0, %324 ], [ %339, %331 ]
+  %343 = phi i64 [ 0, %324 ], [ %332, %331 ]
   br i1 %111, label %352, label %344
 344:
   %345 = shl nsw i64 %343, 3
@@ -5627,7 +5566,7 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %349 = load <2 x i64>, ptr %348, align 8
   %350 = inttoptr i64 %347 to ptr
   store <2 x i64> %349, ptr %350, align 8
-  %351 = add nsw i64 %343, 2
+  %351 = or disjoint i64 %343, 2
   br label %352
 352:
   %353 = phi i64 [ %351, %344 ], [ %343, %342 ]
@@ -5644,11 +5583,11 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
 361:
   %362 = phi i64 [ %104, %101 ], [ %108, %378 ]
   %363 = phi i64 [ 0, %101 ], [ %398, %378 ]
-  %364 = load i64, ptr %33, align 8
+  %364 = load i64, ptr %58, align 8
   %365 = icmp eq i64 %364, 0
   br i1 %365, label %554, label %366
 366:
-  %367 = load i64, ptr %34, align 8
+  %367 = load i64, ptr %59, align 8
   %368 = inttoptr i64 %367 to ptr
   %369 = load i64, ptr %368, align 8
   %370 = icmp eq i64 %369, 0
@@ -5660,7 +5599,7 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %375 = shl nsw i64 %374, 3
   %376 = sub i64 %373, %362
   %377 = icmp slt i64 %376, 1
-  br i1 %377, label %554, label %547
+  br i1 %377, label %554, label %537
 378:
   %379 = phi i64 [ %427, %423 ], [ %322, %321 ]
   %380 = phi i32 [ %425, %423 ], [ 1, %321 ]
@@ -5720,617 +5659,607 @@ define noundef i64 @commit_chunks(ptr %0, i64 %1, i64 %2) nounwind {
   %427 = add i64 %426, %82
   br label %378
 428:
-  %429 = phi i64 [ %432, %545 ], [ %362, %547 ]
-  %430 = phi i64 [ %431, %545 ], [ %552, %547 ]
-  %431 = add nsw i64 %430, -1
-  %432 = add i64 %429, 60
-  %433 = icmp slt i64 %432, %373
-  %434 = sub nsw i64 %373, %429
-  %435 = select i1 %433, i64 60, i64 %434
-  %436 = load i64, ptr %35, align 8
-  %437 = icmp eq i64 %436, 0
-  br i1 %437, label %446, label %438
+  %429 = icmp sgt i64 %546, 1
+  br i1 %429, label %544, label %554
+430:
+  %431 = load i64, ptr %48, align 8
+  %432 = mul nsw i64 %545, %375
+  %433 = add nsw i64 %431, %432
+  %434 = load i64, ptr %58, align 8
+  %435 = load i64, ptr %61, align 8
+  %436 = inttoptr i64 %552 to ptr
+  %437 = tail call i64 %436(i64 %433, i64 %551, i64 %434, i64 %435)
+  br label %441
 438:
-  %439 = load i64, ptr %23, align 8
-  %440 = mul nsw i64 %429, %375
-  %441 = add nsw i64 %439, %440
-  %442 = load i64, ptr %33, align 8
-  %443 = load i64, ptr %36, align 8
-  %444 = inttoptr i64 %436 to ptr
-  %445 = tail call i64 %444(i64 %441, i64 %435, i64 %442, i64 %443)
-  br label %449
-446:
-  %447 = shl nsw i64 -1, %435
-  %448 = xor i64 %447, -1
-  br label %449
-449:
-  %450 = phi i64 [ %445, %438 ], [ %448, %446 ]
-  %451 = icmp eq i64 %450, 0
-  br i1 %451, label %545, label %452
-452:
-  %453 = phi i64 [ %457, %543 ], [ %450, %449 ]
-  %454 = tail call i64 @llvm.cttz.i64(i64 %453, i1 true)
-  %455 = add nsw i64 %454, %429
-  %456 = add nsw i64 %453, -1
-  %457 = and i64 %456, %453
-  %458 = load i64, ptr %23, align 8
-  %459 = mul nsw i64 %455, %375
-  %460 = add nsw i64 %459, %458
-  %461 = load i64, ptr %24, align 8
-  %462 = shl i64 %455, 2
-  %463 = add i64 %462, %461
-  %464 = inttoptr i64 %463 to ptr
-  %465 = load i32, ptr %464, align 4
-  %466 = load i64, ptr %37, align 8
-  %467 = icmp eq i64 %466, 0
-  %468 = icmp eq i32 %465, -1
-  %469 = select i1 %467, i1 true, i1 %468
-  br i1 %469, label %470, label %472
-470:
-  %471 = load i64, ptr %33, align 8
-  br label %488
+  %439 = shl nsw i64 -1, %551
+  %440 = xor i64 %439, -1
+  br label %441
+441:
+  %442 = phi i64 [ %440, %438 ], [ %437, %430 ]
+  %443 = icmp eq i64 %442, 0
+  br i1 %443, label %428, label %444
+444:
+  %445 = phi i64 [ %449, %535 ], [ %442, %441 ]
+  %446 = tail call i64 @llvm.cttz.i64(i64 %445, i1 true)
+  %447 = add nsw i64 %446, %545
+  %448 = add nsw i64 %445, -1
+  %449 = and i64 %448, %445
+  %450 = load i64, ptr %48, align 8
+  %451 = mul nsw i64 %447, %375
+  %452 = add nsw i64 %451, %450
+  %453 = load i64, ptr %49, align 8
+  %454 = shl i64 %447, 2
+  %455 = add i64 %454, %453
+  %456 = inttoptr i64 %455 to ptr
+  %457 = load i32, ptr %456, align 4
+  %458 = load i64, ptr %62, align 8
+  %459 = icmp eq i64 %458, 0
+  %460 = icmp eq i32 %457, -1
+  %461 = select i1 %459, i1 true, i1 %460
+  br i1 %461, label %462, label %464
+462:
+  %463 = load i64, ptr %58, align 8
+  br label %480
+464:
+  %465 = zext i32 %457 to i64
+  %466 = shl nuw nsw i64 %465, 3
+  %467 = load i64, ptr %0, align 8
+  %468 = mul nsw i64 %466, %467
+  %469 = add nsw i64 %468, %450
+  %470 = load i64, ptr %58, align 8
+  %471 = icmp eq i64 %469, 0
+  br i1 %471, label %480, label %472
 472:
-  %473 = zext i32 %465 to i64
-  %474 = shl nuw nsw i64 %473, 3
-  %475 = load i64, ptr %0, align 8
-  %476 = mul nsw i64 %474, %475
-  %477 = add nsw i64 %476, %458
-  %478 = load i64, ptr %33, align 8
-  %479 = icmp eq i64 %477, 0
-  br i1 %479, label %488, label %480
+  %473 = load i64, ptr %63, align 8
+  %474 = load i64, ptr %64, align 8
+  %475 = icmp eq i64 %473, %474
+  br i1 %475, label %476, label %480
+476:
+  %477 = inttoptr i64 %458 to ptr
+  %478 = tail call i64 %477(i64 %452, i64 %469)
+  %479 = and i64 %478, %470
+  br label %480
 480:
-  %481 = load i64, ptr %38, align 8
-  %482 = load i64, ptr %39, align 8
-  %483 = icmp eq i64 %481, %482
-  br i1 %483, label %484, label %488
+  %481 = phi i64 [ %469, %476 ], [ %469, %472 ], [ 0, %464 ], [ 0, %462 ]
+  %482 = phi i64 [ %479, %476 ], [ %470, %472 ], [ %470, %464 ], [ %463, %462 ]
+  %483 = icmp eq i64 %482, 0
+  br i1 %483, label %535, label %484
 484:
-  %485 = inttoptr i64 %466 to ptr
-  %486 = tail call i64 %485(i64 %460, i64 %477)
-  %487 = and i64 %486, %478
-  br label %488
-488:
-  %489 = phi i64 [ %477, %484 ], [ %477, %480 ], [ 0, %472 ], [ 0, %470 ]
-  %490 = phi i64 [ %487, %484 ], [ %478, %480 ], [ %478, %472 ], [ %471, %470 ]
-  %491 = icmp eq i64 %490, 0
-  br i1 %491, label %543, label %492
+  %485 = load i64, ptr %63, align 8
+  %486 = load i64, ptr %61, align 8
+  %487 = inttoptr i64 %485 to ptr
+  %488 = tail call i64 %487(i64 %452, i64 %481, i64 %482, i64 %486)
+  %489 = icmp eq i64 %488, 0
+  br i1 %489, label %535, label %490
+490:
+  %491 = add nsw i64 %447, 1
+  br label %492
 492:
-  %493 = load i64, ptr %38, align 8
-  %494 = load i64, ptr %36, align 8
-  %495 = inttoptr i64 %493 to ptr
-  %496 = tail call i64 %495(i64 %460, i64 %489, i64 %490, i64 %494)
-  %497 = icmp eq i64 %496, 0
-  br i1 %497, label %543, label %498
-498:
-  %499 = add nsw i64 %455, 1
-  br label %500
-500:
-  %501 = phi i64 [ %540, %539 ], [ %496, %498 ]
-  %502 = phi i64 [ %541, %539 ], [ 0, %498 ]
-  %503 = and i64 %501, 1
-  %504 = icmp eq i64 %503, 0
-  br i1 %504, label %539, label %505
-505:
-  %506 = load i64, ptr %40, align 8
-  %507 = shl i64 %502, 3
-  %508 = add i64 %506, %507
-  %509 = inttoptr i64 %508 to ptr
-  %510 = load i64, ptr %509, align 8
-  %511 = icmp slt i64 %510, 1
-  br i1 %511, label %537, label %512
-512:
-  %513 = add nsw i64 %510, -1
-  %514 = load i64, ptr %23, align 8
-  %515 = load i64, ptr %0, align 8
-  %516 = shl nsw i64 %515, 3
-  %517 = mul nsw i64 %516, %455
-  %518 = add nsw i64 %517, %514
-  %519 = mul nsw i64 %516, %513
-  %520 = add nsw i64 %519, %514
-  %521 = tail call i64 @llvm.smax.i64(i64 %515, i64 0)
-  br label %522
-522:
-  %523 = phi i64 [ 0, %512 ], [ %528, %527 ]
-  %524 = icmp eq i64 %523, %521
-  br i1 %524, label %538, label %527
-525:
-  %526 = icmp ult i64 %532, %535
-  br i1 %526, label %537, label %538
-527:
-  %528 = add nuw i64 %523, 1
-  %529 = shl i64 %523, 3
-  %530 = add i64 %518, %529
-  %531 = inttoptr i64 %530 to ptr
-  %532 = load i64, ptr %531, align 8
-  %533 = add i64 %520, %529
-  %534 = inttoptr i64 %533 to ptr
-  %535 = load i64, ptr %534, align 8
-  %536 = icmp eq i64 %532, %535
-  br i1 %536, label %522, label %525
+  %493 = phi i64 [ 0, %490 ], [ %533, %531 ]
+  %494 = phi i64 [ %488, %490 ], [ %532, %531 ]
+  %495 = and i64 %494, 1
+  %496 = icmp eq i64 %495, 0
+  br i1 %496, label %531, label %497
+497:
+  %498 = load i64, ptr %65, align 8
+  %499 = shl i64 %493, 3
+  %500 = add i64 %498, %499
+  %501 = inttoptr i64 %500 to ptr
+  %502 = load i64, ptr %501, align 8
+  %503 = icmp slt i64 %502, 1
+  br i1 %503, label %529, label %504
+504:
+  %505 = add nsw i64 %502, -1
+  %506 = load i64, ptr %48, align 8
+  %507 = load i64, ptr %0, align 8
+  %508 = shl nsw i64 %507, 3
+  %509 = mul nsw i64 %508, %447
+  %510 = add nsw i64 %509, %506
+  %511 = mul nsw i64 %508, %505
+  %512 = add nsw i64 %511, %506
+  %513 = tail call i64 @llvm.smax.i64(i64 %507, i64 0)
+  br label %514
+514:
+  %515 = phi i64 [ 0, %504 ], [ %520, %519 ]
+  %516 = icmp eq i64 %515, %513
+  br i1 %516, label %530, label %519
+517:
+  %518 = icmp ult i64 %524, %527
+  br i1 %518, label %529, label %530
+519:
+  %520 = add nuw i64 %515, 1
+  %521 = shl i64 %515, 3
+  %522 = add i64 %510, %521
+  %523 = inttoptr i64 %522 to ptr
+  %524 = load i64, ptr %523, align 8
+  %525 = add i64 %512, %521
+  %526 = inttoptr i64 %525 to ptr
+  %527 = load i64, ptr %526, align 8
+  %528 = icmp eq i64 %524, %527
+  br i1 %528, label %514, label %517
+529:
+  store i64 %491, ptr %501, align 8
+  br label %530
+530:
+  store i64 1, ptr %66, align 8
+  br label %531
+531:
+  %532 = ashr i64 %494, 1
+  %533 = add nuw nsw i64 %493, 1
+  %534 = icmp eq i64 %532, 0
+  br i1 %534, label %535, label %492
+535:
+  %536 = icmp eq i64 %449, 0
+  br i1 %536, label %428, label %444
 537:
-  store i64 %499, ptr %509, align 8
-  br label %538
-538:
-  store i64 1, ptr %41, align 8
-  br label %539
-539:
-  %540 = ashr i64 %501, 1
-  %541 = add nuw nsw i64 %502, 1
-  %542 = icmp eq i64 %540, 0
-  br i1 %542, label %543, label %500
-543:
-  %544 = icmp eq i64 %457, 0
-  br i1 %544, label %545, label %452
-545:
-  %546 = icmp sgt i64 %430, 1
-  br i1 %546, label %428, label %554
-547:
-  %548 = urem i64 %376, 60
-  %549 = icmp ne i64 %548, 0
-  %550 = udiv i64 %376, 60
-  %551 = zext i1 %549 to i64
-  %552 = add nuw nsw i64 %550, %551
+  %538 = urem i64 %376, 60
+  %539 = icmp ne i64 %538, 0
+  %540 = udiv i64 %376, 60
+  %541 = zext i1 %539 to i64
+  %542 = add nuw nsw i64 %540, %541
+  %543 = icmp eq i64 %542, 0
+  br i1 %543, label %554, label %544
+544:
+  %545 = phi i64 [ %548, %428 ], [ %362, %537 ]
+  %546 = phi i64 [ %547, %428 ], [ %542, %537 ]
+  %547 = add nsw i64 %546, -1
+  %548 = add i64 %545, 60
+  %549 = icmp slt i64 %548, %373
+  %550 = sub nsw i64 %373, %545
+  %551 = select i1 %549, i64 60, i64 %550
+  %552 = load i64, ptr %60, align 8
   %553 = icmp eq i64 %552, 0
-  br i1 %553, label %554, label %428
+  br i1 %553, label %438, label %430
 554:
   %555 = icmp sgt i64 %68, 1
-  br i1 %555, label %67, label %52
+  br i1 %555, label %67, label %15
 556:
   ret i64 0
 }
 define noundef i64 @append(ptr %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = inttoptr i64 %2 to ptr
-  br label %19
+  br label %9
 9:
-  %10 = load i64, ptr %0, align 8
-  %11 = getelementptr i8, ptr %0, i64 248
-  %12 = load i64, ptr %11, align 8
-  %13 = sub i64 %6, %5
-  %14 = icmp sgt i64 %13, 0
-  %15 = icmp eq i64 %12, 0
-  %16 = icmp sgt i64 %12, 0
-  %17 = xor i1 %14, %16
-  %18 = select i1 %15, i1 true, i1 %17
-  br i1 %18, label %412, label %88
+  %10 = phi i64 [ 7, %7 ], [ %11, %9 ]
+  %11 = add nuw nsw i64 %10, 1
+  %12 = load i64, ptr %8, align 8
+  %13 = shl i64 %10, 3
+  %14 = add i64 %12, %13
+  %15 = inttoptr i64 %14 to ptr
+  %16 = load i64, ptr %15, align 8
+  %17 = getelementptr i64, ptr %0, i64 %10
+  store i64 %16, ptr %17, align 8
+  %18 = icmp eq i64 %11, 18
+  br i1 %18, label %66, label %9
 19:
-  %20 = phi i64 [ 7, %7 ], [ %21, %19 ]
-  %21 = add nuw nsw i64 %20, 1
-  %22 = load i64, ptr %8, align 8
-  %23 = shl i64 %20, 3
-  %24 = add i64 %22, %23
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i64, ptr %25, align 8
-  %27 = getelementptr i64, ptr %0, i64 %20
-  store i64 %26, ptr %27, align 8
-  %28 = icmp eq i64 %21, 18
-  br i1 %28, label %9, label %19
-29:
-  %30 = icmp sgt i64 %32, 1
-  br i1 %30, label %31, label %412
-31:
-  %32 = phi i64 [ %95, %97 ], [ %34, %29 ]
-  %33 = phi i64 [ %5, %97 ], [ %35, %29 ]
-  %34 = add nsw i64 %32, -1
-  %35 = add i64 %33, %12
-  %36 = load i64, ptr %11, align 8
-  %37 = sub nsw i64 %6, %33
-  %38 = tail call i64 @llvm.smin.i64(i64 %37, i64 %36)
-  %39 = load i64, ptr %98, align 8
-  %40 = add nsw i64 %39, %33
-  %41 = mul nsw i64 %33, %99
-  %42 = add nsw i64 %41, %3
-  %43 = load i64, ptr %100, align 8
-  %44 = load i64, ptr %101, align 8
-  %45 = load i64, ptr %102, align 8
-  %46 = load i64, ptr %103, align 8
-  %47 = icmp sgt i64 %43, 4
-  %48 = add i64 %43, -5
-  %49 = icmp ult i64 %48, 8
-  %50 = icmp slt i64 %38, 1
-  br i1 %49, label %107, label %113
-51:
-  %52 = cmpxchg ptr %409, i64 0, i64 %402 acq_rel acquire, align 8
-  %53 = extractvalue { i64, i1 } %52, 1
-  br i1 %53, label %72, label %54
-54:
-  br label %55
-55:
-  %56 = phi i64 [ %408, %54 ], [ %64, %71 ]
-  %57 = load i64, ptr %102, align 8
-  %58 = add nsw i64 %56, 8
-  %59 = sub i64 %58, %57
-  %60 = load i64, ptr %103, align 8
-  %61 = shl i64 64, %60
-  %62 = add nsw i64 %61, -1
-  %63 = and i64 %62, %59
-  %64 = add nsw i64 %63, %57
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load atomic i64, ptr %65 acquire, align 8
-  %67 = icmp eq i64 %66, 0
-  br i1 %67, label %68, label %71
-68:
-  %69 = cmpxchg ptr %65, i64 0, i64 %402 acq_rel acquire, align 8
-  %70 = extractvalue { i64, i1 } %69, 1
-  br i1 %70, label %72, label %71
-71:
-  br label %55
-72:
-  %73 = phi i64 [ %408, %51 ], [ %64, %68 ]
-  %74 = load i64, ptr %102, align 8
-  %75 = load i64, ptr %103, align 8
-  %76 = sub nsw i64 64, %75
-  %77 = lshr i64 %402, %76
-  %78 = shl i64 %77, 6
-  %79 = add i64 %74, %78
-  %80 = sub i64 %73, %79
-  %81 = shl i64 64, %75
-  %82 = add nsw i64 %81, -1
-  %83 = and i64 %80, %82
-  %84 = ashr i64 %83, 6
-  %85 = load i64, ptr %106, align 8
-  %86 = tail call i64 @llvm.smax.i64(i64 %84, i64 %85)
-  store i64 %86, ptr %106, align 8
-  %87 = icmp sgt i64 %381, 1
-  br i1 %87, label %380, label %29
-88:
-  %89 = srem i64 %13, %12
-  %90 = sub nsw i64 0, %89
-  %91 = select i1 %14, i64 %89, i64 %90
-  %92 = icmp sgt i64 %91, 0
-  %93 = sdiv i64 %13, %12
-  %94 = zext i1 %92 to i64
-  %95 = add i64 %93, %94
-  %96 = icmp sgt i64 %95, 0
-  br i1 %96, label %97, label %412
-97:
-  %98 = getelementptr i8, ptr %0, i64 120
-  %99 = shl nsw i64 %10, 3
-  %100 = getelementptr i8, ptr %0, i64 432
-  %101 = getelementptr i8, ptr %0, i64 256
-  %102 = getelementptr i8, ptr %0, i64 96
-  %103 = getelementptr i8, ptr %0, i64 104
-  %104 = getelementptr i8, ptr %0, i64 64
-  %105 = getelementptr i8, ptr %0, i64 88
-  %106 = getelementptr i8, ptr %0, i64 152
-  br label %31
-107:
-  br i1 %50, label %337, label %108
-108:
-  %109 = add nsw i64 %43, -4
-  %110 = shl nuw nsw i64 %109, 2
-  %111 = and i64 %110, 9223372036854775800
-  %112 = shl nuw nsw i64 %109, 3
-  br label %262
-113:
-  br i1 %50, label %337, label %114
-114:
-  %115 = add nsw i64 %43, -1
-  %116 = icmp slt i64 %43, 2
-  %117 = and i64 %115, -9223372036854775807
-  %118 = icmp eq i64 %117, 1
-  %119 = icmp ugt i64 %115, 1
-  %120 = zext i1 %119 to i64
-  %121 = zext i1 %118 to i64
-  %122 = add nuw nsw i64 %121, %120
-  %123 = and i64 %43, 1
-  %124 = icmp eq i64 %123, 0
-  %125 = shl i64 %115, 3
-  %126 = tail call i64 @llvm.usub.sat.i64(i64 %43, i64 12)
-  %127 = icmp sgt i64 %126, 0
-  %128 = shl nsw i64 %126, 3
-  %129 = sub nsw i64 %43, %126
-  %130 = shl i64 %129, 2
-  %131 = and i64 %130, -8
-  %132 = add i64 %131, -16
-  %133 = shl i64 %43, 3
-  %134 = add i64 %133, -32
-  %135 = icmp eq i64 %122, 0
-  %136 = select i1 %116, i1 true, i1 %135
-  br label %309
-137:
-  br i1 %127, label %138, label %180
-138:
-  %139 = phi i64 [ %178, %138 ], [ 0, %137 ]
-  %140 = phi i64 [ %177, %138 ], [ -7046029254386353131, %137 ]
-  %141 = shl nsw i64 %139, 3
-  %142 = add nsw i64 %141, %316
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load <8 x i32>, ptr %143, align 8
-  %145 = add i64 %142, 32
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load <8 x i32>, ptr %146, align 8
-  %148 = add i64 %142, 64
-  %149 = inttoptr i64 %148 to ptr
-  %150 = load <8 x i32>, ptr %149, align 8
-  %151 = add <8 x i32> %144, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %20 = icmp sgt i64 %22, 1
+  br i1 %20, label %21, label %404
+21:
+  %22 = phi i64 [ %83, %85 ], [ %24, %19 ]
+  %23 = phi i64 [ %5, %85 ], [ %25, %19 ]
+  %24 = add nsw i64 %22, -1
+  %25 = add i64 %23, %69
+  %26 = load i64, ptr %68, align 8
+  %27 = sub nsw i64 %6, %23
+  %28 = tail call i64 @llvm.smin.i64(i64 %27, i64 %26)
+  %29 = load i64, ptr %86, align 8
+  %30 = add nsw i64 %29, %23
+  %31 = mul nsw i64 %23, %87
+  %32 = add nsw i64 %31, %3
+  %33 = load i64, ptr %88, align 8
+  %34 = load i64, ptr %89, align 8
+  %35 = load i64, ptr %90, align 8
+  %36 = load i64, ptr %91, align 8
+  %37 = icmp sgt i64 %33, 4
+  %38 = add i64 %33, -5
+  %39 = icmp ult i64 %38, 8
+  %40 = icmp slt i64 %28, 1
+  br i1 %39, label %95, label %101
+41:
+  %42 = phi i64 [ %394, %368 ], [ %403, %395 ]
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load atomic i64, ptr %43 acquire, align 8
+  %45 = icmp eq i64 %44, 0
+  br i1 %45, label %46, label %395
+46:
+  %47 = cmpxchg ptr %43, i64 0, i64 %388 acq_rel acquire, align 8
+  %48 = extractvalue { i64, i1 } %47, 1
+  br i1 %48, label %49, label %395
+49:
+  %50 = add nsw i64 %369, -1
+  %51 = add nuw nsw i64 %370, 1
+  %52 = load i64, ptr %90, align 8
+  %53 = load i64, ptr %91, align 8
+  %54 = sub nsw i64 64, %53
+  %55 = lshr i64 %388, %54
+  %56 = shl i64 %55, 6
+  %57 = add i64 %52, %56
+  %58 = sub i64 %42, %57
+  %59 = shl i64 64, %53
+  %60 = add nsw i64 %59, -1
+  %61 = and i64 %58, %60
+  %62 = ashr i64 %61, 6
+  %63 = load i64, ptr %94, align 8
+  %64 = tail call i64 @llvm.smax.i64(i64 %62, i64 %63)
+  store i64 %64, ptr %94, align 8
+  %65 = icmp sgt i64 %369, 1
+  br i1 %65, label %368, label %19
+66:
+  %67 = load i64, ptr %0, align 8
+  %68 = getelementptr i8, ptr %0, i64 248
+  %69 = load i64, ptr %68, align 8
+  %70 = sub i64 %6, %5
+  %71 = icmp sgt i64 %70, 0
+  %72 = icmp eq i64 %69, 0
+  %73 = icmp sgt i64 %69, 0
+  %74 = xor i1 %71, %73
+  %75 = select i1 %72, i1 true, i1 %74
+  br i1 %75, label %404, label %76
+76:
+  %77 = srem i64 %70, %69
+  %78 = sub nsw i64 0, %77
+  %79 = select i1 %71, i64 %77, i64 %78
+  %80 = icmp sgt i64 %79, 0
+  %81 = sdiv i64 %70, %69
+  %82 = zext i1 %80 to i64
+  %83 = add i64 %81, %82
+  %84 = icmp sgt i64 %83, 0
+  br i1 %84, label %85, label %404
+85:
+  %86 = getelementptr i8, ptr %0, i64 120
+  %87 = shl nsw i64 %67, 3
+  %88 = getelementptr i8, ptr %0, i64 432
+  %89 = getelementptr i8, ptr %0, i64 256
+  %90 = getelementptr i8, ptr %0, i64 96
+  %91 = getelementptr i8, ptr %0, i64 104
+  %92 = getelementptr i8, ptr %0, i64 64
+  %93 = getelementptr i8, ptr %0, i64 88
+  %94 = getelementptr i8, ptr %0, i64 152
+  br label %21
+95:
+  br i1 %40, label %325, label %96
+96:
+  %97 = add nsw i64 %33, -4
+  %98 = shl nuw nsw i64 %97, 2
+  %99 = and i64 %98, 9223372036854775800
+  %100 = shl nuw nsw i64 %97, 3
+  br label %250
+101:
+  br i1 %40, label %325, label %102
+102:
+  %103 = add nsw i64 %33, -1
+  %104 = icmp slt i64 %33, 2
+  %105 = and i64 %103, -9223372036854775807
+  %106 = icmp eq i64 %105, 1
+  %107 = icmp ugt i64 %103, 1
+  %108 = zext i1 %107 to i64
+  %109 = zext i1 %106 to i64
+  %110 = add nuw nsw i64 %109, %108
+  %111 = and i64 %33, 1
+  %112 = icmp eq i64 %111, 0
+  %113 = shl i64 %103, 3
+  %114 = tail call i64 @llvm.usub.sat.i64(i64 %33, i64 12)
+  %115 = icmp sgt i64 %114, 0
+  %116 = shl nsw i64 %114, 3
+  %117 = sub nsw i64 %33, %114
+  %118 = shl i64 %117, 2
+  %119 = and i64 %118, -8
+  %120 = add i64 %119, -16
+  %121 = shl i64 %33, 3
+  %122 = add i64 %121, -32
+  %123 = icmp eq i64 %110, 0
+  %124 = select i1 %104, i1 true, i1 %123
+  br label %297
+125:
+  br i1 %115, label %126, label %168
+126:
+  %127 = phi i64 [ %165, %126 ], [ -7046029254386353131, %125 ]
+  %128 = phi i64 [ %166, %126 ], [ 0, %125 ]
+  %129 = shl nsw i64 %128, 3
+  %130 = add nsw i64 %129, %304
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load <8 x i32>, ptr %131, align 8
+  %133 = add i64 %130, 32
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load <8 x i32>, ptr %134, align 8
+  %136 = add i64 %130, 64
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load <8 x i32>, ptr %137, align 8
+  %139 = add <8 x i32> %132, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %140 = bitcast <8 x i32> %139 to <4 x i64>
+  %141 = bitcast <8 x i32> %139 to <4 x i64>
+  %142 = and <4 x i64> %141, splat (i64 4294967295)
+  %143 = lshr <4 x i64> %140, splat (i64 32)
+  %144 = mul nuw <4 x i64> %142, %143
+  %145 = add <8 x i32> %135, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %146 = bitcast <8 x i32> %145 to <4 x i64>
+  %147 = bitcast <8 x i32> %145 to <4 x i64>
+  %148 = and <4 x i64> %147, splat (i64 4294967295)
+  %149 = lshr <4 x i64> %146, splat (i64 32)
+  %150 = mul nuw <4 x i64> %148, %149
+  %151 = add <8 x i32> %138, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
   %152 = bitcast <8 x i32> %151 to <4 x i64>
   %153 = bitcast <8 x i32> %151 to <4 x i64>
   %154 = and <4 x i64> %153, splat (i64 4294967295)
   %155 = lshr <4 x i64> %152, splat (i64 32)
   %156 = mul nuw <4 x i64> %154, %155
-  %157 = add <8 x i32> %147, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %158 = bitcast <8 x i32> %157 to <4 x i64>
-  %159 = bitcast <8 x i32> %157 to <4 x i64>
-  %160 = and <4 x i64> %159, splat (i64 4294967295)
-  %161 = lshr <4 x i64> %158, splat (i64 32)
-  %162 = mul nuw <4 x i64> %160, %161
-  %163 = add <8 x i32> %150, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %164 = bitcast <8 x i32> %163 to <4 x i64>
-  %165 = bitcast <8 x i32> %163 to <4 x i64>
-  %166 = and <4 x i64> %165, splat (i64 4294967295)
-  %167 = lshr <4 x i64> %164, splat (i64 32)
-  %168 = mul nuw <4 x i64> %166, %167
-  %169 = add <4 x i64> %162, %156
-  %170 = add <4 x i64> %169, %168
-  %171 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %170)
-  %172 = xor i64 %171, %140
-  %173 = zext i64 %172 to i128
-  %174 = mul nuw i128 %173, 15485907386658061715
-  %175 = lshr i128 %174, 64
-  %176 = xor i128 %175, %174
-  %177 = trunc i128 %176 to i64
-  %178 = add nuw nsw i64 %139, 12
-  %179 = icmp slt i64 %178, %126
-  br i1 %179, label %138, label %180
-180:
-  %181 = phi i64 [ -7046029254386353131, %137 ], [ %177, %138 ]
-  %182 = add nsw i64 %316, %128
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load <8 x i32>, ptr %183, align 8
-  %185 = add i64 %132, %182
-  %186 = inttoptr i64 %185 to ptr
-  %187 = load <8 x i32>, ptr %186, align 8
-  %188 = add i64 %134, %316
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load <8 x i32>, ptr %189, align 8
-  %191 = add <8 x i32> %184, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %157 = add <4 x i64> %150, %144
+  %158 = add <4 x i64> %157, %156
+  %159 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %158)
+  %160 = xor i64 %159, %127
+  %161 = zext i64 %160 to i128
+  %162 = mul nuw i128 %161, 15485907386658061715
+  %163 = lshr i128 %162, 64
+  %164 = xor i128 %163, %162
+  %165 = trunc i128 %164 to i64
+  %166 = add nuw nsw i64 %128, 12
+  %167 = icmp slt i64 %166, %114
+  br i1 %167, label %126, label %168
+168:
+  %169 = phi i64 [ -7046029254386353131, %125 ], [ %165, %126 ]
+  %170 = add nsw i64 %304, %116
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load <8 x i32>, ptr %171, align 8
+  %173 = add i64 %120, %170
+  %174 = inttoptr i64 %173 to ptr
+  %175 = load <8 x i32>, ptr %174, align 8
+  %176 = add i64 %122, %304
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load <8 x i32>, ptr %177, align 8
+  %179 = add <8 x i32> %172, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %180 = bitcast <8 x i32> %179 to <4 x i64>
+  %181 = bitcast <8 x i32> %179 to <4 x i64>
+  %182 = and <4 x i64> %181, splat (i64 4294967295)
+  %183 = lshr <4 x i64> %180, splat (i64 32)
+  %184 = mul nuw <4 x i64> %182, %183
+  %185 = add <8 x i32> %175, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %186 = bitcast <8 x i32> %185 to <4 x i64>
+  %187 = bitcast <8 x i32> %185 to <4 x i64>
+  %188 = and <4 x i64> %187, splat (i64 4294967295)
+  %189 = lshr <4 x i64> %186, splat (i64 32)
+  %190 = mul nuw <4 x i64> %188, %189
+  %191 = add <8 x i32> %178, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
   %192 = bitcast <8 x i32> %191 to <4 x i64>
   %193 = bitcast <8 x i32> %191 to <4 x i64>
   %194 = and <4 x i64> %193, splat (i64 4294967295)
   %195 = lshr <4 x i64> %192, splat (i64 32)
   %196 = mul nuw <4 x i64> %194, %195
-  %197 = add <8 x i32> %187, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %198 = bitcast <8 x i32> %197 to <4 x i64>
-  %199 = bitcast <8 x i32> %197 to <4 x i64>
-  %200 = and <4 x i64> %199, splat (i64 4294967295)
-  %201 = lshr <4 x i64> %198, splat (i64 32)
-  %202 = mul nuw <4 x i64> %200, %201
-  %203 = add <8 x i32> %190, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %204 = bitcast <8 x i32> %203 to <4 x i64>
-  %205 = bitcast <8 x i32> %203 to <4 x i64>
-  %206 = and <4 x i64> %205, splat (i64 4294967295)
-  %207 = lshr <4 x i64> %204, splat (i64 32)
-  %208 = mul nuw <4 x i64> %206, %207
-  %209 = add <4 x i64> %202, %196
-  %210 = add <4 x i64> %209, %208
-  %211 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %210)
-  %212 = xor i64 %211, %181
-  %213 = zext i64 %212 to i128
-  %214 = mul nuw i128 %213, 15485907386658061715
-  %215 = lshr i128 %214, 64
-  %216 = xor i128 %215, %214
-  %217 = trunc i128 %216 to i64
-  br label %317
-218:
-  br i1 %136, label %219, label %236
-219:
-  %220 = phi i64 [ -7046029254386353131, %218 ], [ %258, %238 ]
-  br i1 %124, label %226, label %221
-221:
-  %222 = add i64 %316, %125
-  %223 = inttoptr i64 %222 to ptr
-  %224 = load i64, ptr %223, align 8
-  %225 = xor i64 %224, %220
+  %197 = add <4 x i64> %190, %184
+  %198 = add <4 x i64> %197, %196
+  %199 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %198)
+  %200 = xor i64 %199, %169
+  %201 = zext i64 %200 to i128
+  %202 = mul nuw i128 %201, 15485907386658061715
+  %203 = lshr i128 %202, 64
+  %204 = xor i128 %203, %202
+  %205 = trunc i128 %204 to i64
+  br label %305
+206:
+  br i1 %124, label %207, label %224
+207:
+  %208 = phi i64 [ -7046029254386353131, %206 ], [ %246, %226 ]
+  br i1 %112, label %214, label %209
+209:
+  %210 = add i64 %304, %113
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load i64, ptr %211, align 8
+  %213 = xor i64 %212, %208
+  br label %214
+214:
+  %215 = phi i64 [ %213, %209 ], [ %208, %207 ]
+  %216 = lshr i64 %215, 32
+  %217 = xor i64 %216, %215
+  %218 = mul i64 %217, -2960836687051489901
+  %219 = lshr i64 %218, 32
+  %220 = xor i64 %219, %218
+  %221 = mul i64 %220, -2960836687051489901
+  %222 = lshr i64 %221, 32
+  %223 = xor i64 %222, %221
+  br label %305
+224:
+  %225 = add i64 %304, 8
   br label %226
 226:
-  %227 = phi i64 [ %225, %221 ], [ %220, %219 ]
-  %228 = lshr i64 %227, 32
-  %229 = xor i64 %228, %227
-  %230 = mul i64 %229, -2960836687051489901
-  %231 = lshr i64 %230, 32
-  %232 = xor i64 %231, %230
-  %233 = mul i64 %232, -2960836687051489901
-  %234 = lshr i64 %233, 32
-  %235 = xor i64 %234, %233
-  br label %317
-236:
-  %237 = add i64 %316, 8
-  br label %238
-238:
-  %239 = phi i64 [ -7046029254386353131, %236 ], [ %258, %238 ]
-  %240 = phi i64 [ 0, %236 ], [ %243, %238 ]
-  %241 = phi i64 [ %122, %236 ], [ %242, %238 ]
-  %242 = add nsw i64 %241, -1
-  %243 = add nuw nsw i64 %240, 2
-  %244 = shl i64 %240, 3
-  %245 = add i64 %244, %316
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load i64, ptr %246, align 8
-  %248 = xor i64 %247, -2960836687051489901
-  %249 = add i64 %237, %244
-  %250 = inttoptr i64 %249 to ptr
-  %251 = load i64, ptr %250, align 8
-  %252 = xor i64 %251, %239
-  %253 = zext i64 %248 to i128
-  %254 = zext i64 %252 to i128
-  %255 = mul nuw i128 %254, %253
-  %256 = lshr i128 %255, 64
-  %257 = xor i128 %256, %255
-  %258 = trunc i128 %257 to i64
-  %259 = icmp sgt i64 %241, 1
-  br i1 %259, label %238, label %219
-260:
-  %261 = sub nsw i64 64, %46
-  br label %323
-262:
-  %263 = phi i64 [ %38, %108 ], [ %265, %262 ]
-  %264 = phi i64 [ 0, %108 ], [ %266, %262 ]
-  %265 = add nsw i64 %263, -1
-  %266 = add nuw nsw i64 %264, 1
-  %267 = shl i64 %264, 3
-  %268 = mul nsw i64 %267, %10
-  %269 = add nsw i64 %268, %42
-  %270 = inttoptr i64 %269 to ptr
-  %271 = load <8 x i32>, ptr %270, align 8
-  %272 = add i64 %269, %111
-  %273 = inttoptr i64 %272 to ptr
-  %274 = load <8 x i32>, ptr %273, align 8
-  %275 = add i64 %269, %112
-  %276 = inttoptr i64 %275 to ptr
-  %277 = load <8 x i32>, ptr %276, align 8
-  %278 = add <8 x i32> %271, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %227 = phi i64 [ -7046029254386353131, %224 ], [ %246, %226 ]
+  %228 = phi i64 [ 0, %224 ], [ %231, %226 ]
+  %229 = phi i64 [ %110, %224 ], [ %230, %226 ]
+  %230 = add nsw i64 %229, -1
+  %231 = add nuw nsw i64 %228, 2
+  %232 = shl i64 %228, 3
+  %233 = add i64 %232, %304
+  %234 = inttoptr i64 %233 to ptr
+  %235 = load i64, ptr %234, align 8
+  %236 = xor i64 %235, -2960836687051489901
+  %237 = add i64 %225, %232
+  %238 = inttoptr i64 %237 to ptr
+  %239 = load i64, ptr %238, align 8
+  %240 = xor i64 %239, %227
+  %241 = zext i64 %236 to i128
+  %242 = zext i64 %240 to i128
+  %243 = mul nuw i128 %242, %241
+  %244 = lshr i128 %243, 64
+  %245 = xor i128 %244, %243
+  %246 = trunc i128 %245 to i64
+  %247 = icmp sgt i64 %229, 1
+  br i1 %247, label %226, label %207
+248:
+  %249 = sub nsw i64 64, %36
+  br label %311
+250:
+  %251 = phi i64 [ %28, %96 ], [ %253, %250 ]
+  %252 = phi i64 [ 0, %96 ], [ %254, %250 ]
+  %253 = add nsw i64 %251, -1
+  %254 = add nuw nsw i64 %252, 1
+  %255 = shl i64 %252, 3
+  %256 = mul nsw i64 %255, %67
+  %257 = add nsw i64 %256, %32
+  %258 = inttoptr i64 %257 to ptr
+  %259 = load <8 x i32>, ptr %258, align 8
+  %260 = add i64 %257, %99
+  %261 = inttoptr i64 %260 to ptr
+  %262 = load <8 x i32>, ptr %261, align 8
+  %263 = add i64 %257, %100
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load <8 x i32>, ptr %264, align 8
+  %266 = add <8 x i32> %259, <i32 2145886104, i32 -1810434672, i32 -1650235394, i32 -1753684272, i32 -167560557, i32 1812092621, i32 -522700185, i32 -1397173567>
+  %267 = bitcast <8 x i32> %266 to <4 x i64>
+  %268 = bitcast <8 x i32> %266 to <4 x i64>
+  %269 = and <4 x i64> %268, splat (i64 4294967295)
+  %270 = lshr <4 x i64> %267, splat (i64 32)
+  %271 = mul nuw <4 x i64> %269, %270
+  %272 = add <8 x i32> %262, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
+  %273 = bitcast <8 x i32> %272 to <4 x i64>
+  %274 = bitcast <8 x i32> %272 to <4 x i64>
+  %275 = and <4 x i64> %274, splat (i64 4294967295)
+  %276 = lshr <4 x i64> %273, splat (i64 32)
+  %277 = mul nuw <4 x i64> %275, %276
+  %278 = add <8 x i32> %265, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
   %279 = bitcast <8 x i32> %278 to <4 x i64>
   %280 = bitcast <8 x i32> %278 to <4 x i64>
   %281 = and <4 x i64> %280, splat (i64 4294967295)
   %282 = lshr <4 x i64> %279, splat (i64 32)
   %283 = mul nuw <4 x i64> %281, %282
-  %284 = add <8 x i32> %274, <i32 -1386084873, i32 1624758174, i32 -1058379633, i32 -357306927, i32 -46177682, i32 -1803772536, i32 -1443729616, i32 1839513038>
-  %285 = bitcast <8 x i32> %284 to <4 x i64>
-  %286 = bitcast <8 x i32> %284 to <4 x i64>
-  %287 = and <4 x i64> %286, splat (i64 4294967295)
-  %288 = lshr <4 x i64> %285, splat (i64 32)
-  %289 = mul nuw <4 x i64> %287, %288
-  %290 = add <8 x i32> %277, <i32 -2102075694, i32 -1998450473, i32 1129608853, i32 -2077914250, i32 -2098812115, i32 -1298191371, i32 136309310, i32 1205697524>
-  %291 = bitcast <8 x i32> %290 to <4 x i64>
-  %292 = bitcast <8 x i32> %290 to <4 x i64>
-  %293 = and <4 x i64> %292, splat (i64 4294967295)
-  %294 = lshr <4 x i64> %291, splat (i64 32)
-  %295 = mul nuw <4 x i64> %293, %294
-  %296 = add <4 x i64> %289, %283
-  %297 = add <4 x i64> %296, %295
-  %298 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %297)
-  %299 = xor i64 %298, -7046029254386353131
-  %300 = zext i64 %299 to i128
-  %301 = mul nuw i128 %300, 15485907386658061715
-  %302 = lshr i128 %301, 64
-  %303 = xor i128 %302, %301
-  %304 = trunc i128 %303 to i64
-  %305 = or i64 %304, 4294967296
-  %306 = add i64 %267, %44
-  %307 = inttoptr i64 %306 to ptr
-  store i64 %305, ptr %307, align 8
-  %308 = icmp samesign ugt i64 %263, 1
-  br i1 %308, label %262, label %260
-309:
-  %310 = phi i64 [ %38, %114 ], [ %312, %317 ]
-  %311 = phi i64 [ 0, %114 ], [ %313, %317 ]
-  %312 = add nsw i64 %310, -1
-  %313 = add nuw nsw i64 %311, 1
-  %314 = shl i64 %311, 3
-  %315 = mul nsw i64 %314, %10
-  %316 = add nsw i64 %315, %42
-  br i1 %47, label %137, label %218
-317:
-  %318 = phi i64 [ %217, %180 ], [ %235, %226 ]
-  %319 = or i64 %318, 4294967296
-  %320 = add i64 %314, %44
-  %321 = inttoptr i64 %320 to ptr
-  store i64 %319, ptr %321, align 8
-  %322 = icmp samesign ugt i64 %310, 1
-  br i1 %322, label %309, label %260
-323:
-  %324 = phi i64 [ %38, %260 ], [ %326, %323 ]
-  %325 = phi i64 [ 0, %260 ], [ %327, %323 ]
-  %326 = add nsw i64 %324, -1
-  %327 = add nuw nsw i64 %325, 1
-  %328 = shl i64 %325, 3
-  %329 = add i64 %328, %44
-  %330 = inttoptr i64 %329 to ptr
-  %331 = load i64, ptr %330, align 8
-  %332 = lshr i64 %331, %261
-  %333 = shl nsw i64 %332, 6
-  %334 = add nsw i64 %333, %45
-  %335 = inttoptr i64 %334 to ptr
-  tail call void @llvm.prefetch.p0(ptr %335, i32 0, i32 3, i32 1)
-  %336 = icmp samesign ugt i64 %324, 1
-  br i1 %336, label %323, label %337
-337:
-  %338 = phi i1 [ true, %107 ], [ true, %113 ], [ false, %323 ]
-  %339 = phi i64 [ 0, %107 ], [ 0, %113 ], [ %38, %323 ]
-  %340 = load i64, ptr %104, align 8
-  %341 = mul nsw i64 %40, %99
-  %342 = add nsw i64 %340, %341
-  %343 = mul nsw i64 %38, %10
-  %344 = icmp sgt i64 %343, 3
-  br i1 %344, label %345, label %356
-345:
-  %346 = phi i64 [ %353, %345 ], [ 0, %337 ]
-  %347 = shl nsw i64 %346, 3
-  %348 = add nsw i64 %347, %42
-  %349 = add nsw i64 %347, %342
-  %350 = inttoptr i64 %348 to ptr
-  %351 = load <4 x i64>, ptr %350, align 8
-  %352 = inttoptr i64 %349 to ptr
-  store <4 x i64> %351, ptr %352, align 8
-  %353 = add nuw nsw i64 %346, 4
-  %354 = add nuw nsw i64 %346, 8
-  %355 = icmp sgt i64 %354, %343
-  br i1 %355, label %356, label %345
+  %284 = add <4 x i64> %277, %271
+  %285 = add <4 x i64> %284, %283
+  %286 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %285)
+  %287 = xor i64 %286, -7046029254386353131
+  %288 = zext i64 %287 to i128
+  %289 = mul nuw i128 %288, 15485907386658061715
+  %290 = lshr i128 %289, 64
+  %291 = xor i128 %290, %289
+  %292 = trunc i128 %291 to i64
+  %293 = or i64 %292, 4294967296
+  %294 = add i64 %255, %34
+  %295 = inttoptr i64 %294 to ptr
+  store i64 %293, ptr %295, align 8
+  %296 = icmp samesign ugt i64 %251, 1
+  br i1 %296, label %250, label %248
+297:
+  %298 = phi i64 [ %28, %102 ], [ %300, %305 ]
+  %299 = phi i64 [ 0, %102 ], [ %301, %305 ]
+  %300 = add nsw i64 %298, -1
+  %301 = add nuw nsw i64 %299, 1
+  %302 = shl i64 %299, 3
+  %303 = mul nsw i64 %302, %67
+  %304 = add nsw i64 %303, %32
+  br i1 %37, label %125, label %206
+305:
+  %306 = phi i64 [ %205, %168 ], [ %223, %214 ]
+  %307 = or i64 %306, 4294967296
+  %308 = add i64 %302, %34
+  %309 = inttoptr i64 %308 to ptr
+  store i64 %307, ptr %309, align 8
+  %310 = icmp samesign ugt i64 %298, 1
+  br i1 %310, label %297, label %248
+311:
+  %312 = phi i64 [ %28, %248 ], [ %314, %311 ]
+  %313 = phi i64 [ 0, %248 ], [ %315, %311 ]
+  %314 = add nsw i64 %312, -1
+  %315 = add nuw nsw i64 %313, 1
+  %316 = shl i64 %313, 3
+  %317 = add i64 %316, %34
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i64, ptr %318, align 8
+  %320 = lshr i64 %319, %249
+  %321 = shl nsw i64 %320, 6
+  %322 = add nsw i64 %321, %35
+  %323 = inttoptr i64 %322 to ptr
+  tail call void @llvm.prefetch.p0(ptr %323, i32 0, i32 3, i32 1)
+  %324 = icmp samesign ugt i64 %312, 1
+  br i1 %324, label %311, label %325
+325:
+  %326 = phi i1 [ true, %95 ], [ true, %101 ], [ false, %311 ]
+  %327 = phi i64 [ 0, %95 ], [ 0, %101 ], [ %28, %311 ]
+  %328 = load i64, ptr %92, align 8
+  %329 = mul nsw i64 %30, %87
+  %330 = add nsw i64 %328, %329
+  %331 = mul nsw i64 %28, %67
+  %332 = icmp slt i64 %331, 4
+  br i1 %332, label %344, label %333
+333:
+  %334 = phi i64 [ %342, %333 ], [ 4, %325 ]
+  %335 = phi i64 [ %334, %333 ], [ 0, %325 ]
+  %336 = shl nsw i64 %335, 3
+  %337 = add nsw i64 %336, %32
+  %338 = add nsw i64 %336, %330
+  %339 = inttoptr i64 %337 to ptr
+  %340 = load <4 x i64>, ptr %339, align 8
+  %341 = inttoptr i64 %338 to ptr
+  store <4 x i64> %340, ptr %341, align 8
+  %342 = add nuw nsw i64 %334, 4
+  %343 = icmp sgt i64 %342, %331
+  br i1 %343, label %344, label %333
+344:
+  %345 = phi i64 [ 0, %325 ], [ %334, %333 ]
+  %346 = and i64 %331, 2
+  %347 = icmp eq i64 %346, 0
+  br i1 %347, label %356, label %348
+348:
+  %349 = shl nsw i64 %345, 3
+  %350 = add nsw i64 %349, %32
+  %351 = add nsw i64 %349, %330
+  %352 = inttoptr i64 %350 to ptr
+  %353 = load <2 x i64>, ptr %352, align 8
+  %354 = inttoptr i64 %351 to ptr
+  store <2 x i64> %353, ptr %354, align 8
+  %355 = or disjoint i64 %345, 2
+  br label %356
 356:
-  %357 = phi i64 [ 0, %337 ], [ %353, %345 ]
-  %358 = and i64 %343, 2
+  %357 = phi i64 [ %355, %348 ], [ %345, %344 ]
+  %358 = and i64 %331, 1
   %359 = icmp eq i64 %358, 0
-  br i1 %359, label %368, label %360
+  br i1 %359, label %367, label %360
 360:
-  %361 = shl nsw i64 %357, 3
-  %362 = add nsw i64 %361, %42
-  %363 = add nsw i64 %361, %342
-  %364 = inttoptr i64 %362 to ptr
-  %365 = load <2 x i64>, ptr %364, align 8
-  %366 = inttoptr i64 %363 to ptr
-  store <2 x i64> %365, ptr %366, align 8
-  %367 = add nsw i64 %357, 2
-  br label %368
+  %361 = shl i64 %357, 3
+  %362 = add i64 %361, %32
+  %363 = inttoptr i64 %362 to ptr
+  %364 = load i64, ptr %363, align 8
+  %365 = add i64 %361, %330
+  %366 = inttoptr i64 %365 to ptr
+  store i64 %364, ptr %366, align 8
+  br label %367
+367:
+  br i1 %326, label %19, label %368
 368:
-  %369 = phi i64 [ %367, %360 ], [ %357, %356 ]
-  %370 = and i64 %343, 1
-  %371 = icmp eq i64 %370, 0
-  br i1 %371, label %379, label %372
-372:
-  %373 = shl i64 %369, 3
-  %374 = add i64 %373, %42
-  %375 = inttoptr i64 %374 to ptr
-  %376 = load i64, ptr %375, align 8
-  %377 = add i64 %373, %342
-  %378 = inttoptr i64 %377 to ptr
-  store i64 %376, ptr %378, align 8
-  br label %379
-379:
-  br i1 %338, label %29, label %380
-380:
-  %381 = phi i64 [ %383, %72 ], [ %339, %379 ]
-  %382 = phi i64 [ %384, %72 ], [ 0, %379 ]
-  %383 = add nsw i64 %381, -1
-  %384 = add nuw nsw i64 %382, 1
-  %385 = load i64, ptr %105, align 8
-  %386 = add nsw i64 %382, %40
-  %387 = add nsw i64 %382, %33
-  %388 = shl i64 %387, 2
-  %389 = add i64 %388, %4
-  %390 = inttoptr i64 %389 to ptr
-  %391 = load i32, ptr %390, align 4
-  %392 = shl i64 %386, 2
-  %393 = add i64 %392, %385
-  %394 = inttoptr i64 %393 to ptr
-  store i32 %391, ptr %394, align 4
-  %395 = load i64, ptr %101, align 8
-  %396 = shl i64 %382, 3
-  %397 = add i64 %395, %396
-  %398 = inttoptr i64 %397 to ptr
-  %399 = load i64, ptr %398, align 8
-  %400 = and i64 %399, -4294967296
-  %401 = add nsw i64 %386, 1
-  %402 = or i64 %400, %401
-  %403 = load i64, ptr %103, align 8
-  %404 = sub nsw i64 64, %403
-  %405 = lshr i64 %399, %404
-  %406 = shl nsw i64 %405, 6
-  %407 = load i64, ptr %102, align 8
-  %408 = add nsw i64 %406, %407
-  %409 = inttoptr i64 %408 to ptr
-  %410 = load atomic i64, ptr %409 acquire, align 8
-  %411 = icmp eq i64 %410, 0
-  br i1 %411, label %51, label %54
-412:
+  %369 = phi i64 [ %50, %49 ], [ %327, %367 ]
+  %370 = phi i64 [ %51, %49 ], [ 0, %367 ]
+  %371 = load i64, ptr %93, align 8
+  %372 = add nsw i64 %370, %30
+  %373 = add nsw i64 %370, %23
+  %374 = shl i64 %373, 2
+  %375 = add i64 %374, %4
+  %376 = inttoptr i64 %375 to ptr
+  %377 = load i32, ptr %376, align 4
+  %378 = shl i64 %372, 2
+  %379 = add i64 %378, %371
+  %380 = inttoptr i64 %379 to ptr
+  store i32 %377, ptr %380, align 4
+  %381 = load i64, ptr %89, align 8
+  %382 = shl i64 %370, 3
+  %383 = add i64 %381, %382
+  %384 = inttoptr i64 %383 to ptr
+  %385 = load i64, ptr %384, align 8
+  %386 = and i64 %385, -4294967296
+  %387 = add nsw i64 %372, 1
+  %388 = or i64 %386, %387
+  %389 = load i64, ptr %91, align 8
+  %390 = sub nsw i64 64, %389
+  %391 = lshr i64 %385, %390
+  %392 = shl nsw i64 %391, 6
+  %393 = load i64, ptr %90, align 8
+  %394 = add nsw i64 %392, %393
+  br label %41
+395:
+  %396 = load i64, ptr %90, align 8
+  %397 = add nsw i64 %42, 8
+  %398 = sub i64 %397, %396
+  %399 = load i64, ptr %91, align 8
+  %400 = shl i64 64, %399
+  %401 = add nsw i64 %400, -1
+  %402 = and i64 %401, %398
+  %403 = add nsw i64 %402, %396
+  br label %41
+404:
   ret i64 0
 }
 define noundef i64 @collect_counters(ptr %0, i64 %1, ptr %2, i64 %3) nounwind {

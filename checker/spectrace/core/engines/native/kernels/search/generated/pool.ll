@@ -1,5 +1,5 @@
-; made from dae4ce9ce320ecdeb894cf7c432f6133fe46d66fca2e16cc638f9c98724f50e6
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from d44fd3050361d2835055b0ee1b88ef9884b1dee7c43742e0bce0b5064fcf54d5
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr
   %4 = shl i64 %1, 3

@@ -1,5 +1,5 @@
-; made from abdbd253a27dd5de409542095df84ae3fc178c88117038c64a9898a728104186
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from d65cdf15ebcc17d472868e318cab7e970ca122fa63a3d11f132d8cd5bb06fc4b
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = load i64, ptr %0, align 8
@@ -16,7 +16,7 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
   %17 = icmp eq i64 %16, 0
-  br i1 %17, label %18, label %500
+  br i1 %17, label %18, label %498
 18:
   %19 = getelementptr i8, ptr %0, i64 192
   %20 = getelementptr i8, ptr %0, i64 184
@@ -24,7 +24,7 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %22 = getelementptr i8, ptr %0, i64 72
   %23 = shl nsw i64 %4, 3
   %24 = getelementptr i8, ptr %0, i64 64
-  %25 = icmp sgt i64 %4, 3
+  %25 = icmp slt i64 %4, 4
   %26 = and i64 %4, 2
   %27 = icmp eq i64 %26, 0
   %28 = and i64 %4, 1
@@ -62,20 +62,20 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %60 = load i64, ptr %19, align 8
   br label %66
 61:
-  %62 = phi i64 [ 280, %247 ], [ 280, %242 ], [ 280, %225 ], [ 152, %231 ]
-  %63 = phi i64 [ %248, %247 ], [ %243, %242 ], [ %226, %225 ], [ %236, %231 ]
-  %64 = phi i64 [ 5, %247 ], [ 4, %242 ], [ 3, %225 ], [ 2, %231 ]
+  %62 = phi i64 [ 280, %250 ], [ 280, %245 ], [ 280, %225 ], [ 152, %234 ]
+  %63 = phi i64 [ %251, %250 ], [ %246, %245 ], [ %226, %225 ], [ %239, %234 ]
+  %64 = phi i64 [ 5, %250 ], [ 4, %245 ], [ 3, %225 ], [ 2, %234 ]
   %65 = getelementptr i8, ptr %0, i64 %62
   store i64 %63, ptr %65, align 8
-  br label %500
+  br label %498
 66:
-  %67 = phi i64 [ %60, %18 ], [ %405, %404 ]
+  %67 = phi i64 [ %60, %18 ], [ %406, %405 ]
   %68 = icmp slt i64 %67, 0
   br i1 %68, label %69, label %111
 69:
   %70 = load i64, ptr %20, align 8
   %71 = icmp eq i64 %70, %2
-  br i1 %71, label %500, label %72
+  br i1 %71, label %498, label %72
 72:
   %73 = load i64, ptr %21, align 8
   %74 = mul i64 %70, -7046029254386353131
@@ -95,7 +95,7 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %88 = load i64, ptr %24, align 8
   %89 = mul nsw i64 %87, %23
   %90 = add nsw i64 %89, %88
-  br i1 %25, label %413, label %424
+  br i1 %25, label %422, label %411
 91:
   %92 = add i64 %84, -7046029254386353131
   %93 = lshr i64 %92, 32
@@ -120,29 +120,29 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   store i64 %110, ptr %33, align 8
   br label %111
 111:
-  %112 = phi i64 [ 0, %91 ], [ 0, %443 ], [ %67, %66 ]
+  %112 = phi i64 [ 0, %91 ], [ 0, %441 ], [ %67, %66 ]
   %113 = load i64, ptr %34, align 8
   %114 = icmp eq i64 %113, 0
   br i1 %114, label %148, label %115
 115:
   %116 = mul nsw i64 %112, %23
   %117 = add nsw i64 %116, %113
-  br i1 %25, label %118, label %129
+  br i1 %25, label %129, label %118
 118:
-  %119 = phi i64 [ %126, %118 ], [ 0, %115 ]
-  %120 = shl nsw i64 %119, 3
-  %121 = add nsw i64 %120, %6
-  %122 = add nsw i64 %120, %117
-  %123 = inttoptr i64 %121 to ptr
-  %124 = load <4 x i64>, ptr %123, align 8
-  %125 = inttoptr i64 %122 to ptr
-  store <4 x i64> %124, ptr %125, align 8
-  %126 = add nuw nsw i64 %119, 4
-  %127 = add nuw nsw i64 %119, 8
+  %119 = phi i64 [ %127, %118 ], [ 4, %115 ]
+  %120 = phi i64 [ %119, %118 ], [ 0, %115 ]
+  %121 = shl nsw i64 %120, 3
+  %122 = add nsw i64 %121, %6
+  %123 = add nsw i64 %121, %117
+  %124 = inttoptr i64 %122 to ptr
+  %125 = load <4 x i64>, ptr %124, align 8
+  %126 = inttoptr i64 %123 to ptr
+  store <4 x i64> %125, ptr %126, align 8
+  %127 = add nuw nsw i64 %119, 4
   %128 = icmp sgt i64 %127, %4
   br i1 %128, label %129, label %118
 129:
-  %130 = phi i64 [ 0, %115 ], [ %126, %118 ]
+  %130 = phi i64 [ 0, %115 ], [ %119, %118 ]
   br i1 %27, label %139, label %131
 131:
   %132 = shl nsw i64 %130, 3
@@ -152,7 +152,7 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %136 = load <2 x i64>, ptr %135, align 8
   %137 = inttoptr i64 %134 to ptr
   store <2 x i64> %136, ptr %137, align 8
-  %138 = add nsw i64 %130, 2
+  %138 = or disjoint i64 %130, 2
   br label %139
 139:
   %140 = phi i64 [ %138, %131 ], [ %130, %129 ]
@@ -216,7 +216,7 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   store i64 %186, ptr %37, align 8
   br label %187
 187:
-  %188 = phi i64 [ %181, %183 ], [ %191, %200 ]
+  %188 = phi i64 [ %181, %183 ], [ %191, %217 ]
   %189 = tail call i64 @llvm.cttz.i64(i64 %188, i1 true)
   %190 = add nsw i64 %188, -1
   %191 = and i64 %190, %188
@@ -227,35 +227,35 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %196 = load i64, ptr %195, align 8
   %197 = load i64, ptr %19, align 8
   %198 = icmp sgt i64 %196, %197
-  br i1 %198, label %199, label %200
+  br i1 %198, label %199, label %217
 199:
   store i64 %197, ptr %195, align 8
-  br label %200
+  br label %217
 200:
-  %201 = icmp eq i64 %191, 0
-  br i1 %201, label %202, label %187
-202:
-  %203 = load i64, ptr %41, align 8
-  %204 = icmp eq i64 %203, 0
-  br i1 %204, label %219, label %205
+  %201 = load i64, ptr %41, align 8
+  %202 = icmp eq i64 %201, 0
+  br i1 %202, label %219, label %203
+203:
+  %204 = load i64, ptr %42, align 8
+  br label %205
 205:
-  %206 = load i64, ptr %42, align 8
-  br label %207
-207:
-  %208 = phi i64 [ %217, %207 ], [ 0, %205 ]
-  %209 = phi i64 [ %212, %207 ], [ %203, %205 ]
-  %210 = tail call i64 @llvm.cttz.i64(i64 %209, i1 true)
-  %211 = add nsw i64 %209, -1
-  %212 = and i64 %211, %209
-  %213 = shl nuw nsw i64 %210, 3
-  %214 = add i64 %213, %206
-  %215 = inttoptr i64 %214 to ptr
-  %216 = load i64, ptr %215, align 8
-  %217 = tail call i64 @llvm.smax.i64(i64 %216, i64 %208)
-  %218 = icmp eq i64 %212, 0
-  br i1 %218, label %219, label %207
+  %206 = phi i64 [ %201, %203 ], [ %210, %205 ]
+  %207 = phi i64 [ 0, %203 ], [ %215, %205 ]
+  %208 = tail call i64 @llvm.cttz.i64(i64 %206, i1 true)
+  %209 = add nsw i64 %206, -1
+  %210 = and i64 %209, %206
+  %211 = shl nuw nsw i64 %208, 3
+  %212 = add i64 %211, %204
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load i64, ptr %213, align 8
+  %215 = tail call i64 @llvm.smax.i64(i64 %214, i64 %207)
+  %216 = icmp eq i64 %210, 0
+  br i1 %216, label %219, label %205
+217:
+  %218 = icmp eq i64 %191, 0
+  br i1 %218, label %200, label %187
 219:
-  %220 = phi i64 [ 0, %202 ], [ %217, %207 ]
+  %220 = phi i64 [ 0, %200 ], [ %215, %205 ]
   store i64 %220, ptr %35, align 8
   br label %221
 221:
@@ -270,344 +270,344 @@ define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {
   %228 = load i64, ptr %19, align 8
   %229 = load i64, ptr %32, align 8
   %230 = icmp eq i64 %228, %229
-  br i1 %230, label %406, label %231
+  br i1 %230, label %231, label %234
 231:
+  store i64 -1, ptr %19, align 8
+  %232 = load i64, ptr %20, align 8
+  %233 = add nsw i64 %232, 1
+  store i64 %233, ptr %20, align 8
+  br label %405
+234:
   store i64 0, ptr %43, align 8
-  %232 = load i64, ptr %30, align 8
-  store i64 %232, ptr %45, align 8
-  %233 = load i64, ptr %46, align 8
-  %234 = load i64, ptr %47, align 8
-  %235 = inttoptr i64 %233 to ptr
-  %236 = tail call i64 %235(i64 %6, i64 %8, i64 %234, i64 %12, i64 %10)
+  %235 = load i64, ptr %30, align 8
+  store i64 %235, ptr %45, align 8
+  %236 = load i64, ptr %46, align 8
   %237 = load i64, ptr %47, align 8
-  %238 = icmp sgt i64 %236, %237
-  br i1 %238, label %61, label %239
-239:
-  %240 = load i64, ptr %49, align 8
-  %241 = icmp eq i64 %240, 0
-  br i1 %241, label %244, label %242
+  %238 = inttoptr i64 %236 to ptr
+  %239 = tail call i64 %238(i64 %6, i64 %8, i64 %237, i64 %12, i64 %10)
+  %240 = load i64, ptr %47, align 8
+  %241 = icmp sgt i64 %239, %240
+  br i1 %241, label %61, label %242
 242:
-  %243 = add nsw i64 %240, -1
+  %243 = load i64, ptr %49, align 8
+  %244 = icmp eq i64 %243, 0
+  br i1 %244, label %247, label %245
+245:
+  %246 = add nsw i64 %243, -1
   br label %61
-244:
-  %245 = load i64, ptr %51, align 8
-  %246 = icmp eq i64 %245, 0
-  br i1 %246, label %249, label %247
 247:
-  %248 = tail call i64 @llvm.cttz.i64(i64 %245, i1 true)
+  %248 = load i64, ptr %51, align 8
+  %249 = icmp eq i64 %248, 0
+  br i1 %249, label %252, label %250
+250:
+  %251 = tail call i64 @llvm.cttz.i64(i64 %248, i1 true)
   br label %61
-249:
-  %250 = load i64, ptr %45, align 8
-  %251 = load i64, ptr %52, align 8
-  %252 = icmp eq i64 %251, 0
-  br i1 %252, label %260, label %253
-253:
-  %254 = icmp eq i64 %250, 2
-  br i1 %254, label %500, label %255
-255:
-  %256 = load i64, ptr %43, align 8
-  %257 = add nsw i64 %256, %236
-  %258 = sub i64 0, %250
-  %259 = icmp eq i64 %257, %258
-  br i1 %259, label %500, label %260
-260:
-  %261 = load i64, ptr %53, align 8
-  %262 = load i64, ptr %11, align 8
-  %263 = load i64, ptr %31, align 8
-  %264 = load i64, ptr %19, align 8
-  %265 = load i64, ptr %33, align 8
-  %266 = icmp slt i64 %264, %265
-  br i1 %266, label %269, label %267
-267:
-  %268 = load i64, ptr %54, align 8
-  br label %269
-269:
-  %270 = phi i64 [ %268, %267 ], [ %263, %260 ]
-  %271 = load i64, ptr %55, align 8
-  %272 = load i64, ptr %56, align 8
-  %273 = icmp slt i64 %261, 1
-  br i1 %273, label %406, label %331
-274:
-  %275 = lshr i64 %354, 32
-  %276 = icmp eq i64 %275, 0
-  br i1 %276, label %406, label %277
+252:
+  %253 = load i64, ptr %45, align 8
+  %254 = load i64, ptr %52, align 8
+  %255 = icmp eq i64 %254, 0
+  br i1 %255, label %263, label %256
+256:
+  %257 = icmp eq i64 %253, 2
+  br i1 %257, label %498, label %258
+258:
+  %259 = load i64, ptr %43, align 8
+  %260 = add nsw i64 %259, %239
+  %261 = sub i64 0, %253
+  %262 = icmp eq i64 %260, %261
+  br i1 %262, label %498, label %263
+263:
+  %264 = load i64, ptr %53, align 8
+  %265 = load i64, ptr %11, align 8
+  %266 = load i64, ptr %31, align 8
+  %267 = load i64, ptr %19, align 8
+  %268 = load i64, ptr %33, align 8
+  %269 = icmp slt i64 %267, %268
+  br i1 %269, label %272, label %270
+270:
+  %271 = load i64, ptr %54, align 8
+  br label %272
+272:
+  %273 = phi i64 [ %271, %270 ], [ %266, %263 ]
+  %274 = load i64, ptr %55, align 8
+  %275 = load i64, ptr %56, align 8
+  %276 = icmp slt i64 %264, 1
+  br i1 %276, label %371, label %334
 277:
-  %278 = load i64, ptr %30, align 8
-  %279 = add i64 %278, -7046029254386353131
-  %280 = lshr i64 %279, 32
-  %281 = xor i64 %280, %279
-  %282 = mul i64 %281, -2960836687051489901
+  %278 = lshr i64 %357, 32
+  %279 = icmp eq i64 %278, 0
+  br i1 %279, label %371, label %280
+280:
+  %281 = load i64, ptr %30, align 8
+  %282 = add i64 %281, -7046029254386353131
   %283 = lshr i64 %282, 32
   %284 = xor i64 %283, %282
   %285 = mul i64 %284, -2960836687051489901
   %286 = lshr i64 %285, 32
   %287 = xor i64 %286, %285
-  store i64 %287, ptr %30, align 8
-  %288 = mul nuw i64 %286, %275
-  %289 = or i64 %288, 4294967295
-  br label %356
-290:
-  %291 = shl i64 %366, 3
-  %292 = load i64, ptr %57, align 8
-  %293 = add i64 %292, %291
-  %294 = inttoptr i64 %293 to ptr
-  %295 = load i64, ptr %294, align 8
-  %296 = add nsw i64 %295, 1
-  store i64 %296, ptr %294, align 8
-  %297 = icmp eq i64 %263, 0
-  br i1 %297, label %446, label %298
-298:
-  %299 = add i64 %291, %263
-  %300 = inttoptr i64 %299 to ptr
-  %301 = load i64, ptr %300, align 8
-  %302 = load i64, ptr %54, align 8
-  %303 = add i64 %302, %291
-  %304 = inttoptr i64 %303 to ptr
-  %305 = load i64, ptr %304, align 8
-  %306 = icmp eq i64 %301, %305
-  br i1 %306, label %446, label %307
-307:
-  %308 = load i64, ptr %30, align 8
-  %309 = add i64 %308, -7046029254386353131
-  %310 = lshr i64 %309, 32
-  %311 = xor i64 %310, %309
-  %312 = mul i64 %311, -2960836687051489901
+  %288 = mul i64 %287, -2960836687051489901
+  %289 = lshr i64 %288, 32
+  %290 = xor i64 %289, %288
+  store i64 %290, ptr %30, align 8
+  %291 = mul nuw i64 %289, %278
+  %292 = or i64 %291, 4294967295
+  br label %359
+293:
+  %294 = shl i64 %369, 3
+  %295 = load i64, ptr %57, align 8
+  %296 = add i64 %295, %294
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = add nsw i64 %298, 1
+  store i64 %299, ptr %297, align 8
+  %300 = icmp eq i64 %266, 0
+  br i1 %300, label %444, label %301
+301:
+  %302 = add i64 %294, %266
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i64, ptr %303, align 8
+  %305 = load i64, ptr %54, align 8
+  %306 = add i64 %305, %294
+  %307 = inttoptr i64 %306 to ptr
+  %308 = load i64, ptr %307, align 8
+  %309 = icmp eq i64 %304, %308
+  br i1 %309, label %444, label %310
+310:
+  %311 = load i64, ptr %30, align 8
+  %312 = add i64 %311, -7046029254386353131
   %313 = lshr i64 %312, 32
   %314 = xor i64 %313, %312
   %315 = mul i64 %314, -2960836687051489901
   %316 = lshr i64 %315, 32
   %317 = xor i64 %316, %315
-  store i64 %317, ptr %30, align 8
-  %318 = load i64, ptr %32, align 8
-  %319 = load i64, ptr %19, align 8
-  %320 = sub nsw i64 %318, %319
-  %321 = tail call i64 @llvm.smin.i64(i64 %320, i64 2147483648)
-  %322 = mul i64 %316, %321
-  %323 = lshr i64 %322, 32
-  %324 = lshr i64 %317, 30
-  %325 = and i64 %324, 3
-  %326 = tail call i64 @llvm.umin.i64(i64 %325, i64 2)
-  %327 = mul nuw nsw i64 %326, %323
-  %328 = mul nuw nsw i64 %327, %326
-  %329 = lshr i64 %328, 2
-  %330 = add nsw i64 %329, %319
-  store i64 %330, ptr %33, align 8
-  br label %446
-331:
-  %332 = phi i64 [ %354, %331 ], [ 0, %269 ]
-  %333 = phi i64 [ %334, %331 ], [ 0, %269 ]
-  %334 = add nuw nsw i64 %333, 1
-  %335 = shl i64 %333, 3
-  %336 = add i64 %335, %271
-  %337 = inttoptr i64 %336 to ptr
-  store i64 %332, ptr %337, align 8
-  %338 = add i64 %335, %272
-  %339 = inttoptr i64 %338 to ptr
-  %340 = load i64, ptr %339, align 8
-  %341 = add i64 %335, %262
+  %318 = mul i64 %317, -2960836687051489901
+  %319 = lshr i64 %318, 32
+  %320 = xor i64 %319, %318
+  store i64 %320, ptr %30, align 8
+  %321 = load i64, ptr %32, align 8
+  %322 = load i64, ptr %19, align 8
+  %323 = sub nsw i64 %321, %322
+  %324 = tail call i64 @llvm.smin.i64(i64 %323, i64 2147483648)
+  %325 = mul i64 %319, %324
+  %326 = lshr i64 %325, 32
+  %327 = lshr i64 %320, 30
+  %328 = and i64 %327, 3
+  %329 = tail call i64 @llvm.umin.i64(i64 %328, i64 2)
+  %330 = mul nuw nsw i64 %329, %326
+  %331 = mul nuw nsw i64 %330, %329
+  %332 = lshr i64 %331, 2
+  %333 = add nsw i64 %332, %322
+  store i64 %333, ptr %33, align 8
+  br label %444
+334:
+  %335 = phi i64 [ %357, %334 ], [ 0, %272 ]
+  %336 = phi i64 [ %337, %334 ], [ 0, %272 ]
+  %337 = add nuw nsw i64 %336, 1
+  %338 = shl i64 %336, 3
+  %339 = add i64 %338, %274
+  %340 = inttoptr i64 %339 to ptr
+  store i64 %335, ptr %340, align 8
+  %341 = add i64 %338, %275
   %342 = inttoptr i64 %341 to ptr
   %343 = load i64, ptr %342, align 8
-  %344 = or i64 %343, %340
-  store i64 %344, ptr %339, align 8
-  %345 = load i64, ptr %342, align 8
-  %346 = and i64 %345, 4294967295
-  %347 = add i64 %335, %270
-  %348 = inttoptr i64 %347 to ptr
-  %349 = load i64, ptr %348, align 8
-  %350 = sub nsw i64 0, %346
-  %351 = shl i64 %349, 32
-  %352 = and i64 %351, %350
-  %353 = add i64 %346, %332
-  %354 = add i64 %353, %352
-  %355 = icmp eq i64 %261, %334
-  br i1 %355, label %274, label %331
-356:
-  %357 = phi i64 [ %366, %356 ], [ -1, %277 ]
-  %358 = phi i64 [ %359, %356 ], [ 0, %277 ]
-  %359 = add nuw nsw i64 %358, 1
-  %360 = shl i64 %358, 3
-  %361 = add i64 %360, %271
-  %362 = inttoptr i64 %361 to ptr
-  %363 = load i64, ptr %362, align 8
-  %364 = icmp ule i64 %363, %289
-  %365 = zext i1 %364 to i64
-  %366 = add nsw i64 %357, %365
-  %367 = icmp eq i64 %261, %359
-  br i1 %367, label %290, label %356
-368:
-  %369 = phi i64 [ %376, %368 ], [ 0, %446 ]
-  %370 = shl nsw i64 %369, 3
-  %371 = add nsw i64 %370, %6
-  %372 = add nsw i64 %370, %459
-  %373 = inttoptr i64 %371 to ptr
-  %374 = load <4 x i64>, ptr %373, align 8
-  %375 = inttoptr i64 %372 to ptr
-  store <4 x i64> %374, ptr %375, align 8
-  %376 = add nuw nsw i64 %369, 4
-  %377 = add nuw nsw i64 %369, 8
-  %378 = icmp sgt i64 %377, %4
-  br i1 %378, label %379, label %368
-379:
-  %380 = phi i64 [ 0, %446 ], [ %376, %368 ]
-  br i1 %27, label %389, label %381
-381:
-  %382 = shl nsw i64 %380, 3
-  %383 = add nsw i64 %382, %6
-  %384 = add nsw i64 %382, %459
-  %385 = inttoptr i64 %383 to ptr
-  %386 = load <2 x i64>, ptr %385, align 8
-  %387 = inttoptr i64 %384 to ptr
-  store <2 x i64> %386, ptr %387, align 8
-  %388 = add nsw i64 %380, 2
-  br label %389
-389:
-  %390 = phi i64 [ %388, %381 ], [ %380, %379 ]
-  br i1 %29, label %460, label %391
-391:
-  %392 = shl i64 %390, 3
-  %393 = add i64 %392, %6
-  %394 = inttoptr i64 %393 to ptr
-  %395 = load i64, ptr %394, align 8
-  %396 = add i64 %392, %459
-  %397 = inttoptr i64 %396 to ptr
-  store i64 %395, ptr %397, align 8
-  br label %460
-398:
-  store i64 %495, ptr %59, align 8
-  br label %399
-399:
-  %400 = load i64, ptr %13, align 8
-  %401 = inttoptr i64 %400 to ptr
-  %402 = load i64, ptr %401, align 8
-  %403 = icmp eq i64 %402, 0
-  br i1 %403, label %404, label %500
-404:
-  %405 = phi i64 [ %495, %399 ], [ -1, %406 ]
-  br label %66
-406:
+  %344 = add i64 %338, %265
+  %345 = inttoptr i64 %344 to ptr
+  %346 = load i64, ptr %345, align 8
+  %347 = or i64 %346, %343
+  store i64 %347, ptr %342, align 8
+  %348 = load i64, ptr %345, align 8
+  %349 = and i64 %348, 4294967295
+  %350 = add i64 %338, %273
+  %351 = inttoptr i64 %350 to ptr
+  %352 = load i64, ptr %351, align 8
+  %353 = sub nsw i64 0, %349
+  %354 = shl i64 %352, 32
+  %355 = and i64 %354, %353
+  %356 = add i64 %349, %335
+  %357 = add i64 %356, %355
+  %358 = icmp eq i64 %264, %337
+  br i1 %358, label %277, label %334
+359:
+  %360 = phi i64 [ %369, %359 ], [ -1, %280 ]
+  %361 = phi i64 [ %362, %359 ], [ 0, %280 ]
+  %362 = add nuw nsw i64 %361, 1
+  %363 = shl i64 %361, 3
+  %364 = add i64 %363, %274
+  %365 = inttoptr i64 %364 to ptr
+  %366 = load i64, ptr %365, align 8
+  %367 = icmp ule i64 %366, %292
+  %368 = zext i1 %367 to i64
+  %369 = add nsw i64 %360, %368
+  %370 = icmp eq i64 %264, %362
+  br i1 %370, label %293, label %359
+371:
   store i64 -1, ptr %19, align 8
-  %407 = load i64, ptr %20, align 8
-  %408 = add nsw i64 %407, 1
-  store i64 %408, ptr %20, align 8
-  %409 = load i64, ptr %13, align 8
-  %410 = inttoptr i64 %409 to ptr
-  %411 = load i64, ptr %410, align 8
-  %412 = icmp eq i64 %411, 0
-  br i1 %412, label %404, label %500
-413:
-  %414 = phi i64 [ %421, %413 ], [ 0, %72 ]
-  %415 = shl nsw i64 %414, 3
-  %416 = add nsw i64 %415, %90
-  %417 = add nsw i64 %415, %6
-  %418 = inttoptr i64 %416 to ptr
-  %419 = load <4 x i64>, ptr %418, align 8
-  %420 = inttoptr i64 %417 to ptr
-  store <4 x i64> %419, ptr %420, align 8
-  %421 = add nuw nsw i64 %414, 4
-  %422 = add nuw nsw i64 %414, 8
-  %423 = icmp sgt i64 %422, %4
-  br i1 %423, label %424, label %413
+  %372 = load i64, ptr %20, align 8
+  %373 = add nsw i64 %372, 1
+  store i64 %373, ptr %20, align 8
+  br label %405
+374:
+  %375 = phi i64 [ %383, %374 ], [ 4, %444 ]
+  %376 = phi i64 [ %375, %374 ], [ 0, %444 ]
+  %377 = shl nsw i64 %376, 3
+  %378 = add nsw i64 %377, %6
+  %379 = add nsw i64 %377, %457
+  %380 = inttoptr i64 %378 to ptr
+  %381 = load <4 x i64>, ptr %380, align 8
+  %382 = inttoptr i64 %379 to ptr
+  store <4 x i64> %381, ptr %382, align 8
+  %383 = add nuw nsw i64 %375, 4
+  %384 = icmp sgt i64 %383, %4
+  br i1 %384, label %385, label %374
+385:
+  %386 = phi i64 [ 0, %444 ], [ %375, %374 ]
+  br i1 %27, label %395, label %387
+387:
+  %388 = shl nsw i64 %386, 3
+  %389 = add nsw i64 %388, %6
+  %390 = add nsw i64 %388, %457
+  %391 = inttoptr i64 %389 to ptr
+  %392 = load <2 x i64>, ptr %391, align 8
+  %393 = inttoptr i64 %390 to ptr
+  store <2 x i64> %392, ptr %393, align 8
+  %394 = or disjoint i64 %386, 2
+  br label %395
+395:
+  %396 = phi i64 [ %394, %387 ], [ %386, %385 ]
+  br i1 %29, label %458, label %397
+397:
+  %398 = shl i64 %396, 3
+  %399 = add i64 %398, %6
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i64, ptr %400, align 8
+  %402 = add i64 %398, %457
+  %403 = inttoptr i64 %402 to ptr
+  store i64 %401, ptr %403, align 8
+  br label %458
+404:
+  store i64 %493, ptr %59, align 8
+  br label %405
+405:
+  %406 = phi i64 [ %493, %491 ], [ %493, %404 ], [ -1, %371 ], [ -1, %231 ]
+  %407 = load i64, ptr %13, align 8
+  %408 = inttoptr i64 %407 to ptr
+  %409 = load i64, ptr %408, align 8
+  %410 = icmp eq i64 %409, 0
+  br i1 %410, label %66, label %498
+411:
+  %412 = phi i64 [ %420, %411 ], [ 4, %72 ]
+  %413 = phi i64 [ %412, %411 ], [ 0, %72 ]
+  %414 = shl nsw i64 %413, 3
+  %415 = add nsw i64 %414, %90
+  %416 = add nsw i64 %414, %6
+  %417 = inttoptr i64 %415 to ptr
+  %418 = load <4 x i64>, ptr %417, align 8
+  %419 = inttoptr i64 %416 to ptr
+  store <4 x i64> %418, ptr %419, align 8
+  %420 = add nuw nsw i64 %412, 4
+  %421 = icmp sgt i64 %420, %4
+  br i1 %421, label %422, label %411
+422:
+  %423 = phi i64 [ 0, %72 ], [ %412, %411 ]
+  br i1 %27, label %432, label %424
 424:
-  %425 = phi i64 [ 0, %72 ], [ %421, %413 ]
-  br i1 %27, label %434, label %426
-426:
-  %427 = shl nsw i64 %425, 3
-  %428 = add nsw i64 %427, %90
-  %429 = add nsw i64 %427, %6
-  %430 = inttoptr i64 %428 to ptr
-  %431 = load <2 x i64>, ptr %430, align 8
-  %432 = inttoptr i64 %429 to ptr
-  store <2 x i64> %431, ptr %432, align 8
-  %433 = add nsw i64 %425, 2
-  br label %434
+  %425 = shl nsw i64 %423, 3
+  %426 = add nsw i64 %425, %90
+  %427 = add nsw i64 %425, %6
+  %428 = inttoptr i64 %426 to ptr
+  %429 = load <2 x i64>, ptr %428, align 8
+  %430 = inttoptr i64 %427 to ptr
+  store <2 x i64> %429, ptr %430, align 8
+  %431 = or disjoint i64 %423, 2
+  br label %432
+432:
+  %433 = phi i64 [ %431, %424 ], [ %423, %422 ]
+  br i1 %29, label %441, label %434
 434:
-  %435 = phi i64 [ %433, %426 ], [ %425, %424 ]
-  br i1 %29, label %443, label %436
-436:
-  %437 = shl i64 %435, 3
-  %438 = add i64 %437, %90
-  %439 = inttoptr i64 %438 to ptr
-  %440 = load i64, ptr %439, align 8
-  %441 = add i64 %437, %6
-  %442 = inttoptr i64 %441 to ptr
-  store i64 %440, ptr %442, align 8
-  br label %443
-443:
+  %435 = shl i64 %433, 3
+  %436 = add i64 %435, %90
+  %437 = inttoptr i64 %436 to ptr
+  %438 = load i64, ptr %437, align 8
+  %439 = add i64 %435, %6
+  %440 = inttoptr i64 %439 to ptr
+  store i64 %438, ptr %440, align 8
+  br label %441
+441:
   store i64 %84, ptr %30, align 8
   store i64 0, ptr %19, align 8
-  %444 = load i64, ptr %31, align 8
-  %445 = icmp eq i64 %444, 0
-  br i1 %445, label %111, label %91
-446:
-  %447 = add i64 %291, %271
-  %448 = inttoptr i64 %447 to ptr
-  %449 = load i64, ptr %448, align 8
-  %450 = and i64 %449, 4294967295
-  %451 = and i64 %287, 4294967295
-  %452 = add i64 %291, %262
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i64, ptr %453, align 8
-  %455 = and i64 %454, 4294967295
-  %456 = mul nuw i64 %455, %451
-  %457 = lshr i64 %456, 32
-  %458 = add nuw nsw i64 %457, %450
-  %459 = load i64, ptr %39, align 8
-  br i1 %25, label %368, label %379
-460:
-  %461 = mul nsw i64 %458, %23
-  %462 = add nsw i64 %461, %8
-  br i1 %25, label %463, label %474
-463:
-  %464 = phi i64 [ %471, %463 ], [ 0, %460 ]
-  %465 = shl nsw i64 %464, 3
-  %466 = add nsw i64 %465, %462
-  %467 = add nsw i64 %465, %6
-  %468 = inttoptr i64 %466 to ptr
-  %469 = load <4 x i64>, ptr %468, align 8
-  %470 = inttoptr i64 %467 to ptr
-  store <4 x i64> %469, ptr %470, align 8
-  %471 = add nuw nsw i64 %464, 4
-  %472 = add nuw nsw i64 %464, 8
-  %473 = icmp sgt i64 %472, %4
-  br i1 %473, label %474, label %463
+  %442 = load i64, ptr %31, align 8
+  %443 = icmp eq i64 %442, 0
+  br i1 %443, label %111, label %91
+444:
+  %445 = add i64 %294, %274
+  %446 = inttoptr i64 %445 to ptr
+  %447 = load i64, ptr %446, align 8
+  %448 = and i64 %447, 4294967295
+  %449 = and i64 %290, 4294967295
+  %450 = add i64 %294, %265
+  %451 = inttoptr i64 %450 to ptr
+  %452 = load i64, ptr %451, align 8
+  %453 = and i64 %452, 4294967295
+  %454 = mul nuw i64 %453, %449
+  %455 = lshr i64 %454, 32
+  %456 = add nuw nsw i64 %455, %448
+  %457 = load i64, ptr %39, align 8
+  br i1 %25, label %385, label %374
+458:
+  %459 = mul nsw i64 %456, %23
+  %460 = add nsw i64 %459, %8
+  br i1 %25, label %472, label %461
+461:
+  %462 = phi i64 [ %470, %461 ], [ 4, %458 ]
+  %463 = phi i64 [ %462, %461 ], [ 0, %458 ]
+  %464 = shl nsw i64 %463, 3
+  %465 = add nsw i64 %464, %460
+  %466 = add nsw i64 %464, %6
+  %467 = inttoptr i64 %465 to ptr
+  %468 = load <4 x i64>, ptr %467, align 8
+  %469 = inttoptr i64 %466 to ptr
+  store <4 x i64> %468, ptr %469, align 8
+  %470 = add nuw nsw i64 %462, 4
+  %471 = icmp sgt i64 %470, %4
+  br i1 %471, label %472, label %461
+472:
+  %473 = phi i64 [ 0, %458 ], [ %462, %461 ]
+  br i1 %27, label %482, label %474
 474:
-  %475 = phi i64 [ 0, %460 ], [ %471, %463 ]
-  br i1 %27, label %484, label %476
-476:
-  %477 = shl nsw i64 %475, 3
-  %478 = add nsw i64 %477, %462
-  %479 = add nsw i64 %477, %6
-  %480 = inttoptr i64 %478 to ptr
-  %481 = load <2 x i64>, ptr %480, align 8
-  %482 = inttoptr i64 %479 to ptr
-  store <2 x i64> %481, ptr %482, align 8
-  %483 = add nsw i64 %475, 2
-  br label %484
+  %475 = shl nsw i64 %473, 3
+  %476 = add nsw i64 %475, %460
+  %477 = add nsw i64 %475, %6
+  %478 = inttoptr i64 %476 to ptr
+  %479 = load <2 x i64>, ptr %478, align 8
+  %480 = inttoptr i64 %477 to ptr
+  store <2 x i64> %479, ptr %480, align 8
+  %481 = or disjoint i64 %473, 2
+  br label %482
+482:
+  %483 = phi i64 [ %481, %474 ], [ %473, %472 ]
+  br i1 %29, label %491, label %484
 484:
-  %485 = phi i64 [ %483, %476 ], [ %475, %474 ]
-  br i1 %29, label %493, label %486
-486:
-  %487 = shl i64 %485, 3
-  %488 = add i64 %487, %462
-  %489 = inttoptr i64 %488 to ptr
-  %490 = load i64, ptr %489, align 8
-  %491 = add i64 %487, %6
-  %492 = inttoptr i64 %491 to ptr
-  store i64 %490, ptr %492, align 8
-  br label %493
-493:
-  %494 = load i64, ptr %19, align 8
+  %485 = shl i64 %483, 3
+  %486 = add i64 %485, %460
+  %487 = inttoptr i64 %486 to ptr
+  %488 = load i64, ptr %487, align 8
+  %489 = add i64 %485, %6
+  %490 = inttoptr i64 %489 to ptr
+  store i64 %488, ptr %490, align 8
+  br label %491
+491:
+  %492 = load i64, ptr %19, align 8
+  %493 = add nsw i64 %492, 1
+  store i64 %493, ptr %19, align 8
+  %494 = load i64, ptr %58, align 8
   %495 = add nsw i64 %494, 1
-  store i64 %495, ptr %19, align 8
-  %496 = load i64, ptr %58, align 8
-  %497 = add nsw i64 %496, 1
-  store i64 %497, ptr %58, align 8
-  %498 = load i64, ptr %59, align 8
-  %499 = icmp slt i64 %494, %498
-  br i1 %499, label %399, label %398
-500:
-  %501 = phi i64 [ 1, %3 ], [ %64, %61 ], [ 1, %406 ], [ 6, %253 ], [ 6, %255 ], [ 1, %399 ], [ 0, %69 ]
-  ret i64 %501
+  store i64 %495, ptr %58, align 8
+  %496 = load i64, ptr %59, align 8
+  %497 = icmp slt i64 %492, %496
+  br i1 %497, label %405, label %404
+498:
+  %499 = phi i64 [ %64, %61 ], [ 1, %3 ], [ 6, %256 ], [ 6, %258 ], [ 1, %405 ], [ 0, %69 ]
+  ret i64 %499
 }
 declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.umin.i64(i64, i64)

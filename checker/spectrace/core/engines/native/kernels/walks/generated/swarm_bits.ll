@@ -1,5 +1,5 @@
-; made from 58259381408fa210e6d58ae7fbfaff0ab0d4f29124b82f85ff46548a3a0ea631
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from b3fe54beac32fe976e771ba8a10ac72edea280f81de10fe2012c1565c940f368
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 184
@@ -118,7 +118,7 @@ define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {
   %96 = icmp eq i64 %73, %84
   br i1 %96, label %97, label %82
 97:
-  %98 = phi i64 [ 8, %65 ], [ 2, %28 ], [ 7, %51 ], [ %45, %35 ], [ 0, %69 ], [ 0, %82 ]
+  %98 = phi i64 [ 8, %65 ], [ %45, %35 ], [ 7, %51 ], [ 2, %28 ], [ 0, %69 ], [ 0, %82 ]
   ret i64 %98
 }
 define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -131,9 +131,9 @@ define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %10 = icmp samesign ult i64 %6, 13
   br i1 %10, label %53, label %11
 11:
-  %12 = phi i64 [ %50, %11 ], [ -7046029254386353131, %8 ]
-  %13 = phi i64 [ %51, %11 ], [ 0, %8 ]
-  %14 = shl nsw i64 %13, 3
+  %12 = phi i64 [ %51, %11 ], [ 0, %8 ]
+  %13 = phi i64 [ %50, %11 ], [ -7046029254386353131, %8 ]
+  %14 = shl nsw i64 %12, 3
   %15 = add nsw i64 %14, %2
   %16 = inttoptr i64 %15 to ptr
   %17 = load <8 x i32>, ptr %16, align 8
@@ -164,13 +164,13 @@ define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %42 = add <4 x i64> %35, %29
   %43 = add <4 x i64> %42, %41
   %44 = tail call i64 @llvm.vector.reduce.add.v4i64(<4 x i64> %43)
-  %45 = xor i64 %44, %12
+  %45 = xor i64 %44, %13
   %46 = zext i64 %45 to i128
   %47 = mul nuw i128 %46, 15485907386658061715
   %48 = lshr i128 %47, 64
   %49 = xor i128 %48, %47
   %50 = trunc i128 %49 to i64
-  %51 = add nuw nsw i64 %13, 12
+  %51 = add nuw nsw i64 %12, 12
   %52 = icmp slt i64 %51, %9
   br i1 %52, label %11, label %53
 53:
@@ -403,9 +403,9 @@ define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %253 = load i64, ptr %252, align 8
   br label %254
 254:
-  %255 = phi i64 [ %265, %254 ], [ %239, %251 ]
-  %256 = phi i64 [ %267, %254 ], [ %249, %251 ]
-  %257 = tail call i64 @llvm.cttz.i64(i64 %256, i1 true)
+  %255 = phi i64 [ %249, %251 ], [ %267, %254 ]
+  %256 = phi i64 [ %239, %251 ], [ %265, %254 ]
+  %257 = tail call i64 @llvm.cttz.i64(i64 %255, i1 true)
   %258 = shl nuw nsw i64 %257, 3
   %259 = add i64 %258, %253
   %260 = inttoptr i64 %259 to ptr
@@ -413,13 +413,13 @@ define i64 @judge_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {
   %262 = icmp slt i64 %241, %261
   %263 = zext i1 %262 to i64
   %264 = shl nuw i64 %263, %257
-  %265 = or i64 %264, %255
-  %266 = add nsw i64 %256, -1
-  %267 = and i64 %266, %256
+  %265 = or i64 %264, %256
+  %266 = add nsw i64 %255, -1
+  %267 = and i64 %266, %255
   %268 = icmp eq i64 %267, 0
   br i1 %268, label %269, label %254
 269:
-  %270 = phi i64 [ %239, %223 ], [ %239, %245 ], [ %265, %254 ]
+  %270 = phi i64 [ %239, %245 ], [ %239, %223 ], [ %265, %254 ]
   %271 = or i64 %270, %237
   %272 = icmp eq i64 %3, 0
   br i1 %272, label %159, label %153
@@ -434,132 +434,132 @@ define i64 @describe_bits(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %7 = getelementptr i8, ptr %0, i64 96
   %8 = getelementptr i8, ptr %0, i64 88
   %9 = getelementptr i8, ptr %0, i64 336
-  br label %10
+  br label %13
 10:
-  %11 = phi i64 [ %15, %81 ], [ %3, %6 ]
-  %12 = phi i64 [ %82, %81 ], [ 0, %6 ]
-  %13 = tail call i64 @llvm.cttz.i64(i64 %11, i1 true)
-  %14 = add nsw i64 %11, -1
-  %15 = and i64 %14, %11
-  %16 = load i64, ptr %7, align 8
-  %17 = shl nuw nsw i64 %13, 3
-  %18 = add i64 %16, %17
-  %19 = inttoptr i64 %18 to ptr
-  %20 = load i64, ptr %19, align 8
-  %21 = add i64 %18, 8
+  %11 = phi i64 [ %14, %13 ], [ %82, %81 ]
+  %12 = icmp eq i64 %18, 0
+  br i1 %12, label %161, label %13
+13:
+  %14 = phi i64 [ 0, %6 ], [ %11, %10 ]
+  %15 = phi i64 [ %3, %6 ], [ %18, %10 ]
+  %16 = tail call i64 @llvm.cttz.i64(i64 %15, i1 true)
+  %17 = add nsw i64 %15, -1
+  %18 = and i64 %17, %15
+  %19 = load i64, ptr %7, align 8
+  %20 = shl nuw nsw i64 %16, 3
+  %21 = add i64 %20, %19
   %22 = inttoptr i64 %21 to ptr
   %23 = load i64, ptr %22, align 8
-  %24 = sub i64 %23, %20
-  %25 = icmp slt i64 %24, 1
-  br i1 %25, label %81, label %26
-26:
-  %27 = shl nuw nsw i64 %13, 4
-  br label %87
-28:
-  %29 = shl i64 %105, 3
-  %30 = add i64 %29, %2
-  %31 = inttoptr i64 %30 to ptr
-  %32 = load i64, ptr %31, align 8
-  %33 = add i64 %95, 16
+  %24 = add i64 %21, 8
+  %25 = inttoptr i64 %24 to ptr
+  %26 = load i64, ptr %25, align 8
+  %27 = sub i64 %26, %23
+  %28 = icmp slt i64 %27, 1
+  br i1 %28, label %10, label %29
+29:
+  %30 = shl nuw nsw i64 %16, 4
+  br label %84
+31:
+  %32 = shl i64 %102, 3
+  %33 = add i64 %32, %2
   %34 = inttoptr i64 %33 to ptr
   %35 = load i64, ptr %34, align 8
-  %36 = lshr i64 %32, %35
-  %37 = sub nsw i64 64, %108
-  %38 = lshr i64 -1, %37
-  %39 = and i64 %36, %38
-  br label %110
-40:
-  %41 = lshr i64 %108, 6
-  br label %64
-42:
-  %43 = add i64 %65, -7046029254386353131
-  %44 = lshr i64 %43, 32
-  %45 = xor i64 %44, %43
-  %46 = mul i64 %45, -2960836687051489901
+  %36 = add i64 %92, 16
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = lshr i64 %35, %38
+  %40 = sub nsw i64 64, %105
+  %41 = lshr i64 -1, %40
+  %42 = and i64 %39, %41
+  br label %107
+43:
+  %44 = lshr i64 %105, 6
+  br label %67
+45:
+  %46 = add i64 %68, -7046029254386353131
   %47 = lshr i64 %46, 32
   %48 = xor i64 %47, %46
   %49 = mul i64 %48, -2960836687051489901
   %50 = lshr i64 %49, 32
   %51 = xor i64 %50, %49
-  br label %52
-52:
-  %53 = phi i64 [ %51, %42 ], [ 0, %64 ]
-  %54 = shl i64 %67, 3
-  %55 = add i64 %54, %2
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = sub nsw i64 %67, %105
-  %59 = shl nsw i64 %58, 1
-  %60 = or disjoint i64 %59, 1
-  %61 = mul nsw i64 %57, %60
-  %62 = add nsw i64 %61, %53
-  %63 = icmp samesign ugt i64 %66, 1
-  br i1 %63, label %64, label %110
-64:
-  %65 = phi i64 [ %62, %52 ], [ 0, %40 ]
-  %66 = phi i64 [ %68, %52 ], [ %41, %40 ]
-  %67 = phi i64 [ %69, %52 ], [ %105, %40 ]
-  %68 = add nsw i64 %66, -1
-  %69 = add i64 %67, 1
-  %70 = icmp eq i64 %65, 0
-  br i1 %70, label %52, label %42
-71:
-  br i1 %115, label %84, label %72
-72:
-  %73 = add i64 %102, -7046029254386353131
-  br label %74
+  %52 = mul i64 %51, -2960836687051489901
+  %53 = lshr i64 %52, 32
+  %54 = xor i64 %53, %52
+  br label %55
+55:
+  %56 = phi i64 [ %54, %45 ], [ 0, %67 ]
+  %57 = shl i64 %70, 3
+  %58 = add i64 %57, %2
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i64, ptr %59, align 8
+  %61 = sub nsw i64 %70, %102
+  %62 = shl nsw i64 %61, 1
+  %63 = or disjoint i64 %62, 1
+  %64 = mul nsw i64 %60, %63
+  %65 = add nsw i64 %64, %56
+  %66 = icmp samesign ugt i64 %69, 1
+  br i1 %66, label %67, label %107
+67:
+  %68 = phi i64 [ %65, %55 ], [ 0, %43 ]
+  %69 = phi i64 [ %71, %55 ], [ %44, %43 ]
+  %70 = phi i64 [ %72, %55 ], [ %102, %43 ]
+  %71 = add nsw i64 %69, -1
+  %72 = add i64 %70, 1
+  %73 = icmp eq i64 %68, 0
+  br i1 %73, label %55, label %45
 74:
-  %75 = phi i64 [ %137, %136 ], [ %88, %72 ]
-  %76 = phi i64 [ %139, %136 ], [ %111, %72 ]
-  %77 = icmp eq i64 %75, 4096
+  %75 = phi i64 [ %108, %114 ], [ %139, %136 ]
+  %76 = phi i64 [ %85, %114 ], [ %137, %136 ]
+  %77 = icmp eq i64 %76, 4096
   br i1 %77, label %136, label %116
 78:
-  br i1 %115, label %84, label %79
+  br i1 %112, label %81, label %79
 79:
-  %80 = icmp eq i64 %88, 4096
-  br i1 %80, label %84, label %141
+  %80 = icmp eq i64 %85, 4096
+  br i1 %80, label %81, label %141
 81:
-  %82 = phi i64 [ %12, %10 ], [ %85, %84 ]
-  %83 = icmp eq i64 %15, 0
-  br i1 %83, label %161, label %10
+  %82 = phi i64 [ 4096, %79 ], [ %85, %78 ], [ %160, %141 ], [ %85, %113 ], [ %137, %136 ]
+  %83 = icmp sgt i64 %86, 1
+  br i1 %83, label %84, label %10
 84:
-  %85 = phi i64 [ %88, %71 ], [ 4096, %79 ], [ %88, %78 ], [ %160, %141 ], [ %137, %136 ]
-  %86 = icmp sgt i64 %89, 1
-  br i1 %86, label %87, label %81
-87:
-  %88 = phi i64 [ %12, %26 ], [ %85, %84 ]
-  %89 = phi i64 [ %24, %26 ], [ %91, %84 ]
-  %90 = phi i64 [ %20, %26 ], [ %92, %84 ]
-  %91 = add nsw i64 %89, -1
-  %92 = add i64 %90, 1
-  %93 = mul nsw i64 %90, 48
-  %94 = load i64, ptr %8, align 8
-  %95 = add nsw i64 %94, %93
-  %96 = add i64 %95, 32
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i64, ptr %97, align 8
-  %99 = or i64 %98, %27
-  %100 = add i64 %95, 40
+  %85 = phi i64 [ %14, %29 ], [ %82, %81 ]
+  %86 = phi i64 [ %27, %29 ], [ %88, %81 ]
+  %87 = phi i64 [ %23, %29 ], [ %89, %81 ]
+  %88 = add nsw i64 %86, -1
+  %89 = add i64 %87, 1
+  %90 = mul nsw i64 %87, 48
+  %91 = load i64, ptr %8, align 8
+  %92 = add nsw i64 %91, %90
+  %93 = add i64 %92, 32
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i64, ptr %94, align 8
+  %96 = or i64 %95, %30
+  %97 = add i64 %92, 40
+  %98 = inttoptr i64 %97 to ptr
+  %99 = load i64, ptr %98, align 8
+  %100 = add i64 %92, 8
   %101 = inttoptr i64 %100 to ptr
   %102 = load i64, ptr %101, align 8
-  %103 = add i64 %95, 8
+  %103 = add i64 %92, 24
   %104 = inttoptr i64 %103 to ptr
   %105 = load i64, ptr %104, align 8
-  %106 = add i64 %95, 24
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load i64, ptr %107, align 8
-  %109 = icmp slt i64 %108, 65
-  br i1 %109, label %28, label %40
-110:
-  %111 = phi i64 [ %39, %28 ], [ %62, %52 ]
-  %112 = inttoptr i64 %95 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = icmp eq i64 %113, 1
-  %115 = icmp eq i64 %111, 0
-  br i1 %114, label %71, label %78
+  %106 = icmp slt i64 %105, 65
+  br i1 %106, label %31, label %43
+107:
+  %108 = phi i64 [ %42, %31 ], [ %65, %55 ]
+  %109 = inttoptr i64 %92 to ptr
+  %110 = load i64, ptr %109, align 8
+  %111 = icmp eq i64 %110, 1
+  %112 = icmp eq i64 %108, 0
+  br i1 %111, label %113, label %78
+113:
+  br i1 %112, label %81, label %114
+114:
+  %115 = add i64 %99, -7046029254386353131
+  br label %74
 116:
-  %117 = tail call i64 @llvm.cttz.i64(i64 %76, i1 true)
-  %118 = add i64 %73, %117
+  %117 = tail call i64 @llvm.cttz.i64(i64 %75, i1 true)
+  %118 = add i64 %115, %117
   %119 = lshr i64 %118, 32
   %120 = xor i64 %119, %118
   %121 = mul i64 %120, -2960836687051489901
@@ -569,26 +569,26 @@ define i64 @describe_bits(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %125 = lshr i64 %124, 32
   %126 = xor i64 %125, %124
   %127 = load i64, ptr %9, align 8
-  %128 = shl i64 %75, 4
+  %128 = shl i64 %76, 4
   %129 = add i64 %127, %128
   %130 = inttoptr i64 %129 to ptr
-  store i64 %99, ptr %130, align 8
+  store i64 %96, ptr %130, align 8
   %131 = load i64, ptr %9, align 8
   %132 = or disjoint i64 %128, 8
   %133 = add i64 %132, %131
   %134 = inttoptr i64 %133 to ptr
   store i64 %126, ptr %134, align 8
-  %135 = add nsw i64 %75, 1
+  %135 = add nsw i64 %76, 1
   br label %136
 136:
   %137 = phi i64 [ %135, %116 ], [ 4096, %74 ]
-  %138 = add nsw i64 %76, -1
-  %139 = and i64 %138, %76
+  %138 = add nsw i64 %75, -1
+  %139 = and i64 %138, %75
   %140 = icmp eq i64 %139, 0
-  br i1 %140, label %84, label %74
+  br i1 %140, label %81, label %74
 141:
-  %142 = add i64 %102, -7046029254386353131
-  %143 = add i64 %142, %111
+  %142 = add i64 %99, -7046029254386353131
+  %143 = add i64 %142, %108
   %144 = lshr i64 %143, 32
   %145 = xor i64 %144, %143
   %146 = mul i64 %145, -2960836687051489901
@@ -598,19 +598,19 @@ define i64 @describe_bits(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %150 = lshr i64 %149, 32
   %151 = xor i64 %150, %149
   %152 = load i64, ptr %9, align 8
-  %153 = shl i64 %88, 4
+  %153 = shl i64 %85, 4
   %154 = add i64 %152, %153
   %155 = inttoptr i64 %154 to ptr
-  store i64 %99, ptr %155, align 8
+  store i64 %96, ptr %155, align 8
   %156 = load i64, ptr %9, align 8
   %157 = or disjoint i64 %153, 8
   %158 = add i64 %157, %156
   %159 = inttoptr i64 %158 to ptr
   store i64 %151, ptr %159, align 8
-  %160 = add nsw i64 %88, 1
-  br label %84
+  %160 = add nsw i64 %85, 1
+  br label %81
 161:
-  %162 = phi i64 [ 0, %4 ], [ %82, %81 ]
+  %162 = phi i64 [ 0, %4 ], [ %11, %10 ]
   ret i64 %162
 }
 define i64 @compare_bits(ptr %0, i64 %1, i64 %2, i64 %3) nounwind {

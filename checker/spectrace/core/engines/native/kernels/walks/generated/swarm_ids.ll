@@ -1,5 +1,5 @@
-; made from 26815a8d2c59561ea922f17edf5d51d0cdd22e40a58fe02d9ca027bbfe260374
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 5a9f85a8554364b1938fd3ced96be95e6dcda1b7bab7ea259d04fe094c07526b
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192
   %5 = load i64, ptr %4, align 8
@@ -96,7 +96,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   br i1 %80, label %81, label %256
 81:
   %82 = icmp eq i64 %21, 0
-  br i1 %82, label %220, label %83
+  br i1 %82, label %218, label %83
 83:
   %84 = getelementptr i8, ptr %0, i64 32
   %85 = add nsw i64 %66, %2
@@ -131,9 +131,9 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %111 = icmp samesign ult i64 %107, 13
   br i1 %111, label %145, label %112
 112:
-  %113 = phi i64 [ %143, %112 ], [ 0, %109 ]
-  %114 = phi i64 [ %142, %112 ], [ 0, %109 ]
-  %115 = shl nsw i64 %113, 3
+  %113 = phi i64 [ %142, %112 ], [ 0, %109 ]
+  %114 = phi i64 [ %143, %112 ], [ 0, %109 ]
+  %115 = shl nsw i64 %114, 3
   %116 = add nsw i64 %115, %85
   %117 = add nsw i64 %115, %92
   %118 = inttoptr i64 %116 to ptr
@@ -160,8 +160,8 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %139 = bitcast <4 x i1> %138 to i4
   %140 = icmp ne i4 %139, 0
   %141 = zext i1 %140 to i64
-  %142 = or i64 %114, %141
-  %143 = add nuw nsw i64 %113, 12
+  %142 = or i64 %113, %141
+  %143 = add nuw nsw i64 %114, 12
   %144 = icmp slt i64 %143, %110
   br i1 %144, label %112, label %145
 145:
@@ -236,11 +236,11 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   br i1 %208, label %209, label %210
 209:
   store i64 -1, ptr %268, align 8
-  br label %218
+  br label %252
 210:
   store i64 %270, ptr %268, align 8
   %211 = icmp sgt i64 %269, 0
-  br i1 %211, label %212, label %218
+  br i1 %211, label %212, label %252
 212:
   %213 = shl i64 %270, 3
   %214 = add i64 %213, %62
@@ -248,56 +248,56 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %216 = load i64, ptr %215, align 8
   %217 = add nsw i64 %216, 1
   store i64 %217, ptr %215, align 8
-  br label %218
+  br label %252
 218:
-  %219 = icmp eq i64 %265, %21
-  br i1 %219, label %220, label %263
-220:
-  %221 = add i64 %56, 264
-  %222 = inttoptr i64 %221 to ptr
-  %223 = load i64, ptr %222, align 8
-  %224 = add nsw i64 %223, 8
-  %225 = load i64, ptr %78, align 8
-  %226 = icmp slt i64 %225, 1
-  br i1 %226, label %229, label %227
-227:
-  %228 = getelementptr i8, ptr %0, i64 512
+  %219 = add i64 %56, 264
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i64, ptr %220, align 8
+  %222 = add nsw i64 %221, 8
+  %223 = load i64, ptr %78, align 8
+  %224 = icmp slt i64 %223, 1
+  br i1 %224, label %227, label %225
+225:
+  %226 = getelementptr i8, ptr %0, i64 512
   br label %271
-229:
-  br i1 %82, label %292, label %230
-230:
-  %231 = getelementptr i8, ptr %0, i64 320
+227:
+  br i1 %82, label %292, label %228
+228:
+  %229 = getelementptr i8, ptr %0, i64 320
   br label %282
-232:
-  %233 = load i64, ptr %281, align 8
-  %234 = icmp eq i64 %233, 0
-  br i1 %234, label %235, label %239
-235:
-  %236 = load i64, ptr %228, align 8
-  %237 = add i64 %236, %275
-  %238 = inttoptr i64 %237 to ptr
-  store i64 1, ptr %238, align 8
-  br label %239
-239:
+230:
+  %231 = load i64, ptr %281, align 8
+  %232 = icmp eq i64 %231, 0
+  br i1 %232, label %233, label %237
+233:
+  %234 = load i64, ptr %226, align 8
+  %235 = add i64 %234, %275
+  %236 = inttoptr i64 %235 to ptr
+  store i64 1, ptr %236, align 8
+  br label %237
+237:
   store i64 %272, ptr %277, align 8
-  %240 = load i64, ptr %281, align 8
-  %241 = add nsw i64 %240, %272
-  %242 = icmp eq i64 %274, %225
-  br i1 %242, label %229, label %271
-243:
-  %244 = load i64, ptr %231, align 8
-  %245 = shl i64 %290, 3
-  %246 = add i64 %245, %224
-  %247 = inttoptr i64 %246 to ptr
-  %248 = load i64, ptr %247, align 8
-  %249 = shl i64 %248, 3
-  %250 = add i64 %249, %244
-  %251 = inttoptr i64 %250 to ptr
-  store i64 %284, ptr %251, align 8
-  %252 = load i64, ptr %247, align 8
-  %253 = add nsw i64 %252, 1
-  store i64 %253, ptr %247, align 8
+  %238 = load i64, ptr %281, align 8
+  %239 = add nsw i64 %238, %272
+  %240 = icmp eq i64 %274, %223
+  br i1 %240, label %227, label %271
+241:
+  %242 = load i64, ptr %229, align 8
+  %243 = shl i64 %290, 3
+  %244 = add i64 %243, %222
+  %245 = inttoptr i64 %244 to ptr
+  %246 = load i64, ptr %245, align 8
+  %247 = shl i64 %246, 3
+  %248 = add i64 %247, %242
+  %249 = inttoptr i64 %248 to ptr
+  store i64 %284, ptr %249, align 8
+  %250 = load i64, ptr %245, align 8
+  %251 = add nsw i64 %250, 1
+  store i64 %251, ptr %245, align 8
   br label %254
+252:
+  %253 = icmp eq i64 %265, %21
+  br i1 %253, label %218, label %263
 254:
   %255 = icmp sgt i64 %283, 1
   br i1 %255, label %282, label %292
@@ -311,7 +311,7 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %262 = icmp eq i64 %79, %258
   br i1 %262, label %81, label %256
 263:
-  %264 = phi i64 [ 0, %83 ], [ %265, %218 ]
+  %264 = phi i64 [ 0, %83 ], [ %265, %252 ]
   %265 = add nuw i64 %264, 1
   %266 = shl i64 %264, 3
   %267 = add i64 %266, %60
@@ -320,20 +320,20 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %270 = add nsw i64 %269, -1
   br i1 %77, label %87, label %210
 271:
-  %272 = phi i64 [ 0, %227 ], [ %241, %239 ]
-  %273 = phi i64 [ 0, %227 ], [ %274, %239 ]
+  %272 = phi i64 [ 0, %225 ], [ %239, %237 ]
+  %273 = phi i64 [ 0, %225 ], [ %274, %237 ]
   %274 = add nuw nsw i64 %273, 1
   %275 = shl i64 %273, 3
-  %276 = add i64 %275, %224
+  %276 = add i64 %275, %222
   %277 = inttoptr i64 %276 to ptr
   %278 = load i64, ptr %277, align 8
   %279 = icmp eq i64 %278, 0
   %280 = add i64 %275, %62
   %281 = inttoptr i64 %280 to ptr
-  br i1 %279, label %239, label %232
+  br i1 %279, label %237, label %230
 282:
-  %283 = phi i64 [ %21, %230 ], [ %285, %254 ]
-  %284 = phi i64 [ 0, %230 ], [ %286, %254 ]
+  %283 = phi i64 [ %21, %228 ], [ %285, %254 ]
+  %284 = phi i64 [ 0, %228 ], [ %286, %254 ]
   %285 = add nsw i64 %283, -1
   %286 = add nuw nsw i64 %284, 1
   %287 = shl i64 %284, 3
@@ -341,9 +341,9 @@ define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %289 = inttoptr i64 %288 to ptr
   %290 = load i64, ptr %289, align 8
   %291 = icmp sgt i64 %290, -1
-  br i1 %291, label %243, label %254
+  br i1 %291, label %241, label %254
 292:
-  %293 = phi i64 [ 8, %51 ], [ 7, %41 ], [ 6, %34 ], [ 2, %39 ], [ 1, %29 ], [ 1, %3 ], [ 0, %229 ], [ 0, %254 ]
+  %293 = phi i64 [ 8, %51 ], [ 7, %41 ], [ 6, %34 ], [ 2, %39 ], [ 1, %29 ], [ 1, %3 ], [ 0, %227 ], [ 0, %254 ]
   ret i64 %293
 }
 define i64 @judge_ids(ptr initializes((368, 376)) %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -358,16 +358,16 @@ define i64 @judge_ids(ptr initializes((368, 376)) %0, i64 %1, i64 %2, i64 %3) no
   %12 = inttoptr i64 %11 to ptr
   %13 = load i64, ptr %12, align 8
   %14 = icmp slt i64 %13, 1
-  br i1 %14, label %163, label %15
+  br i1 %14, label %158, label %15
 15:
   %16 = add i64 %9, 336
   %17 = inttoptr i64 %16 to ptr
   %18 = getelementptr i8, ptr %0, i64 232
   %19 = getelementptr i8, ptr %0, i64 240
-  br label %185
+  br label %180
 20:
   %21 = load i64, ptr %18, align 8
-  %22 = add nuw nsw i64 %196, -7046029254386353131
+  %22 = add nuw nsw i64 %191, -7046029254386353131
   %23 = lshr i64 %22, 32
   %24 = xor i64 %23, %22
   %25 = mul i64 %24, -2960836687051489901
@@ -381,19 +381,19 @@ define i64 @judge_ids(ptr initializes((368, 376)) %0, i64 %1, i64 %2, i64 %3) no
   %33 = add nsw i64 %21, %32
   %34 = inttoptr i64 %33 to ptr
   %35 = load i64, ptr %34, align 8
-  %36 = icmp eq i64 %35, %196
+  %36 = icmp eq i64 %35, %191
   br i1 %36, label %37, label %41
 37:
   %38 = add i64 %33, 8
   %39 = inttoptr i64 %38 to ptr
   %40 = load i64, ptr %39, align 8
-  br label %199
+  br label %194
 41:
-  store i64 %196, ptr %34, align 8
+  store i64 %191, ptr %34, align 8
   %42 = load i64, ptr %5, align 8
   %43 = load i64, ptr %19, align 8
   %44 = inttoptr i64 %43 to ptr
-  store i64 %196, ptr %44, align 8
+  store i64 %191, ptr %44, align 8
   %45 = add i64 %43, 8
   %46 = inttoptr i64 %45 to ptr
   store i64 0, ptr %46, align 8
@@ -401,9 +401,9 @@ define i64 @judge_ids(ptr initializes((368, 376)) %0, i64 %1, i64 %2, i64 %3) no
   %48 = inttoptr i64 %47 to ptr
   br label %49
 49:
-  %50 = phi i64 [ 0, %41 ], [ %129, %128 ]
-  %51 = phi i64 [ 1, %41 ], [ %130, %128 ]
-  %52 = add nsw i64 %51, -1
+  %50 = phi i64 [ 1, %41 ], [ %124, %122 ]
+  %51 = phi i64 [ 0, %41 ], [ %125, %122 ]
+  %52 = add nsw i64 %50, -1
   %53 = shl i64 %52, 4
   %54 = add i64 %53, %43
   %55 = inttoptr i64 %54 to ptr
@@ -413,7 +413,7 @@ define i64 @judge_ids(ptr initializes((368, 376)) %0, i64 %1, i64 %2, i64 %3) no
   %59 = load i64, ptr %58, align 8
   %60 = and i64 %56, 3
   %61 = icmp eq i64 %60, 0
-  br i1 %61, label %75, label %62
+  br i1 %61, label %73, label %62
 62:
   %63 = add i64 %59, -7046029254386353131
   %64 = add i64 %63, %56
@@ -425,170 +425,164 @@ define i64 @judge_ids(ptr initializes((368, 376)) %0, i64 %1, i64 %2, i64 %3) no
   %70 = mul i64 %69, -2960836687051489901
   %71 = lshr i64 %70, 32
   %72 = xor i64 %71, %70
-  %73 = add nsw i64 %72, %50
-  %74 = icmp eq i64 %52, 0
-  br i1 %74, label %159, label %128
-75:
-  %76 = and i64 %56, 4
-  %77 = add nuw nsw i64 %76, -7046029254386353131
-  %78 = add i64 %77, %59
-  %79 = lshr i64 %78, 32
-  %80 = xor i64 %79, %78
-  %81 = mul i64 %80, -2960836687051489901
-  %82 = lshr i64 %81, 32
-  %83 = xor i64 %82, %81
-  %84 = mul i64 %83, -2960836687051489901
-  %85 = lshr i64 %84, 32
-  %86 = xor i64 %85, %84
-  %87 = add nsw i64 %86, %50
-  %88 = icmp eq i64 %76, 0
-  %89 = load i64, ptr %48, align 8
-  %90 = shl nsw i64 %56, 1
-  br i1 %88, label %112, label %91
-91:
-  %92 = add nsw i64 %89, %90
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i32, ptr %93, align 4
-  %95 = and i32 %94, 1
-  %96 = icmp eq i32 %95, 0
-  br i1 %96, label %97, label %112
-97:
-  %98 = add i64 %92, 4
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i32, ptr %99, align 4
-  %101 = zext i32 %100 to i64
-  store i64 %101, ptr %55, align 8
-  %102 = add i64 %59, -7046029254386353130
+  br label %122
+73:
+  %74 = and i64 %56, 4
+  %75 = add nuw nsw i64 %74, -7046029254386353131
+  %76 = add i64 %75, %59
+  %77 = lshr i64 %76, 32
+  %78 = xor i64 %77, %76
+  %79 = mul i64 %78, -2960836687051489901
+  %80 = lshr i64 %79, 32
+  %81 = xor i64 %80, %79
+  %82 = mul i64 %81, -2960836687051489901
+  %83 = lshr i64 %82, 32
+  %84 = xor i64 %83, %82
+  %85 = icmp eq i64 %74, 0
+  %86 = load i64, ptr %48, align 8
+  %87 = shl nsw i64 %56, 1
+  br i1 %85, label %109, label %88
+88:
+  %89 = add nsw i64 %86, %87
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i32, ptr %90, align 4
+  %92 = and i32 %91, 1
+  %93 = icmp eq i32 %92, 0
+  br i1 %93, label %94, label %109
+94:
+  %95 = add i64 %89, 4
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i32, ptr %96, align 4
+  %98 = zext i32 %97 to i64
+  store i64 %98, ptr %55, align 8
+  %99 = add i64 %59, -7046029254386353130
+  %100 = lshr i64 %99, 32
+  %101 = xor i64 %100, %99
+  %102 = mul i64 %101, -2960836687051489901
   %103 = lshr i64 %102, 32
   %104 = xor i64 %103, %102
   %105 = mul i64 %104, -2960836687051489901
   %106 = lshr i64 %105, 32
   %107 = xor i64 %106, %105
-  %108 = mul i64 %107, -2960836687051489901
-  %109 = lshr i64 %108, 32
-  %110 = xor i64 %109, %108
-  store i64 %110, ptr %58, align 8
-  %111 = load i64, ptr %48, align 8
-  br label %112
-112:
-  %113 = phi i64 [ %111, %97 ], [ %89, %91 ], [ %89, %75 ]
-  %114 = phi i64 [ %51, %97 ], [ %52, %91 ], [ %52, %75 ]
-  %115 = add nsw i64 %113, %90
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i32, ptr %116, align 4
-  %118 = lshr i32 %117, 1
-  %119 = zext nneg i32 %118 to i64
-  %120 = sub nsw i64 4096, %114
-  %121 = tail call i64 @llvm.smin.i64(i64 %120, i64 %119)
-  %122 = icmp slt i64 %121, 1
-  br i1 %122, label %125, label %123
-123:
-  %124 = add i64 %90, 8
-  br label %131
-125:
-  %126 = phi i64 [ %114, %112 ], [ %157, %131 ]
-  %127 = icmp eq i64 %126, 0
-  br i1 %127, label %159, label %128
-128:
-  %129 = phi i64 [ %87, %125 ], [ %73, %62 ]
-  %130 = phi i64 [ %126, %125 ], [ %52, %62 ]
-  br label %49
-131:
-  %132 = phi i64 [ %114, %123 ], [ %157, %131 ]
-  %133 = phi i64 [ 0, %123 ], [ %134, %131 ]
-  %134 = add nuw nsw i64 %133, 1
-  %135 = shl i64 %132, 4
-  %136 = load i64, ptr %48, align 8
-  %137 = shl i64 %133, 2
-  %138 = add i64 %124, %137
-  %139 = add i64 %138, %136
+  store i64 %107, ptr %58, align 8
+  %108 = load i64, ptr %48, align 8
+  br label %109
+109:
+  %110 = phi i64 [ %108, %94 ], [ %86, %88 ], [ %86, %73 ]
+  %111 = phi i64 [ %50, %94 ], [ %52, %88 ], [ %52, %73 ]
+  %112 = add nsw i64 %110, %87
+  %113 = inttoptr i64 %112 to ptr
+  %114 = load i32, ptr %113, align 4
+  %115 = lshr i32 %114, 1
+  %116 = zext nneg i32 %115 to i64
+  %117 = sub nsw i64 4096, %111
+  %118 = tail call i64 @llvm.smin.i64(i64 %117, i64 %116)
+  %119 = icmp slt i64 %118, 1
+  br i1 %119, label %122, label %120
+120:
+  %121 = add i64 %87, 8
+  br label %127
+122:
+  %123 = phi i64 [ %72, %62 ], [ %84, %109 ], [ %84, %127 ]
+  %124 = phi i64 [ %52, %62 ], [ %111, %109 ], [ %153, %127 ]
+  %125 = add nsw i64 %123, %51
+  %126 = icmp eq i64 %124, 0
+  br i1 %126, label %155, label %49
+127:
+  %128 = phi i64 [ %111, %120 ], [ %153, %127 ]
+  %129 = phi i64 [ 0, %120 ], [ %130, %127 ]
+  %130 = add nuw nsw i64 %129, 1
+  %131 = shl i64 %128, 4
+  %132 = load i64, ptr %48, align 8
+  %133 = shl i64 %129, 2
+  %134 = add i64 %121, %133
+  %135 = add i64 %134, %132
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i32, ptr %136, align 4
+  %138 = zext i32 %137 to i64
+  %139 = add i64 %131, %43
   %140 = inttoptr i64 %139 to ptr
-  %141 = load i32, ptr %140, align 4
-  %142 = zext i32 %141 to i64
-  %143 = add i64 %135, %43
-  %144 = inttoptr i64 %143 to ptr
-  store i64 %142, ptr %144, align 8
-  %145 = sub nsw i64 %59, %133
-  %146 = add i64 %145, -7046029254386353131
-  %147 = lshr i64 %146, 32
-  %148 = xor i64 %147, %146
-  %149 = mul i64 %148, -2960836687051489901
-  %150 = lshr i64 %149, 32
-  %151 = xor i64 %150, %149
-  %152 = mul i64 %151, -2960836687051489901
-  %153 = lshr i64 %152, 32
-  %154 = xor i64 %153, %152
-  %155 = add i64 %135, %45
-  %156 = inttoptr i64 %155 to ptr
-  store i64 %154, ptr %156, align 8
-  %157 = add nsw i64 %132, 1
-  %158 = icmp eq i64 %134, %121
-  br i1 %158, label %125, label %131
-159:
-  %160 = phi i64 [ %87, %125 ], [ %73, %62 ]
-  %161 = add i64 %33, 8
-  %162 = inttoptr i64 %161 to ptr
-  store i64 %160, ptr %162, align 8
-  br label %199
-163:
-  %164 = add i64 %6, 296
-  %165 = inttoptr i64 %164 to ptr
-  store i64 0, ptr %165, align 8
-  %166 = getelementptr i8, ptr %0, i64 208
-  %167 = load i64, ptr %166, align 8
-  %168 = getelementptr i8, ptr %0, i64 216
-  %169 = load i64, ptr %168, align 8
-  %170 = inttoptr i64 %167 to ptr
-  %171 = tail call i64 %170(i64 %2, i64 0, i64 1, i64 %169)
-  %172 = load i64, ptr %8, align 8
-  %173 = add i64 %172, 64
+  store i64 %138, ptr %140, align 8
+  %141 = sub nsw i64 %59, %129
+  %142 = add i64 %141, -7046029254386353131
+  %143 = lshr i64 %142, 32
+  %144 = xor i64 %143, %142
+  %145 = mul i64 %144, -2960836687051489901
+  %146 = lshr i64 %145, 32
+  %147 = xor i64 %146, %145
+  %148 = mul i64 %147, -2960836687051489901
+  %149 = lshr i64 %148, 32
+  %150 = xor i64 %149, %148
+  %151 = add i64 %131, %45
+  %152 = inttoptr i64 %151 to ptr
+  store i64 %150, ptr %152, align 8
+  %153 = add nsw i64 %128, 1
+  %154 = icmp eq i64 %130, %118
+  br i1 %154, label %122, label %127
+155:
+  %156 = add i64 %33, 8
+  %157 = inttoptr i64 %156 to ptr
+  store i64 %125, ptr %157, align 8
+  br label %194
+158:
+  %159 = add i64 %6, 296
+  %160 = inttoptr i64 %159 to ptr
+  store i64 0, ptr %160, align 8
+  %161 = getelementptr i8, ptr %0, i64 208
+  %162 = load i64, ptr %161, align 8
+  %163 = getelementptr i8, ptr %0, i64 216
+  %164 = load i64, ptr %163, align 8
+  %165 = inttoptr i64 %162 to ptr
+  %166 = tail call i64 %165(i64 %2, i64 0, i64 1, i64 %164)
+  %167 = load i64, ptr %8, align 8
+  %168 = add i64 %167, 64
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i64, ptr %169, align 8
+  %171 = icmp eq i64 %170, 0
+  br i1 %171, label %172, label %207
+172:
+  %173 = add i64 %167, 144
   %174 = inttoptr i64 %173 to ptr
   %175 = load i64, ptr %174, align 8
   %176 = icmp eq i64 %175, 0
-  br i1 %176, label %177, label %212
+  br i1 %176, label %177, label %207
 177:
-  %178 = add i64 %172, 144
-  %179 = inttoptr i64 %178 to ptr
-  %180 = load i64, ptr %179, align 8
-  %181 = icmp eq i64 %180, 0
-  br i1 %181, label %182, label %212
-182:
-  %183 = icmp eq i64 %171, 0
-  %184 = select i1 %183, i64 0, i64 5
-  br label %212
-185:
-  %186 = phi i64 [ 0, %15 ], [ %210, %199 ]
-  %187 = phi i64 [ 0, %15 ], [ %188, %199 ]
-  %188 = add nuw nsw i64 %187, 1
-  %189 = shl i64 %187, 2
-  %190 = load i64, ptr %17, align 8
-  %191 = shl nsw i64 %190, 3
-  %192 = add i64 %189, %2
-  %193 = add i64 %192, %191
-  %194 = inttoptr i64 %193 to ptr
-  %195 = load i32, ptr %194, align 4
-  %196 = zext i32 %195 to i64
-  %197 = and i64 %196, 3
-  %198 = icmp eq i64 %197, 0
-  br i1 %198, label %20, label %199
-199:
-  %200 = phi i64 [ %196, %185 ], [ %40, %37 ], [ %160, %159 ]
-  %201 = add i64 %186, -7046029254386353131
-  %202 = add i64 %201, %200
-  %203 = lshr i64 %202, 32
-  %204 = xor i64 %203, %202
-  %205 = mul i64 %204, -2960836687051489901
-  %206 = lshr i64 %205, 32
-  %207 = xor i64 %206, %205
-  %208 = mul i64 %207, -2960836687051489901
-  %209 = lshr i64 %208, 32
-  %210 = xor i64 %209, %208
-  store i64 %210, ptr %10, align 8
-  %211 = icmp eq i64 %188, %13
-  br i1 %211, label %163, label %185
-212:
-  %213 = phi i64 [ %184, %182 ], [ 1, %177 ], [ 1, %163 ]
-  ret i64 %213
+  %178 = icmp eq i64 %166, 0
+  %179 = select i1 %178, i64 0, i64 5
+  br label %207
+180:
+  %181 = phi i64 [ 0, %15 ], [ %205, %194 ]
+  %182 = phi i64 [ 0, %15 ], [ %183, %194 ]
+  %183 = add nuw nsw i64 %182, 1
+  %184 = shl i64 %182, 2
+  %185 = load i64, ptr %17, align 8
+  %186 = shl nsw i64 %185, 3
+  %187 = add i64 %184, %2
+  %188 = add i64 %187, %186
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i32, ptr %189, align 4
+  %191 = zext i32 %190 to i64
+  %192 = and i64 %191, 3
+  %193 = icmp eq i64 %192, 0
+  br i1 %193, label %20, label %194
+194:
+  %195 = phi i64 [ %191, %180 ], [ %40, %37 ], [ %125, %155 ]
+  %196 = add i64 %181, -7046029254386353131
+  %197 = add i64 %196, %195
+  %198 = lshr i64 %197, 32
+  %199 = xor i64 %198, %197
+  %200 = mul i64 %199, -2960836687051489901
+  %201 = lshr i64 %200, 32
+  %202 = xor i64 %201, %200
+  %203 = mul i64 %202, -2960836687051489901
+  %204 = lshr i64 %203, 32
+  %205 = xor i64 %204, %203
+  store i64 %205, ptr %10, align 8
+  %206 = icmp eq i64 %183, %13
+  br i1 %206, label %158, label %180
+207:
+  %208 = phi i64 [ 1, %172 ], [ %179, %177 ], [ 1, %158 ]
+  ret i64 %208
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
@@ -638,9 +632,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %44 = getelementptr i8, ptr %1, i64 336
   br label %81
 45:
-  %46 = phi i64 [ %421, %410 ], [ %249, %239 ]
+  %46 = phi i64 [ %411, %400 ], [ %244, %234 ]
   %47 = icmp eq i64 %82, 4096
-  br i1 %47, label %422, label %48
+  br i1 %47, label %412, label %48
 48:
   %49 = load i64, ptr %44, align 8
   %50 = shl i64 %82, 4
@@ -653,9 +647,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %56 = inttoptr i64 %55 to ptr
   store i64 %46, ptr %56, align 8
   %57 = add nsw i64 %82, 1
-  br label %422
+  br label %412
 58:
-  %59 = phi i64 [ 4096, %10 ], [ %80, %60 ], [ %2, %28 ], [ %423, %422 ]
+  %59 = phi i64 [ 4096, %10 ], [ %80, %60 ], [ %2, %28 ], [ %413, %412 ]
   store i64 %59, ptr %0, align 8
   ret void
 60:
@@ -683,8 +677,8 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %80 = add nsw i64 %2, 1
   br label %58
 81:
-  %82 = phi i64 [ %2, %37 ], [ %423, %422 ]
-  %83 = phi i64 [ 0, %37 ], [ %84, %422 ]
+  %82 = phi i64 [ %2, %37 ], [ %413, %412 ]
+  %83 = phi i64 [ 0, %37 ], [ %84, %412 ]
   %84 = add nuw nsw i64 %83, 1
   %85 = shl i64 %83, 2
   %86 = load i64, ptr %17, align 8
@@ -695,7 +689,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %91 = zext i32 %90 to i64
   %92 = and i64 %91, 3
   %93 = icmp eq i64 %92, 0
-  br i1 %93, label %94, label %239
+  br i1 %93, label %94, label %234
 94:
   %95 = load i64, ptr %40, align 8
   %96 = add nuw nsw i64 %91, -7046029254386353131
@@ -717,7 +711,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
 111:
   %112 = add i64 %107, 8
   %113 = inttoptr i64 %112 to ptr
-  br label %232
+  br label %228
 114:
   store i64 %91, ptr %108, align 8
   %115 = load i64, ptr %7, align 8
@@ -731,9 +725,9 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %121 = inttoptr i64 %120 to ptr
   br label %122
 122:
-  %123 = phi i64 [ 1, %114 ], [ %202, %201 ]
-  %124 = phi i64 [ 0, %114 ], [ %203, %201 ]
-  %125 = add nsw i64 %123, -1
+  %123 = phi i64 [ 0, %114 ], [ %198, %195 ]
+  %124 = phi i64 [ 1, %114 ], [ %196, %195 ]
+  %125 = add nsw i64 %124, -1
   %126 = shl i64 %125, 4
   %127 = add i64 %126, %116
   %128 = inttoptr i64 %127 to ptr
@@ -743,7 +737,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %132 = load i64, ptr %131, align 8
   %133 = and i64 %129, 3
   %134 = icmp eq i64 %133, 0
-  br i1 %134, label %148, label %135
+  br i1 %134, label %146, label %135
 135:
   %136 = add i64 %132, -7046029254386353131
   %137 = add i64 %136, %129
@@ -755,328 +749,316 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr readonly %1
   %143 = mul i64 %142, -2960836687051489901
   %144 = lshr i64 %143, 32
   %145 = xor i64 %144, %143
-  %146 = add nsw i64 %145, %124
-  %147 = icmp eq i64 %125, 0
-  br i1 %147, label %235, label %201
-148:
-  %149 = and i64 %129, 4
-  %150 = add nuw nsw i64 %149, -7046029254386353131
-  %151 = add i64 %150, %132
-  %152 = lshr i64 %151, 32
-  %153 = xor i64 %152, %151
-  %154 = mul i64 %153, -2960836687051489901
-  %155 = lshr i64 %154, 32
-  %156 = xor i64 %155, %154
-  %157 = mul i64 %156, -2960836687051489901
-  %158 = lshr i64 %157, 32
-  %159 = xor i64 %158, %157
-  %160 = add nsw i64 %159, %124
-  %161 = icmp eq i64 %149, 0
-  %162 = load i64, ptr %121, align 8
-  %163 = shl nsw i64 %129, 1
-  br i1 %161, label %185, label %164
-164:
-  %165 = add nsw i64 %162, %163
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i32, ptr %166, align 4
-  %168 = and i32 %167, 1
-  %169 = icmp eq i32 %168, 0
-  br i1 %169, label %170, label %185
-170:
-  %171 = add i64 %165, 4
-  %172 = inttoptr i64 %171 to ptr
-  %173 = load i32, ptr %172, align 4
-  %174 = zext i32 %173 to i64
-  store i64 %174, ptr %128, align 8
-  %175 = add i64 %132, -7046029254386353130
+  br label %195
+146:
+  %147 = and i64 %129, 4
+  %148 = add nuw nsw i64 %147, -7046029254386353131
+  %149 = add i64 %148, %132
+  %150 = lshr i64 %149, 32
+  %151 = xor i64 %150, %149
+  %152 = mul i64 %151, -2960836687051489901
+  %153 = lshr i64 %152, 32
+  %154 = xor i64 %153, %152
+  %155 = mul i64 %154, -2960836687051489901
+  %156 = lshr i64 %155, 32
+  %157 = xor i64 %156, %155
+  %158 = icmp eq i64 %147, 0
+  %159 = load i64, ptr %121, align 8
+  %160 = shl nsw i64 %129, 1
+  br i1 %158, label %182, label %161
+161:
+  %162 = add nsw i64 %159, %160
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i32, ptr %163, align 4
+  %165 = and i32 %164, 1
+  %166 = icmp eq i32 %165, 0
+  br i1 %166, label %167, label %182
+167:
+  %168 = add i64 %162, 4
+  %169 = inttoptr i64 %168 to ptr
+  %170 = load i32, ptr %169, align 4
+  %171 = zext i32 %170 to i64
+  store i64 %171, ptr %128, align 8
+  %172 = add i64 %132, -7046029254386353130
+  %173 = lshr i64 %172, 32
+  %174 = xor i64 %173, %172
+  %175 = mul i64 %174, -2960836687051489901
   %176 = lshr i64 %175, 32
   %177 = xor i64 %176, %175
   %178 = mul i64 %177, -2960836687051489901
   %179 = lshr i64 %178, 32
   %180 = xor i64 %179, %178
-  %181 = mul i64 %180, -2960836687051489901
-  %182 = lshr i64 %181, 32
-  %183 = xor i64 %182, %181
-  store i64 %183, ptr %131, align 8
-  %184 = load i64, ptr %121, align 8
-  br label %185
-185:
-  %186 = phi i64 [ %184, %170 ], [ %162, %164 ], [ %162, %148 ]
-  %187 = phi i64 [ %123, %170 ], [ %125, %164 ], [ %125, %148 ]
-  %188 = add nsw i64 %186, %163
-  %189 = inttoptr i64 %188 to ptr
-  %190 = load i32, ptr %189, align 4
-  %191 = lshr i32 %190, 1
-  %192 = zext nneg i32 %191 to i64
-  %193 = sub nsw i64 4096, %187
-  %194 = tail call i64 @llvm.smin.i64(i64 %193, i64 %192)
-  %195 = icmp slt i64 %194, 1
-  br i1 %195, label %198, label %196
-196:
-  %197 = add i64 %163, 8
-  br label %204
-198:
-  %199 = phi i64 [ %187, %185 ], [ %230, %204 ]
-  %200 = icmp eq i64 %199, 0
-  br i1 %200, label %235, label %201
-201:
-  %202 = phi i64 [ %199, %198 ], [ %125, %135 ]
-  %203 = phi i64 [ %160, %198 ], [ %146, %135 ]
-  br label %122
-204:
-  %205 = phi i64 [ %187, %196 ], [ %230, %204 ]
-  %206 = phi i64 [ 0, %196 ], [ %207, %204 ]
-  %207 = add nuw nsw i64 %206, 1
-  %208 = shl i64 %205, 4
-  %209 = load i64, ptr %121, align 8
-  %210 = shl i64 %206, 2
-  %211 = add i64 %197, %210
-  %212 = add i64 %211, %209
+  store i64 %180, ptr %131, align 8
+  %181 = load i64, ptr %121, align 8
+  br label %182
+182:
+  %183 = phi i64 [ %181, %167 ], [ %159, %161 ], [ %159, %146 ]
+  %184 = phi i64 [ %124, %167 ], [ %125, %161 ], [ %125, %146 ]
+  %185 = add nsw i64 %183, %160
+  %186 = inttoptr i64 %185 to ptr
+  %187 = load i32, ptr %186, align 4
+  %188 = lshr i32 %187, 1
+  %189 = zext nneg i32 %188 to i64
+  %190 = sub nsw i64 4096, %184
+  %191 = tail call i64 @llvm.smin.i64(i64 %190, i64 %189)
+  %192 = icmp slt i64 %191, 1
+  br i1 %192, label %195, label %193
+193:
+  %194 = add i64 %160, 8
+  br label %200
+195:
+  %196 = phi i64 [ %125, %135 ], [ %184, %182 ], [ %226, %200 ]
+  %197 = phi i64 [ %145, %135 ], [ %157, %182 ], [ %157, %200 ]
+  %198 = add nsw i64 %197, %123
+  %199 = icmp eq i64 %196, 0
+  br i1 %199, label %231, label %122
+200:
+  %201 = phi i64 [ %184, %193 ], [ %226, %200 ]
+  %202 = phi i64 [ 0, %193 ], [ %203, %200 ]
+  %203 = add nuw nsw i64 %202, 1
+  %204 = shl i64 %201, 4
+  %205 = load i64, ptr %121, align 8
+  %206 = shl i64 %202, 2
+  %207 = add i64 %194, %206
+  %208 = add i64 %207, %205
+  %209 = inttoptr i64 %208 to ptr
+  %210 = load i32, ptr %209, align 4
+  %211 = zext i32 %210 to i64
+  %212 = add i64 %204, %116
   %213 = inttoptr i64 %212 to ptr
-  %214 = load i32, ptr %213, align 4
-  %215 = zext i32 %214 to i64
-  %216 = add i64 %208, %116
-  %217 = inttoptr i64 %216 to ptr
-  store i64 %215, ptr %217, align 8
-  %218 = sub nsw i64 %132, %206
-  %219 = add i64 %218, -7046029254386353131
-  %220 = lshr i64 %219, 32
-  %221 = xor i64 %220, %219
-  %222 = mul i64 %221, -2960836687051489901
-  %223 = lshr i64 %222, 32
-  %224 = xor i64 %223, %222
-  %225 = mul i64 %224, -2960836687051489901
-  %226 = lshr i64 %225, 32
-  %227 = xor i64 %226, %225
-  %228 = add i64 %118, %208
-  %229 = inttoptr i64 %228 to ptr
-  store i64 %227, ptr %229, align 8
-  %230 = add nsw i64 %205, 1
-  %231 = icmp eq i64 %207, %194
-  br i1 %231, label %198, label %204
-232:
-  %233 = phi ptr [ %113, %111 ], [ %238, %235 ]
-  %234 = load i64, ptr %233, align 8
-  br label %239
-235:
-  %236 = phi i64 [ %160, %198 ], [ %146, %135 ]
-  %237 = add i64 %107, 8
-  %238 = inttoptr i64 %237 to ptr
-  store i64 %236, ptr %238, align 8
-  br label %232
-239:
-  %240 = phi i64 [ %234, %232 ], [ %91, %81 ]
-  %241 = add i64 %42, %240
-  %242 = lshr i64 %241, 32
-  %243 = xor i64 %242, %241
-  %244 = mul i64 %243, -2960836687051489901
-  %245 = lshr i64 %244, 32
-  %246 = xor i64 %245, %244
-  %247 = mul i64 %246, -2960836687051489901
-  %248 = lshr i64 %247, 32
-  %249 = xor i64 %248, %247
-  br i1 %30, label %250, label %45
-250:
-  %251 = load i64, ptr %17, align 8
-  %252 = add i64 %43, %251
-  %253 = inttoptr i64 %252 to ptr
-  %254 = load i32, ptr %253, align 4
-  %255 = zext i32 %254 to i64
-  %256 = shl nuw nsw i64 %255, 1
-  %257 = add nuw nsw i64 %85, 8
-  %258 = add i64 %257, %251
-  %259 = add i64 %258, %256
-  %260 = inttoptr i64 %259 to ptr
-  %261 = load i32, ptr %260, align 4
-  %262 = zext i32 %261 to i64
-  %263 = and i64 %262, 3
-  %264 = icmp eq i64 %263, 0
-  br i1 %264, label %265, label %410
-265:
-  %266 = load i64, ptr %40, align 8
-  %267 = add nuw nsw i64 %262, -7046029254386353131
-  %268 = lshr i64 %267, 32
-  %269 = xor i64 %268, %267
-  %270 = mul i64 %269, -2960836687051489901
-  %271 = lshr i64 %270, 32
-  %272 = xor i64 %271, %270
-  %273 = mul i64 %272, -2960836687051489901
-  %274 = lshr i64 %273, 32
-  %275 = xor i64 %274, %273
-  %276 = shl i64 %275, 4
-  %277 = and i64 %276, 524272
-  %278 = add nsw i64 %266, %277
+  store i64 %211, ptr %213, align 8
+  %214 = sub nsw i64 %132, %202
+  %215 = add i64 %214, -7046029254386353131
+  %216 = lshr i64 %215, 32
+  %217 = xor i64 %216, %215
+  %218 = mul i64 %217, -2960836687051489901
+  %219 = lshr i64 %218, 32
+  %220 = xor i64 %219, %218
+  %221 = mul i64 %220, -2960836687051489901
+  %222 = lshr i64 %221, 32
+  %223 = xor i64 %222, %221
+  %224 = add i64 %118, %204
+  %225 = inttoptr i64 %224 to ptr
+  store i64 %223, ptr %225, align 8
+  %226 = add nsw i64 %201, 1
+  %227 = icmp eq i64 %203, %191
+  br i1 %227, label %195, label %200
+228:
+  %229 = phi ptr [ %113, %111 ], [ %233, %231 ]
+  %230 = load i64, ptr %229, align 8
+  br label %234
+231:
+  %232 = add i64 %107, 8
+  %233 = inttoptr i64 %232 to ptr
+  store i64 %198, ptr %233, align 8
+  br label %228
+234:
+  %235 = phi i64 [ %230, %228 ], [ %91, %81 ]
+  %236 = add i64 %42, %235
+  %237 = lshr i64 %236, 32
+  %238 = xor i64 %237, %236
+  %239 = mul i64 %238, -2960836687051489901
+  %240 = lshr i64 %239, 32
+  %241 = xor i64 %240, %239
+  %242 = mul i64 %241, -2960836687051489901
+  %243 = lshr i64 %242, 32
+  %244 = xor i64 %243, %242
+  br i1 %30, label %245, label %45
+245:
+  %246 = load i64, ptr %17, align 8
+  %247 = add i64 %43, %246
+  %248 = inttoptr i64 %247 to ptr
+  %249 = load i32, ptr %248, align 4
+  %250 = zext i32 %249 to i64
+  %251 = shl nuw nsw i64 %250, 1
+  %252 = add nuw nsw i64 %85, 8
+  %253 = add i64 %252, %246
+  %254 = add i64 %253, %251
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i32, ptr %255, align 4
+  %257 = zext i32 %256 to i64
+  %258 = and i64 %257, 3
+  %259 = icmp eq i64 %258, 0
+  br i1 %259, label %260, label %400
+260:
+  %261 = load i64, ptr %40, align 8
+  %262 = add nuw nsw i64 %257, -7046029254386353131
+  %263 = lshr i64 %262, 32
+  %264 = xor i64 %263, %262
+  %265 = mul i64 %264, -2960836687051489901
+  %266 = lshr i64 %265, 32
+  %267 = xor i64 %266, %265
+  %268 = mul i64 %267, -2960836687051489901
+  %269 = lshr i64 %268, 32
+  %270 = xor i64 %269, %268
+  %271 = shl i64 %270, 4
+  %272 = and i64 %271, 524272
+  %273 = add nsw i64 %261, %272
+  %274 = inttoptr i64 %273 to ptr
+  %275 = load i64, ptr %274, align 8
+  %276 = icmp eq i64 %275, %257
+  br i1 %276, label %277, label %280
+277:
+  %278 = add i64 %273, 8
   %279 = inttoptr i64 %278 to ptr
-  %280 = load i64, ptr %279, align 8
-  %281 = icmp eq i64 %280, %262
-  br i1 %281, label %282, label %285
-282:
-  %283 = add i64 %278, 8
-  %284 = inttoptr i64 %283 to ptr
-  br label %403
-285:
-  store i64 %262, ptr %279, align 8
-  %286 = load i64, ptr %7, align 8
-  %287 = load i64, ptr %41, align 8
-  %288 = inttoptr i64 %287 to ptr
-  store i64 %262, ptr %288, align 8
-  %289 = add i64 %287, 8
-  %290 = inttoptr i64 %289 to ptr
-  store i64 0, ptr %290, align 8
-  %291 = add i64 %286, 32
-  %292 = inttoptr i64 %291 to ptr
-  br label %293
-293:
-  %294 = phi i64 [ 0, %285 ], [ %373, %372 ]
-  %295 = phi i64 [ 1, %285 ], [ %374, %372 ]
-  %296 = add nsw i64 %295, -1
-  %297 = shl i64 %296, 4
-  %298 = add i64 %297, %287
-  %299 = inttoptr i64 %298 to ptr
-  %300 = load i64, ptr %299, align 8
-  %301 = add i64 %289, %297
-  %302 = inttoptr i64 %301 to ptr
-  %303 = load i64, ptr %302, align 8
-  %304 = and i64 %300, 3
-  %305 = icmp eq i64 %304, 0
-  br i1 %305, label %319, label %306
-306:
-  %307 = add i64 %303, -7046029254386353131
-  %308 = add i64 %307, %300
-  %309 = lshr i64 %308, 32
-  %310 = xor i64 %309, %308
-  %311 = mul i64 %310, -2960836687051489901
-  %312 = lshr i64 %311, 32
-  %313 = xor i64 %312, %311
-  %314 = mul i64 %313, -2960836687051489901
-  %315 = lshr i64 %314, 32
-  %316 = xor i64 %315, %314
-  %317 = add nsw i64 %316, %294
-  %318 = icmp eq i64 %296, 0
-  br i1 %318, label %406, label %372
-319:
-  %320 = and i64 %300, 4
-  %321 = add nuw nsw i64 %320, -7046029254386353131
-  %322 = add i64 %321, %303
-  %323 = lshr i64 %322, 32
-  %324 = xor i64 %323, %322
-  %325 = mul i64 %324, -2960836687051489901
-  %326 = lshr i64 %325, 32
-  %327 = xor i64 %326, %325
-  %328 = mul i64 %327, -2960836687051489901
-  %329 = lshr i64 %328, 32
-  %330 = xor i64 %329, %328
-  %331 = add nsw i64 %330, %294
-  %332 = icmp eq i64 %320, 0
-  %333 = load i64, ptr %292, align 8
-  %334 = shl nsw i64 %300, 1
-  br i1 %332, label %356, label %335
-335:
-  %336 = add nsw i64 %333, %334
-  %337 = inttoptr i64 %336 to ptr
-  %338 = load i32, ptr %337, align 4
-  %339 = and i32 %338, 1
-  %340 = icmp eq i32 %339, 0
-  br i1 %340, label %341, label %356
-341:
-  %342 = add i64 %336, 4
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i32, ptr %343, align 4
-  %345 = zext i32 %344 to i64
-  store i64 %345, ptr %299, align 8
-  %346 = add i64 %303, -7046029254386353130
-  %347 = lshr i64 %346, 32
-  %348 = xor i64 %347, %346
-  %349 = mul i64 %348, -2960836687051489901
-  %350 = lshr i64 %349, 32
-  %351 = xor i64 %350, %349
-  %352 = mul i64 %351, -2960836687051489901
-  %353 = lshr i64 %352, 32
-  %354 = xor i64 %353, %352
-  store i64 %354, ptr %302, align 8
-  %355 = load i64, ptr %292, align 8
-  br label %356
-356:
-  %357 = phi i64 [ %355, %341 ], [ %333, %335 ], [ %333, %319 ]
-  %358 = phi i64 [ %295, %341 ], [ %296, %335 ], [ %296, %319 ]
-  %359 = add nsw i64 %357, %334
-  %360 = inttoptr i64 %359 to ptr
-  %361 = load i32, ptr %360, align 4
-  %362 = lshr i32 %361, 1
-  %363 = zext nneg i32 %362 to i64
-  %364 = sub nsw i64 4096, %358
-  %365 = tail call i64 @llvm.smin.i64(i64 %364, i64 %363)
-  %366 = icmp slt i64 %365, 1
-  br i1 %366, label %369, label %367
-367:
-  %368 = add i64 %334, 8
-  br label %375
-369:
-  %370 = phi i64 [ %358, %356 ], [ %401, %375 ]
-  %371 = icmp eq i64 %370, 0
-  br i1 %371, label %406, label %372
-372:
-  %373 = phi i64 [ %331, %369 ], [ %317, %306 ]
-  %374 = phi i64 [ %370, %369 ], [ %296, %306 ]
-  br label %293
-375:
-  %376 = phi i64 [ %358, %367 ], [ %401, %375 ]
-  %377 = phi i64 [ 0, %367 ], [ %378, %375 ]
-  %378 = add nuw nsw i64 %377, 1
-  %379 = shl i64 %376, 4
-  %380 = load i64, ptr %292, align 8
-  %381 = shl i64 %377, 2
-  %382 = add i64 %368, %381
-  %383 = add i64 %382, %380
-  %384 = inttoptr i64 %383 to ptr
-  %385 = load i32, ptr %384, align 4
-  %386 = zext i32 %385 to i64
-  %387 = add i64 %379, %287
-  %388 = inttoptr i64 %387 to ptr
-  store i64 %386, ptr %388, align 8
-  %389 = sub nsw i64 %303, %377
-  %390 = add i64 %389, -7046029254386353131
-  %391 = lshr i64 %390, 32
-  %392 = xor i64 %391, %390
-  %393 = mul i64 %392, -2960836687051489901
-  %394 = lshr i64 %393, 32
-  %395 = xor i64 %394, %393
-  %396 = mul i64 %395, -2960836687051489901
-  %397 = lshr i64 %396, 32
-  %398 = xor i64 %397, %396
-  %399 = add i64 %289, %379
-  %400 = inttoptr i64 %399 to ptr
-  store i64 %398, ptr %400, align 8
-  %401 = add nsw i64 %376, 1
-  %402 = icmp eq i64 %378, %365
-  br i1 %402, label %369, label %375
-403:
-  %404 = phi ptr [ %284, %282 ], [ %409, %406 ]
-  %405 = load i64, ptr %404, align 8
-  br label %410
-406:
-  %407 = phi i64 [ %331, %369 ], [ %317, %306 ]
-  %408 = add i64 %278, 8
-  %409 = inttoptr i64 %408 to ptr
-  store i64 %407, ptr %409, align 8
-  br label %403
-410:
-  %411 = phi i64 [ %405, %403 ], [ %262, %250 ]
-  %412 = add i64 %249, -7046029254386353131
-  %413 = add i64 %412, %411
-  %414 = lshr i64 %413, 32
-  %415 = xor i64 %414, %413
-  %416 = mul i64 %415, -2960836687051489901
-  %417 = lshr i64 %416, 32
-  %418 = xor i64 %417, %416
-  %419 = mul i64 %418, -2960836687051489901
-  %420 = lshr i64 %419, 32
-  %421 = xor i64 %420, %419
+  br label %394
+280:
+  store i64 %257, ptr %274, align 8
+  %281 = load i64, ptr %7, align 8
+  %282 = load i64, ptr %41, align 8
+  %283 = inttoptr i64 %282 to ptr
+  store i64 %257, ptr %283, align 8
+  %284 = add i64 %282, 8
+  %285 = inttoptr i64 %284 to ptr
+  store i64 0, ptr %285, align 8
+  %286 = add i64 %281, 32
+  %287 = inttoptr i64 %286 to ptr
+  br label %288
+288:
+  %289 = phi i64 [ 1, %280 ], [ %363, %361 ]
+  %290 = phi i64 [ 0, %280 ], [ %364, %361 ]
+  %291 = add nsw i64 %289, -1
+  %292 = shl i64 %291, 4
+  %293 = add i64 %292, %282
+  %294 = inttoptr i64 %293 to ptr
+  %295 = load i64, ptr %294, align 8
+  %296 = add i64 %284, %292
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = and i64 %295, 3
+  %300 = icmp eq i64 %299, 0
+  br i1 %300, label %312, label %301
+301:
+  %302 = add i64 %298, -7046029254386353131
+  %303 = add i64 %302, %295
+  %304 = lshr i64 %303, 32
+  %305 = xor i64 %304, %303
+  %306 = mul i64 %305, -2960836687051489901
+  %307 = lshr i64 %306, 32
+  %308 = xor i64 %307, %306
+  %309 = mul i64 %308, -2960836687051489901
+  %310 = lshr i64 %309, 32
+  %311 = xor i64 %310, %309
+  br label %361
+312:
+  %313 = and i64 %295, 4
+  %314 = add nuw nsw i64 %313, -7046029254386353131
+  %315 = add i64 %314, %298
+  %316 = lshr i64 %315, 32
+  %317 = xor i64 %316, %315
+  %318 = mul i64 %317, -2960836687051489901
+  %319 = lshr i64 %318, 32
+  %320 = xor i64 %319, %318
+  %321 = mul i64 %320, -2960836687051489901
+  %322 = lshr i64 %321, 32
+  %323 = xor i64 %322, %321
+  %324 = icmp eq i64 %313, 0
+  %325 = load i64, ptr %287, align 8
+  %326 = shl nsw i64 %295, 1
+  br i1 %324, label %348, label %327
+327:
+  %328 = add nsw i64 %325, %326
+  %329 = inttoptr i64 %328 to ptr
+  %330 = load i32, ptr %329, align 4
+  %331 = and i32 %330, 1
+  %332 = icmp eq i32 %331, 0
+  br i1 %332, label %333, label %348
+333:
+  %334 = add i64 %328, 4
+  %335 = inttoptr i64 %334 to ptr
+  %336 = load i32, ptr %335, align 4
+  %337 = zext i32 %336 to i64
+  store i64 %337, ptr %294, align 8
+  %338 = add i64 %298, -7046029254386353130
+  %339 = lshr i64 %338, 32
+  %340 = xor i64 %339, %338
+  %341 = mul i64 %340, -2960836687051489901
+  %342 = lshr i64 %341, 32
+  %343 = xor i64 %342, %341
+  %344 = mul i64 %343, -2960836687051489901
+  %345 = lshr i64 %344, 32
+  %346 = xor i64 %345, %344
+  store i64 %346, ptr %297, align 8
+  %347 = load i64, ptr %287, align 8
+  br label %348
+348:
+  %349 = phi i64 [ %347, %333 ], [ %325, %327 ], [ %325, %312 ]
+  %350 = phi i64 [ %289, %333 ], [ %291, %327 ], [ %291, %312 ]
+  %351 = add nsw i64 %349, %326
+  %352 = inttoptr i64 %351 to ptr
+  %353 = load i32, ptr %352, align 4
+  %354 = lshr i32 %353, 1
+  %355 = zext nneg i32 %354 to i64
+  %356 = sub nsw i64 4096, %350
+  %357 = tail call i64 @llvm.smin.i64(i64 %356, i64 %355)
+  %358 = icmp slt i64 %357, 1
+  br i1 %358, label %361, label %359
+359:
+  %360 = add i64 %326, 8
+  br label %366
+361:
+  %362 = phi i64 [ %311, %301 ], [ %323, %348 ], [ %323, %366 ]
+  %363 = phi i64 [ %291, %301 ], [ %350, %348 ], [ %392, %366 ]
+  %364 = add nsw i64 %362, %290
+  %365 = icmp eq i64 %363, 0
+  br i1 %365, label %397, label %288
+366:
+  %367 = phi i64 [ %350, %359 ], [ %392, %366 ]
+  %368 = phi i64 [ 0, %359 ], [ %369, %366 ]
+  %369 = add nuw nsw i64 %368, 1
+  %370 = shl i64 %367, 4
+  %371 = load i64, ptr %287, align 8
+  %372 = shl i64 %368, 2
+  %373 = add i64 %360, %372
+  %374 = add i64 %373, %371
+  %375 = inttoptr i64 %374 to ptr
+  %376 = load i32, ptr %375, align 4
+  %377 = zext i32 %376 to i64
+  %378 = add i64 %370, %282
+  %379 = inttoptr i64 %378 to ptr
+  store i64 %377, ptr %379, align 8
+  %380 = sub nsw i64 %298, %368
+  %381 = add i64 %380, -7046029254386353131
+  %382 = lshr i64 %381, 32
+  %383 = xor i64 %382, %381
+  %384 = mul i64 %383, -2960836687051489901
+  %385 = lshr i64 %384, 32
+  %386 = xor i64 %385, %384
+  %387 = mul i64 %386, -2960836687051489901
+  %388 = lshr i64 %387, 32
+  %389 = xor i64 %388, %387
+  %390 = add i64 %284, %370
+  %391 = inttoptr i64 %390 to ptr
+  store i64 %389, ptr %391, align 8
+  %392 = add nsw i64 %367, 1
+  %393 = icmp eq i64 %369, %357
+  br i1 %393, label %361, label %366
+394:
+  %395 = phi ptr [ %279, %277 ], [ %399, %397 ]
+  %396 = load i64, ptr %395, align 8
+  br label %400
+397:
+  %398 = add i64 %273, 8
+  %399 = inttoptr i64 %398 to ptr
+  store i64 %364, ptr %399, align 8
+  br label %394
+400:
+  %401 = phi i64 [ %396, %394 ], [ %257, %245 ]
+  %402 = add i64 %244, -7046029254386353131
+  %403 = add i64 %402, %401
+  %404 = lshr i64 %403, 32
+  %405 = xor i64 %404, %403
+  %406 = mul i64 %405, -2960836687051489901
+  %407 = lshr i64 %406, 32
+  %408 = xor i64 %407, %406
+  %409 = mul i64 %408, -2960836687051489901
+  %410 = lshr i64 %409, 32
+  %411 = xor i64 %410, %409
   br label %45
-422:
-  %423 = phi i64 [ %57, %48 ], [ 4096, %45 ]
-  %424 = icmp eq i64 %84, %38
-  br i1 %424, label %58, label %81
+412:
+  %413 = phi i64 [ %57, %48 ], [ 4096, %45 ]
+  %414 = icmp eq i64 %84, %38
+  br i1 %414, label %58, label %81
 }
 define i64 @describe_ids(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -1092,215 +1074,208 @@ define i64 @describe_ids(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %15 = shl nsw i64 %14, 3
   %16 = add nsw i64 %15, %2
   %17 = icmp eq i64 %3, 0
-  br i1 %17, label %198, label %18
+  br i1 %17, label %190, label %18
 18:
   %19 = getelementptr i8, ptr %0, i64 96
   %20 = getelementptr i8, ptr %0, i64 88
   %21 = getelementptr i8, ptr %0, i64 80
-  br label %22
+  br label %25
 22:
-  %23 = phi i64 [ %27, %56 ], [ %3, %18 ]
-  %24 = phi i64 [ %57, %56 ], [ 0, %18 ]
-  %25 = tail call i64 @llvm.cttz.i64(i64 %23, i1 true)
-  %26 = add nsw i64 %23, -1
-  %27 = and i64 %26, %23
-  %28 = shl nuw nsw i64 %25, 4
-  %29 = load i64, ptr %19, align 8
-  %30 = shl nuw nsw i64 %25, 3
-  %31 = add i64 %29, %30
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i64, ptr %32, align 8
-  %34 = add i64 %31, 8
+  %23 = phi i64 [ %26, %25 ], [ %59, %58 ]
+  %24 = icmp eq i64 %30, 0
+  br i1 %24, label %190, label %25
+25:
+  %26 = phi i64 [ 0, %18 ], [ %23, %22 ]
+  %27 = phi i64 [ %3, %18 ], [ %30, %22 ]
+  %28 = tail call i64 @llvm.cttz.i64(i64 %27, i1 true)
+  %29 = add nsw i64 %27, -1
+  %30 = and i64 %29, %27
+  %31 = shl nuw nsw i64 %28, 4
+  %32 = load i64, ptr %19, align 8
+  %33 = shl nuw nsw i64 %28, 3
+  %34 = add i64 %33, %32
   %35 = inttoptr i64 %34 to ptr
   %36 = load i64, ptr %35, align 8
-  %37 = sub i64 %36, %33
-  %38 = icmp slt i64 %37, 1
-  br i1 %38, label %56, label %62
-39:
+  %37 = add i64 %34, 8
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = sub i64 %39, %36
+  %41 = icmp slt i64 %40, 1
+  br i1 %41, label %22, label %61
+42:
   store i64 0, ptr %5, align 8
-  call fastcc void @0(ptr %5, ptr readonly %0, i64 %63, i64 %28, i64 %79, i64 %126)
-  %40 = load i64, ptr %5, align 8
-  br label %59
-41:
-  %42 = shl nuw nsw i64 %126, 1
-  %43 = load i64, ptr %10, align 8
-  %44 = add nsw i64 %43, %42
-  %45 = inttoptr i64 %44 to ptr
-  %46 = load i32, ptr %45, align 4
-  %47 = lshr i32 %46, 1
-  %48 = icmp eq i32 %47, 0
-  br i1 %48, label %59, label %49
-49:
-  %50 = zext nneg i32 %47 to i64
-  %51 = add nuw nsw i64 %42, 8
-  %52 = add nsw i64 %125, 1
-  %53 = shl i64 %52, 3
-  %54 = add i64 %53, %70
-  %55 = inttoptr i64 %54 to ptr
-  br label %135
-56:
-  %57 = phi i64 [ %24, %22 ], [ %60, %59 ]
-  %58 = icmp eq i64 %27, 0
-  br i1 %58, label %198, label %22
-59:
-  %60 = phi i64 [ %40, %39 ], [ %63, %41 ], [ %188, %185 ]
-  %61 = icmp sgt i64 %64, 1
-  br i1 %61, label %62, label %56
-62:
-  %63 = phi i64 [ %60, %59 ], [ %24, %22 ]
-  %64 = phi i64 [ %66, %59 ], [ %37, %22 ]
-  %65 = phi i64 [ %67, %59 ], [ %33, %22 ]
-  %66 = add nsw i64 %64, -1
-  %67 = add i64 %65, 1
-  %68 = load i64, ptr %20, align 8
-  %69 = mul nsw i64 %65, 48
-  %70 = add nsw i64 %68, %69
-  %71 = add i64 %65, -7046029254386353131
-  %72 = lshr i64 %71, 32
-  %73 = xor i64 %72, %71
-  %74 = mul i64 %73, -2960836687051489901
-  %75 = lshr i64 %74, 32
-  %76 = xor i64 %75, %74
-  %77 = mul i64 %76, -2960836687051489901
-  %78 = lshr i64 %77, 32
-  %79 = xor i64 %78, %77
-  %80 = inttoptr i64 %70 to ptr
-  %81 = load i64, ptr %80, align 8
-  %82 = shl i64 %81, 2
-  %83 = add i64 %16, %82
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i32, ptr %84, align 4
-  %86 = zext i32 %85 to i64
-  %87 = add i64 %70, 8
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = icmp sgt i64 %89, -1
-  br i1 %90, label %91, label %124
-91:
-  %92 = phi i64 [ %118, %116 ], [ 1, %62 ]
-  %93 = phi i64 [ %117, %116 ], [ %86, %62 ]
-  %94 = and i64 %93, 7
+  call fastcc void @0(ptr %5, ptr readonly %0, i64 %62, i64 %31, i64 %78, i64 %124)
+  %43 = load i64, ptr %5, align 8
+  br label %58
+44:
+  %45 = shl nuw nsw i64 %124, 1
+  %46 = load i64, ptr %10, align 8
+  %47 = add nsw i64 %46, %45
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i32, ptr %48, align 4
+  %50 = lshr i32 %49, 1
+  %51 = icmp eq i32 %50, 0
+  br i1 %51, label %58, label %52
+52:
+  %53 = zext nneg i32 %50 to i64
+  %54 = add nuw nsw i64 %45, 8
+  %55 = shl i64 %123, 3
+  %56 = add i64 %55, %69
+  %57 = inttoptr i64 %56 to ptr
+  br label %130
+58:
+  %59 = phi i64 [ %43, %42 ], [ %62, %44 ], [ %180, %177 ]
+  %60 = icmp sgt i64 %63, 1
+  br i1 %60, label %61, label %22
+61:
+  %62 = phi i64 [ %59, %58 ], [ %26, %25 ]
+  %63 = phi i64 [ %65, %58 ], [ %40, %25 ]
+  %64 = phi i64 [ %66, %58 ], [ %36, %25 ]
+  %65 = add nsw i64 %63, -1
+  %66 = add i64 %64, 1
+  %67 = load i64, ptr %20, align 8
+  %68 = mul nsw i64 %64, 48
+  %69 = add nsw i64 %67, %68
+  %70 = add i64 %64, -7046029254386353131
+  %71 = lshr i64 %70, 32
+  %72 = xor i64 %71, %70
+  %73 = mul i64 %72, -2960836687051489901
+  %74 = lshr i64 %73, 32
+  %75 = xor i64 %74, %73
+  %76 = mul i64 %75, -2960836687051489901
+  %77 = lshr i64 %76, 32
+  %78 = xor i64 %77, %76
+  %79 = inttoptr i64 %69 to ptr
+  %80 = load i64, ptr %79, align 8
+  %81 = shl i64 %80, 2
+  %82 = add i64 %16, %81
+  %83 = inttoptr i64 %82 to ptr
+  %84 = load i32, ptr %83, align 4
+  %85 = zext i32 %84 to i64
+  %86 = add i64 %69, 8
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i64, ptr %87, align 8
+  %89 = icmp sgt i64 %88, -1
+  br i1 %89, label %90, label %122
+90:
+  %91 = phi i64 [ %118, %112 ], [ %88, %61 ]
+  %92 = phi i64 [ %113, %112 ], [ %85, %61 ]
+  %93 = phi i64 [ %114, %112 ], [ 1, %61 ]
+  %94 = and i64 %92, 7
   %95 = icmp eq i64 %94, 4
-  br i1 %95, label %96, label %116
+  br i1 %95, label %96, label %112
 96:
-  %97 = shl i64 %92, 3
-  %98 = add i64 %97, %70
-  %99 = inttoptr i64 %98 to ptr
-  %100 = load i64, ptr %99, align 8
-  %101 = load i64, ptr %10, align 8
-  %102 = shl nuw nsw i64 %93, 1
-  %103 = add nsw i64 %101, %102
-  %104 = inttoptr i64 %103 to ptr
-  %105 = load i32, ptr %104, align 4
-  %106 = lshr i32 %105, 1
-  %107 = zext nneg i32 %106 to i64
-  %108 = icmp slt i64 %100, %107
-  br i1 %108, label %109, label %116
-109:
-  %110 = shl i64 %100, 2
-  %111 = add i64 %110, 8
-  %112 = add i64 %111, %103
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i32, ptr %113, align 4
-  %115 = zext i32 %114 to i64
-  br label %116
-116:
-  %117 = phi i64 [ %115, %109 ], [ %93, %96 ], [ %93, %91 ]
-  %118 = add nuw nsw i64 %92, 1
-  %119 = shl i64 %118, 3
-  %120 = add i64 %119, %70
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = icmp sgt i64 %122, -1
-  br i1 %123, label %91, label %124
-124:
-  %125 = phi i64 [ 1, %62 ], [ %118, %116 ]
-  %126 = phi i64 [ %86, %62 ], [ %117, %116 ]
-  %127 = shl i64 %125, 3
-  %128 = add i64 %127, %70
-  %129 = inttoptr i64 %128 to ptr
-  %130 = load i64, ptr %129, align 8
-  %131 = icmp ne i64 %130, -2
-  %132 = and i64 %126, 7
-  %133 = icmp eq i64 %132, 4
-  %134 = select i1 %131, i1 %133, i1 false
-  br i1 %134, label %41, label %39
-135:
-  %136 = phi i64 [ %63, %49 ], [ %188, %185 ]
-  %137 = phi i64 [ 0, %49 ], [ %138, %185 ]
-  %138 = add nuw nsw i64 %137, 1
-  %139 = load i64, ptr %10, align 8
-  %140 = shl i64 %137, 2
-  %141 = add nuw nsw i64 %51, %140
-  %142 = add i64 %141, %139
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i32, ptr %143, align 4
-  %145 = zext i32 %144 to i64
-  %146 = load i64, ptr %55, align 8
-  %147 = icmp sgt i64 %146, -1
-  br i1 %147, label %148, label %180
-148:
-  %149 = phi i64 [ %174, %172 ], [ %52, %135 ]
-  %150 = phi i64 [ %173, %172 ], [ %145, %135 ]
-  %151 = and i64 %150, 7
-  %152 = icmp eq i64 %151, 4
-  br i1 %152, label %153, label %172
-153:
-  %154 = shl i64 %149, 3
-  %155 = add i64 %154, %70
-  %156 = inttoptr i64 %155 to ptr
-  %157 = load i64, ptr %156, align 8
-  %158 = shl nuw nsw i64 %150, 1
-  %159 = add nsw i64 %158, %139
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load i32, ptr %160, align 4
-  %162 = lshr i32 %161, 1
-  %163 = zext nneg i32 %162 to i64
-  %164 = icmp slt i64 %157, %163
-  br i1 %164, label %165, label %172
-165:
-  %166 = add nsw i64 %159, 8
-  %167 = shl i64 %157, 2
-  %168 = add i64 %166, %167
+  %97 = load i64, ptr %10, align 8
+  %98 = shl nuw nsw i64 %92, 1
+  %99 = add nsw i64 %97, %98
+  %100 = inttoptr i64 %99 to ptr
+  %101 = load i32, ptr %100, align 4
+  %102 = lshr i32 %101, 1
+  %103 = zext nneg i32 %102 to i64
+  %104 = icmp samesign ult i64 %91, %103
+  br i1 %104, label %105, label %112
+105:
+  %106 = shl nuw nsw i64 %91, 2
+  %107 = add nuw nsw i64 %106, 8
+  %108 = add i64 %107, %99
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i32, ptr %109, align 4
+  %111 = zext i32 %110 to i64
+  br label %112
+112:
+  %113 = phi i64 [ %111, %105 ], [ %92, %96 ], [ %92, %90 ]
+  %114 = add nuw nsw i64 %93, 1
+  %115 = shl i64 %114, 3
+  %116 = add i64 %115, %69
+  %117 = inttoptr i64 %116 to ptr
+  %118 = load i64, ptr %117, align 8
+  %119 = icmp sgt i64 %118, -1
+  br i1 %119, label %90, label %120
+120:
+  %121 = add nuw nsw i64 %93, 2
+  br label %122
+122:
+  %123 = phi i64 [ 2, %61 ], [ %121, %120 ]
+  %124 = phi i64 [ %85, %61 ], [ %113, %120 ]
+  %125 = phi i64 [ %88, %61 ], [ %118, %120 ]
+  %126 = icmp ne i64 %125, -2
+  %127 = and i64 %124, 7
+  %128 = icmp eq i64 %127, 4
+  %129 = select i1 %126, i1 %128, i1 false
+  br i1 %129, label %44, label %42
+130:
+  %131 = phi i64 [ %62, %52 ], [ %180, %177 ]
+  %132 = phi i64 [ 0, %52 ], [ %133, %177 ]
+  %133 = add nuw nsw i64 %132, 1
+  %134 = load i64, ptr %10, align 8
+  %135 = shl i64 %132, 2
+  %136 = add nuw nsw i64 %54, %135
+  %137 = add i64 %136, %134
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i32, ptr %138, align 4
+  %140 = zext i32 %139 to i64
+  %141 = load i64, ptr %57, align 8
+  %142 = icmp sgt i64 %141, -1
+  br i1 %142, label %143, label %172
+143:
+  %144 = phi i64 [ %170, %164 ], [ %141, %130 ]
+  %145 = phi i64 [ %166, %164 ], [ %123, %130 ]
+  %146 = phi i64 [ %165, %164 ], [ %140, %130 ]
+  %147 = and i64 %146, 7
+  %148 = icmp eq i64 %147, 4
+  br i1 %148, label %149, label %164
+149:
+  %150 = shl nuw nsw i64 %146, 1
+  %151 = add nsw i64 %150, %134
+  %152 = inttoptr i64 %151 to ptr
+  %153 = load i32, ptr %152, align 4
+  %154 = lshr i32 %153, 1
+  %155 = zext nneg i32 %154 to i64
+  %156 = icmp samesign ult i64 %144, %155
+  br i1 %156, label %157, label %164
+157:
+  %158 = shl nuw nsw i64 %144, 2
+  %159 = add nuw nsw i64 %158, 8
+  %160 = add i64 %159, %151
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i32, ptr %161, align 4
+  %163 = zext i32 %162 to i64
+  br label %164
+164:
+  %165 = phi i64 [ %163, %157 ], [ %146, %149 ], [ %146, %143 ]
+  %166 = add nuw nsw i64 %145, 1
+  %167 = shl i64 %166, 3
+  %168 = add i64 %167, %69
   %169 = inttoptr i64 %168 to ptr
-  %170 = load i32, ptr %169, align 4
-  %171 = zext i32 %170 to i64
-  br label %172
+  %170 = load i64, ptr %169, align 8
+  %171 = icmp sgt i64 %170, -1
+  br i1 %171, label %143, label %172
 172:
-  %173 = phi i64 [ %171, %165 ], [ %150, %153 ], [ %150, %148 ]
-  %174 = add nsw i64 %149, 1
-  %175 = shl i64 %174, 3
-  %176 = add i64 %175, %70
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = icmp sgt i64 %178, -1
-  br i1 %179, label %148, label %180
-180:
-  %181 = phi i64 [ %145, %135 ], [ %173, %172 ]
-  %182 = load i64, ptr %21, align 8
-  %183 = add nsw i64 %182, -1
-  %184 = icmp eq i64 %183, 0
-  br i1 %184, label %185, label %190
-185:
-  %186 = phi i64 [ 1, %180 ], [ %197, %190 ]
-  %187 = or i64 %186, %28
+  %173 = phi i64 [ %140, %130 ], [ %165, %164 ]
+  %174 = load i64, ptr %21, align 8
+  %175 = add nsw i64 %174, -1
+  %176 = icmp eq i64 %175, 0
+  br i1 %176, label %177, label %182
+177:
+  %178 = phi i64 [ 1, %172 ], [ %189, %182 ]
+  %179 = or i64 %178, %31
   store i64 0, ptr %6, align 8
-  call fastcc void @0(ptr %6, ptr nonnull readonly %0, i64 %136, i64 %187, i64 %79, i64 %181)
-  %188 = load i64, ptr %6, align 8
-  %189 = icmp eq i64 %138, %50
-  br i1 %189, label %59, label %135
+  call fastcc void @0(ptr %6, ptr nonnull readonly %0, i64 %131, i64 %179, i64 %78, i64 %173)
+  %180 = load i64, ptr %6, align 8
+  %181 = icmp eq i64 %133, %53
+  br i1 %181, label %58, label %130
+182:
+  %183 = srem i64 %132, %175
+  %184 = icmp slt i64 %174, 1
+  %185 = icmp ne i64 %183, 0
+  %186 = and i1 %184, %185
+  %187 = select i1 %186, i64 %175, i64 0
+  %188 = add nuw i64 %183, 1
+  %189 = add i64 %188, %187
+  br label %177
 190:
-  %191 = srem i64 %137, %183
-  %192 = icmp slt i64 %182, 1
-  %193 = icmp ne i64 %191, 0
-  %194 = and i1 %192, %193
-  %195 = select i1 %194, i64 %183, i64 0
-  %196 = add nuw i64 %191, 1
-  %197 = add i64 %196, %195
-  br label %185
-198:
-  %199 = phi i64 [ 0, %4 ], [ %57, %56 ]
-  ret i64 %199
+  %191 = phi i64 [ 0, %4 ], [ %23, %22 ]
+  ret i64 %191
 }
 define i64 @compare_ids(ptr initializes((328, 336)) %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = getelementptr i8, ptr %0, i64 192
@@ -1316,7 +1291,7 @@ define i64 @compare_ids(ptr initializes((328, 336)) %0, i64 %1, i64 %2, i64 %3) 
   %14 = getelementptr i8, ptr %0, i64 72
   %15 = load i64, ptr %14, align 8
   %16 = icmp slt i64 %15, 1
-  br i1 %16, label %296, label %17
+  br i1 %16, label %282, label %17
 17:
   %18 = shl nsw i64 %12, 3
   %19 = getelementptr i8, ptr %0, i64 96
@@ -1328,10 +1303,10 @@ define i64 @compare_ids(ptr initializes((328, 336)) %0, i64 %1, i64 %2, i64 %3) 
   %25 = getelementptr i8, ptr %0, i64 80
   br label %30
 26:
-  %27 = phi i64 [ %31, %30 ], [ %294, %288 ]
-  %28 = phi i64 [ %32, %30 ], [ %290, %288 ]
+  %27 = phi i64 [ %31, %30 ], [ %280, %274 ]
+  %28 = phi i64 [ %32, %30 ], [ %276, %274 ]
   %29 = icmp eq i64 %34, %15
-  br i1 %29, label %296, label %30
+  br i1 %29, label %282, label %30
 30:
   %31 = phi i64 [ 0, %17 ], [ %27, %26 ]
   %32 = phi i64 [ 0, %17 ], [ %28, %26 ]
@@ -1349,293 +1324,280 @@ define i64 @compare_ids(ptr initializes((328, 336)) %0, i64 %1, i64 %2, i64 %3) 
   br i1 %43, label %26, label %44
 44:
   %45 = load i64, ptr %22, align 8
-  br label %269
+  br label %255
 46:
-  %47 = zext i32 %283 to i64
-  %48 = add i64 %277, 8
+  %47 = zext i32 %269 to i64
+  %48 = add i64 %263, 8
   %49 = inttoptr i64 %48 to ptr
   %50 = load i64, ptr %49, align 8
   %51 = icmp sgt i64 %50, -1
   br i1 %51, label %54, label %52
 52:
-  %53 = zext i32 %286 to i64
-  br label %154
+  %53 = zext i32 %272 to i64
+  br label %149
 54:
-  %55 = phi i64 [ %81, %79 ], [ 1, %46 ]
-  %56 = phi i64 [ %80, %79 ], [ %47, %46 ]
-  %57 = and i64 %56, 7
-  %58 = icmp eq i64 %57, 4
-  br i1 %58, label %59, label %79
-59:
-  %60 = shl i64 %55, 3
-  %61 = add i64 %60, %277
-  %62 = inttoptr i64 %61 to ptr
-  %63 = load i64, ptr %62, align 8
-  %64 = load i64, ptr %8, align 8
-  %65 = shl nuw nsw i64 %56, 1
-  %66 = add nsw i64 %64, %65
-  %67 = inttoptr i64 %66 to ptr
-  %68 = load i32, ptr %67, align 4
-  %69 = lshr i32 %68, 1
-  %70 = zext nneg i32 %69 to i64
-  %71 = icmp slt i64 %63, %70
-  br i1 %71, label %72, label %79
-72:
-  %73 = shl i64 %63, 2
-  %74 = add i64 %73, 8
-  %75 = add i64 %74, %66
-  %76 = inttoptr i64 %75 to ptr
-  %77 = load i32, ptr %76, align 4
-  %78 = zext i32 %77 to i64
-  br label %79
-79:
-  %80 = phi i64 [ %78, %72 ], [ %56, %59 ], [ %56, %54 ]
-  %81 = add nuw nsw i64 %55, 1
-  %82 = shl i64 %81, 3
-  %83 = add i64 %82, %277
-  %84 = inttoptr i64 %83 to ptr
-  %85 = load i64, ptr %84, align 8
-  %86 = icmp sgt i64 %85, -1
-  br i1 %86, label %54, label %87
-87:
-  %88 = zext i32 %286 to i64
-  br label %121
-89:
-  %90 = load i64, ptr %8, align 8
-  %91 = shl nuw nsw i64 %155, 1
-  %92 = add nsw i64 %90, %91
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i32, ptr %93, align 4
-  %95 = lshr i32 %94, 1
-  %96 = shl nuw nsw i64 %157, 1
-  %97 = add nsw i64 %90, %96
-  %98 = inttoptr i64 %97 to ptr
-  %99 = load i32, ptr %98, align 4
-  %100 = lshr i32 %99, 1
-  %101 = icmp eq i32 %95, %100
-  br i1 %101, label %105, label %102
+  %55 = phi i64 [ %82, %76 ], [ %50, %46 ]
+  %56 = phi i64 [ %77, %76 ], [ %47, %46 ]
+  %57 = phi i64 [ %78, %76 ], [ 1, %46 ]
+  %58 = and i64 %56, 7
+  %59 = icmp eq i64 %58, 4
+  br i1 %59, label %60, label %76
+60:
+  %61 = load i64, ptr %8, align 8
+  %62 = shl nuw nsw i64 %56, 1
+  %63 = add nsw i64 %61, %62
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i32, ptr %64, align 4
+  %66 = lshr i32 %65, 1
+  %67 = zext nneg i32 %66 to i64
+  %68 = icmp samesign ult i64 %55, %67
+  br i1 %68, label %69, label %76
+69:
+  %70 = shl nuw nsw i64 %55, 2
+  %71 = add nuw nsw i64 %70, 8
+  %72 = add i64 %71, %63
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i32, ptr %73, align 4
+  %75 = zext i32 %74 to i64
+  br label %76
+76:
+  %77 = phi i64 [ %75, %69 ], [ %56, %60 ], [ %56, %54 ]
+  %78 = add nuw nsw i64 %57, 1
+  %79 = shl i64 %78, 3
+  %80 = add i64 %79, %263
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = icmp sgt i64 %82, -1
+  br i1 %83, label %54, label %84
+84:
+  %85 = zext i32 %272 to i64
+  br label %117
+86:
+  %87 = load i64, ptr %8, align 8
+  %88 = shl nuw nsw i64 %151, 1
+  %89 = add nsw i64 %87, %88
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i32, ptr %90, align 4
+  %92 = lshr i32 %91, 1
+  %93 = shl nuw nsw i64 %153, 1
+  %94 = add nsw i64 %87, %93
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i32, ptr %95, align 4
+  %97 = lshr i32 %96, 1
+  %98 = icmp eq i32 %92, %97
+  br i1 %98, label %102, label %99
+99:
+  %100 = icmp ne i64 %151, %153
+  %101 = zext i1 %100 to i64
+  br label %274
 102:
-  %103 = icmp ne i64 %155, %157
-  %104 = zext i1 %103 to i64
-  br label %288
-105:
-  %106 = icmp eq i32 %95, 0
-  br i1 %106, label %288, label %107
-107:
-  %108 = zext nneg i32 %95 to i64
-  %109 = add nsw i64 %92, 8
-  %110 = add nsw i64 %156, 1
-  %111 = shl i64 %110, 3
-  %112 = add i64 %111, %277
-  %113 = inttoptr i64 %112 to ptr
-  %114 = load i64, ptr %113, align 8
-  %115 = icmp sgt i64 %114, -1
-  %116 = add nsw i64 %97, 8
-  %117 = load i64, ptr %25, align 8
-  %118 = add nsw i64 %117, -1
-  %119 = icmp eq i64 %118, 0
-  %120 = icmp slt i64 %117, 1
-  br label %169
-121:
-  %122 = phi i64 [ 1, %87 ], [ %148, %146 ]
-  %123 = phi i64 [ %88, %87 ], [ %147, %146 ]
-  %124 = and i64 %123, 7
-  %125 = icmp eq i64 %124, 4
-  br i1 %125, label %126, label %146
-126:
-  %127 = shl i64 %122, 3
-  %128 = add i64 %127, %277
-  %129 = inttoptr i64 %128 to ptr
-  %130 = load i64, ptr %129, align 8
-  %131 = load i64, ptr %8, align 8
-  %132 = shl nuw nsw i64 %123, 1
-  %133 = add nsw i64 %131, %132
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load i32, ptr %134, align 4
-  %136 = lshr i32 %135, 1
-  %137 = zext nneg i32 %136 to i64
-  %138 = icmp slt i64 %130, %137
-  br i1 %138, label %139, label %146
+  %103 = icmp eq i32 %92, 0
+  br i1 %103, label %274, label %104
+104:
+  %105 = zext nneg i32 %92 to i64
+  %106 = add nsw i64 %89, 8
+  %107 = shl i64 %152, 3
+  %108 = add i64 %107, %263
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i64, ptr %109, align 8
+  %111 = icmp sgt i64 %110, -1
+  %112 = add nsw i64 %94, 8
+  %113 = load i64, ptr %25, align 8
+  %114 = add nsw i64 %113, -1
+  %115 = icmp eq i64 %114, 0
+  %116 = icmp slt i64 %113, 1
+  br label %161
+117:
+  %118 = phi i64 [ %145, %139 ], [ %50, %84 ]
+  %119 = phi i64 [ %140, %139 ], [ %85, %84 ]
+  %120 = phi i64 [ %141, %139 ], [ 1, %84 ]
+  %121 = and i64 %119, 7
+  %122 = icmp eq i64 %121, 4
+  br i1 %122, label %123, label %139
+123:
+  %124 = load i64, ptr %8, align 8
+  %125 = shl nuw nsw i64 %119, 1
+  %126 = add nsw i64 %124, %125
+  %127 = inttoptr i64 %126 to ptr
+  %128 = load i32, ptr %127, align 4
+  %129 = lshr i32 %128, 1
+  %130 = zext nneg i32 %129 to i64
+  %131 = icmp samesign ult i64 %118, %130
+  br i1 %131, label %132, label %139
+132:
+  %133 = shl nuw nsw i64 %118, 2
+  %134 = add nuw nsw i64 %133, 8
+  %135 = add i64 %134, %126
+  %136 = inttoptr i64 %135 to ptr
+  %137 = load i32, ptr %136, align 4
+  %138 = zext i32 %137 to i64
+  br label %139
 139:
-  %140 = shl i64 %130, 2
-  %141 = add i64 %140, 8
-  %142 = add i64 %141, %133
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load i32, ptr %143, align 4
-  %145 = zext i32 %144 to i64
-  br label %146
-146:
-  %147 = phi i64 [ %145, %139 ], [ %123, %126 ], [ %123, %121 ]
-  %148 = add nuw nsw i64 %122, 1
-  %149 = shl i64 %148, 3
-  %150 = add i64 %149, %277
-  %151 = inttoptr i64 %150 to ptr
-  %152 = load i64, ptr %151, align 8
-  %153 = icmp sgt i64 %152, -1
-  br i1 %153, label %121, label %154
-154:
-  %155 = phi i64 [ %47, %52 ], [ %80, %146 ]
-  %156 = phi i64 [ 1, %52 ], [ %81, %146 ]
-  %157 = phi i64 [ %53, %52 ], [ %147, %146 ]
-  %158 = shl i64 %156, 3
-  %159 = add i64 %158, %277
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load i64, ptr %160, align 8
-  %162 = icmp eq i64 %161, -1
-  %163 = and i64 %155, 7
-  %164 = icmp eq i64 %163, 4
-  %165 = select i1 %162, i1 %164, i1 false
-  %166 = and i64 %157, 7
-  %167 = icmp eq i64 %166, 4
-  %168 = select i1 %165, i1 %167, i1 false
-  br i1 %168, label %89, label %102
-169:
-  %170 = phi i64 [ 0, %107 ], [ %260, %257 ]
-  %171 = phi i64 [ 0, %107 ], [ %172, %257 ]
-  %172 = add nuw nsw i64 %171, 1
-  %173 = shl i64 %171, 2
-  %174 = add i64 %109, %173
-  %175 = inttoptr i64 %174 to ptr
-  %176 = load i32, ptr %175, align 4
-  %177 = zext i32 %176 to i64
-  br i1 %115, label %183, label %178
-178:
-  %179 = add i64 %173, %116
-  %180 = inttoptr i64 %179 to ptr
-  %181 = load i32, ptr %180, align 4
-  %182 = zext i32 %181 to i64
-  br label %252
-183:
-  %184 = phi i64 [ %209, %207 ], [ %110, %169 ]
-  %185 = phi i64 [ %208, %207 ], [ %177, %169 ]
-  %186 = and i64 %185, 7
-  %187 = icmp eq i64 %186, 4
-  br i1 %187, label %188, label %207
-188:
-  %189 = shl i64 %184, 3
-  %190 = add i64 %189, %277
-  %191 = inttoptr i64 %190 to ptr
-  %192 = load i64, ptr %191, align 8
-  %193 = shl nuw nsw i64 %185, 1
-  %194 = add nsw i64 %193, %90
-  %195 = inttoptr i64 %194 to ptr
-  %196 = load i32, ptr %195, align 4
-  %197 = lshr i32 %196, 1
-  %198 = zext nneg i32 %197 to i64
-  %199 = icmp slt i64 %192, %198
-  br i1 %199, label %200, label %207
-200:
-  %201 = add nsw i64 %194, 8
-  %202 = shl i64 %192, 2
-  %203 = add i64 %201, %202
-  %204 = inttoptr i64 %203 to ptr
-  %205 = load i32, ptr %204, align 4
-  %206 = zext i32 %205 to i64
-  br label %207
-207:
-  %208 = phi i64 [ %206, %200 ], [ %185, %188 ], [ %185, %183 ]
-  %209 = add nsw i64 %184, 1
-  %210 = shl i64 %209, 3
-  %211 = add i64 %210, %277
-  %212 = inttoptr i64 %211 to ptr
-  %213 = load i64, ptr %212, align 8
-  %214 = icmp sgt i64 %213, -1
-  br i1 %214, label %183, label %215
+  %140 = phi i64 [ %138, %132 ], [ %119, %123 ], [ %119, %117 ]
+  %141 = add nuw nsw i64 %120, 1
+  %142 = shl i64 %141, 3
+  %143 = add i64 %142, %263
+  %144 = inttoptr i64 %143 to ptr
+  %145 = load i64, ptr %144, align 8
+  %146 = icmp sgt i64 %145, -1
+  br i1 %146, label %117, label %147
+147:
+  %148 = add nuw nsw i64 %57, 2
+  br label %149
+149:
+  %150 = phi i64 [ %50, %52 ], [ %82, %147 ]
+  %151 = phi i64 [ %47, %52 ], [ %77, %147 ]
+  %152 = phi i64 [ 2, %52 ], [ %148, %147 ]
+  %153 = phi i64 [ %53, %52 ], [ %140, %147 ]
+  %154 = icmp eq i64 %150, -1
+  %155 = and i64 %151, 7
+  %156 = icmp eq i64 %155, 4
+  %157 = select i1 %154, i1 %156, i1 false
+  %158 = and i64 %153, 7
+  %159 = icmp eq i64 %158, 4
+  %160 = select i1 %157, i1 %159, i1 false
+  br i1 %160, label %86, label %99
+161:
+  %162 = phi i64 [ 0, %104 ], [ %246, %243 ]
+  %163 = phi i64 [ 0, %104 ], [ %164, %243 ]
+  %164 = add nuw nsw i64 %163, 1
+  %165 = shl i64 %163, 2
+  %166 = add i64 %106, %165
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i32, ptr %167, align 4
+  %169 = zext i32 %168 to i64
+  br i1 %111, label %175, label %170
+170:
+  %171 = add i64 %165, %112
+  %172 = inttoptr i64 %171 to ptr
+  %173 = load i32, ptr %172, align 4
+  %174 = zext i32 %173 to i64
+  br label %238
+175:
+  %176 = phi i64 [ %202, %196 ], [ %110, %161 ]
+  %177 = phi i64 [ %197, %196 ], [ %169, %161 ]
+  %178 = phi i64 [ %198, %196 ], [ %152, %161 ]
+  %179 = and i64 %177, 7
+  %180 = icmp eq i64 %179, 4
+  br i1 %180, label %181, label %196
+181:
+  %182 = shl nuw nsw i64 %177, 1
+  %183 = add nsw i64 %182, %87
+  %184 = inttoptr i64 %183 to ptr
+  %185 = load i32, ptr %184, align 4
+  %186 = lshr i32 %185, 1
+  %187 = zext nneg i32 %186 to i64
+  %188 = icmp samesign ult i64 %176, %187
+  br i1 %188, label %189, label %196
+189:
+  %190 = shl nuw nsw i64 %176, 2
+  %191 = add nuw nsw i64 %190, 8
+  %192 = add i64 %191, %183
+  %193 = inttoptr i64 %192 to ptr
+  %194 = load i32, ptr %193, align 4
+  %195 = zext i32 %194 to i64
+  br label %196
+196:
+  %197 = phi i64 [ %195, %189 ], [ %177, %181 ], [ %177, %175 ]
+  %198 = add nuw nsw i64 %178, 1
+  %199 = shl i64 %198, 3
+  %200 = add i64 %199, %263
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load i64, ptr %201, align 8
+  %203 = icmp sgt i64 %202, -1
+  br i1 %203, label %175, label %204
+204:
+  %205 = add i64 %165, %112
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load i32, ptr %206, align 4
+  %208 = zext i32 %207 to i64
+  br label %209
+209:
+  %210 = phi i64 [ %236, %230 ], [ %110, %204 ]
+  %211 = phi i64 [ %231, %230 ], [ %208, %204 ]
+  %212 = phi i64 [ %232, %230 ], [ %152, %204 ]
+  %213 = and i64 %211, 7
+  %214 = icmp eq i64 %213, 4
+  br i1 %214, label %215, label %230
 215:
-  %216 = add i64 %173, %116
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load i32, ptr %217, align 4
-  %219 = zext i32 %218 to i64
-  br label %220
-220:
-  %221 = phi i64 [ %110, %215 ], [ %246, %244 ]
-  %222 = phi i64 [ %219, %215 ], [ %245, %244 ]
-  %223 = and i64 %222, 7
-  %224 = icmp eq i64 %223, 4
-  br i1 %224, label %225, label %244
-225:
-  %226 = shl i64 %221, 3
-  %227 = add i64 %226, %277
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load i64, ptr %228, align 8
-  %230 = shl nuw nsw i64 %222, 1
-  %231 = add nsw i64 %230, %90
-  %232 = inttoptr i64 %231 to ptr
-  %233 = load i32, ptr %232, align 4
-  %234 = lshr i32 %233, 1
-  %235 = zext nneg i32 %234 to i64
-  %236 = icmp slt i64 %229, %235
-  br i1 %236, label %237, label %244
-237:
-  %238 = add nsw i64 %231, 8
-  %239 = shl i64 %229, 2
-  %240 = add i64 %238, %239
-  %241 = inttoptr i64 %240 to ptr
-  %242 = load i32, ptr %241, align 4
-  %243 = zext i32 %242 to i64
-  br label %244
-244:
-  %245 = phi i64 [ %243, %237 ], [ %222, %225 ], [ %222, %220 ]
-  %246 = add nsw i64 %221, 1
-  %247 = shl i64 %246, 3
-  %248 = add i64 %247, %277
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load i64, ptr %249, align 8
-  %251 = icmp sgt i64 %250, -1
-  br i1 %251, label %220, label %252
-252:
-  %253 = phi i64 [ %177, %178 ], [ %208, %244 ]
-  %254 = phi i64 [ %182, %178 ], [ %245, %244 ]
-  %255 = icmp ne i64 %253, %254
-  %256 = zext i1 %255 to i64
-  br i1 %119, label %257, label %262
-257:
-  %258 = phi i64 [ 1, %252 ], [ %268, %262 ]
-  %259 = shl nuw i64 %256, %258
-  %260 = or i64 %259, %170
-  %261 = icmp eq i64 %172, %108
-  br i1 %261, label %288, label %169
-262:
-  %263 = srem i64 %171, %118
-  %264 = icmp ne i64 %263, 0
-  %265 = and i1 %120, %264
-  %266 = select i1 %265, i64 %118, i64 0
-  %267 = add nuw i64 %263, 1
-  %268 = add i64 %267, %266
-  br label %257
-269:
-  %270 = phi i64 [ %31, %44 ], [ %294, %288 ]
-  %271 = phi i64 [ %32, %44 ], [ %290, %288 ]
-  %272 = phi i64 [ %42, %44 ], [ %274, %288 ]
-  %273 = phi i64 [ %38, %44 ], [ %275, %288 ]
-  %274 = add nsw i64 %272, -1
-  %275 = add i64 %273, 1
-  %276 = mul nsw i64 %273, 48
-  %277 = add nsw i64 %276, %45
-  %278 = inttoptr i64 %277 to ptr
-  %279 = load i64, ptr %278, align 8
-  %280 = shl i64 %279, 2
-  %281 = add i64 %23, %280
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i32, ptr %282, align 4
-  %284 = add i64 %24, %280
-  %285 = inttoptr i64 %284 to ptr
-  %286 = load i32, ptr %285, align 4
-  %287 = icmp eq i32 %283, %286
-  br i1 %287, label %288, label %46
-288:
-  %289 = phi i64 [ 0, %269 ], [ %104, %102 ], [ 0, %105 ], [ %260, %257 ]
-  %290 = or i64 %289, %271
-  %291 = icmp ne i64 %289, 0
-  %292 = zext i1 %291 to i64
-  %293 = shl nuw i64 %292, %33
-  %294 = or i64 %293, %270
-  store i64 %294, ptr %13, align 8
-  %295 = icmp sgt i64 %272, 1
-  br i1 %295, label %269, label %26
-296:
-  %297 = phi i64 [ 0, %4 ], [ %28, %26 ]
-  ret i64 %297
+  %216 = shl nuw nsw i64 %211, 1
+  %217 = add nsw i64 %216, %87
+  %218 = inttoptr i64 %217 to ptr
+  %219 = load i32, ptr %218, align 4
+  %220 = lshr i32 %219, 1
+  %221 = zext nneg i32 %220 to i64
+  %222 = icmp samesign ult i64 %210, %221
+  br i1 %222, label %223, label %230
+223:
+  %224 = shl nuw nsw i64 %210, 2
+  %225 = add nuw nsw i64 %224, 8
+  %226 = add i64 %225, %217
+  %227 = inttoptr i64 %226 to ptr
+  %228 = load i32, ptr %227, align 4
+  %229 = zext i32 %228 to i64
+  br label %230
+230:
+  %231 = phi i64 [ %229, %223 ], [ %211, %215 ], [ %211, %209 ]
+  %232 = add nuw nsw i64 %212, 1
+  %233 = shl i64 %232, 3
+  %234 = add i64 %233, %263
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i64, ptr %235, align 8
+  %237 = icmp sgt i64 %236, -1
+  br i1 %237, label %209, label %238
+238:
+  %239 = phi i64 [ %169, %170 ], [ %197, %230 ]
+  %240 = phi i64 [ %174, %170 ], [ %231, %230 ]
+  %241 = icmp ne i64 %239, %240
+  %242 = zext i1 %241 to i64
+  br i1 %115, label %243, label %248
+243:
+  %244 = phi i64 [ 1, %238 ], [ %254, %248 ]
+  %245 = shl nuw i64 %242, %244
+  %246 = or i64 %245, %162
+  %247 = icmp eq i64 %164, %105
+  br i1 %247, label %274, label %161
+248:
+  %249 = srem i64 %163, %114
+  %250 = icmp ne i64 %249, 0
+  %251 = and i1 %116, %250
+  %252 = select i1 %251, i64 %114, i64 0
+  %253 = add nuw i64 %249, 1
+  %254 = add i64 %253, %252
+  br label %243
+255:
+  %256 = phi i64 [ %31, %44 ], [ %280, %274 ]
+  %257 = phi i64 [ %32, %44 ], [ %276, %274 ]
+  %258 = phi i64 [ %42, %44 ], [ %260, %274 ]
+  %259 = phi i64 [ %38, %44 ], [ %261, %274 ]
+  %260 = add nsw i64 %258, -1
+  %261 = add i64 %259, 1
+  %262 = mul nsw i64 %259, 48
+  %263 = add nsw i64 %262, %45
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load i64, ptr %264, align 8
+  %266 = shl i64 %265, 2
+  %267 = add i64 %23, %266
+  %268 = inttoptr i64 %267 to ptr
+  %269 = load i32, ptr %268, align 4
+  %270 = add i64 %24, %266
+  %271 = inttoptr i64 %270 to ptr
+  %272 = load i32, ptr %271, align 4
+  %273 = icmp eq i32 %269, %272
+  br i1 %273, label %274, label %46
+274:
+  %275 = phi i64 [ 0, %255 ], [ %101, %99 ], [ 0, %102 ], [ %246, %243 ]
+  %276 = or i64 %275, %257
+  %277 = icmp ne i64 %275, 0
+  %278 = zext i1 %277 to i64
+  %279 = shl nuw i64 %278, %33
+  %280 = or i64 %279, %256
+  store i64 %280, ptr %13, align 8
+  %281 = icmp sgt i64 %258, 1
+  br i1 %281, label %255, label %26
+282:
+  %283 = phi i64 [ 0, %4 ], [ %28, %26 ]
+  ret i64 %283
 }
 declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.usub.sat.i64(i64, i64)

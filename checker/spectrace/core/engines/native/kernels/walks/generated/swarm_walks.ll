@@ -1,5 +1,5 @@
-; made from c8f0b093bf43198925055376b6bb697ab2430ffcab0867d464d764a41cb98a4e
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from d4b70fd082d7cd96e30ca8bd7d20bba82e1a6e75b613733478396b504d13eb8d
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @begin_run(ptr initializes((344, 352), (424, 432), (440, 448), (496, 504)) %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 344
   store i64 %2, ptr %4, align 8
@@ -94,58 +94,58 @@ define noundef i64 @begin_run(ptr initializes((344, 352), (424, 432), (440, 448)
 }
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
-  %4 = getelementptr i8, ptr %0, i64 344
-  %5 = load i64, ptr %4, align 8
-  %6 = icmp slt i64 %5, %2
-  br i1 %6, label %7, label %1326
-7:
-  %8 = getelementptr i8, ptr %0, i64 272
+  %4 = getelementptr i8, ptr %0, i64 272
+  %5 = getelementptr i8, ptr %0, i64 344
+  %6 = load i64, ptr %5, align 8
+  %7 = icmp slt i64 %6, %2
+  br i1 %7, label %8, label %1316
+8:
   %9 = getelementptr i8, ptr %0, i64 416
   %10 = getelementptr i8, ptr %0, i64 424
   %11 = getelementptr i8, ptr %0, i64 456
-  %12 = getelementptr i8, ptr %0, i64 264
-  %13 = getelementptr i8, ptr %0, i64 392
-  %14 = getelementptr i8, ptr %0, i64 40
-  %15 = getelementptr i8, ptr %0, i64 408
-  %16 = getelementptr i8, ptr %0, i64 384
-  %17 = getelementptr i8, ptr %0, i64 400
-  %18 = getelementptr i8, ptr %0, i64 376
-  %19 = getelementptr i8, ptr %0, i64 352
-  %20 = getelementptr i8, ptr %0, i64 8
-  %21 = ptrtoint ptr %0 to i64
-  %22 = getelementptr i8, ptr %0, i64 280
-  %23 = getelementptr i8, ptr %0, i64 368
-  %24 = getelementptr i8, ptr %0, i64 544
-  %25 = getelementptr i8, ptr %0, i64 256
-  %26 = getelementptr i8, ptr %0, i64 24
-  %27 = getelementptr i8, ptr %0, i64 328
-  %28 = getelementptr i8, ptr %0, i64 464
-  %29 = getelementptr i8, ptr %0, i64 72
-  %30 = getelementptr i8, ptr %0, i64 80
-  %31 = getelementptr i8, ptr %0, i64 472
-  %32 = getelementptr i8, ptr %0, i64 480
-  %33 = getelementptr i8, ptr %0, i64 16
-  %34 = getelementptr i8, ptr %0, i64 336
-  %35 = getelementptr i8, ptr %0, i64 488
-  %36 = getelementptr i8, ptr %0, i64 432
-  %37 = getelementptr i8, ptr %0, i64 32
-  %38 = getelementptr i8, ptr %0, i64 440
-  %39 = getelementptr i8, ptr %0, i64 448
-  %40 = getelementptr i8, ptr %0, i64 312
-  %41 = getelementptr i8, ptr %0, i64 288
-  %42 = getelementptr i8, ptr %0, i64 320
-  %43 = getelementptr i8, ptr %0, i64 360
-  %44 = getelementptr i8, ptr %0, i64 504
-  %45 = getelementptr i8, ptr %0, i64 552
-  %46 = getelementptr i8, ptr %0, i64 560
-  %47 = getelementptr i8, ptr %0, i64 496
-  %48 = getelementptr i8, ptr %0, i64 104
-  %49 = getelementptr i8, ptr %0, i64 568
-  %50 = getelementptr i8, ptr %0, i64 64
-  %51 = getelementptr i8, ptr %0, i64 56
+  %12 = getelementptr i8, ptr %0, i64 496
+  %13 = getelementptr i8, ptr %0, i64 552
+  %14 = getelementptr i8, ptr %0, i64 72
+  %15 = getelementptr i8, ptr %0, i64 104
+  %16 = getelementptr i8, ptr %0, i64 464
+  %17 = getelementptr i8, ptr %0, i64 568
+  %18 = getelementptr i8, ptr %0, i64 432
+  %19 = getelementptr i8, ptr %0, i64 32
+  %20 = getelementptr i8, ptr %0, i64 64
+  %21 = getelementptr i8, ptr %0, i64 352
+  %22 = getelementptr i8, ptr %0, i64 376
+  %23 = getelementptr i8, ptr %0, i64 56
+  %24 = getelementptr i8, ptr %0, i64 264
+  %25 = getelementptr i8, ptr %0, i64 392
+  %26 = getelementptr i8, ptr %0, i64 40
+  %27 = getelementptr i8, ptr %0, i64 408
+  %28 = getelementptr i8, ptr %0, i64 384
+  %29 = getelementptr i8, ptr %0, i64 400
+  %30 = getelementptr i8, ptr %0, i64 8
+  %31 = ptrtoint ptr %0 to i64
+  %32 = getelementptr i8, ptr %0, i64 280
+  %33 = getelementptr i8, ptr %0, i64 368
+  %34 = getelementptr i8, ptr %0, i64 544
+  %35 = getelementptr i8, ptr %0, i64 256
+  %36 = getelementptr i8, ptr %0, i64 24
+  %37 = getelementptr i8, ptr %0, i64 328
+  %38 = getelementptr i8, ptr %0, i64 80
+  %39 = getelementptr i8, ptr %0, i64 472
+  %40 = getelementptr i8, ptr %0, i64 480
+  %41 = getelementptr i8, ptr %0, i64 16
+  %42 = getelementptr i8, ptr %0, i64 336
+  %43 = getelementptr i8, ptr %0, i64 488
+  %44 = getelementptr i8, ptr %0, i64 440
+  %45 = getelementptr i8, ptr %0, i64 448
+  %46 = getelementptr i8, ptr %0, i64 312
+  %47 = getelementptr i8, ptr %0, i64 288
+  %48 = getelementptr i8, ptr %0, i64 320
+  %49 = getelementptr i8, ptr %0, i64 360
+  %50 = getelementptr i8, ptr %0, i64 504
+  %51 = getelementptr i8, ptr %0, i64 560
   br label %52
 52:
-  %53 = phi i64 [ %5, %7 ], [ %1324, %1322 ]
+  %53 = phi i64 [ %6, %8 ], [ %1314, %1312 ]
   %54 = load i64, ptr %9, align 8
   %55 = load i64, ptr %10, align 8
   %56 = add nsw i64 %55, -7046029254386353131
@@ -170,17 +170,17 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %74 = icmp eq i64 %73, 0
   br i1 %74, label %75, label %214
 75:
-  %76 = load i64, ptr %47, align 8
+  %76 = load i64, ptr %12, align 8
   %77 = add nsw i64 %76, 32
   %78 = icmp slt i64 %53, %77
   br i1 %78, label %214, label %79
 79:
-  %80 = load i64, ptr %45, align 8
+  %80 = load i64, ptr %13, align 8
   %81 = add i64 %55, -2691343689449507777
   store i64 %81, ptr %10, align 8
-  %82 = load i64, ptr %29, align 8
+  %82 = load i64, ptr %14, align 8
   %83 = icmp eq i64 %82, 0
-  br i1 %83, label %196, label %84
+  br i1 %83, label %191, label %84
 84:
   %85 = shl nsw i64 -1, %82
   %86 = xor i64 %85, -1
@@ -207,11 +207,11 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %107 = ashr i64 %96, %106
   br label %108
 108:
-  %109 = phi i64 [ %181, %179 ], [ %107, %84 ]
-  %110 = phi i64 [ %180, %179 ], [ 0, %84 ]
-  %111 = phi i1 [ %182, %179 ], [ false, %84 ]
-  %112 = phi i64 [ %149, %179 ], [ %86, %84 ]
-  %113 = load i64, ptr %29, align 8
+  %109 = phi i64 [ %149, %209 ], [ %86, %84 ]
+  %110 = phi i1 [ %212, %209 ], [ false, %84 ]
+  %111 = phi i64 [ %210, %209 ], [ 0, %84 ]
+  %112 = phi i64 [ %211, %209 ], [ %107, %84 ]
+  %113 = load i64, ptr %14, align 8
   %114 = load i64, ptr %10, align 8
   br label %115
 115:
@@ -228,11 +228,11 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %126 = mul i64 %125, %113
   %127 = lshr i64 %126, 32
   %128 = shl nuw i64 1, %127
-  %129 = and i64 %128, %112
+  %129 = and i64 %128, %109
   %130 = icmp eq i64 %129, 0
   br i1 %130, label %144, label %131
 131:
-  %132 = load i64, ptr %48, align 8
+  %132 = load i64, ptr %15, align 8
   %133 = and i64 %132, %128
   %134 = icmp eq i64 %133, 0
   br i1 %134, label %135, label %146
@@ -252,7 +252,7 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
 146:
   %147 = phi i64 [ %118, %135 ], [ %117, %131 ]
   %148 = xor i64 %128, -1
-  %149 = and i64 %112, %148
+  %149 = and i64 %109, %148
   %150 = add nsw i64 %147, -7046029254386353131
   store i64 %150, ptr %10, align 8
   %151 = add i64 %147, 4354685564936845354
@@ -263,74 +263,74 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %156 = xor i64 %155, %154
   %157 = mul i64 %156, -2960836687051489901
   %158 = icmp ult i64 %157, 3689348818177884160
-  %159 = load i64, ptr %28, align 8
+  %159 = load i64, ptr %16, align 8
   %160 = shl nuw nsw i64 %127, 3
   %161 = add i64 %159, %160
   %162 = inttoptr i64 %161 to ptr
   %163 = load i64, ptr %162, align 8
   %164 = zext i1 %158 to i64
   %165 = ashr i64 %163, %164
-  %166 = icmp sgt i64 %165, %109
+  %166 = icmp sgt i64 %165, %112
   br i1 %166, label %176, label %167
 167:
   %168 = select i1 %158, i64 8, i64 0
-  %169 = sub nsw i64 %109, %165
+  %169 = sub nsw i64 %112, %165
   %170 = icmp ne i64 %165, 0
-  %171 = or i1 %111, %170
+  %171 = or i1 %110, %170
   %172 = add i64 %168, %67
   %173 = inttoptr i64 %172 to ptr
   %174 = load i64, ptr %173, align 8
   %175 = or i64 %174, %128
   store i64 %175, ptr %173, align 8
-  br label %179
+  br label %209
 176:
-  %177 = icmp eq i64 %110, 0
-  %178 = select i1 %177, i64 %128, i64 %110
-  br label %179
+  %177 = icmp eq i64 %111, 0
+  %178 = select i1 %177, i64 %128, i64 %111
+  br label %209
 179:
-  %180 = phi i64 [ %110, %167 ], [ %178, %176 ]
-  %181 = phi i64 [ %169, %167 ], [ %109, %176 ]
-  %182 = phi i1 [ %171, %167 ], [ %111, %176 ]
-  %183 = icmp eq i64 %149, 0
-  br i1 %183, label %184, label %108
-184:
-  %185 = load i64, ptr %10, align 8
-  br i1 %182, label %186, label %196
-186:
-  %187 = add nsw i64 %185, -7046029254386353131
-  store i64 %187, ptr %10, align 8
-  %188 = add i64 %185, 4354685564936845354
-  %189 = lshr i64 %188, 32
-  %190 = xor i64 %189, %188
-  %191 = mul i64 %190, -2960836687051489901
-  %192 = lshr i64 %191, 32
-  %193 = xor i64 %192, %191
-  %194 = mul i64 %193, -2960836687051489901
-  %195 = icmp ult i64 %194, 3689348818177884160
-  br i1 %195, label %196, label %214
-196:
-  %197 = phi i64 [ %185, %184 ], [ %187, %186 ], [ %81, %79 ]
-  %198 = phi i64 [ %180, %184 ], [ %180, %186 ], [ 0, %79 ]
-  %199 = add nsw i64 %197, -7046029254386353131
-  store i64 %199, ptr %10, align 8
-  %200 = add i64 %197, 4354685564936845354
-  %201 = lshr i64 %200, 32
-  %202 = xor i64 %201, %200
-  %203 = mul i64 %202, -2960836687051489901
-  %204 = lshr i64 %203, 32
-  %205 = xor i64 %204, %203
-  %206 = mul i64 %205, -2960836687051489901
-  %207 = icmp ult i64 %206, 6148914694099828736
-  %208 = select i1 %207, i64 8, i64 0
-  %209 = add i64 %208, %67
-  %210 = inttoptr i64 %209 to ptr
-  %211 = load i64, ptr %210, align 8
-  %212 = or i64 %211, %198
-  store i64 %212, ptr %210, align 8
-  %213 = load i64, ptr %10, align 8
+  %180 = load i64, ptr %10, align 8
+  br i1 %212, label %181, label %191
+181:
+  %182 = add nsw i64 %180, -7046029254386353131
+  store i64 %182, ptr %10, align 8
+  %183 = add i64 %180, 4354685564936845354
+  %184 = lshr i64 %183, 32
+  %185 = xor i64 %184, %183
+  %186 = mul i64 %185, -2960836687051489901
+  %187 = lshr i64 %186, 32
+  %188 = xor i64 %187, %186
+  %189 = mul i64 %188, -2960836687051489901
+  %190 = icmp ult i64 %189, 3689348818177884160
+  br i1 %190, label %191, label %214
+191:
+  %192 = phi i64 [ %210, %181 ], [ %210, %179 ], [ 0, %79 ]
+  %193 = phi i64 [ %182, %181 ], [ %180, %179 ], [ %81, %79 ]
+  %194 = add nsw i64 %193, -7046029254386353131
+  store i64 %194, ptr %10, align 8
+  %195 = add i64 %193, 4354685564936845354
+  %196 = lshr i64 %195, 32
+  %197 = xor i64 %196, %195
+  %198 = mul i64 %197, -2960836687051489901
+  %199 = lshr i64 %198, 32
+  %200 = xor i64 %199, %198
+  %201 = mul i64 %200, -2960836687051489901
+  %202 = icmp ult i64 %201, 6148914694099828736
+  %203 = select i1 %202, i64 8, i64 0
+  %204 = add i64 %203, %67
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load i64, ptr %205, align 8
+  %207 = or i64 %206, %192
+  store i64 %207, ptr %205, align 8
+  %208 = load i64, ptr %10, align 8
   br label %214
+209:
+  %210 = phi i64 [ %111, %167 ], [ %178, %176 ]
+  %211 = phi i64 [ %169, %167 ], [ %112, %176 ]
+  %212 = phi i1 [ %171, %167 ], [ %110, %176 ]
+  %213 = icmp eq i64 %149, 0
+  br i1 %213, label %179, label %108
 214:
-  %215 = phi i64 [ %187, %186 ], [ %213, %196 ], [ %56, %75 ], [ %56, %52 ]
+  %215 = phi i64 [ %208, %191 ], [ %182, %181 ], [ %56, %75 ], [ %56, %52 ]
   %216 = add i64 %67, 16
   %217 = inttoptr i64 %216 to ptr
   %218 = load i64, ptr %217, align 8
@@ -367,28 +367,28 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %246 = inttoptr i64 %245 to ptr
   %247 = load i64, ptr %246, align 8
   %248 = icmp slt i64 %244, %247
-  br i1 %248, label %249, label %250
+  br i1 %248, label %249, label %259
 249:
-  br label %250
+  br label %259
 250:
-  %251 = phi i64 [ %281, %249 ], [ %263, %241 ]
-  %252 = icmp samesign ugt i64 %264, 1
-  br i1 %252, label %262, label %253
-253:
-  %254 = add i64 %251, 16
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i64, ptr %255, align 8
-  %257 = add nsw i64 %256, 1
-  store i64 %257, ptr %255, align 8
-  %258 = add i64 %251, 8
-  %259 = inttoptr i64 %258 to ptr
-  %260 = load i64, ptr %259, align 8
-  %261 = load i64, ptr %10, align 8
+  %251 = add i64 %260, 16
+  %252 = inttoptr i64 %251 to ptr
+  %253 = load i64, ptr %252, align 8
+  %254 = add nsw i64 %253, 1
+  store i64 %254, ptr %252, align 8
+  %255 = add i64 %260, 8
+  %256 = inttoptr i64 %255 to ptr
+  %257 = load i64, ptr %256, align 8
+  %258 = load i64, ptr %10, align 8
   br label %328
+259:
+  %260 = phi i64 [ %281, %249 ], [ %263, %241 ]
+  %261 = icmp samesign ugt i64 %264, 1
+  br i1 %261, label %262, label %250
 262:
-  %263 = phi i64 [ 0, %230 ], [ %251, %250 ]
-  %264 = phi i64 [ %239, %230 ], [ %266, %250 ]
-  %265 = phi i64 [ %222, %230 ], [ %267, %250 ]
+  %263 = phi i64 [ 0, %230 ], [ %260, %259 ]
+  %264 = phi i64 [ %239, %230 ], [ %266, %259 ]
+  %265 = phi i64 [ %222, %230 ], [ %267, %259 ]
   %266 = add nsw i64 %264, -1
   %267 = add nsw i64 %265, -7046029254386353131
   store i64 %267, ptr %10, align 8
@@ -409,7 +409,7 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %282 = icmp eq i64 %263, 0
   br i1 %282, label %249, label %241
 283:
-  %284 = load i64, ptr %50, align 8
+  %284 = load i64, ptr %20, align 8
   %285 = load i64, ptr %10, align 8
   %286 = add nsw i64 %285, -7046029254386353131
   store i64 %286, ptr %10, align 8
@@ -426,9 +426,9 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %297 = xor i64 %296, -1
   br label %321
 298:
-  %299 = load i64, ptr %49, align 8
+  %299 = load i64, ptr %17, align 8
   %300 = add nsw i64 %299, 1
-  store i64 %300, ptr %49, align 8
+  store i64 %300, ptr %17, align 8
   %301 = load i64, ptr %10, align 8
   %302 = add nsw i64 %301, -7046029254386353131
   store i64 %302, ptr %10, align 8
@@ -442,9 +442,9 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %310 = icmp ult i64 %309, 4611686018427387904
   br i1 %310, label %311, label %321
 311:
-  %312 = load i64, ptr %36, align 8
+  %312 = load i64, ptr %18, align 8
   %313 = shl nsw i64 %330, 3
-  %314 = load i64, ptr %37, align 8
+  %314 = load i64, ptr %19, align 8
   %315 = add nsw i64 %314, 4
   %316 = mul nsw i64 %313, %315
   %317 = add i64 %312, 16
@@ -461,10 +461,10 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %325 = inttoptr i64 %324 to ptr
   %326 = load i64, ptr %325, align 8
   %327 = icmp slt i64 %326, 0
-  br i1 %327, label %1010, label %1053
+  br i1 %327, label %999, label %1042
 328:
-  %329 = phi i64 [ %261, %253 ], [ %221, %220 ], [ %215, %214 ]
-  %330 = phi i64 [ %260, %253 ], [ -1, %220 ], [ -1, %214 ]
+  %329 = phi i64 [ %258, %250 ], [ %221, %220 ], [ %215, %214 ]
+  %330 = phi i64 [ %257, %250 ], [ -1, %220 ], [ -1, %214 ]
   %331 = add nsw i64 %329, -7046029254386353131
   store i64 %331, ptr %10, align 8
   %332 = add i64 %329, 4354685564936845354
@@ -497,14 +497,14 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %356 = icmp slt i64 %330, 0
   br i1 %356, label %283, label %298
 357:
-  %358 = phi i64 [ %1291, %1288 ], [ 0, %1226 ]
-  %359 = phi i64 [ %849, %1288 ], [ %1227, %1226 ]
-  %360 = load i64, ptr %23, align 8
+  %358 = phi i64 [ %1281, %1278 ], [ 0, %1275 ]
+  %359 = phi i64 [ %848, %1278 ], [ %1276, %1275 ]
+  %360 = load i64, ptr %33, align 8
   %361 = ashr i64 %360, 12
   %362 = or i64 %361, 281474976710656
   %363 = tail call i64 @llvm.cttz.i64(i64 %362, i1 true)
   %364 = add nuw nsw i64 %363, 1
-  %365 = load i64, ptr %24, align 8
+  %365 = load i64, ptr %34, align 8
   %366 = shl i64 %360, 3
   %367 = and i64 %366, 32760
   %368 = add i64 %367, %365
@@ -512,38 +512,38 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %370 = load i64, ptr %369, align 8
   %371 = tail call i64 @llvm.smax.i64(i64 %370, i64 %364)
   store i64 %371, ptr %369, align 8
-  %372 = load i64, ptr %18, align 8
-  %373 = load i64, ptr %25, align 8
+  %372 = load i64, ptr %22, align 8
+  %373 = load i64, ptr %35, align 8
   %374 = icmp eq i64 %372, %373
   %375 = icmp eq i64 %372, %359
   %376 = select i1 %374, i1 true, i1 %375
-  br i1 %376, label %1322, label %377
+  br i1 %376, label %1312, label %377
 377:
-  %378 = load i64, ptr %19, align 8
+  %378 = load i64, ptr %21, align 8
   %379 = load i64, ptr %0, align 8
   %380 = inttoptr i64 %379 to ptr
-  %381 = tail call i64 %380(i64 %21, i64 %1, i64 %378)
-  %382 = load i64, ptr %22, align 8
+  %381 = tail call i64 %380(i64 %31, i64 %1, i64 %378)
+  %382 = load i64, ptr %32, align 8
   %383 = inttoptr i64 %382 to ptr
   %384 = load i64, ptr %383, align 8
   %385 = icmp eq i64 %384, 0
   %386 = select i1 %385, i64 %381, i64 1
   %387 = icmp eq i64 %386, 0
-  br i1 %387, label %388, label %1315
+  br i1 %387, label %388, label %1305
 388:
   %389 = icmp eq i64 %358, 0
   br i1 %389, label %411, label %390
 390:
-  %391 = load i64, ptr %19, align 8
-  %392 = load i64, ptr %26, align 8
+  %391 = load i64, ptr %21, align 8
+  %392 = load i64, ptr %36, align 8
   %393 = inttoptr i64 %392 to ptr
-  %394 = tail call i64 %393(i64 %21, i64 %1, i64 %391, i64 %358)
-  %395 = load i64, ptr %27, align 8
+  %394 = tail call i64 %393(i64 %31, i64 %1, i64 %391, i64 %358)
+  %395 = load i64, ptr %37, align 8
   %396 = icmp eq i64 %395, 0
   br i1 %396, label %415, label %397
 397:
   %398 = phi i64 [ %407, %397 ], [ %395, %390 ]
-  %399 = load i64, ptr %28, align 8
+  %399 = load i64, ptr %16, align 8
   %400 = tail call i64 @llvm.cttz.i64(i64 %398, i1 true)
   %401 = shl nuw nsw i64 %400, 3
   %402 = add i64 %401, %399
@@ -556,24 +556,24 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %408 = icmp eq i64 %407, 0
   br i1 %408, label %409, label %397
 409:
-  %410 = load i64, ptr %27, align 8
+  %410 = load i64, ptr %37, align 8
   br label %415
 411:
-  %412 = load i64, ptr %29, align 8
+  %412 = load i64, ptr %14, align 8
   %413 = shl nsw i64 -1, %412
   %414 = xor i64 %413, -1
   br label %415
 415:
   %416 = phi i64 [ %414, %411 ], [ %410, %409 ], [ 0, %390 ]
   %417 = load i64, ptr %11, align 8
-  br label %492
+  br label %491
 418:
-  %419 = and i64 %504, %416
+  %419 = and i64 %503, %416
   %420 = icmp eq i64 %419, 0
   br i1 %420, label %432, label %421
 421:
   %422 = phi i64 [ %430, %428 ], [ %419, %418 ]
-  %423 = load i64, ptr %30, align 8
+  %423 = load i64, ptr %38, align 8
   %424 = icmp slt i64 %423, 1
   br i1 %424, label %428, label %425
 425:
@@ -586,22 +586,22 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %431 = icmp eq i64 %430, 0
   br i1 %431, label %432, label %421
 432:
-  %433 = load i64, ptr %19, align 8
-  %434 = load i64, ptr %33, align 8
+  %433 = load i64, ptr %21, align 8
+  %434 = load i64, ptr %41, align 8
   %435 = inttoptr i64 %434 to ptr
-  %436 = tail call i64 %435(i64 %21, i64 %1, i64 %433, i64 %419)
+  %436 = tail call i64 %435(i64 %31, i64 %1, i64 %433, i64 %419)
   %437 = icmp slt i64 %436, 1
   br i1 %437, label %484, label %450
 438:
   %439 = phi i64 [ 0, %425 ], [ %440, %438 ]
   %440 = add nuw nsw i64 %439, 1
   %441 = shl i64 %439, 3
-  %442 = load i64, ptr %31, align 8
+  %442 = load i64, ptr %39, align 8
   %443 = or i64 %441, %427
   %444 = add i64 %443, %442
   %445 = inttoptr i64 %444 to ptr
   store i64 0, ptr %445, align 8
-  %446 = load i64, ptr %32, align 8
+  %446 = load i64, ptr %40, align 8
   %447 = add i64 %446, %443
   %448 = inttoptr i64 %447 to ptr
   store i64 0, ptr %448, align 8
@@ -611,11 +611,11 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %451 = phi i64 [ %452, %450 ], [ 0, %432 ]
   %452 = add nuw nsw i64 %451, 1
   %453 = shl i64 %451, 4
-  %454 = load i64, ptr %34, align 8
+  %454 = load i64, ptr %42, align 8
   %455 = add i64 %454, %453
   %456 = inttoptr i64 %455 to ptr
   %457 = load i64, ptr %456, align 8
-  %458 = load i64, ptr %31, align 8
+  %458 = load i64, ptr %39, align 8
   %459 = shl i64 %457, 3
   %460 = add i64 %458, %459
   %461 = inttoptr i64 %460 to ptr
@@ -626,7 +626,7 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %466 = load i64, ptr %465, align 8
   %467 = add nsw i64 %466, %462
   store i64 %467, ptr %461, align 8
-  %468 = load i64, ptr %32, align 8
+  %468 = load i64, ptr %40, align 8
   %469 = add i64 %468, %459
   %470 = inttoptr i64 %469 to ptr
   %471 = load i64, ptr %470, align 8
@@ -645,1007 +645,997 @@ define i64 @continue_run(ptr %0, i64 %1, i64 %2) nounwind {
   %483 = icmp eq i64 %436, %452
   br i1 %483, label %484, label %450
 484:
-  br label %506
+  br label %505
 485:
-  %486 = load i64, ptr %30, align 8
+  %486 = load i64, ptr %38, align 8
   %487 = icmp slt i64 %486, 1
-  br i1 %487, label %523, label %559
+  br i1 %487, label %522, label %558
 488:
-  %489 = phi i1 [ %844, %842 ], [ %507, %506 ]
-  %490 = icmp eq i64 %509, 4
-  br i1 %490, label %491, label %506
+  %489 = phi i1 [ %843, %841 ], [ %506, %505 ]
+  %490 = icmp eq i64 %508, 4
+  br i1 %490, label %1277, label %505
 491:
-  br i1 %489, label %845, label %848
-492:
-  %493 = phi i64 [ 0, %415 ], [ %504, %492 ]
-  %494 = phi i64 [ 0, %415 ], [ %495, %492 ]
-  %495 = add nuw nsw i64 %494, 1
-  %496 = mul nuw nsw i64 %494, 114720
-  %497 = add nsw i64 %496, %417
-  %498 = inttoptr i64 %497 to ptr
-  %499 = load i64, ptr %498, align 8
-  %500 = add i64 %497, 8
-  %501 = inttoptr i64 %500 to ptr
-  %502 = load i64, ptr %501, align 8
-  %503 = or i64 %499, %493
-  %504 = or i64 %503, %502
-  %505 = icmp eq i64 %495, 4
-  br i1 %505, label %418, label %492
-506:
-  %507 = phi i1 [ %489, %488 ], [ false, %484 ]
-  %508 = phi i64 [ %509, %488 ], [ 0, %484 ]
-  %509 = add nuw nsw i64 %508, 1
-  %510 = mul nuw nsw i64 %508, 114720
-  %511 = load i64, ptr %11, align 8
-  %512 = add nsw i64 %511, %510
-  %513 = inttoptr i64 %512 to ptr
-  %514 = load i64, ptr %513, align 8
-  %515 = add i64 %512, 8
-  %516 = inttoptr i64 %515 to ptr
-  %517 = load i64, ptr %516, align 8
-  %518 = or i64 %517, %514
-  %519 = and i64 %518, %416
-  %520 = icmp eq i64 %519, 0
-  br i1 %520, label %488, label %485
-521:
-  %522 = load i64, ptr %513, align 8
-  br label %523
-523:
-  %524 = phi i64 [ %522, %521 ], [ %514, %485 ]
-  %525 = load i64, ptr %31, align 8
-  %526 = icmp eq i64 %524, 0
-  br i1 %526, label %567, label %527
-527:
-  %528 = phi i64 [ %536, %534 ], [ %524, %523 ]
-  %529 = load i64, ptr %30, align 8
-  %530 = icmp slt i64 %529, 1
-  br i1 %530, label %534, label %531
-531:
-  %532 = tail call i64 @llvm.cttz.i64(i64 %528, i1 true)
-  %533 = shl nuw nsw i64 %532, 7
-  br label %538
-534:
-  %535 = add nsw i64 %528, -1
-  %536 = and i64 %535, %528
-  %537 = icmp eq i64 %536, 0
-  br i1 %537, label %567, label %527
-538:
-  %539 = phi i64 [ 0, %531 ], [ %540, %538 ]
-  %540 = add nuw nsw i64 %539, 1
-  %541 = shl i64 %539, 3
-  %542 = or i64 %541, %533
-  %543 = add i64 %542, %525
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load i64, ptr %544, align 8
-  %546 = load i64, ptr %35, align 8
-  %547 = add i64 %546, %541
-  %548 = inttoptr i64 %547 to ptr
-  %549 = load i64, ptr %548, align 8
-  %550 = add nsw i64 %549, %545
-  store i64 %550, ptr %548, align 8
-  %551 = icmp eq i64 %540, %529
-  br i1 %551, label %534, label %538
-552:
-  %553 = phi i64 [ 0, %596 ], [ %618, %601 ]
-  %554 = or i64 %553, 1
-  %555 = add i64 %512, 24
-  %556 = inttoptr i64 %555 to ptr
-  %557 = load i64, ptr %556, align 8
-  %558 = icmp eq i64 %554, %557
-  br i1 %558, label %842, label %620
-559:
-  %560 = phi i64 [ %561, %559 ], [ 0, %485 ]
-  %561 = add nuw nsw i64 %560, 1
-  %562 = shl i64 %560, 3
-  %563 = load i64, ptr %35, align 8
-  %564 = add i64 %563, %562
-  %565 = inttoptr i64 %564 to ptr
-  store i64 0, ptr %565, align 8
-  %566 = icmp eq i64 %486, %561
-  br i1 %566, label %521, label %559
-567:
-  %568 = load i64, ptr %32, align 8
-  %569 = load i64, ptr %516, align 8
-  %570 = icmp eq i64 %569, 0
-  br i1 %570, label %596, label %571
-571:
-  %572 = phi i64 [ %580, %578 ], [ %569, %567 ]
-  %573 = load i64, ptr %30, align 8
-  %574 = icmp slt i64 %573, 1
-  br i1 %574, label %578, label %575
-575:
-  %576 = tail call i64 @llvm.cttz.i64(i64 %572, i1 true)
-  %577 = shl nuw nsw i64 %576, 7
-  br label %582
-578:
-  %579 = add nsw i64 %572, -1
-  %580 = and i64 %579, %572
-  %581 = icmp eq i64 %580, 0
-  br i1 %581, label %596, label %571
-582:
-  %583 = phi i64 [ 0, %575 ], [ %584, %582 ]
-  %584 = add nuw nsw i64 %583, 1
-  %585 = shl i64 %583, 3
-  %586 = or i64 %585, %577
-  %587 = add i64 %586, %568
-  %588 = inttoptr i64 %587 to ptr
-  %589 = load i64, ptr %588, align 8
-  %590 = load i64, ptr %35, align 8
-  %591 = add i64 %590, %585
-  %592 = inttoptr i64 %591 to ptr
-  %593 = load i64, ptr %592, align 8
-  %594 = add nsw i64 %593, %589
-  store i64 %594, ptr %592, align 8
-  %595 = icmp eq i64 %584, %573
-  br i1 %595, label %578, label %582
-596:
-  %597 = load i64, ptr %30, align 8
-  %598 = icmp slt i64 %597, 1
-  br i1 %598, label %552, label %599
-599:
-  %600 = load i64, ptr %35, align 8
-  br label %601
-601:
-  %602 = phi i64 [ 0, %599 ], [ %618, %601 ]
-  %603 = phi i64 [ 0, %599 ], [ %604, %601 ]
-  %604 = add nuw nsw i64 %603, 1
-  %605 = shl i64 %603, 3
-  %606 = add i64 %605, %600
-  %607 = inttoptr i64 %606 to ptr
-  %608 = load i64, ptr %607, align 8
-  %609 = add i64 %608, -7046029254386353131
-  %610 = lshr i64 %609, 32
-  %611 = xor i64 %610, %609
-  %612 = mul i64 %611, -2960836687051489901
-  %613 = lshr i64 %612, 32
-  %614 = xor i64 %613, %612
-  %615 = mul i64 %614, -2960836687051489901
-  %616 = lshr i64 %615, 32
-  %617 = xor i64 %616, %615
-  %618 = add nsw i64 %617, %602
-  %619 = icmp eq i64 %604, %597
-  br i1 %619, label %552, label %601
-620:
-  store i64 %554, ptr %556, align 8
-  %621 = ashr i64 %553, 32
-  %622 = add i64 %512, 16416
-  br label %623
-623:
-  %624 = phi i64 [ %621, %620 ], [ %633, %623 ]
-  %625 = and i64 %624, 4095
-  %626 = mul nuw nsw i64 %625, 24
-  %627 = add i64 %622, %626
-  %628 = inttoptr i64 %627 to ptr
-  %629 = load i64, ptr %628, align 8
-  %630 = icmp eq i64 %629, %554
-  %631 = icmp eq i64 %629, 0
-  %632 = or i1 %630, %631
-  %633 = add nsw i64 %624, 1
-  br i1 %632, label %634, label %623
+  %492 = phi i64 [ 0, %415 ], [ %503, %491 ]
+  %493 = phi i64 [ 0, %415 ], [ %494, %491 ]
+  %494 = add nuw nsw i64 %493, 1
+  %495 = mul nuw nsw i64 %493, 114720
+  %496 = add nsw i64 %495, %417
+  %497 = inttoptr i64 %496 to ptr
+  %498 = load i64, ptr %497, align 8
+  %499 = add i64 %496, 8
+  %500 = inttoptr i64 %499 to ptr
+  %501 = load i64, ptr %500, align 8
+  %502 = or i64 %498, %492
+  %503 = or i64 %502, %501
+  %504 = icmp eq i64 %494, 4
+  br i1 %504, label %418, label %491
+505:
+  %506 = phi i1 [ %489, %488 ], [ false, %484 ]
+  %507 = phi i64 [ %508, %488 ], [ 0, %484 ]
+  %508 = add nuw nsw i64 %507, 1
+  %509 = mul nuw nsw i64 %507, 114720
+  %510 = load i64, ptr %11, align 8
+  %511 = add nsw i64 %510, %509
+  %512 = inttoptr i64 %511 to ptr
+  %513 = load i64, ptr %512, align 8
+  %514 = add i64 %511, 8
+  %515 = inttoptr i64 %514 to ptr
+  %516 = load i64, ptr %515, align 8
+  %517 = or i64 %516, %513
+  %518 = and i64 %517, %416
+  %519 = icmp eq i64 %518, 0
+  br i1 %519, label %488, label %485
+520:
+  %521 = load i64, ptr %512, align 8
+  br label %522
+522:
+  %523 = phi i64 [ %521, %520 ], [ %513, %485 ]
+  %524 = load i64, ptr %39, align 8
+  %525 = icmp eq i64 %523, 0
+  br i1 %525, label %566, label %526
+526:
+  %527 = phi i64 [ %535, %533 ], [ %523, %522 ]
+  %528 = load i64, ptr %38, align 8
+  %529 = icmp slt i64 %528, 1
+  br i1 %529, label %533, label %530
+530:
+  %531 = tail call i64 @llvm.cttz.i64(i64 %527, i1 true)
+  %532 = shl nuw nsw i64 %531, 7
+  br label %537
+533:
+  %534 = add nsw i64 %527, -1
+  %535 = and i64 %534, %527
+  %536 = icmp eq i64 %535, 0
+  br i1 %536, label %566, label %526
+537:
+  %538 = phi i64 [ 0, %530 ], [ %539, %537 ]
+  %539 = add nuw nsw i64 %538, 1
+  %540 = shl i64 %538, 3
+  %541 = or i64 %540, %532
+  %542 = add i64 %541, %524
+  %543 = inttoptr i64 %542 to ptr
+  %544 = load i64, ptr %543, align 8
+  %545 = load i64, ptr %43, align 8
+  %546 = add i64 %545, %540
+  %547 = inttoptr i64 %546 to ptr
+  %548 = load i64, ptr %547, align 8
+  %549 = add nsw i64 %548, %544
+  store i64 %549, ptr %547, align 8
+  %550 = icmp eq i64 %539, %528
+  br i1 %550, label %533, label %537
+551:
+  %552 = phi i64 [ 0, %595 ], [ %617, %600 ]
+  %553 = or i64 %552, 1
+  %554 = add i64 %511, 24
+  %555 = inttoptr i64 %554 to ptr
+  %556 = load i64, ptr %555, align 8
+  %557 = icmp eq i64 %553, %556
+  br i1 %557, label %841, label %619
+558:
+  %559 = phi i64 [ %560, %558 ], [ 0, %485 ]
+  %560 = add nuw nsw i64 %559, 1
+  %561 = shl i64 %559, 3
+  %562 = load i64, ptr %43, align 8
+  %563 = add i64 %562, %561
+  %564 = inttoptr i64 %563 to ptr
+  store i64 0, ptr %564, align 8
+  %565 = icmp eq i64 %486, %560
+  br i1 %565, label %520, label %558
+566:
+  %567 = load i64, ptr %40, align 8
+  %568 = load i64, ptr %515, align 8
+  %569 = icmp eq i64 %568, 0
+  br i1 %569, label %595, label %570
+570:
+  %571 = phi i64 [ %579, %577 ], [ %568, %566 ]
+  %572 = load i64, ptr %38, align 8
+  %573 = icmp slt i64 %572, 1
+  br i1 %573, label %577, label %574
+574:
+  %575 = tail call i64 @llvm.cttz.i64(i64 %571, i1 true)
+  %576 = shl nuw nsw i64 %575, 7
+  br label %581
+577:
+  %578 = add nsw i64 %571, -1
+  %579 = and i64 %578, %571
+  %580 = icmp eq i64 %579, 0
+  br i1 %580, label %595, label %570
+581:
+  %582 = phi i64 [ 0, %574 ], [ %583, %581 ]
+  %583 = add nuw nsw i64 %582, 1
+  %584 = shl i64 %582, 3
+  %585 = or i64 %584, %576
+  %586 = add i64 %585, %567
+  %587 = inttoptr i64 %586 to ptr
+  %588 = load i64, ptr %587, align 8
+  %589 = load i64, ptr %43, align 8
+  %590 = add i64 %589, %584
+  %591 = inttoptr i64 %590 to ptr
+  %592 = load i64, ptr %591, align 8
+  %593 = add nsw i64 %592, %588
+  store i64 %593, ptr %591, align 8
+  %594 = icmp eq i64 %583, %572
+  br i1 %594, label %577, label %581
+595:
+  %596 = load i64, ptr %38, align 8
+  %597 = icmp slt i64 %596, 1
+  br i1 %597, label %551, label %598
+598:
+  %599 = load i64, ptr %43, align 8
+  br label %600
+600:
+  %601 = phi i64 [ 0, %598 ], [ %617, %600 ]
+  %602 = phi i64 [ 0, %598 ], [ %603, %600 ]
+  %603 = add nuw nsw i64 %602, 1
+  %604 = shl i64 %602, 3
+  %605 = add i64 %604, %599
+  %606 = inttoptr i64 %605 to ptr
+  %607 = load i64, ptr %606, align 8
+  %608 = add i64 %607, -7046029254386353131
+  %609 = lshr i64 %608, 32
+  %610 = xor i64 %609, %608
+  %611 = mul i64 %610, -2960836687051489901
+  %612 = lshr i64 %611, 32
+  %613 = xor i64 %612, %611
+  %614 = mul i64 %613, -2960836687051489901
+  %615 = lshr i64 %614, 32
+  %616 = xor i64 %615, %614
+  %617 = add nsw i64 %616, %601
+  %618 = icmp eq i64 %603, %596
+  br i1 %618, label %551, label %600
+619:
+  store i64 %553, ptr %555, align 8
+  %620 = ashr i64 %552, 32
+  %621 = add i64 %511, 16416
+  br label %622
+622:
+  %623 = phi i64 [ %620, %619 ], [ %632, %622 ]
+  %624 = and i64 %623, 4095
+  %625 = mul nuw nsw i64 %624, 24
+  %626 = add i64 %621, %625
+  %627 = inttoptr i64 %626 to ptr
+  %628 = load i64, ptr %627, align 8
+  %629 = icmp eq i64 %628, %553
+  %630 = icmp eq i64 %628, 0
+  %631 = or i1 %629, %630
+  %632 = add nsw i64 %623, 1
+  br i1 %631, label %633, label %622
+633:
+  br i1 %630, label %728, label %634
 634:
-  br i1 %631, label %729, label %635
-635:
-  %636 = add i64 %627, 16
-  %637 = inttoptr i64 %636 to ptr
-  %638 = load i64, ptr %637, align 8
-  %639 = add nsw i64 %638, 2
-  store i64 %639, ptr %637, align 8
-  %640 = load i64, ptr %18, align 8
-  %641 = add i64 %627, 8
-  %642 = inttoptr i64 %641 to ptr
-  %643 = load i64, ptr %642, align 8
-  %644 = load i64, ptr %36, align 8
-  %645 = shl nsw i64 %643, 3
-  %646 = load i64, ptr %37, align 8
-  %647 = add nsw i64 %646, 4
-  %648 = mul nsw i64 %645, %647
-  %649 = add i64 %644, 24
-  %650 = add i64 %649, %648
-  %651 = inttoptr i64 %650 to ptr
-  %652 = load i64, ptr %651, align 8
-  %653 = icmp slt i64 %640, %652
-  br i1 %653, label %654, label %842
-654:
-  %655 = load i64, ptr %38, align 8
-  %656 = icmp eq i64 %655, 0
-  br i1 %656, label %670, label %657
-657:
-  %658 = load i64, ptr %9, align 8
-  %659 = shl i64 %655, 3
-  %660 = add i64 %659, -8
-  %661 = mul nsw i64 %660, %647
-  %662 = add nsw i64 %661, %644
-  %663 = inttoptr i64 %658 to ptr
-  %664 = load <4 x i64>, ptr %663, align 8
-  %665 = inttoptr i64 %662 to ptr
-  %666 = load <4 x i64>, ptr %665, align 8
-  %667 = icmp ne <4 x i64> %664, %666
-  %668 = bitcast <4 x i1> %667 to i4
-  %669 = icmp eq i4 %668, 0
-  br i1 %669, label %689, label %670
-670:
-  %671 = load i64, ptr %39, align 8
-  %672 = icmp eq i64 %655, %671
-  br i1 %672, label %842, label %673
-673:
-  %674 = shl nsw i64 %655, 3
-  %675 = mul nsw i64 %674, %647
-  %676 = add nsw i64 %675, %644
-  %677 = load i64, ptr %9, align 8
-  %678 = inttoptr i64 %677 to ptr
-  %679 = load <4 x i64>, ptr %678, align 8
-  %680 = inttoptr i64 %676 to ptr
-  store <4 x i64> %679, ptr %680, align 8
-  %681 = load i64, ptr %19, align 8
-  %682 = load i64, ptr %36, align 8
-  %683 = load i64, ptr %37, align 8
-  %684 = add nsw i64 %683, 4
-  %685 = mul nsw i64 %684, %674
-  %686 = add i64 %682, 32
-  %687 = add i64 %686, %685
-  %688 = icmp sgt i64 %683, 3
-  br i1 %688, label %692, label %703
-689:
-  %690 = phi i64 [ %728, %726 ], [ %655, %657 ]
-  %691 = add nsw i64 %690, -1
-  store i64 %691, ptr %642, align 8
-  br label %842
-692:
-  %693 = phi i64 [ %700, %692 ], [ 0, %673 ]
+  %635 = add i64 %626, 16
+  %636 = inttoptr i64 %635 to ptr
+  %637 = load i64, ptr %636, align 8
+  %638 = add nsw i64 %637, 2
+  store i64 %638, ptr %636, align 8
+  %639 = load i64, ptr %22, align 8
+  %640 = add i64 %626, 8
+  %641 = inttoptr i64 %640 to ptr
+  %642 = load i64, ptr %641, align 8
+  %643 = load i64, ptr %18, align 8
+  %644 = shl nsw i64 %642, 3
+  %645 = load i64, ptr %19, align 8
+  %646 = add nsw i64 %645, 4
+  %647 = mul nsw i64 %644, %646
+  %648 = add i64 %643, 24
+  %649 = add i64 %648, %647
+  %650 = inttoptr i64 %649 to ptr
+  %651 = load i64, ptr %650, align 8
+  %652 = icmp slt i64 %639, %651
+  br i1 %652, label %653, label %841
+653:
+  %654 = load i64, ptr %44, align 8
+  %655 = icmp eq i64 %654, 0
+  br i1 %655, label %669, label %656
+656:
+  %657 = load i64, ptr %9, align 8
+  %658 = shl i64 %654, 3
+  %659 = add i64 %658, -8
+  %660 = mul nsw i64 %659, %646
+  %661 = add nsw i64 %660, %643
+  %662 = inttoptr i64 %657 to ptr
+  %663 = load <4 x i64>, ptr %662, align 8
+  %664 = inttoptr i64 %661 to ptr
+  %665 = load <4 x i64>, ptr %664, align 8
+  %666 = icmp ne <4 x i64> %663, %665
+  %667 = bitcast <4 x i1> %666 to i4
+  %668 = icmp eq i4 %667, 0
+  br i1 %668, label %688, label %669
+669:
+  %670 = load i64, ptr %45, align 8
+  %671 = icmp eq i64 %654, %670
+  br i1 %671, label %841, label %672
+672:
+  %673 = load i64, ptr %9, align 8
+  %674 = shl nsw i64 %654, 3
+  %675 = mul nsw i64 %674, %646
+  %676 = add nsw i64 %675, %643
+  %677 = inttoptr i64 %673 to ptr
+  %678 = load <4 x i64>, ptr %677, align 8
+  %679 = inttoptr i64 %676 to ptr
+  store <4 x i64> %678, ptr %679, align 8
+  %680 = load i64, ptr %21, align 8
+  %681 = load i64, ptr %18, align 8
+  %682 = load i64, ptr %19, align 8
+  %683 = add nsw i64 %682, 4
+  %684 = mul nsw i64 %683, %674
+  %685 = add i64 %681, 32
+  %686 = add i64 %685, %684
+  %687 = icmp slt i64 %682, 4
+  br i1 %687, label %702, label %691
+688:
+  %689 = phi i64 [ %727, %725 ], [ %654, %656 ]
+  %690 = add nsw i64 %689, -1
+  store i64 %690, ptr %641, align 8
+  br label %841
+691:
+  %692 = phi i64 [ %700, %691 ], [ 4, %672 ]
+  %693 = phi i64 [ %692, %691 ], [ 0, %672 ]
   %694 = shl nsw i64 %693, 3
-  %695 = add nsw i64 %694, %681
-  %696 = add nsw i64 %694, %687
+  %695 = add nsw i64 %694, %680
+  %696 = add nsw i64 %694, %686
   %697 = inttoptr i64 %695 to ptr
   %698 = load <4 x i64>, ptr %697, align 8
   %699 = inttoptr i64 %696 to ptr
   store <4 x i64> %698, ptr %699, align 8
-  %700 = add nuw nsw i64 %693, 4
-  %701 = add nuw nsw i64 %693, 8
-  %702 = icmp sgt i64 %701, %683
-  br i1 %702, label %703, label %692
-703:
-  %704 = phi i64 [ 0, %673 ], [ %700, %692 ]
-  %705 = and i64 %683, 2
-  %706 = icmp eq i64 %705, 0
-  br i1 %706, label %715, label %707
-707:
-  %708 = shl nsw i64 %704, 3
-  %709 = add nsw i64 %708, %681
-  %710 = add nsw i64 %708, %687
-  %711 = inttoptr i64 %709 to ptr
-  %712 = load <2 x i64>, ptr %711, align 8
-  %713 = inttoptr i64 %710 to ptr
-  store <2 x i64> %712, ptr %713, align 8
-  %714 = add nsw i64 %704, 2
-  br label %715
-715:
-  %716 = phi i64 [ %714, %707 ], [ %704, %703 ]
-  %717 = and i64 %683, 1
-  %718 = icmp eq i64 %717, 0
-  br i1 %718, label %726, label %719
-719:
-  %720 = shl i64 %716, 3
-  %721 = add i64 %720, %681
-  %722 = inttoptr i64 %721 to ptr
-  %723 = load i64, ptr %722, align 8
-  %724 = add i64 %720, %687
-  %725 = inttoptr i64 %724 to ptr
-  store i64 %723, ptr %725, align 8
-  br label %726
-726:
-  %727 = load i64, ptr %38, align 8
-  %728 = add nsw i64 %727, 1
-  store i64 %728, ptr %38, align 8
-  br label %689
-729:
-  %730 = add i64 %512, 16
-  %731 = inttoptr i64 %730 to ptr
-  %732 = load i64, ptr %731, align 8
-  %733 = icmp eq i64 %732, 2048
-  br i1 %733, label %734, label %752
-734:
-  %735 = add i64 %512, 32
-  br label %736
-736:
-  %737 = phi i64 [ 0, %734 ], [ %738, %736 ]
-  %738 = add nuw nsw i64 %737, 1
-  %739 = shl i64 %737, 3
-  %740 = add i64 %735, %739
-  %741 = inttoptr i64 %740 to ptr
-  %742 = load i64, ptr %741, align 8
-  %743 = inttoptr i64 %742 to ptr
-  store i64 0, ptr %743, align 8
-  %744 = icmp eq i64 %738, 2048
-  br i1 %744, label %745, label %736
-745:
-  %746 = phi i64 [ %747, %745 ], [ 0, %736 ]
-  %747 = add nuw nsw i64 %746, 1
-  %748 = shl i64 %746, 3
-  %749 = add i64 %748, %512
-  %750 = inttoptr i64 %749 to ptr
-  store i64 0, ptr %750, align 8
-  %751 = icmp eq i64 %747, 4
-  br i1 %751, label %842, label %745
-752:
-  %753 = load i64, ptr %38, align 8
-  %754 = icmp eq i64 %753, 0
-  br i1 %754, label %771, label %755
-755:
-  %756 = load i64, ptr %9, align 8
-  %757 = load i64, ptr %36, align 8
-  %758 = shl i64 %753, 3
-  %759 = add i64 %758, -8
-  %760 = load i64, ptr %37, align 8
-  %761 = add nsw i64 %760, 4
-  %762 = mul nsw i64 %761, %759
-  %763 = add nsw i64 %762, %757
-  %764 = inttoptr i64 %756 to ptr
-  %765 = load <4 x i64>, ptr %764, align 8
-  %766 = inttoptr i64 %763 to ptr
-  %767 = load <4 x i64>, ptr %766, align 8
-  %768 = icmp ne <4 x i64> %765, %767
-  %769 = bitcast <4 x i1> %768 to i4
-  %770 = icmp eq i4 %769, 0
-  br i1 %770, label %793, label %771
-771:
-  %772 = load i64, ptr %39, align 8
-  %773 = icmp eq i64 %753, %772
-  br i1 %773, label %842, label %774
-774:
-  %775 = shl nsw i64 %753, 3
-  %776 = load i64, ptr %36, align 8
-  %777 = load i64, ptr %37, align 8
+  %700 = add nuw nsw i64 %692, 4
+  %701 = icmp sgt i64 %700, %682
+  br i1 %701, label %702, label %691
+702:
+  %703 = phi i64 [ 0, %672 ], [ %692, %691 ]
+  %704 = and i64 %682, 2
+  %705 = icmp eq i64 %704, 0
+  br i1 %705, label %714, label %706
+706:
+  %707 = shl nsw i64 %703, 3
+  %708 = add nsw i64 %707, %680
+  %709 = add nsw i64 %707, %686
+  %710 = inttoptr i64 %708 to ptr
+  %711 = load <2 x i64>, ptr %710, align 8
+  %712 = inttoptr i64 %709 to ptr
+  store <2 x i64> %711, ptr %712, align 8
+  %713 = or disjoint i64 %703, 2
+  br label %714
+714:
+  %715 = phi i64 [ %713, %706 ], [ %703, %702 ]
+  %716 = and i64 %682, 1
+  %717 = icmp eq i64 %716, 0
+  br i1 %717, label %725, label %718
+718:
+  %719 = shl i64 %715, 3
+  %720 = add i64 %719, %680
+  %721 = inttoptr i64 %720 to ptr
+  %722 = load i64, ptr %721, align 8
+  %723 = add i64 %719, %686
+  %724 = inttoptr i64 %723 to ptr
+  store i64 %722, ptr %724, align 8
+  br label %725
+725:
+  %726 = load i64, ptr %44, align 8
+  %727 = add nsw i64 %726, 1
+  store i64 %727, ptr %44, align 8
+  br label %688
+728:
+  %729 = add i64 %511, 16
+  %730 = inttoptr i64 %729 to ptr
+  %731 = load i64, ptr %730, align 8
+  %732 = icmp eq i64 %731, 2048
+  br i1 %732, label %733, label %751
+733:
+  %734 = add i64 %511, 32
+  br label %735
+735:
+  %736 = phi i64 [ 0, %733 ], [ %737, %735 ]
+  %737 = add nuw nsw i64 %736, 1
+  %738 = shl i64 %736, 3
+  %739 = add i64 %734, %738
+  %740 = inttoptr i64 %739 to ptr
+  %741 = load i64, ptr %740, align 8
+  %742 = inttoptr i64 %741 to ptr
+  store i64 0, ptr %742, align 8
+  %743 = icmp eq i64 %737, 2048
+  br i1 %743, label %744, label %735
+744:
+  %745 = phi i64 [ %746, %744 ], [ 0, %735 ]
+  %746 = add nuw nsw i64 %745, 1
+  %747 = shl i64 %745, 3
+  %748 = add i64 %747, %511
+  %749 = inttoptr i64 %748 to ptr
+  store i64 0, ptr %749, align 8
+  %750 = icmp eq i64 %746, 4
+  br i1 %750, label %841, label %744
+751:
+  %752 = load i64, ptr %44, align 8
+  %753 = icmp eq i64 %752, 0
+  br i1 %753, label %770, label %754
+754:
+  %755 = load i64, ptr %9, align 8
+  %756 = load i64, ptr %18, align 8
+  %757 = shl i64 %752, 3
+  %758 = add i64 %757, -8
+  %759 = load i64, ptr %19, align 8
+  %760 = add nsw i64 %759, 4
+  %761 = mul nsw i64 %760, %758
+  %762 = add nsw i64 %761, %756
+  %763 = inttoptr i64 %755 to ptr
+  %764 = load <4 x i64>, ptr %763, align 8
+  %765 = inttoptr i64 %762 to ptr
+  %766 = load <4 x i64>, ptr %765, align 8
+  %767 = icmp ne <4 x i64> %764, %766
+  %768 = bitcast <4 x i1> %767 to i4
+  %769 = icmp eq i4 %768, 0
+  br i1 %769, label %792, label %770
+770:
+  %771 = load i64, ptr %45, align 8
+  %772 = icmp eq i64 %752, %771
+  br i1 %772, label %841, label %773
+773:
+  %774 = load i64, ptr %9, align 8
+  %775 = load i64, ptr %18, align 8
+  %776 = shl nsw i64 %752, 3
+  %777 = load i64, ptr %19, align 8
   %778 = add nsw i64 %777, 4
-  %779 = mul nsw i64 %778, %775
-  %780 = add nsw i64 %779, %776
-  %781 = load i64, ptr %9, align 8
-  %782 = inttoptr i64 %781 to ptr
-  %783 = load <4 x i64>, ptr %782, align 8
-  %784 = inttoptr i64 %780 to ptr
-  store <4 x i64> %783, ptr %784, align 8
-  %785 = load i64, ptr %19, align 8
-  %786 = load i64, ptr %36, align 8
-  %787 = load i64, ptr %37, align 8
-  %788 = add nsw i64 %787, 4
-  %789 = mul nsw i64 %788, %775
-  %790 = add i64 %786, 32
-  %791 = add i64 %790, %789
-  %792 = icmp sgt i64 %787, 3
-  br i1 %792, label %805, label %816
-793:
-  %794 = phi i64 [ %841, %839 ], [ %753, %755 ]
-  %795 = add nsw i64 %794, -1
-  %796 = add i64 %627, 8
-  %797 = inttoptr i64 %796 to ptr
-  store i64 %795, ptr %797, align 8
-  store i64 %554, ptr %628, align 8
-  %798 = add i64 %627, 16
-  %799 = inttoptr i64 %798 to ptr
-  store i64 0, ptr %799, align 8
-  %800 = shl i64 %732, 3
-  %801 = add i64 %512, 32
-  %802 = add i64 %801, %800
-  %803 = inttoptr i64 %802 to ptr
-  store i64 %627, ptr %803, align 8
-  %804 = add nsw i64 %732, 1
-  store i64 %804, ptr %731, align 8
-  br label %842
-805:
-  %806 = phi i64 [ %813, %805 ], [ 0, %774 ]
+  %779 = mul nsw i64 %778, %776
+  %780 = add nsw i64 %779, %775
+  %781 = inttoptr i64 %774 to ptr
+  %782 = load <4 x i64>, ptr %781, align 8
+  %783 = inttoptr i64 %780 to ptr
+  store <4 x i64> %782, ptr %783, align 8
+  %784 = load i64, ptr %21, align 8
+  %785 = load i64, ptr %18, align 8
+  %786 = load i64, ptr %19, align 8
+  %787 = add nsw i64 %786, 4
+  %788 = mul nsw i64 %787, %776
+  %789 = add i64 %785, 32
+  %790 = add i64 %789, %788
+  %791 = icmp slt i64 %786, 4
+  br i1 %791, label %815, label %804
+792:
+  %793 = phi i64 [ %840, %838 ], [ %752, %754 ]
+  %794 = add nsw i64 %793, -1
+  %795 = add i64 %626, 8
+  %796 = inttoptr i64 %795 to ptr
+  store i64 %794, ptr %796, align 8
+  store i64 %553, ptr %627, align 8
+  %797 = add i64 %626, 16
+  %798 = inttoptr i64 %797 to ptr
+  store i64 0, ptr %798, align 8
+  %799 = shl i64 %731, 3
+  %800 = add i64 %511, 32
+  %801 = add i64 %800, %799
+  %802 = inttoptr i64 %801 to ptr
+  store i64 %626, ptr %802, align 8
+  %803 = add nsw i64 %731, 1
+  store i64 %803, ptr %730, align 8
+  br label %841
+804:
+  %805 = phi i64 [ %813, %804 ], [ 4, %773 ]
+  %806 = phi i64 [ %805, %804 ], [ 0, %773 ]
   %807 = shl nsw i64 %806, 3
-  %808 = add nsw i64 %807, %785
-  %809 = add nsw i64 %807, %791
+  %808 = add nsw i64 %807, %784
+  %809 = add nsw i64 %807, %790
   %810 = inttoptr i64 %808 to ptr
   %811 = load <4 x i64>, ptr %810, align 8
   %812 = inttoptr i64 %809 to ptr
   store <4 x i64> %811, ptr %812, align 8
-  %813 = add nuw nsw i64 %806, 4
-  %814 = add nuw nsw i64 %806, 8
-  %815 = icmp sgt i64 %814, %787
-  br i1 %815, label %816, label %805
-816:
-  %817 = phi i64 [ 0, %774 ], [ %813, %805 ]
-  %818 = and i64 %787, 2
-  %819 = icmp eq i64 %818, 0
-  br i1 %819, label %828, label %820
-820:
-  %821 = shl nsw i64 %817, 3
-  %822 = add nsw i64 %821, %785
-  %823 = add nsw i64 %821, %791
-  %824 = inttoptr i64 %822 to ptr
-  %825 = load <2 x i64>, ptr %824, align 8
-  %826 = inttoptr i64 %823 to ptr
-  store <2 x i64> %825, ptr %826, align 8
-  %827 = add nsw i64 %817, 2
-  br label %828
-828:
-  %829 = phi i64 [ %827, %820 ], [ %817, %816 ]
-  %830 = and i64 %787, 1
-  %831 = icmp eq i64 %830, 0
-  br i1 %831, label %839, label %832
-832:
-  %833 = shl i64 %829, 3
-  %834 = add i64 %833, %785
-  %835 = inttoptr i64 %834 to ptr
-  %836 = load i64, ptr %835, align 8
-  %837 = add i64 %833, %791
-  %838 = inttoptr i64 %837 to ptr
-  store i64 %836, ptr %838, align 8
-  br label %839
-839:
-  %840 = load i64, ptr %38, align 8
-  %841 = add nsw i64 %840, 1
-  store i64 %841, ptr %38, align 8
-  br label %793
-842:
-  %843 = phi i1 [ false, %635 ], [ false, %689 ], [ false, %552 ], [ true, %793 ], [ false, %771 ], [ false, %670 ], [ false, %745 ]
-  %844 = or i1 %507, %843
+  %813 = add nuw nsw i64 %805, 4
+  %814 = icmp sgt i64 %813, %786
+  br i1 %814, label %815, label %804
+815:
+  %816 = phi i64 [ 0, %773 ], [ %805, %804 ]
+  %817 = and i64 %786, 2
+  %818 = icmp eq i64 %817, 0
+  br i1 %818, label %827, label %819
+819:
+  %820 = shl nsw i64 %816, 3
+  %821 = add nsw i64 %820, %784
+  %822 = add nsw i64 %820, %790
+  %823 = inttoptr i64 %821 to ptr
+  %824 = load <2 x i64>, ptr %823, align 8
+  %825 = inttoptr i64 %822 to ptr
+  store <2 x i64> %824, ptr %825, align 8
+  %826 = or disjoint i64 %816, 2
+  br label %827
+827:
+  %828 = phi i64 [ %826, %819 ], [ %816, %815 ]
+  %829 = and i64 %786, 1
+  %830 = icmp eq i64 %829, 0
+  br i1 %830, label %838, label %831
+831:
+  %832 = shl i64 %828, 3
+  %833 = add i64 %832, %784
+  %834 = inttoptr i64 %833 to ptr
+  %835 = load i64, ptr %834, align 8
+  %836 = add i64 %832, %790
+  %837 = inttoptr i64 %836 to ptr
+  store i64 %835, ptr %837, align 8
+  br label %838
+838:
+  %839 = load i64, ptr %44, align 8
+  %840 = add nsw i64 %839, 1
+  store i64 %840, ptr %44, align 8
+  br label %792
+841:
+  %842 = phi i1 [ false, %634 ], [ false, %770 ], [ false, %551 ], [ true, %792 ], [ false, %669 ], [ false, %688 ], [ false, %744 ]
+  %843 = or i1 %506, %842
   br label %488
-845:
-  %846 = load i64, ptr %18, align 8
-  %847 = add nsw i64 %846, %1211
-  br label %848
-848:
-  %849 = phi i64 [ %847, %845 ], [ %359, %491 ]
-  %850 = load i64, ptr %14, align 8
-  %851 = icmp slt i64 %850, 1
-  br i1 %851, label %1322, label %852
-852:
-  %853 = load i64, ptr %40, align 8
-  %854 = load i64, ptr %13, align 8
-  %855 = load i64, ptr %17, align 8
-  %856 = icmp eq i64 %855, 0
-  br label %857
-857:
-  %858 = phi i64 [ 0, %852 ], [ %871, %857 ]
-  %859 = phi i64 [ 0, %852 ], [ %860, %857 ]
-  %860 = add nuw nsw i64 %859, 1
-  %861 = shl i64 %859, 3
-  %862 = add i64 %861, %853
-  %863 = inttoptr i64 %862 to ptr
-  %864 = load i64, ptr %863, align 8
-  %865 = add i64 %861, %854
-  %866 = inttoptr i64 %865 to ptr
-  %867 = load i64, ptr %866, align 8
-  %868 = tail call i64 @llvm.smin.i64(i64 %864, i64 1)
-  %869 = select i1 %856, i64 %868, i64 %864
-  %870 = mul nsw i64 %869, %867
-  %871 = add nsw i64 %870, %858
-  %872 = icmp eq i64 %860, %850
-  br i1 %872, label %873, label %857
-873:
-  %874 = icmp eq i64 %871, 0
-  br i1 %874, label %1322, label %983
-875:
-  %876 = phi i64 [ %890, %875 ], [ 0, %983 ]
-  %877 = phi i64 [ %891, %875 ], [ 0, %983 ]
-  %878 = phi i64 [ %889, %875 ], [ %997, %983 ]
-  %879 = shl i64 %877, 3
-  %880 = add i64 %879, %998
-  %881 = inttoptr i64 %880 to ptr
-  %882 = load i64, ptr %881, align 8
-  %883 = add i64 %879, %1001
-  %884 = inttoptr i64 %883 to ptr
-  %885 = load i64, ptr %884, align 8
-  %886 = tail call i64 @llvm.smin.i64(i64 %882, i64 1)
-  %887 = select i1 %1005, i64 %886, i64 %882
-  %888 = mul nsw i64 %887, %885
-  %889 = sub nsw i64 %878, %888
-  %890 = add nsw i64 %882, %876
-  %891 = add nuw nsw i64 %877, 1
-  %892 = shl i64 %891, 3
-  %893 = add i64 %892, %998
-  %894 = inttoptr i64 %893 to ptr
-  %895 = load i64, ptr %894, align 8
-  %896 = add i64 %892, %1001
-  %897 = inttoptr i64 %896 to ptr
-  %898 = load i64, ptr %897, align 8
-  %899 = tail call i64 @llvm.smin.i64(i64 %895, i64 1)
-  %900 = select i1 %1005, i64 %899, i64 %895
-  %901 = mul nsw i64 %900, %898
-  %902 = icmp slt i64 %889, %901
-  br i1 %902, label %903, label %875
-903:
-  %904 = phi i64 [ 0, %983 ], [ %890, %875 ]
-  %905 = phi i64 [ 0, %983 ], [ %892, %875 ]
-  %906 = add i64 %905, %998
-  %907 = inttoptr i64 %906 to ptr
-  %908 = load i64, ptr %907, align 8
-  store i64 %988, ptr %16, align 8
-  %909 = add nsw i64 %986, -2691343689449507777
-  %910 = lshr i64 %909, 32
-  %911 = xor i64 %910, %909
-  %912 = mul i64 %911, -2960836687051489901
-  %913 = lshr i64 %912, 32
-  %914 = xor i64 %913, %912
-  %915 = mul i64 %914, -2960836687051489901
-  %916 = lshr i64 %915, 32
-  %917 = mul i64 %908, %916
-  %918 = lshr i64 %917, 32
-  %919 = add nsw i64 %918, %904
-  %920 = load i64, ptr %41, align 8
-  %921 = load i64, ptr %37, align 8
-  %922 = shl nsw i64 %921, 3
-  %923 = load i64, ptr %42, align 8
-  %924 = shl i64 %919, 3
-  %925 = add i64 %923, %924
-  %926 = inttoptr i64 %925 to ptr
-  %927 = load i64, ptr %926, align 8
-  %928 = mul nsw i64 %922, %927
-  %929 = add nsw i64 %928, %920
-  %930 = load i64, ptr %15, align 8
-  %931 = icmp eq i64 %930, 0
-  br i1 %931, label %944, label %932
-932:
-  %933 = load i64, ptr %19, align 8
-  %934 = load i64, ptr %26, align 8
-  %935 = inttoptr i64 %934 to ptr
-  %936 = tail call i64 %935(i64 %21, i64 %1, i64 %933, i64 %929)
-  %937 = load i64, ptr %15, align 8
-  %938 = and i64 %937, %936
-  %939 = icmp ne i64 %938, 0
-  %940 = icmp samesign ugt i64 %984, 1
-  %941 = select i1 %939, i1 %940, i1 false
-  br i1 %941, label %983, label %942
-942:
-  %943 = load i64, ptr %37, align 8
-  br label %944
-944:
-  %945 = phi i64 [ %943, %942 ], [ %921, %903 ]
-  %946 = load i64, ptr %43, align 8
-  %947 = load i64, ptr %19, align 8
-  store i64 %946, ptr %19, align 8
-  store i64 %947, ptr %43, align 8
-  %948 = icmp sgt i64 %945, 3
-  br i1 %948, label %949, label %960
+844:
+  %845 = load i64, ptr %22, align 8
+  %846 = add nsw i64 %845, %1260
+  br label %847
+847:
+  %848 = phi i64 [ %846, %844 ], [ %359, %1277 ]
+  %849 = load i64, ptr %26, align 8
+  %850 = icmp slt i64 %849, 1
+  br i1 %850, label %1312, label %851
+851:
+  %852 = load i64, ptr %46, align 8
+  %853 = load i64, ptr %25, align 8
+  %854 = load i64, ptr %29, align 8
+  %855 = icmp eq i64 %854, 0
+  br label %856
+856:
+  %857 = phi i64 [ 0, %851 ], [ %870, %856 ]
+  %858 = phi i64 [ 0, %851 ], [ %859, %856 ]
+  %859 = add nuw nsw i64 %858, 1
+  %860 = shl i64 %858, 3
+  %861 = add i64 %860, %852
+  %862 = inttoptr i64 %861 to ptr
+  %863 = load i64, ptr %862, align 8
+  %864 = add i64 %860, %853
+  %865 = inttoptr i64 %864 to ptr
+  %866 = load i64, ptr %865, align 8
+  %867 = tail call i64 @llvm.smin.i64(i64 %863, i64 1)
+  %868 = select i1 %855, i64 %867, i64 %863
+  %869 = mul nsw i64 %868, %866
+  %870 = add nsw i64 %869, %857
+  %871 = icmp eq i64 %859, %849
+  br i1 %871, label %872, label %856
+872:
+  %873 = icmp eq i64 %870, 0
+  br i1 %873, label %1312, label %972
+874:
+  %875 = phi i64 [ %892, %874 ], [ %997, %972 ]
+  %876 = phi i64 [ %886, %874 ], [ %992, %972 ]
+  %877 = phi i64 [ %880, %874 ], [ %986, %972 ]
+  %878 = phi i64 [ %882, %874 ], [ 0, %972 ]
+  %879 = phi i64 [ %881, %874 ], [ 0, %972 ]
+  %880 = sub nsw i64 %877, %875
+  %881 = add nsw i64 %879, %876
+  %882 = add nuw nsw i64 %878, 1
+  %883 = shl i64 %882, 3
+  %884 = add i64 %883, %987
+  %885 = inttoptr i64 %884 to ptr
+  %886 = load i64, ptr %885, align 8
+  %887 = add i64 %883, %988
+  %888 = inttoptr i64 %887 to ptr
+  %889 = load i64, ptr %888, align 8
+  %890 = tail call i64 @llvm.smin.i64(i64 %886, i64 1)
+  %891 = select i1 %990, i64 %890, i64 %886
+  %892 = mul nsw i64 %891, %889
+  %893 = icmp slt i64 %880, %892
+  br i1 %893, label %894, label %874
+894:
+  %895 = phi i64 [ 0, %972 ], [ %881, %874 ]
+  %896 = phi i64 [ 0, %972 ], [ %883, %874 ]
+  %897 = phi i64 [ %992, %972 ], [ %886, %874 ]
+  store i64 %977, ptr %28, align 8
+  %898 = add i64 %975, -2691343689449507777
+  %899 = lshr i64 %898, 32
+  %900 = xor i64 %899, %898
+  %901 = mul i64 %900, -2960836687051489901
+  %902 = lshr i64 %901, 32
+  %903 = xor i64 %902, %901
+  %904 = mul i64 %903, -2960836687051489901
+  %905 = lshr i64 %904, 32
+  %906 = mul i64 %897, %905
+  %907 = lshr i64 %906, 32
+  %908 = add nsw i64 %907, %895
+  %909 = load i64, ptr %47, align 8
+  %910 = load i64, ptr %19, align 8
+  %911 = shl nsw i64 %910, 3
+  %912 = load i64, ptr %48, align 8
+  %913 = shl i64 %908, 3
+  %914 = add i64 %912, %913
+  %915 = inttoptr i64 %914 to ptr
+  %916 = load i64, ptr %915, align 8
+  %917 = mul nsw i64 %911, %916
+  %918 = add nsw i64 %917, %909
+  %919 = load i64, ptr %27, align 8
+  %920 = icmp eq i64 %919, 0
+  br i1 %920, label %933, label %921
+921:
+  %922 = load i64, ptr %21, align 8
+  %923 = load i64, ptr %36, align 8
+  %924 = inttoptr i64 %923 to ptr
+  %925 = tail call i64 %924(i64 %31, i64 %1, i64 %922, i64 %918)
+  %926 = load i64, ptr %27, align 8
+  %927 = and i64 %926, %925
+  %928 = icmp ne i64 %927, 0
+  %929 = icmp samesign ugt i64 %973, 1
+  %930 = select i1 %928, i1 %929, i1 false
+  br i1 %930, label %972, label %931
+931:
+  %932 = load i64, ptr %19, align 8
+  br label %933
+933:
+  %934 = phi i64 [ %932, %931 ], [ %910, %894 ]
+  %935 = load i64, ptr %49, align 8
+  %936 = load i64, ptr %21, align 8
+  store i64 %935, ptr %21, align 8
+  store i64 %936, ptr %49, align 8
+  %937 = icmp slt i64 %934, 4
+  br i1 %937, label %949, label %938
+938:
+  %939 = phi i64 [ %947, %938 ], [ 4, %933 ]
+  %940 = phi i64 [ %939, %938 ], [ 0, %933 ]
+  %941 = shl nsw i64 %940, 3
+  %942 = add nsw i64 %941, %918
+  %943 = add nsw i64 %941, %935
+  %944 = inttoptr i64 %942 to ptr
+  %945 = load <4 x i64>, ptr %944, align 8
+  %946 = inttoptr i64 %943 to ptr
+  store <4 x i64> %945, ptr %946, align 8
+  %947 = add nuw nsw i64 %939, 4
+  %948 = icmp sgt i64 %947, %934
+  br i1 %948, label %949, label %938
 949:
-  %950 = phi i64 [ %957, %949 ], [ 0, %944 ]
-  %951 = shl nsw i64 %950, 3
-  %952 = add nsw i64 %951, %929
-  %953 = add nsw i64 %951, %946
-  %954 = inttoptr i64 %952 to ptr
-  %955 = load <4 x i64>, ptr %954, align 8
-  %956 = inttoptr i64 %953 to ptr
-  store <4 x i64> %955, ptr %956, align 8
-  %957 = add nuw nsw i64 %950, 4
-  %958 = add nuw nsw i64 %950, 8
-  %959 = icmp sgt i64 %958, %945
-  br i1 %959, label %960, label %949
-960:
-  %961 = phi i64 [ 0, %944 ], [ %957, %949 ]
-  %962 = and i64 %945, 2
-  %963 = icmp eq i64 %962, 0
-  br i1 %963, label %972, label %964
-964:
-  %965 = shl nsw i64 %961, 3
-  %966 = add nsw i64 %965, %929
-  %967 = add nsw i64 %965, %946
-  %968 = inttoptr i64 %966 to ptr
-  %969 = load <2 x i64>, ptr %968, align 8
-  %970 = inttoptr i64 %967 to ptr
-  store <2 x i64> %969, ptr %970, align 8
-  %971 = add nsw i64 %961, 2
-  br label %972
+  %950 = phi i64 [ 0, %933 ], [ %939, %938 ]
+  %951 = and i64 %934, 2
+  %952 = icmp eq i64 %951, 0
+  br i1 %952, label %961, label %953
+953:
+  %954 = shl nsw i64 %950, 3
+  %955 = add nsw i64 %954, %918
+  %956 = add nsw i64 %954, %935
+  %957 = inttoptr i64 %955 to ptr
+  %958 = load <2 x i64>, ptr %957, align 8
+  %959 = inttoptr i64 %956 to ptr
+  store <2 x i64> %958, ptr %959, align 8
+  %960 = or disjoint i64 %950, 2
+  br label %961
+961:
+  %962 = phi i64 [ %960, %953 ], [ %950, %949 ]
+  %963 = and i64 %934, 1
+  %964 = icmp eq i64 %963, 0
+  br i1 %964, label %1278, label %965
+965:
+  %966 = shl i64 %962, 3
+  %967 = add i64 %966, %918
+  %968 = inttoptr i64 %967 to ptr
+  %969 = load i64, ptr %968, align 8
+  %970 = add i64 %966, %935
+  %971 = inttoptr i64 %970 to ptr
+  store i64 %969, ptr %971, align 8
+  br label %1278
 972:
-  %973 = phi i64 [ %971, %964 ], [ %961, %960 ]
-  %974 = and i64 %945, 1
-  %975 = icmp eq i64 %974, 0
-  br i1 %975, label %1288, label %976
-976:
-  %977 = shl i64 %973, 3
-  %978 = add i64 %977, %929
-  %979 = inttoptr i64 %978 to ptr
-  %980 = load i64, ptr %979, align 8
-  %981 = add i64 %977, %946
-  %982 = inttoptr i64 %981 to ptr
-  store i64 %980, ptr %982, align 8
-  br label %1288
-983:
-  %984 = phi i64 [ %985, %932 ], [ 8, %873 ]
-  %985 = add nsw i64 %984, -1
-  %986 = load i64, ptr %16, align 8
-  %987 = add nsw i64 %986, -7046029254386353131
-  store i64 %987, ptr %16, align 8
-  %988 = add i64 %986, 4354685564936845354
-  %989 = lshr i64 %988, 32
-  %990 = xor i64 %989, %988
-  %991 = mul i64 %990, -2960836687051489901
-  %992 = lshr i64 %991, 32
-  %993 = xor i64 %992, %991
-  %994 = mul i64 %993, -2960836687051489901
-  %995 = lshr i64 %994, 32
-  %996 = xor i64 %995, %994
-  %997 = urem i64 %996, %871
-  %998 = load i64, ptr %40, align 8
-  %999 = inttoptr i64 %998 to ptr
-  %1000 = load i64, ptr %999, align 8
-  %1001 = load i64, ptr %13, align 8
-  %1002 = inttoptr i64 %1001 to ptr
-  %1003 = load i64, ptr %1002, align 8
-  %1004 = load i64, ptr %17, align 8
-  %1005 = icmp eq i64 %1004, 0
-  %1006 = tail call i64 @llvm.smin.i64(i64 %1000, i64 1)
-  %1007 = select i1 %1005, i64 %1006, i64 %1000
-  %1008 = mul nsw i64 %1007, %1003
-  %1009 = icmp slt i64 %997, %1008
-  br i1 %1009, label %903, label %875
-1010:
-  %1011 = load i64, ptr %51, align 8
-  %1012 = load i64, ptr %37, align 8
-  %1013 = xor i64 %326, -1
-  %1014 = shl i64 %1013, 3
-  %1015 = mul i64 %1014, %1012
-  %1016 = add nsw i64 %1015, %1011
-  %1017 = load i64, ptr %19, align 8
-  %1018 = icmp sgt i64 %1012, 3
-  br i1 %1018, label %1019, label %1030
+  %973 = phi i64 [ %974, %921 ], [ 8, %872 ]
+  %974 = add nsw i64 %973, -1
+  %975 = load i64, ptr %28, align 8
+  %976 = add nsw i64 %975, -7046029254386353131
+  store i64 %976, ptr %28, align 8
+  %977 = add i64 %975, 4354685564936845354
+  %978 = lshr i64 %977, 32
+  %979 = xor i64 %978, %977
+  %980 = mul i64 %979, -2960836687051489901
+  %981 = lshr i64 %980, 32
+  %982 = xor i64 %981, %980
+  %983 = mul i64 %982, -2960836687051489901
+  %984 = lshr i64 %983, 32
+  %985 = xor i64 %984, %983
+  %986 = urem i64 %985, %870
+  %987 = load i64, ptr %46, align 8
+  %988 = load i64, ptr %25, align 8
+  %989 = load i64, ptr %29, align 8
+  %990 = icmp eq i64 %989, 0
+  %991 = inttoptr i64 %987 to ptr
+  %992 = load i64, ptr %991, align 8
+  %993 = inttoptr i64 %988 to ptr
+  %994 = load i64, ptr %993, align 8
+  %995 = tail call i64 @llvm.smin.i64(i64 %992, i64 1)
+  %996 = select i1 %990, i64 %995, i64 %992
+  %997 = mul nsw i64 %996, %994
+  %998 = icmp slt i64 %986, %997
+  br i1 %998, label %894, label %874
+999:
+  %1000 = load i64, ptr %23, align 8
+  %1001 = load i64, ptr %19, align 8
+  %1002 = xor i64 %326, -1
+  %1003 = shl i64 %1002, 3
+  %1004 = mul i64 %1003, %1001
+  %1005 = add nsw i64 %1004, %1000
+  %1006 = load i64, ptr %21, align 8
+  %1007 = icmp slt i64 %1001, 4
+  br i1 %1007, label %1019, label %1008
+1008:
+  %1009 = phi i64 [ %1017, %1008 ], [ 4, %999 ]
+  %1010 = phi i64 [ %1009, %1008 ], [ 0, %999 ]
+  %1011 = shl nsw i64 %1010, 3
+  %1012 = add nsw i64 %1011, %1005
+  %1013 = add nsw i64 %1011, %1006
+  %1014 = inttoptr i64 %1012 to ptr
+  %1015 = load <4 x i64>, ptr %1014, align 8
+  %1016 = inttoptr i64 %1013 to ptr
+  store <4 x i64> %1015, ptr %1016, align 8
+  %1017 = add nuw nsw i64 %1009, 4
+  %1018 = icmp sgt i64 %1017, %1001
+  br i1 %1018, label %1019, label %1008
 1019:
-  %1020 = phi i64 [ %1027, %1019 ], [ 0, %1010 ]
-  %1021 = shl nsw i64 %1020, 3
-  %1022 = add nsw i64 %1021, %1016
-  %1023 = add nsw i64 %1021, %1017
-  %1024 = inttoptr i64 %1022 to ptr
-  %1025 = load <4 x i64>, ptr %1024, align 8
-  %1026 = inttoptr i64 %1023 to ptr
-  store <4 x i64> %1025, ptr %1026, align 8
-  %1027 = add nuw nsw i64 %1020, 4
-  %1028 = add nuw nsw i64 %1020, 8
-  %1029 = icmp sgt i64 %1028, %1012
-  br i1 %1029, label %1030, label %1019
-1030:
-  %1031 = phi i64 [ 0, %1010 ], [ %1027, %1019 ]
-  %1032 = and i64 %1012, 2
-  %1033 = icmp eq i64 %1032, 0
-  br i1 %1033, label %1042, label %1034
-1034:
-  %1035 = shl nsw i64 %1031, 3
-  %1036 = add nsw i64 %1035, %1016
-  %1037 = add nsw i64 %1035, %1017
-  %1038 = inttoptr i64 %1036 to ptr
-  %1039 = load <2 x i64>, ptr %1038, align 8
-  %1040 = inttoptr i64 %1037 to ptr
-  store <2 x i64> %1039, ptr %1040, align 8
-  %1041 = add nsw i64 %1031, 2
-  br label %1042
+  %1020 = phi i64 [ 0, %999 ], [ %1009, %1008 ]
+  %1021 = and i64 %1001, 2
+  %1022 = icmp eq i64 %1021, 0
+  br i1 %1022, label %1031, label %1023
+1023:
+  %1024 = shl nsw i64 %1020, 3
+  %1025 = add nsw i64 %1024, %1005
+  %1026 = add nsw i64 %1024, %1006
+  %1027 = inttoptr i64 %1025 to ptr
+  %1028 = load <2 x i64>, ptr %1027, align 8
+  %1029 = inttoptr i64 %1026 to ptr
+  store <2 x i64> %1028, ptr %1029, align 8
+  %1030 = or disjoint i64 %1020, 2
+  br label %1031
+1031:
+  %1032 = phi i64 [ %1030, %1023 ], [ %1020, %1019 ]
+  %1033 = and i64 %1001, 1
+  %1034 = icmp eq i64 %1033, 0
+  br i1 %1034, label %1052, label %1035
+1035:
+  %1036 = shl i64 %1032, 3
+  %1037 = add i64 %1036, %1005
+  %1038 = inttoptr i64 %1037 to ptr
+  %1039 = load i64, ptr %1038, align 8
+  %1040 = add i64 %1036, %1006
+  %1041 = inttoptr i64 %1040 to ptr
+  store i64 %1039, ptr %1041, align 8
+  br label %1052
 1042:
-  %1043 = phi i64 [ %1041, %1034 ], [ %1031, %1030 ]
-  %1044 = and i64 %1012, 1
-  %1045 = icmp eq i64 %1044, 0
-  br i1 %1045, label %1063, label %1046
-1046:
-  %1047 = shl i64 %1043, 3
-  %1048 = add i64 %1047, %1016
-  %1049 = inttoptr i64 %1048 to ptr
-  %1050 = load i64, ptr %1049, align 8
-  %1051 = add i64 %1047, %1017
-  %1052 = inttoptr i64 %1051 to ptr
-  store i64 %1050, ptr %1052, align 8
-  br label %1063
-1053:
-  %1054 = load i64, ptr %36, align 8
-  %1055 = shl nsw i64 %326, 3
-  %1056 = load i64, ptr %37, align 8
-  %1057 = add nsw i64 %1056, 4
-  %1058 = mul nsw i64 %1057, %1055
-  %1059 = add i64 %1054, 32
-  %1060 = add i64 %1059, %1058
-  %1061 = load i64, ptr %19, align 8
-  %1062 = icmp sgt i64 %1056, 3
-  br i1 %1062, label %1245, label %1256
-1063:
-  %1064 = phi i64 [ %1287, %1279 ], [ 0, %1042 ], [ 0, %1046 ]
-  store i64 %1064, ptr %18, align 8
-  %1065 = add i64 %324, 16
-  %1066 = inttoptr i64 %1065 to ptr
-  %1067 = load i64, ptr %1066, align 8
-  %1068 = load i64, ptr %12, align 8
-  %1069 = load i64, ptr %13, align 8
-  %1070 = load i64, ptr %14, align 8
-  %1071 = icmp sgt i64 %1070, 3
-  br i1 %1071, label %1072, label %1083
+  %1043 = load i64, ptr %18, align 8
+  %1044 = shl nsw i64 %326, 3
+  %1045 = load i64, ptr %19, align 8
+  %1046 = add nsw i64 %1045, 4
+  %1047 = mul nsw i64 %1046, %1044
+  %1048 = add i64 %1043, 32
+  %1049 = add i64 %1048, %1047
+  %1050 = load i64, ptr %21, align 8
+  %1051 = icmp slt i64 %1045, 4
+  br i1 %1051, label %1211, label %1200
+1052:
+  %1053 = phi i64 [ %1242, %1234 ], [ 0, %1031 ], [ 0, %1035 ]
+  store i64 %1053, ptr %22, align 8
+  %1054 = add i64 %324, 16
+  %1055 = inttoptr i64 %1054 to ptr
+  %1056 = load i64, ptr %1055, align 8
+  %1057 = load i64, ptr %24, align 8
+  %1058 = load i64, ptr %25, align 8
+  %1059 = load i64, ptr %26, align 8
+  %1060 = icmp slt i64 %1059, 4
+  br i1 %1060, label %1072, label %1061
+1061:
+  %1062 = phi i64 [ %1070, %1061 ], [ 4, %1052 ]
+  %1063 = phi i64 [ %1062, %1061 ], [ 0, %1052 ]
+  %1064 = shl nsw i64 %1063, 3
+  %1065 = add nsw i64 %1064, %1057
+  %1066 = add nsw i64 %1064, %1058
+  %1067 = inttoptr i64 %1065 to ptr
+  %1068 = load <4 x i64>, ptr %1067, align 8
+  %1069 = inttoptr i64 %1066 to ptr
+  store <4 x i64> %1068, ptr %1069, align 8
+  %1070 = add nuw nsw i64 %1062, 4
+  %1071 = icmp sgt i64 %1070, %1059
+  br i1 %1071, label %1072, label %1061
 1072:
-  %1073 = phi i64 [ %1080, %1072 ], [ 0, %1063 ]
-  %1074 = shl nsw i64 %1073, 3
-  %1075 = add nsw i64 %1074, %1068
-  %1076 = add nsw i64 %1074, %1069
-  %1077 = inttoptr i64 %1075 to ptr
-  %1078 = load <4 x i64>, ptr %1077, align 8
-  %1079 = inttoptr i64 %1076 to ptr
-  store <4 x i64> %1078, ptr %1079, align 8
-  %1080 = add nuw nsw i64 %1073, 4
-  %1081 = add nuw nsw i64 %1073, 8
-  %1082 = icmp sgt i64 %1081, %1070
-  br i1 %1082, label %1083, label %1072
-1083:
-  %1084 = phi i64 [ 0, %1063 ], [ %1080, %1072 ]
-  %1085 = and i64 %1070, 2
-  %1086 = icmp eq i64 %1085, 0
-  br i1 %1086, label %1095, label %1087
-1087:
-  %1088 = shl nsw i64 %1084, 3
-  %1089 = add nsw i64 %1088, %1068
-  %1090 = add nsw i64 %1088, %1069
-  %1091 = inttoptr i64 %1089 to ptr
-  %1092 = load <2 x i64>, ptr %1091, align 8
-  %1093 = inttoptr i64 %1090 to ptr
-  store <2 x i64> %1092, ptr %1093, align 8
-  %1094 = add nsw i64 %1084, 2
+  %1073 = phi i64 [ 0, %1052 ], [ %1062, %1061 ]
+  %1074 = and i64 %1059, 2
+  %1075 = icmp eq i64 %1074, 0
+  br i1 %1075, label %1084, label %1076
+1076:
+  %1077 = shl nsw i64 %1073, 3
+  %1078 = add nsw i64 %1077, %1057
+  %1079 = add nsw i64 %1077, %1058
+  %1080 = inttoptr i64 %1078 to ptr
+  %1081 = load <2 x i64>, ptr %1080, align 8
+  %1082 = inttoptr i64 %1079 to ptr
+  store <2 x i64> %1081, ptr %1082, align 8
+  %1083 = or disjoint i64 %1073, 2
+  br label %1084
+1084:
+  %1085 = phi i64 [ %1083, %1076 ], [ %1073, %1072 ]
+  %1086 = and i64 %1059, 1
+  %1087 = icmp eq i64 %1086, 0
+  br i1 %1087, label %1095, label %1088
+1088:
+  %1089 = shl i64 %1085, 3
+  %1090 = add i64 %1089, %1057
+  %1091 = inttoptr i64 %1090 to ptr
+  %1092 = load i64, ptr %1091, align 8
+  %1093 = add i64 %1089, %1058
+  %1094 = inttoptr i64 %1093 to ptr
+  store i64 %1092, ptr %1094, align 8
   br label %1095
 1095:
-  %1096 = phi i64 [ %1094, %1087 ], [ %1084, %1083 ]
-  %1097 = and i64 %1070, 1
-  %1098 = icmp eq i64 %1097, 0
-  br i1 %1098, label %1106, label %1099
-1099:
-  %1100 = shl i64 %1096, 3
-  %1101 = add i64 %1100, %1068
-  %1102 = inttoptr i64 %1101 to ptr
-  %1103 = load i64, ptr %1102, align 8
-  %1104 = add i64 %1100, %1069
-  %1105 = inttoptr i64 %1104 to ptr
-  store i64 %1103, ptr %1105, align 8
-  br label %1106
-1106:
-  store i64 0, ptr %15, align 8
-  %1107 = add i64 %1067, 4354685564936845354
+  store i64 0, ptr %27, align 8
+  %1096 = add i64 %1056, 4354685564936845354
+  %1097 = lshr i64 %1096, 32
+  %1098 = xor i64 %1097, %1096
+  %1099 = mul i64 %1098, -2960836687051489901
+  %1100 = lshr i64 %1099, 32
+  %1101 = xor i64 %1100, %1099
+  %1102 = mul i64 %1101, -2960836687051489901
+  %1103 = lshr i64 %1102, 63
+  store i64 %1103, ptr %29, align 8
+  %1104 = add nsw i64 %1056, -2691343689449507777
+  %1105 = lshr i64 %1104, 32
+  %1106 = xor i64 %1105, %1104
+  %1107 = mul i64 %1106, -2960836687051489901
   %1108 = lshr i64 %1107, 32
   %1109 = xor i64 %1108, %1107
   %1110 = mul i64 %1109, -2960836687051489901
-  %1111 = lshr i64 %1110, 32
-  %1112 = xor i64 %1111, %1110
-  %1113 = mul i64 %1112, -2960836687051489901
-  %1114 = lshr i64 %1113, 63
-  store i64 %1114, ptr %17, align 8
-  %1115 = add nsw i64 %1067, -2691343689449507777
-  %1116 = lshr i64 %1115, 32
-  %1117 = xor i64 %1116, %1115
-  %1118 = mul i64 %1117, -2960836687051489901
-  %1119 = lshr i64 %1118, 32
-  %1120 = xor i64 %1119, %1118
-  %1121 = mul i64 %1120, -2960836687051489901
-  %1122 = icmp ult i64 %1121, 6148914694099828736
-  br i1 %1122, label %1123, label %1153
-1123:
-  %1124 = add i64 %1067, 8709371129873690708
-  %1125 = lshr i64 %1124, 32
-  %1126 = xor i64 %1125, %1124
-  %1127 = mul i64 %1126, -2960836687051489901
-  %1128 = lshr i64 %1127, 32
-  %1129 = xor i64 %1128, %1127
-  %1130 = mul i64 %1129, -2960836687051489901
-  %1131 = lshr i64 %1130, 32
-  %1132 = xor i64 %1131, %1130
-  %1133 = and i64 %1132, -2
-  store i64 %1133, ptr %15, align 8
-  %1134 = add i64 %1067, 1663341875487337577
-  %1135 = lshr i64 %1134, 32
-  %1136 = xor i64 %1135, %1134
-  %1137 = mul i64 %1136, -2960836687051489901
-  %1138 = lshr i64 %1137, 32
-  %1139 = xor i64 %1138, %1137
-  %1140 = mul i64 %1139, -2960836687051489901
-  %1141 = icmp sgt i64 %1140, -1
-  br i1 %1141, label %1153, label %1142
+  %1111 = icmp ult i64 %1110, 6148914694099828736
+  br i1 %1111, label %1112, label %1142
+1112:
+  %1113 = add i64 %1056, 8709371129873690708
+  %1114 = lshr i64 %1113, 32
+  %1115 = xor i64 %1114, %1113
+  %1116 = mul i64 %1115, -2960836687051489901
+  %1117 = lshr i64 %1116, 32
+  %1118 = xor i64 %1117, %1116
+  %1119 = mul i64 %1118, -2960836687051489901
+  %1120 = lshr i64 %1119, 32
+  %1121 = xor i64 %1120, %1119
+  %1122 = and i64 %1121, -2
+  store i64 %1122, ptr %27, align 8
+  %1123 = add i64 %1056, 1663341875487337577
+  %1124 = lshr i64 %1123, 32
+  %1125 = xor i64 %1124, %1123
+  %1126 = mul i64 %1125, -2960836687051489901
+  %1127 = lshr i64 %1126, 32
+  %1128 = xor i64 %1127, %1126
+  %1129 = mul i64 %1128, -2960836687051489901
+  %1130 = icmp sgt i64 %1129, -1
+  br i1 %1130, label %1142, label %1131
+1131:
+  %1132 = add nsw i64 %1056, -5382687378899015554
+  %1133 = lshr i64 %1132, 32
+  %1134 = xor i64 %1133, %1132
+  %1135 = mul i64 %1134, -2960836687051489901
+  %1136 = lshr i64 %1135, 32
+  %1137 = xor i64 %1136, %1135
+  %1138 = mul i64 %1137, -2960836687051489901
+  %1139 = lshr i64 %1138, 32
+  %1140 = xor i64 %1139, %1138
+  %1141 = and i64 %1122, %1140
+  store i64 %1141, ptr %27, align 8
+  br label %1142
 1142:
-  %1143 = add nsw i64 %1067, -5382687378899015554
-  %1144 = lshr i64 %1143, 32
-  %1145 = xor i64 %1144, %1143
-  %1146 = mul i64 %1145, -2960836687051489901
-  %1147 = lshr i64 %1146, 32
-  %1148 = xor i64 %1147, %1146
-  %1149 = mul i64 %1148, -2960836687051489901
-  %1150 = lshr i64 %1149, 32
-  %1151 = xor i64 %1150, %1149
-  %1152 = and i64 %1133, %1151
-  store i64 %1152, ptr %15, align 8
-  br label %1153
-1153:
-  %1154 = phi i64 [ %1134, %1142 ], [ %1124, %1123 ], [ %1107, %1106 ]
-  %1155 = add nsw i64 %1154, -7046029254386353131
-  store i64 %1155, ptr %16, align 8
-  %1156 = add i64 %1154, 4354685564936845354
-  %1157 = lshr i64 %1156, 32
-  %1158 = xor i64 %1157, %1156
-  %1159 = mul i64 %1158, -2960836687051489901
-  %1160 = lshr i64 %1159, 32
-  %1161 = xor i64 %1160, %1159
-  %1162 = mul i64 %1161, -2960836687051489901
-  %1163 = lshr i64 %1162, 62
-  %1164 = mul nuw nsw i64 %1163, 10
-  %1165 = load i64, ptr %14, align 8
-  %1166 = icmp slt i64 %1165, 1
-  br i1 %1166, label %1194, label %1228
-1167:
-  %1168 = add i64 %1232, 4354685564936845354
-  %1169 = lshr i64 %1168, 32
-  %1170 = xor i64 %1169, %1168
-  %1171 = mul i64 %1170, -2960836687051489901
-  %1172 = lshr i64 %1171, 32
-  %1173 = xor i64 %1172, %1171
-  %1174 = mul i64 %1173, -2960836687051489901
-  %1175 = lshr i64 %1174, 63
-  %1176 = lshr i64 %1233, 32
-  %1177 = xor i64 %1176, %1233
-  %1178 = mul i64 %1177, -2960836687051489901
-  %1179 = lshr i64 %1178, 32
-  %1180 = xor i64 %1179, %1178
-  %1181 = mul i64 %1180, -2960836687051489901
-  %1182 = lshr i64 %1181, 63
-  %1183 = add nuw nsw i64 %1175, %1182
-  %1184 = shl nuw nsw i64 %1183, 2
-  %1185 = shl nuw nsw i64 1, %1184
-  br label %1186
-1186:
-  %1187 = phi i64 [ %1185, %1167 ], [ 0, %1228 ]
-  %1188 = load i64, ptr %13, align 8
-  %1189 = add i64 %1188, %1231
-  %1190 = inttoptr i64 %1189 to ptr
-  %1191 = load i64, ptr %1190, align 8
-  %1192 = mul nsw i64 %1191, %1187
-  store i64 %1192, ptr %1190, align 8
-  %1193 = icmp eq i64 %1165, %1230
-  br i1 %1193, label %1194, label %1228
-1194:
-  %1195 = add i64 %324, 8
-  %1196 = inttoptr i64 %1195 to ptr
-  %1197 = load i64, ptr %1196, align 8
-  store i64 %1197, ptr %16, align 8
-  %1198 = load i64, ptr %10, align 8
-  %1199 = add nsw i64 %1198, -7046029254386353131
-  store i64 %1199, ptr %10, align 8
-  %1200 = add i64 %1198, 4354685564936845354
-  %1201 = lshr i64 %1200, 32
-  %1202 = xor i64 %1201, %1200
-  %1203 = mul i64 %1202, -2960836687051489901
-  %1204 = lshr i64 %1203, 32
-  %1205 = xor i64 %1204, %1203
-  %1206 = mul i64 %1205, -2960836687051489901
-  %1207 = lshr i64 %1206, 32
-  %1208 = xor i64 %1207, %1206
-  %1209 = or i64 %1208, 1024
-  %1210 = tail call i64 @llvm.cttz.i64(i64 %1209, i1 true)
-  %1211 = shl nuw nsw i64 16, %1210
-  %1212 = load i64, ptr %18, align 8
-  %1213 = load i64, ptr %9, align 8
-  %1214 = add i64 %1213, 24
-  %1215 = inttoptr i64 %1214 to ptr
-  store i64 %1212, ptr %1215, align 8
-  %1216 = load i64, ptr %19, align 8
-  %1217 = load i64, ptr %20, align 8
-  %1218 = inttoptr i64 %1217 to ptr
-  %1219 = tail call i64 %1218(i64 %21, i64 %1, i64 %1216, i64 0)
-  %1220 = load i64, ptr %22, align 8
-  %1221 = inttoptr i64 %1220 to ptr
-  %1222 = load i64, ptr %1221, align 8
-  %1223 = icmp eq i64 %1222, 0
-  %1224 = select i1 %1223, i64 %1219, i64 1
-  %1225 = icmp eq i64 %1224, 0
-  br i1 %1225, label %1226, label %1315
-1226:
-  %1227 = add nsw i64 %1211, %1212
+  %1143 = phi i64 [ %1123, %1131 ], [ %1113, %1112 ], [ %1096, %1095 ]
+  %1144 = add nsw i64 %1143, -7046029254386353131
+  store i64 %1144, ptr %28, align 8
+  %1145 = add i64 %1143, 4354685564936845354
+  %1146 = lshr i64 %1145, 32
+  %1147 = xor i64 %1146, %1145
+  %1148 = mul i64 %1147, -2960836687051489901
+  %1149 = lshr i64 %1148, 32
+  %1150 = xor i64 %1149, %1148
+  %1151 = mul i64 %1150, -2960836687051489901
+  %1152 = lshr i64 %1151, 62
+  %1153 = mul nuw nsw i64 %1152, 10
+  %1154 = load i64, ptr %26, align 8
+  %1155 = icmp slt i64 %1154, 1
+  br i1 %1155, label %1243, label %1183
+1156:
+  %1157 = add i64 %1187, 4354685564936845354
+  %1158 = lshr i64 %1157, 32
+  %1159 = xor i64 %1158, %1157
+  %1160 = mul i64 %1159, -2960836687051489901
+  %1161 = lshr i64 %1160, 32
+  %1162 = xor i64 %1161, %1160
+  %1163 = mul i64 %1162, -2960836687051489901
+  %1164 = lshr i64 %1163, 63
+  %1165 = lshr i64 %1188, 32
+  %1166 = xor i64 %1165, %1188
+  %1167 = mul i64 %1166, -2960836687051489901
+  %1168 = lshr i64 %1167, 32
+  %1169 = xor i64 %1168, %1167
+  %1170 = mul i64 %1169, -2960836687051489901
+  %1171 = lshr i64 %1170, 63
+  %1172 = add nuw nsw i64 %1164, %1171
+  %1173 = shl nuw nsw i64 %1172, 2
+  %1174 = shl nuw nsw i64 1, %1173
+  br label %1175
+1175:
+  %1176 = phi i64 [ %1174, %1156 ], [ 0, %1183 ]
+  %1177 = load i64, ptr %25, align 8
+  %1178 = add i64 %1177, %1186
+  %1179 = inttoptr i64 %1178 to ptr
+  %1180 = load i64, ptr %1179, align 8
+  %1181 = mul nsw i64 %1180, %1176
+  store i64 %1181, ptr %1179, align 8
+  %1182 = icmp eq i64 %1154, %1185
+  br i1 %1182, label %1243, label %1183
+1183:
+  %1184 = phi i64 [ %1185, %1175 ], [ 0, %1142 ]
+  %1185 = add nuw nsw i64 %1184, 1
+  %1186 = shl i64 %1184, 3
+  %1187 = load i64, ptr %28, align 8
+  %1188 = add i64 %1187, -2691343689449507777
+  store i64 %1188, ptr %28, align 8
+  %1189 = add i64 %1187, 8709371129873690708
+  %1190 = lshr i64 %1189, 32
+  %1191 = xor i64 %1190, %1189
+  %1192 = mul i64 %1191, -2960836687051489901
+  %1193 = lshr i64 %1192, 32
+  %1194 = xor i64 %1193, %1192
+  %1195 = mul i64 %1194, -2960836687051489901
+  %1196 = lshr i64 %1195, 32
+  %1197 = mul nuw nsw i64 %1196, 100
+  %1198 = lshr i64 %1197, 32
+  %1199 = icmp samesign ult i64 %1198, %1153
+  br i1 %1199, label %1175, label %1156
+1200:
+  %1201 = phi i64 [ %1209, %1200 ], [ 4, %1042 ]
+  %1202 = phi i64 [ %1201, %1200 ], [ 0, %1042 ]
+  %1203 = shl nsw i64 %1202, 3
+  %1204 = add nsw i64 %1203, %1049
+  %1205 = add nsw i64 %1203, %1050
+  %1206 = inttoptr i64 %1204 to ptr
+  %1207 = load <4 x i64>, ptr %1206, align 8
+  %1208 = inttoptr i64 %1205 to ptr
+  store <4 x i64> %1207, ptr %1208, align 8
+  %1209 = add nuw nsw i64 %1201, 4
+  %1210 = icmp sgt i64 %1209, %1045
+  br i1 %1210, label %1211, label %1200
+1211:
+  %1212 = phi i64 [ 0, %1042 ], [ %1201, %1200 ]
+  %1213 = and i64 %1045, 2
+  %1214 = icmp eq i64 %1213, 0
+  br i1 %1214, label %1223, label %1215
+1215:
+  %1216 = shl nsw i64 %1212, 3
+  %1217 = add nsw i64 %1216, %1049
+  %1218 = add nsw i64 %1216, %1050
+  %1219 = inttoptr i64 %1217 to ptr
+  %1220 = load <2 x i64>, ptr %1219, align 8
+  %1221 = inttoptr i64 %1218 to ptr
+  store <2 x i64> %1220, ptr %1221, align 8
+  %1222 = or disjoint i64 %1212, 2
+  br label %1223
+1223:
+  %1224 = phi i64 [ %1222, %1215 ], [ %1212, %1211 ]
+  %1225 = and i64 %1045, 1
+  %1226 = icmp eq i64 %1225, 0
+  br i1 %1226, label %1234, label %1227
+1227:
+  %1228 = shl i64 %1224, 3
+  %1229 = add i64 %1228, %1049
+  %1230 = inttoptr i64 %1229 to ptr
+  %1231 = load i64, ptr %1230, align 8
+  %1232 = add i64 %1228, %1050
+  %1233 = inttoptr i64 %1232 to ptr
+  store i64 %1231, ptr %1233, align 8
+  br label %1234
+1234:
+  %1235 = load i64, ptr %18, align 8
+  %1236 = load i64, ptr %19, align 8
+  %1237 = add nsw i64 %1236, 4
+  %1238 = mul nsw i64 %1237, %1044
+  %1239 = add i64 %1235, 24
+  %1240 = add i64 %1239, %1238
+  %1241 = inttoptr i64 %1240 to ptr
+  %1242 = load i64, ptr %1241, align 8
+  br label %1052
+1243:
+  %1244 = add i64 %324, 8
+  %1245 = inttoptr i64 %1244 to ptr
+  %1246 = load i64, ptr %1245, align 8
+  store i64 %1246, ptr %28, align 8
+  %1247 = load i64, ptr %10, align 8
+  %1248 = add nsw i64 %1247, -7046029254386353131
+  store i64 %1248, ptr %10, align 8
+  %1249 = add i64 %1247, 4354685564936845354
+  %1250 = lshr i64 %1249, 32
+  %1251 = xor i64 %1250, %1249
+  %1252 = mul i64 %1251, -2960836687051489901
+  %1253 = lshr i64 %1252, 32
+  %1254 = xor i64 %1253, %1252
+  %1255 = mul i64 %1254, -2960836687051489901
+  %1256 = lshr i64 %1255, 32
+  %1257 = xor i64 %1256, %1255
+  %1258 = or i64 %1257, 1024
+  %1259 = tail call i64 @llvm.cttz.i64(i64 %1258, i1 true)
+  %1260 = shl nuw nsw i64 16, %1259
+  %1261 = load i64, ptr %22, align 8
+  %1262 = load i64, ptr %9, align 8
+  %1263 = add i64 %1262, 24
+  %1264 = inttoptr i64 %1263 to ptr
+  store i64 %1261, ptr %1264, align 8
+  %1265 = load i64, ptr %21, align 8
+  %1266 = load i64, ptr %30, align 8
+  %1267 = inttoptr i64 %1266 to ptr
+  %1268 = tail call i64 %1267(i64 %31, i64 %1, i64 %1265, i64 0)
+  %1269 = load i64, ptr %32, align 8
+  %1270 = inttoptr i64 %1269 to ptr
+  %1271 = load i64, ptr %1270, align 8
+  %1272 = icmp eq i64 %1271, 0
+  %1273 = select i1 %1272, i64 %1268, i64 1
+  %1274 = icmp eq i64 %1273, 0
+  br i1 %1274, label %1275, label %1305
+1275:
+  %1276 = add nsw i64 %1260, %1261
   br label %357
-1228:
-  %1229 = phi i64 [ %1230, %1186 ], [ 0, %1153 ]
-  %1230 = add nuw nsw i64 %1229, 1
-  %1231 = shl i64 %1229, 3
-  %1232 = load i64, ptr %16, align 8
-  %1233 = add i64 %1232, -2691343689449507777
-  store i64 %1233, ptr %16, align 8
-  %1234 = add i64 %1232, 8709371129873690708
-  %1235 = lshr i64 %1234, 32
-  %1236 = xor i64 %1235, %1234
-  %1237 = mul i64 %1236, -2960836687051489901
-  %1238 = lshr i64 %1237, 32
-  %1239 = xor i64 %1238, %1237
-  %1240 = mul i64 %1239, -2960836687051489901
-  %1241 = lshr i64 %1240, 32
-  %1242 = mul nuw nsw i64 %1241, 100
-  %1243 = lshr i64 %1242, 32
-  %1244 = icmp samesign ult i64 %1243, %1164
-  br i1 %1244, label %1186, label %1167
-1245:
-  %1246 = phi i64 [ %1253, %1245 ], [ 0, %1053 ]
-  %1247 = shl nsw i64 %1246, 3
-  %1248 = add nsw i64 %1247, %1060
-  %1249 = add nsw i64 %1247, %1061
-  %1250 = inttoptr i64 %1248 to ptr
-  %1251 = load <4 x i64>, ptr %1250, align 8
-  %1252 = inttoptr i64 %1249 to ptr
-  store <4 x i64> %1251, ptr %1252, align 8
-  %1253 = add nuw nsw i64 %1246, 4
-  %1254 = add nuw nsw i64 %1246, 8
-  %1255 = icmp sgt i64 %1254, %1056
-  br i1 %1255, label %1256, label %1245
-1256:
-  %1257 = phi i64 [ 0, %1053 ], [ %1253, %1245 ]
-  %1258 = and i64 %1056, 2
-  %1259 = icmp eq i64 %1258, 0
-  br i1 %1259, label %1268, label %1260
-1260:
-  %1261 = shl nsw i64 %1257, 3
-  %1262 = add nsw i64 %1261, %1060
-  %1263 = add nsw i64 %1261, %1061
-  %1264 = inttoptr i64 %1262 to ptr
-  %1265 = load <2 x i64>, ptr %1264, align 8
-  %1266 = inttoptr i64 %1263 to ptr
-  store <2 x i64> %1265, ptr %1266, align 8
-  %1267 = add nsw i64 %1257, 2
-  br label %1268
-1268:
-  %1269 = phi i64 [ %1267, %1260 ], [ %1257, %1256 ]
-  %1270 = and i64 %1056, 1
-  %1271 = icmp eq i64 %1270, 0
-  br i1 %1271, label %1279, label %1272
-1272:
-  %1273 = shl i64 %1269, 3
-  %1274 = add i64 %1273, %1060
-  %1275 = inttoptr i64 %1274 to ptr
-  %1276 = load i64, ptr %1275, align 8
-  %1277 = add i64 %1273, %1061
-  %1278 = inttoptr i64 %1277 to ptr
-  store i64 %1276, ptr %1278, align 8
-  br label %1279
-1279:
-  %1280 = load i64, ptr %36, align 8
-  %1281 = load i64, ptr %37, align 8
-  %1282 = add nsw i64 %1281, 4
-  %1283 = mul nsw i64 %1282, %1055
-  %1284 = add i64 %1280, 24
-  %1285 = add i64 %1284, %1283
-  %1286 = inttoptr i64 %1285 to ptr
-  %1287 = load i64, ptr %1286, align 8
-  br label %1063
-1288:
-  %1289 = load i64, ptr %18, align 8
-  %1290 = add nsw i64 %1289, 1
-  store i64 %1290, ptr %18, align 8
-  %1291 = load i64, ptr %43, align 8
-  %1292 = load i64, ptr %44, align 8
-  %1293 = add i64 %1292, %905
+1277:
+  br i1 %489, label %844, label %847
+1278:
+  %1279 = load i64, ptr %22, align 8
+  %1280 = add nsw i64 %1279, 1
+  store i64 %1280, ptr %22, align 8
+  %1281 = load i64, ptr %49, align 8
+  %1282 = load i64, ptr %50, align 8
+  %1283 = add i64 %1282, %896
+  %1284 = inttoptr i64 %1283 to ptr
+  %1285 = load i64, ptr %1284, align 8
+  %1286 = add nsw i64 %1285, 1
+  store i64 %1286, ptr %1284, align 8
+  %1287 = load i64, ptr %13, align 8
+  %1288 = add nsw i64 %1287, 1
+  store i64 %1288, ptr %13, align 8
+  %1289 = load i64, ptr %51, align 8
+  %1290 = load i64, ptr %22, align 8
+  %1291 = tail call i64 @llvm.smax.i64(i64 %1290, i64 %1289)
+  store i64 %1291, ptr %51, align 8
+  %1292 = load i64, ptr %9, align 8
+  %1293 = add i64 %1292, 24
   %1294 = inttoptr i64 %1293 to ptr
-  %1295 = load i64, ptr %1294, align 8
-  %1296 = add nsw i64 %1295, 1
-  store i64 %1296, ptr %1294, align 8
-  %1297 = load i64, ptr %45, align 8
-  %1298 = add nsw i64 %1297, 1
-  store i64 %1298, ptr %45, align 8
-  %1299 = load i64, ptr %46, align 8
-  %1300 = load i64, ptr %18, align 8
-  %1301 = tail call i64 @llvm.smax.i64(i64 %1300, i64 %1299)
-  store i64 %1301, ptr %46, align 8
-  %1302 = load i64, ptr %9, align 8
-  %1303 = add i64 %1302, 24
-  %1304 = inttoptr i64 %1303 to ptr
-  store i64 %1300, ptr %1304, align 8
-  %1305 = load i64, ptr %19, align 8
-  %1306 = load i64, ptr %20, align 8
-  %1307 = inttoptr i64 %1306 to ptr
-  %1308 = tail call i64 %1307(i64 %21, i64 %1, i64 %1305, i64 %1291)
-  %1309 = load i64, ptr %22, align 8
-  %1310 = inttoptr i64 %1309 to ptr
-  %1311 = load i64, ptr %1310, align 8
-  %1312 = icmp eq i64 %1311, 0
-  %1313 = select i1 %1312, i64 %1308, i64 1
-  %1314 = icmp eq i64 %1313, 0
-  br i1 %1314, label %357, label %1315
-1315:
-  %1316 = phi i64 [ %1224, %1194 ], [ %386, %377 ], [ %1313, %1288 ]
-  %1317 = add i64 %1316, -3
-  %1318 = icmp ult i64 %1317, 2
-  br i1 %1318, label %1319, label %1326
-1319:
-  %1320 = load i64, ptr %8, align 8
-  %1321 = icmp eq i64 %1320, 0
-  br i1 %1321, label %1326, label %1322
-1322:
-  %1323 = load i64, ptr %4, align 8
-  %1324 = add nsw i64 %1323, 1
-  store i64 %1324, ptr %4, align 8
-  %1325 = icmp slt i64 %1324, %2
-  br i1 %1325, label %52, label %1326
-1326:
-  %1327 = phi i64 [ 0, %3 ], [ %1316, %1315 ], [ %1316, %1319 ], [ 0, %1322 ]
-  ret i64 %1327
+  store i64 %1290, ptr %1294, align 8
+  %1295 = load i64, ptr %21, align 8
+  %1296 = load i64, ptr %30, align 8
+  %1297 = inttoptr i64 %1296 to ptr
+  %1298 = tail call i64 %1297(i64 %31, i64 %1, i64 %1295, i64 %1281)
+  %1299 = load i64, ptr %32, align 8
+  %1300 = inttoptr i64 %1299 to ptr
+  %1301 = load i64, ptr %1300, align 8
+  %1302 = icmp eq i64 %1301, 0
+  %1303 = select i1 %1302, i64 %1298, i64 1
+  %1304 = icmp eq i64 %1303, 0
+  br i1 %1304, label %357, label %1305
+1305:
+  %1306 = phi i64 [ %1273, %1243 ], [ %386, %377 ], [ %1303, %1278 ]
+  %1307 = add i64 %1306, -3
+  %1308 = icmp ult i64 %1307, 2
+  br i1 %1308, label %1309, label %1316
+1309:
+  %1310 = load i64, ptr %4, align 8
+  %1311 = icmp eq i64 %1310, 0
+  br i1 %1311, label %1316, label %1312
+1312:
+  %1313 = load i64, ptr %5, align 8
+  %1314 = add nsw i64 %1313, 1
+  store i64 %1314, ptr %5, align 8
+  %1315 = icmp slt i64 %1314, %2
+  br i1 %1315, label %52, label %1316
+1316:
+  %1317 = phi i64 [ 0, %3 ], [ %1306, %1309 ], [ %1306, %1305 ], [ 0, %1312 ]
+  ret i64 %1317
 }
 define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 32
@@ -1661,7 +1651,7 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %14 = getelementptr i8, ptr %0, i64 352
   %15 = shl nsw i64 %5, 3
   %16 = getelementptr i8, ptr %0, i64 376
-  %17 = icmp sgt i64 %5, 3
+  %17 = icmp slt i64 %5, 4
   %18 = and i64 %5, 2
   %19 = icmp eq i64 %18, 0
   %20 = and i64 %5, 1
@@ -1677,8 +1667,8 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %30 = getelementptr i8, ptr %0, i64 360
   br label %31
 31:
-  %32 = phi i64 [ %5, %3 ], [ %541, %538 ]
-  %33 = phi i64 [ %7, %3 ], [ %544, %538 ]
+  %32 = phi i64 [ %5, %3 ], [ %530, %527 ]
+  %33 = phi i64 [ %7, %3 ], [ %533, %527 ]
   %34 = inttoptr i64 %33 to ptr
   %35 = load i64, ptr %34, align 8
   %36 = icmp slt i64 %35, 0
@@ -1690,23 +1680,23 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %41 = mul i64 %40, %39
   %42 = add nsw i64 %38, %41
   %43 = load i64, ptr %14, align 8
-  %44 = icmp sgt i64 %32, 3
-  br i1 %44, label %45, label %56
+  %44 = icmp slt i64 %32, 4
+  br i1 %44, label %56, label %45
 45:
-  %46 = phi i64 [ %53, %45 ], [ 0, %37 ]
-  %47 = shl nsw i64 %46, 3
-  %48 = add nsw i64 %47, %42
-  %49 = add nsw i64 %47, %43
-  %50 = inttoptr i64 %48 to ptr
-  %51 = load <4 x i64>, ptr %50, align 8
-  %52 = inttoptr i64 %49 to ptr
-  store <4 x i64> %51, ptr %52, align 8
-  %53 = add nuw nsw i64 %46, 4
-  %54 = add nuw nsw i64 %46, 8
+  %46 = phi i64 [ %54, %45 ], [ 4, %37 ]
+  %47 = phi i64 [ %46, %45 ], [ 0, %37 ]
+  %48 = shl nsw i64 %47, 3
+  %49 = add nsw i64 %48, %42
+  %50 = add nsw i64 %48, %43
+  %51 = inttoptr i64 %49 to ptr
+  %52 = load <4 x i64>, ptr %51, align 8
+  %53 = inttoptr i64 %50 to ptr
+  store <4 x i64> %52, ptr %53, align 8
+  %54 = add nuw nsw i64 %46, 4
   %55 = icmp sgt i64 %54, %32
   br i1 %55, label %56, label %45
 56:
-  %57 = phi i64 [ 0, %37 ], [ %53, %45 ]
+  %57 = phi i64 [ 0, %37 ], [ %46, %45 ]
   %58 = and i64 %32, 2
   %59 = icmp eq i64 %58, 0
   br i1 %59, label %68, label %60
@@ -1718,7 +1708,7 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %65 = load <2 x i64>, ptr %64, align 8
   %66 = inttoptr i64 %63 to ptr
   store <2 x i64> %65, ptr %66, align 8
-  %67 = add nsw i64 %57, 2
+  %67 = or disjoint i64 %57, 2
   br label %68
 68:
   %69 = phi i64 [ %67, %60 ], [ %57, %56 ]
@@ -1742,10 +1732,10 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %84 = add i64 %83, 32
   %85 = add i64 %84, %80
   %86 = load i64, ptr %14, align 8
-  %87 = icmp sgt i64 %32, 3
-  br i1 %87, label %244, label %255
+  %87 = icmp slt i64 %32, 4
+  br i1 %87, label %247, label %236
 88:
-  %89 = phi i64 [ %286, %278 ], [ 0, %68 ], [ 0, %72 ]
+  %89 = phi i64 [ %278, %270 ], [ 0, %68 ], [ 0, %72 ]
   store i64 %89, ptr %16, align 8
   %90 = add i64 %33, 16
   %91 = inttoptr i64 %90 to ptr
@@ -1753,23 +1743,23 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %93 = load i64, ptr %8, align 8
   %94 = load i64, ptr %9, align 8
   %95 = load i64, ptr %10, align 8
-  %96 = icmp sgt i64 %95, 3
-  br i1 %96, label %97, label %108
+  %96 = icmp slt i64 %95, 4
+  br i1 %96, label %108, label %97
 97:
-  %98 = phi i64 [ %105, %97 ], [ 0, %88 ]
-  %99 = shl nsw i64 %98, 3
-  %100 = add nsw i64 %99, %93
-  %101 = add nsw i64 %99, %94
-  %102 = inttoptr i64 %100 to ptr
-  %103 = load <4 x i64>, ptr %102, align 8
-  %104 = inttoptr i64 %101 to ptr
-  store <4 x i64> %103, ptr %104, align 8
-  %105 = add nuw nsw i64 %98, 4
-  %106 = add nuw nsw i64 %98, 8
+  %98 = phi i64 [ %106, %97 ], [ 4, %88 ]
+  %99 = phi i64 [ %98, %97 ], [ 0, %88 ]
+  %100 = shl nsw i64 %99, 3
+  %101 = add nsw i64 %100, %93
+  %102 = add nsw i64 %100, %94
+  %103 = inttoptr i64 %101 to ptr
+  %104 = load <4 x i64>, ptr %103, align 8
+  %105 = inttoptr i64 %102 to ptr
+  store <4 x i64> %104, ptr %105, align 8
+  %106 = add nuw nsw i64 %98, 4
   %107 = icmp sgt i64 %106, %95
   br i1 %107, label %108, label %97
 108:
-  %109 = phi i64 [ 0, %88 ], [ %105, %97 ]
+  %109 = phi i64 [ 0, %88 ], [ %98, %97 ]
   %110 = and i64 %95, 2
   %111 = icmp eq i64 %110, 0
   br i1 %111, label %120, label %112
@@ -1781,7 +1771,7 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %117 = load <2 x i64>, ptr %116, align 8
   %118 = inttoptr i64 %115 to ptr
   store <2 x i64> %117, ptr %118, align 8
-  %119 = add nsw i64 %109, 2
+  %119 = or disjoint i64 %109, 2
   br label %120
 120:
   %121 = phi i64 [ %119, %112 ], [ %109, %108 ]
@@ -1866,9 +1856,9 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %189 = mul nuw nsw i64 %188, 10
   %190 = load i64, ptr %10, align 8
   %191 = icmp slt i64 %190, 1
-  br i1 %191, label %219, label %227
+  br i1 %191, label %279, label %219
 192:
-  %193 = add i64 %231, 4354685564936845354
+  %193 = add i64 %223, 4354685564936845354
   %194 = lshr i64 %193, 32
   %195 = xor i64 %194, %193
   %196 = mul i64 %195, -2960836687051489901
@@ -1876,8 +1866,8 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %198 = xor i64 %197, %196
   %199 = mul i64 %198, -2960836687051489901
   %200 = lshr i64 %199, 63
-  %201 = lshr i64 %232, 32
-  %202 = xor i64 %201, %232
+  %201 = lshr i64 %224, 32
+  %202 = xor i64 %201, %224
   %203 = mul i64 %202, -2960836687051489901
   %204 = lshr i64 %203, 32
   %205 = xor i64 %204, %203
@@ -1888,96 +1878,96 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %210 = shl nuw nsw i64 1, %209
   br label %211
 211:
-  %212 = phi i64 [ %210, %192 ], [ 0, %227 ]
+  %212 = phi i64 [ %210, %192 ], [ 0, %219 ]
   %213 = load i64, ptr %9, align 8
-  %214 = add i64 %213, %230
+  %214 = add i64 %213, %222
   %215 = inttoptr i64 %214 to ptr
   %216 = load i64, ptr %215, align 8
   %217 = mul nsw i64 %216, %212
   store i64 %217, ptr %215, align 8
-  %218 = icmp eq i64 %190, %229
-  br i1 %218, label %219, label %227
+  %218 = icmp eq i64 %190, %221
+  br i1 %218, label %279, label %219
 219:
-  %220 = add i64 %33, 8
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load i64, ptr %221, align 8
-  store i64 %222, ptr %12, align 8
-  %223 = load i64, ptr %14, align 8
-  %224 = load i64, ptr %16, align 8
-  %225 = mul nsw i64 %224, %15
-  %226 = add nsw i64 %225, %2
-  br i1 %17, label %498, label %509
-227:
-  %228 = phi i64 [ %229, %211 ], [ 0, %178 ]
-  %229 = add nuw nsw i64 %228, 1
-  %230 = shl i64 %228, 3
-  %231 = load i64, ptr %12, align 8
-  %232 = add i64 %231, -2691343689449507777
-  store i64 %232, ptr %12, align 8
-  %233 = add i64 %231, 8709371129873690708
+  %220 = phi i64 [ %221, %211 ], [ 0, %178 ]
+  %221 = add nuw nsw i64 %220, 1
+  %222 = shl i64 %220, 3
+  %223 = load i64, ptr %12, align 8
+  %224 = add i64 %223, -2691343689449507777
+  store i64 %224, ptr %12, align 8
+  %225 = add i64 %223, 8709371129873690708
+  %226 = lshr i64 %225, 32
+  %227 = xor i64 %226, %225
+  %228 = mul i64 %227, -2960836687051489901
+  %229 = lshr i64 %228, 32
+  %230 = xor i64 %229, %228
+  %231 = mul i64 %230, -2960836687051489901
+  %232 = lshr i64 %231, 32
+  %233 = mul nuw nsw i64 %232, 100
   %234 = lshr i64 %233, 32
-  %235 = xor i64 %234, %233
-  %236 = mul i64 %235, -2960836687051489901
-  %237 = lshr i64 %236, 32
-  %238 = xor i64 %237, %236
-  %239 = mul i64 %238, -2960836687051489901
-  %240 = lshr i64 %239, 32
-  %241 = mul nuw nsw i64 %240, 100
-  %242 = lshr i64 %241, 32
-  %243 = icmp samesign ult i64 %242, %189
-  br i1 %243, label %211, label %192
-244:
-  %245 = phi i64 [ %252, %244 ], [ 0, %79 ]
-  %246 = shl nsw i64 %245, 3
-  %247 = add nsw i64 %246, %85
-  %248 = add nsw i64 %246, %86
-  %249 = inttoptr i64 %247 to ptr
-  %250 = load <4 x i64>, ptr %249, align 8
-  %251 = inttoptr i64 %248 to ptr
-  store <4 x i64> %250, ptr %251, align 8
-  %252 = add nuw nsw i64 %245, 4
-  %253 = add nuw nsw i64 %245, 8
-  %254 = icmp sgt i64 %253, %32
-  br i1 %254, label %255, label %244
-255:
-  %256 = phi i64 [ 0, %79 ], [ %252, %244 ]
-  %257 = and i64 %32, 2
-  %258 = icmp eq i64 %257, 0
-  br i1 %258, label %267, label %259
+  %235 = icmp samesign ult i64 %234, %189
+  br i1 %235, label %211, label %192
+236:
+  %237 = phi i64 [ %245, %236 ], [ 4, %79 ]
+  %238 = phi i64 [ %237, %236 ], [ 0, %79 ]
+  %239 = shl nsw i64 %238, 3
+  %240 = add nsw i64 %239, %85
+  %241 = add nsw i64 %239, %86
+  %242 = inttoptr i64 %240 to ptr
+  %243 = load <4 x i64>, ptr %242, align 8
+  %244 = inttoptr i64 %241 to ptr
+  store <4 x i64> %243, ptr %244, align 8
+  %245 = add nuw nsw i64 %237, 4
+  %246 = icmp sgt i64 %245, %32
+  br i1 %246, label %247, label %236
+247:
+  %248 = phi i64 [ 0, %79 ], [ %237, %236 ]
+  %249 = and i64 %32, 2
+  %250 = icmp eq i64 %249, 0
+  br i1 %250, label %259, label %251
+251:
+  %252 = shl nsw i64 %248, 3
+  %253 = add nsw i64 %252, %85
+  %254 = add nsw i64 %252, %86
+  %255 = inttoptr i64 %253 to ptr
+  %256 = load <2 x i64>, ptr %255, align 8
+  %257 = inttoptr i64 %254 to ptr
+  store <2 x i64> %256, ptr %257, align 8
+  %258 = or disjoint i64 %248, 2
+  br label %259
 259:
-  %260 = shl nsw i64 %256, 3
-  %261 = add nsw i64 %260, %85
-  %262 = add nsw i64 %260, %86
-  %263 = inttoptr i64 %261 to ptr
-  %264 = load <2 x i64>, ptr %263, align 8
-  %265 = inttoptr i64 %262 to ptr
-  store <2 x i64> %264, ptr %265, align 8
-  %266 = add nsw i64 %256, 2
-  br label %267
-267:
-  %268 = phi i64 [ %266, %259 ], [ %256, %255 ]
-  %269 = and i64 %32, 1
-  %270 = icmp eq i64 %269, 0
-  br i1 %270, label %278, label %271
-271:
-  %272 = shl i64 %268, 3
-  %273 = add i64 %272, %85
-  %274 = inttoptr i64 %273 to ptr
-  %275 = load i64, ptr %274, align 8
-  %276 = add i64 %272, %86
+  %260 = phi i64 [ %258, %251 ], [ %248, %247 ]
+  %261 = and i64 %32, 1
+  %262 = icmp eq i64 %261, 0
+  br i1 %262, label %270, label %263
+263:
+  %264 = shl i64 %260, 3
+  %265 = add i64 %264, %85
+  %266 = inttoptr i64 %265 to ptr
+  %267 = load i64, ptr %266, align 8
+  %268 = add i64 %264, %86
+  %269 = inttoptr i64 %268 to ptr
+  store i64 %267, ptr %269, align 8
+  br label %270
+270:
+  %271 = load i64, ptr %22, align 8
+  %272 = load i64, ptr %4, align 8
+  %273 = add nsw i64 %272, 4
+  %274 = mul nsw i64 %273, %81
+  %275 = add i64 %271, 24
+  %276 = add i64 %275, %274
   %277 = inttoptr i64 %276 to ptr
-  store i64 %275, ptr %277, align 8
-  br label %278
-278:
-  %279 = load i64, ptr %22, align 8
-  %280 = load i64, ptr %4, align 8
-  %281 = add nsw i64 %280, 4
-  %282 = mul nsw i64 %281, %81
-  %283 = add i64 %279, 24
-  %284 = add i64 %283, %282
-  %285 = inttoptr i64 %284 to ptr
-  %286 = load i64, ptr %285, align 8
+  %278 = load i64, ptr %277, align 8
   br label %88
+279:
+  %280 = add i64 %33, 8
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load i64, ptr %281, align 8
+  store i64 %282, ptr %12, align 8
+  %283 = load i64, ptr %14, align 8
+  %284 = load i64, ptr %16, align 8
+  %285 = mul nsw i64 %284, %15
+  %286 = add nsw i64 %285, %2
+  br i1 %17, label %498, label %487
 287:
   %288 = load i64, ptr %14, align 8
   %289 = load i64, ptr %0, align 8
@@ -1989,11 +1979,11 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   %295 = icmp eq i64 %294, 0
   %296 = select i1 %295, i64 %291, i64 1
   %297 = icmp eq i64 %296, 0
-  br i1 %297, label %298, label %545
+  br i1 %297, label %298, label %534
 298:
   %299 = load i64, ptr %10, align 8
   %300 = icmp slt i64 %299, 1
-  br i1 %300, label %545, label %301
+  br i1 %300, label %534, label %301
 301:
   %302 = load i64, ptr %26, align 8
   %303 = load i64, ptr %9, align 8
@@ -2019,271 +2009,260 @@ define i64 @retrace(ptr %0, i64 %1, i64 %2) nounwind {
   br i1 %321, label %322, label %306
 322:
   %323 = icmp eq i64 %320, 0
-  br i1 %323, label %545, label %438
+  br i1 %323, label %534, label %427
 324:
-  %325 = phi i64 [ %339, %324 ], [ 0, %438 ]
-  %326 = phi i64 [ %340, %324 ], [ 0, %438 ]
-  %327 = phi i64 [ %338, %324 ], [ %452, %438 ]
-  %328 = shl i64 %326, 3
-  %329 = add i64 %328, %453
-  %330 = inttoptr i64 %329 to ptr
-  %331 = load i64, ptr %330, align 8
-  %332 = add i64 %328, %456
-  %333 = inttoptr i64 %332 to ptr
-  %334 = load i64, ptr %333, align 8
-  %335 = tail call i64 @llvm.smin.i64(i64 %331, i64 1)
-  %336 = select i1 %460, i64 %335, i64 %331
-  %337 = mul nsw i64 %336, %334
-  %338 = sub nsw i64 %327, %337
-  %339 = add nsw i64 %331, %325
-  %340 = add nuw nsw i64 %326, 1
-  %341 = shl i64 %340, 3
-  %342 = add i64 %341, %453
-  %343 = inttoptr i64 %342 to ptr
-  %344 = load i64, ptr %343, align 8
-  %345 = add i64 %341, %456
-  %346 = inttoptr i64 %345 to ptr
-  %347 = load i64, ptr %346, align 8
-  %348 = tail call i64 @llvm.smin.i64(i64 %344, i64 1)
-  %349 = select i1 %460, i64 %348, i64 %344
-  %350 = mul nsw i64 %349, %347
-  %351 = icmp slt i64 %338, %350
-  br i1 %351, label %352, label %324
-352:
-  %353 = phi i64 [ 0, %438 ], [ %339, %324 ]
-  %354 = phi i64 [ 0, %438 ], [ %341, %324 ]
-  %355 = add i64 %354, %453
-  %356 = inttoptr i64 %355 to ptr
-  %357 = load i64, ptr %356, align 8
-  store i64 %443, ptr %12, align 8
-  %358 = add nsw i64 %441, -2691343689449507777
-  %359 = lshr i64 %358, 32
-  %360 = xor i64 %359, %358
-  %361 = mul i64 %360, -2960836687051489901
-  %362 = lshr i64 %361, 32
-  %363 = xor i64 %362, %361
-  %364 = mul i64 %363, -2960836687051489901
-  %365 = lshr i64 %364, 32
-  %366 = mul i64 %357, %365
-  %367 = lshr i64 %366, 32
-  %368 = add nsw i64 %367, %353
-  %369 = load i64, ptr %27, align 8
-  %370 = load i64, ptr %4, align 8
-  %371 = shl nsw i64 %370, 3
-  %372 = load i64, ptr %28, align 8
-  %373 = shl i64 %368, 3
-  %374 = add i64 %372, %373
-  %375 = inttoptr i64 %374 to ptr
-  %376 = load i64, ptr %375, align 8
-  %377 = mul nsw i64 %371, %376
-  %378 = add nsw i64 %377, %369
-  %379 = load i64, ptr %11, align 8
-  %380 = icmp eq i64 %379, 0
-  br i1 %380, label %393, label %381
-381:
-  %382 = load i64, ptr %14, align 8
-  %383 = load i64, ptr %29, align 8
-  %384 = inttoptr i64 %383 to ptr
-  %385 = tail call i64 %384(i64 %24, i64 %1, i64 %382, i64 %378)
-  %386 = load i64, ptr %11, align 8
-  %387 = and i64 %386, %385
-  %388 = icmp ne i64 %387, 0
-  %389 = icmp samesign ugt i64 %439, 1
-  %390 = select i1 %388, i1 %389, i1 false
-  br i1 %390, label %438, label %391
-391:
-  %392 = load i64, ptr %4, align 8
-  br label %393
-393:
-  %394 = phi i64 [ %392, %391 ], [ %370, %352 ]
-  %395 = load i64, ptr %30, align 8
-  %396 = load i64, ptr %14, align 8
-  store i64 %395, ptr %14, align 8
-  store i64 %396, ptr %30, align 8
-  %397 = icmp sgt i64 %394, 3
-  br i1 %397, label %398, label %409
+  %325 = phi i64 [ %342, %324 ], [ %452, %427 ]
+  %326 = phi i64 [ %336, %324 ], [ %447, %427 ]
+  %327 = phi i64 [ %330, %324 ], [ %441, %427 ]
+  %328 = phi i64 [ %332, %324 ], [ 0, %427 ]
+  %329 = phi i64 [ %331, %324 ], [ 0, %427 ]
+  %330 = sub nsw i64 %327, %325
+  %331 = add nsw i64 %329, %326
+  %332 = add nuw nsw i64 %328, 1
+  %333 = shl i64 %332, 3
+  %334 = add i64 %333, %442
+  %335 = inttoptr i64 %334 to ptr
+  %336 = load i64, ptr %335, align 8
+  %337 = add i64 %333, %443
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = tail call i64 @llvm.smin.i64(i64 %336, i64 1)
+  %341 = select i1 %445, i64 %340, i64 %336
+  %342 = mul nsw i64 %341, %339
+  %343 = icmp slt i64 %330, %342
+  br i1 %343, label %344, label %324
+344:
+  %345 = phi i64 [ 0, %427 ], [ %331, %324 ]
+  %346 = phi i64 [ %447, %427 ], [ %336, %324 ]
+  store i64 %432, ptr %12, align 8
+  %347 = add i64 %430, -2691343689449507777
+  %348 = lshr i64 %347, 32
+  %349 = xor i64 %348, %347
+  %350 = mul i64 %349, -2960836687051489901
+  %351 = lshr i64 %350, 32
+  %352 = xor i64 %351, %350
+  %353 = mul i64 %352, -2960836687051489901
+  %354 = lshr i64 %353, 32
+  %355 = mul i64 %346, %354
+  %356 = lshr i64 %355, 32
+  %357 = add nsw i64 %356, %345
+  %358 = load i64, ptr %27, align 8
+  %359 = load i64, ptr %4, align 8
+  %360 = shl nsw i64 %359, 3
+  %361 = load i64, ptr %28, align 8
+  %362 = shl i64 %357, 3
+  %363 = add i64 %361, %362
+  %364 = inttoptr i64 %363 to ptr
+  %365 = load i64, ptr %364, align 8
+  %366 = mul nsw i64 %360, %365
+  %367 = add nsw i64 %366, %358
+  %368 = load i64, ptr %11, align 8
+  %369 = icmp eq i64 %368, 0
+  br i1 %369, label %382, label %370
+370:
+  %371 = load i64, ptr %14, align 8
+  %372 = load i64, ptr %29, align 8
+  %373 = inttoptr i64 %372 to ptr
+  %374 = tail call i64 %373(i64 %24, i64 %1, i64 %371, i64 %367)
+  %375 = load i64, ptr %11, align 8
+  %376 = and i64 %375, %374
+  %377 = icmp ne i64 %376, 0
+  %378 = icmp samesign ugt i64 %428, 1
+  %379 = select i1 %377, i1 %378, i1 false
+  br i1 %379, label %427, label %380
+380:
+  %381 = load i64, ptr %4, align 8
+  br label %382
+382:
+  %383 = phi i64 [ %381, %380 ], [ %359, %344 ]
+  %384 = load i64, ptr %30, align 8
+  %385 = load i64, ptr %14, align 8
+  store i64 %384, ptr %14, align 8
+  store i64 %385, ptr %30, align 8
+  %386 = icmp slt i64 %383, 4
+  br i1 %386, label %398, label %387
+387:
+  %388 = phi i64 [ %396, %387 ], [ 4, %382 ]
+  %389 = phi i64 [ %388, %387 ], [ 0, %382 ]
+  %390 = shl nsw i64 %389, 3
+  %391 = add nsw i64 %390, %367
+  %392 = add nsw i64 %390, %384
+  %393 = inttoptr i64 %391 to ptr
+  %394 = load <4 x i64>, ptr %393, align 8
+  %395 = inttoptr i64 %392 to ptr
+  store <4 x i64> %394, ptr %395, align 8
+  %396 = add nuw nsw i64 %388, 4
+  %397 = icmp sgt i64 %396, %383
+  br i1 %397, label %398, label %387
 398:
-  %399 = phi i64 [ %406, %398 ], [ 0, %393 ]
-  %400 = shl nsw i64 %399, 3
-  %401 = add nsw i64 %400, %378
-  %402 = add nsw i64 %400, %395
-  %403 = inttoptr i64 %401 to ptr
-  %404 = load <4 x i64>, ptr %403, align 8
-  %405 = inttoptr i64 %402 to ptr
-  store <4 x i64> %404, ptr %405, align 8
-  %406 = add nuw nsw i64 %399, 4
-  %407 = add nuw nsw i64 %399, 8
-  %408 = icmp sgt i64 %407, %394
-  br i1 %408, label %409, label %398
-409:
-  %410 = phi i64 [ 0, %393 ], [ %406, %398 ]
-  %411 = and i64 %394, 2
-  %412 = icmp eq i64 %411, 0
-  br i1 %412, label %421, label %413
-413:
-  %414 = shl nsw i64 %410, 3
-  %415 = add nsw i64 %414, %378
-  %416 = add nsw i64 %414, %395
-  %417 = inttoptr i64 %415 to ptr
-  %418 = load <2 x i64>, ptr %417, align 8
-  %419 = inttoptr i64 %416 to ptr
-  store <2 x i64> %418, ptr %419, align 8
-  %420 = add nsw i64 %410, 2
+  %399 = phi i64 [ 0, %382 ], [ %388, %387 ]
+  %400 = and i64 %383, 2
+  %401 = icmp eq i64 %400, 0
+  br i1 %401, label %410, label %402
+402:
+  %403 = shl nsw i64 %399, 3
+  %404 = add nsw i64 %403, %367
+  %405 = add nsw i64 %403, %384
+  %406 = inttoptr i64 %404 to ptr
+  %407 = load <2 x i64>, ptr %406, align 8
+  %408 = inttoptr i64 %405 to ptr
+  store <2 x i64> %407, ptr %408, align 8
+  %409 = or disjoint i64 %399, 2
+  br label %410
+410:
+  %411 = phi i64 [ %409, %402 ], [ %399, %398 ]
+  %412 = and i64 %383, 1
+  %413 = icmp eq i64 %412, 0
+  br i1 %413, label %421, label %414
+414:
+  %415 = shl i64 %411, 3
+  %416 = add i64 %415, %367
+  %417 = inttoptr i64 %416 to ptr
+  %418 = load i64, ptr %417, align 8
+  %419 = add i64 %415, %384
+  %420 = inttoptr i64 %419 to ptr
+  store i64 %418, ptr %420, align 8
   br label %421
 421:
-  %422 = phi i64 [ %420, %413 ], [ %410, %409 ]
-  %423 = and i64 %394, 1
-  %424 = icmp eq i64 %423, 0
-  br i1 %424, label %432, label %425
-425:
-  %426 = shl i64 %422, 3
-  %427 = add i64 %426, %378
-  %428 = inttoptr i64 %427 to ptr
-  %429 = load i64, ptr %428, align 8
-  %430 = add i64 %426, %395
-  %431 = inttoptr i64 %430 to ptr
-  store i64 %429, ptr %431, align 8
-  br label %432
-432:
-  %433 = load i64, ptr %16, align 8
-  %434 = add nsw i64 %433, 1
-  store i64 %434, ptr %16, align 8
-  %435 = load i64, ptr %14, align 8
-  %436 = mul nsw i64 %434, %15
-  %437 = add nsw i64 %436, %2
-  br i1 %17, label %465, label %476
-438:
-  %439 = phi i64 [ %440, %381 ], [ 8, %322 ]
-  %440 = add nsw i64 %439, -1
-  %441 = load i64, ptr %12, align 8
-  %442 = add nsw i64 %441, -7046029254386353131
-  store i64 %442, ptr %12, align 8
-  %443 = add i64 %441, 4354685564936845354
-  %444 = lshr i64 %443, 32
-  %445 = xor i64 %444, %443
-  %446 = mul i64 %445, -2960836687051489901
-  %447 = lshr i64 %446, 32
-  %448 = xor i64 %447, %446
-  %449 = mul i64 %448, -2960836687051489901
-  %450 = lshr i64 %449, 32
-  %451 = xor i64 %450, %449
-  %452 = urem i64 %451, %320
-  %453 = load i64, ptr %26, align 8
-  %454 = inttoptr i64 %453 to ptr
-  %455 = load i64, ptr %454, align 8
-  %456 = load i64, ptr %9, align 8
-  %457 = inttoptr i64 %456 to ptr
-  %458 = load i64, ptr %457, align 8
-  %459 = load i64, ptr %13, align 8
-  %460 = icmp eq i64 %459, 0
-  %461 = tail call i64 @llvm.smin.i64(i64 %455, i64 1)
-  %462 = select i1 %460, i64 %461, i64 %455
-  %463 = mul nsw i64 %462, %458
-  %464 = icmp slt i64 %452, %463
-  br i1 %464, label %352, label %324
+  %422 = load i64, ptr %16, align 8
+  %423 = add nsw i64 %422, 1
+  store i64 %423, ptr %16, align 8
+  %424 = load i64, ptr %14, align 8
+  %425 = mul nsw i64 %423, %15
+  %426 = add nsw i64 %425, %2
+  br i1 %17, label %465, label %454
+427:
+  %428 = phi i64 [ %429, %370 ], [ 8, %322 ]
+  %429 = add nsw i64 %428, -1
+  %430 = load i64, ptr %12, align 8
+  %431 = add nsw i64 %430, -7046029254386353131
+  store i64 %431, ptr %12, align 8
+  %432 = add i64 %430, 4354685564936845354
+  %433 = lshr i64 %432, 32
+  %434 = xor i64 %433, %432
+  %435 = mul i64 %434, -2960836687051489901
+  %436 = lshr i64 %435, 32
+  %437 = xor i64 %436, %435
+  %438 = mul i64 %437, -2960836687051489901
+  %439 = lshr i64 %438, 32
+  %440 = xor i64 %439, %438
+  %441 = urem i64 %440, %320
+  %442 = load i64, ptr %26, align 8
+  %443 = load i64, ptr %9, align 8
+  %444 = load i64, ptr %13, align 8
+  %445 = icmp eq i64 %444, 0
+  %446 = inttoptr i64 %442 to ptr
+  %447 = load i64, ptr %446, align 8
+  %448 = inttoptr i64 %443 to ptr
+  %449 = load i64, ptr %448, align 8
+  %450 = tail call i64 @llvm.smin.i64(i64 %447, i64 1)
+  %451 = select i1 %445, i64 %450, i64 %447
+  %452 = mul nsw i64 %451, %449
+  %453 = icmp slt i64 %441, %452
+  br i1 %453, label %344, label %324
+454:
+  %455 = phi i64 [ %463, %454 ], [ 4, %421 ]
+  %456 = phi i64 [ %455, %454 ], [ 0, %421 ]
+  %457 = shl nsw i64 %456, 3
+  %458 = add nsw i64 %457, %424
+  %459 = add nsw i64 %457, %426
+  %460 = inttoptr i64 %458 to ptr
+  %461 = load <4 x i64>, ptr %460, align 8
+  %462 = inttoptr i64 %459 to ptr
+  store <4 x i64> %461, ptr %462, align 8
+  %463 = add nuw nsw i64 %455, 4
+  %464 = icmp sgt i64 %463, %5
+  br i1 %464, label %465, label %454
 465:
-  %466 = phi i64 [ %473, %465 ], [ 0, %432 ]
-  %467 = shl nsw i64 %466, 3
-  %468 = add nsw i64 %467, %435
-  %469 = add nsw i64 %467, %437
-  %470 = inttoptr i64 %468 to ptr
-  %471 = load <4 x i64>, ptr %470, align 8
-  %472 = inttoptr i64 %469 to ptr
-  store <4 x i64> %471, ptr %472, align 8
-  %473 = add nuw nsw i64 %466, 4
-  %474 = add nuw nsw i64 %466, 8
-  %475 = icmp sgt i64 %474, %5
-  br i1 %475, label %476, label %465
-476:
-  %477 = phi i64 [ 0, %432 ], [ %473, %465 ]
-  br i1 %19, label %486, label %478
-478:
-  %479 = shl nsw i64 %477, 3
-  %480 = add nsw i64 %479, %435
-  %481 = add nsw i64 %479, %437
-  %482 = inttoptr i64 %480 to ptr
-  %483 = load <2 x i64>, ptr %482, align 8
-  %484 = inttoptr i64 %481 to ptr
-  store <2 x i64> %483, ptr %484, align 8
-  %485 = add nsw i64 %477, 2
-  br label %486
-486:
-  %487 = phi i64 [ %485, %478 ], [ %477, %476 ]
-  br i1 %21, label %534, label %488
-488:
-  %489 = shl i64 %487, 3
-  %490 = add i64 %489, %435
-  %491 = inttoptr i64 %490 to ptr
-  %492 = load i64, ptr %491, align 8
-  %493 = add i64 %489, %437
-  %494 = inttoptr i64 %493 to ptr
-  store i64 %492, ptr %494, align 8
-  br label %534
-495:
-  %496 = load i64, ptr %34, align 8
-  %497 = icmp slt i64 %496, 0
-  br i1 %497, label %545, label %538
+  %466 = phi i64 [ 0, %421 ], [ %455, %454 ]
+  br i1 %19, label %475, label %467
+467:
+  %468 = shl nsw i64 %466, 3
+  %469 = add nsw i64 %468, %424
+  %470 = add nsw i64 %468, %426
+  %471 = inttoptr i64 %469 to ptr
+  %472 = load <2 x i64>, ptr %471, align 8
+  %473 = inttoptr i64 %470 to ptr
+  store <2 x i64> %472, ptr %473, align 8
+  %474 = or disjoint i64 %466, 2
+  br label %475
+475:
+  %476 = phi i64 [ %474, %467 ], [ %466, %465 ]
+  br i1 %21, label %523, label %477
+477:
+  %478 = shl i64 %476, 3
+  %479 = add i64 %478, %424
+  %480 = inttoptr i64 %479 to ptr
+  %481 = load i64, ptr %480, align 8
+  %482 = add i64 %478, %426
+  %483 = inttoptr i64 %482 to ptr
+  store i64 %481, ptr %483, align 8
+  br label %523
+484:
+  %485 = load i64, ptr %34, align 8
+  %486 = icmp slt i64 %485, 0
+  br i1 %486, label %534, label %527
+487:
+  %488 = phi i64 [ %496, %487 ], [ 4, %279 ]
+  %489 = phi i64 [ %488, %487 ], [ 0, %279 ]
+  %490 = shl nsw i64 %489, 3
+  %491 = add nsw i64 %490, %283
+  %492 = add nsw i64 %490, %286
+  %493 = inttoptr i64 %491 to ptr
+  %494 = load <4 x i64>, ptr %493, align 8
+  %495 = inttoptr i64 %492 to ptr
+  store <4 x i64> %494, ptr %495, align 8
+  %496 = add nuw nsw i64 %488, 4
+  %497 = icmp sgt i64 %496, %5
+  br i1 %497, label %498, label %487
 498:
-  %499 = phi i64 [ %506, %498 ], [ 0, %219 ]
-  %500 = shl nsw i64 %499, 3
-  %501 = add nsw i64 %500, %223
-  %502 = add nsw i64 %500, %226
-  %503 = inttoptr i64 %501 to ptr
-  %504 = load <4 x i64>, ptr %503, align 8
-  %505 = inttoptr i64 %502 to ptr
-  store <4 x i64> %504, ptr %505, align 8
-  %506 = add nuw nsw i64 %499, 4
-  %507 = add nuw nsw i64 %499, 8
-  %508 = icmp sgt i64 %507, %5
-  br i1 %508, label %509, label %498
-509:
-  %510 = phi i64 [ 0, %219 ], [ %506, %498 ]
-  br i1 %19, label %519, label %511
-511:
-  %512 = shl nsw i64 %510, 3
-  %513 = add nsw i64 %512, %223
-  %514 = add nsw i64 %512, %226
-  %515 = inttoptr i64 %513 to ptr
-  %516 = load <2 x i64>, ptr %515, align 8
-  %517 = inttoptr i64 %514 to ptr
-  store <2 x i64> %516, ptr %517, align 8
-  %518 = add nsw i64 %510, 2
-  br label %519
-519:
-  %520 = phi i64 [ %518, %511 ], [ %510, %509 ]
-  br i1 %21, label %528, label %521
-521:
-  %522 = shl i64 %520, 3
-  %523 = add i64 %522, %223
-  %524 = inttoptr i64 %523 to ptr
-  %525 = load i64, ptr %524, align 8
-  %526 = add i64 %522, %226
-  %527 = inttoptr i64 %526 to ptr
-  store i64 %525, ptr %527, align 8
-  br label %528
-528:
-  %529 = load i64, ptr %16, align 8
-  %530 = add i64 %33, 24
-  %531 = inttoptr i64 %530 to ptr
-  %532 = load i64, ptr %531, align 8
-  %533 = icmp slt i64 %529, %532
-  br i1 %533, label %287, label %495
-534:
-  %535 = load i64, ptr %16, align 8
-  %536 = load i64, ptr %531, align 8
-  %537 = icmp slt i64 %535, %536
-  br i1 %537, label %287, label %495
-538:
-  %539 = load i64, ptr %22, align 8
-  %540 = shl nsw i64 %496, 3
-  %541 = load i64, ptr %4, align 8
-  %542 = add nsw i64 %541, 4
-  %543 = mul nsw i64 %540, %542
-  %544 = add nsw i64 %543, %539
+  %499 = phi i64 [ 0, %279 ], [ %488, %487 ]
+  br i1 %19, label %508, label %500
+500:
+  %501 = shl nsw i64 %499, 3
+  %502 = add nsw i64 %501, %283
+  %503 = add nsw i64 %501, %286
+  %504 = inttoptr i64 %502 to ptr
+  %505 = load <2 x i64>, ptr %504, align 8
+  %506 = inttoptr i64 %503 to ptr
+  store <2 x i64> %505, ptr %506, align 8
+  %507 = or disjoint i64 %499, 2
+  br label %508
+508:
+  %509 = phi i64 [ %507, %500 ], [ %499, %498 ]
+  br i1 %21, label %517, label %510
+510:
+  %511 = shl i64 %509, 3
+  %512 = add i64 %511, %283
+  %513 = inttoptr i64 %512 to ptr
+  %514 = load i64, ptr %513, align 8
+  %515 = add i64 %511, %286
+  %516 = inttoptr i64 %515 to ptr
+  store i64 %514, ptr %516, align 8
+  br label %517
+517:
+  %518 = add i64 %33, 24
+  %519 = inttoptr i64 %518 to ptr
+  %520 = load i64, ptr %16, align 8
+  %521 = load i64, ptr %519, align 8
+  %522 = icmp slt i64 %520, %521
+  br i1 %522, label %287, label %484
+523:
+  %524 = load i64, ptr %16, align 8
+  %525 = load i64, ptr %519, align 8
+  %526 = icmp slt i64 %524, %525
+  br i1 %526, label %287, label %484
+527:
+  %528 = load i64, ptr %22, align 8
+  %529 = shl nsw i64 %485, 3
+  %530 = load i64, ptr %4, align 8
+  %531 = add nsw i64 %530, 4
+  %532 = mul nsw i64 %529, %531
+  %533 = add nsw i64 %532, %528
   br label %31
-545:
-  %546 = phi i64 [ 8, %322 ], [ 8, %298 ], [ %296, %287 ], [ 0, %495 ]
-  ret i64 %546
+534:
+  %535 = phi i64 [ 8, %322 ], [ 8, %298 ], [ %296, %287 ], [ 0, %484 ]
+  ret i64 %535
 }
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)

@@ -1,5 +1,5 @@
-; made from 1f475f305a7198d3b4019333ec03d229164cd46b392c2d956735fd583f907293
-; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
+; made from 47d588e2e4b096d4d78015da3334214478fb52400eb1f42cf21a51ff0fe21eae
+; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
   %3 = inttoptr i64 %2 to ptr
@@ -362,9 +362,9 @@ define noundef i64 @offer(i64 %0) nounwind {
   %294 = icmp samesign ult i64 %26, 13
   br i1 %294, label %328, label %295
 295:
-  %296 = phi i64 [ %326, %295 ], [ 0, %292 ]
-  %297 = phi i64 [ %325, %295 ], [ 0, %292 ]
-  %298 = shl nsw i64 %296, 3
+  %296 = phi i64 [ %325, %295 ], [ 0, %292 ]
+  %297 = phi i64 [ %326, %295 ], [ 0, %292 ]
+  %298 = shl nsw i64 %297, 3
   %299 = add nsw i64 %298, %15
   %300 = add nsw i64 %298, %18
   %301 = inttoptr i64 %299 to ptr
@@ -391,8 +391,8 @@ define noundef i64 @offer(i64 %0) nounwind {
   %322 = bitcast <4 x i1> %321 to i4
   %323 = icmp ne i4 %322, 0
   %324 = zext i1 %323 to i64
-  %325 = or i64 %297, %324
-  %326 = add nuw nsw i64 %296, 12
+  %325 = or i64 %296, %324
+  %326 = add nuw nsw i64 %297, 12
   %327 = icmp slt i64 %326, %293
   br i1 %327, label %295, label %328
 328:
@@ -477,23 +477,23 @@ define noundef i64 @offer(i64 %0) nounwind {
   %401 = shl nsw i64 %26, 3
   %402 = mul nsw i64 %401, %392
   %403 = add nsw i64 %400, %402
-  %404 = icmp sgt i64 %26, 3
-  br i1 %404, label %405, label %416
+  %404 = icmp slt i64 %26, 4
+  br i1 %404, label %416, label %405
 405:
-  %406 = phi i64 [ %413, %405 ], [ 0, %397 ]
-  %407 = shl nsw i64 %406, 3
-  %408 = add nsw i64 %407, %18
-  %409 = add nsw i64 %407, %403
-  %410 = inttoptr i64 %408 to ptr
-  %411 = load <4 x i64>, ptr %410, align 8
-  %412 = inttoptr i64 %409 to ptr
-  store <4 x i64> %411, ptr %412, align 8
-  %413 = add nuw nsw i64 %406, 4
-  %414 = add nuw nsw i64 %406, 8
+  %406 = phi i64 [ %414, %405 ], [ 4, %397 ]
+  %407 = phi i64 [ %406, %405 ], [ 0, %397 ]
+  %408 = shl nsw i64 %407, 3
+  %409 = add nsw i64 %408, %18
+  %410 = add nsw i64 %408, %403
+  %411 = inttoptr i64 %409 to ptr
+  %412 = load <4 x i64>, ptr %411, align 8
+  %413 = inttoptr i64 %410 to ptr
+  store <4 x i64> %412, ptr %413, align 8
+  %414 = add nuw nsw i64 %406, 4
   %415 = icmp sgt i64 %414, %26
   br i1 %415, label %416, label %405
 416:
-  %417 = phi i64 [ 0, %397 ], [ %413, %405 ]
+  %417 = phi i64 [ 0, %397 ], [ %406, %405 ]
   %418 = and i64 %26, 2
   %419 = icmp eq i64 %418, 0
   br i1 %419, label %428, label %420
@@ -505,7 +505,7 @@ define noundef i64 @offer(i64 %0) nounwind {
   %425 = load <2 x i64>, ptr %424, align 8
   %426 = inttoptr i64 %423 to ptr
   store <2 x i64> %425, ptr %426, align 8
-  %427 = add nsw i64 %417, 2
+  %427 = or disjoint i64 %417, 2
   br label %428
 428:
   %429 = phi i64 [ %427, %420 ], [ %417, %416 ]
@@ -557,23 +557,23 @@ define noundef i64 @offer(i64 %0) nounwind {
   %468 = add i64 %12, 248
   %469 = inttoptr i64 %468 to ptr
   %470 = load i64, ptr %469, align 8
-  %471 = icmp sgt i64 %26, 3
-  br i1 %471, label %472, label %483
+  %471 = icmp slt i64 %26, 4
+  br i1 %471, label %483, label %472
 472:
-  %473 = phi i64 [ %480, %472 ], [ 0, %467 ]
-  %474 = shl nsw i64 %473, 3
-  %475 = add nsw i64 %474, %18
-  %476 = add nsw i64 %474, %470
-  %477 = inttoptr i64 %475 to ptr
-  %478 = load <4 x i64>, ptr %477, align 8
-  %479 = inttoptr i64 %476 to ptr
-  store <4 x i64> %478, ptr %479, align 8
-  %480 = add nuw nsw i64 %473, 4
-  %481 = add nuw nsw i64 %473, 8
+  %473 = phi i64 [ %481, %472 ], [ 4, %467 ]
+  %474 = phi i64 [ %473, %472 ], [ 0, %467 ]
+  %475 = shl nsw i64 %474, 3
+  %476 = add nsw i64 %475, %18
+  %477 = add nsw i64 %475, %470
+  %478 = inttoptr i64 %476 to ptr
+  %479 = load <4 x i64>, ptr %478, align 8
+  %480 = inttoptr i64 %477 to ptr
+  store <4 x i64> %479, ptr %480, align 8
+  %481 = add nuw nsw i64 %473, 4
   %482 = icmp sgt i64 %481, %26
   br i1 %482, label %483, label %472
 483:
-  %484 = phi i64 [ 0, %467 ], [ %480, %472 ]
+  %484 = phi i64 [ 0, %467 ], [ %473, %472 ]
   %485 = and i64 %26, 2
   %486 = icmp eq i64 %485, 0
   br i1 %486, label %495, label %487
@@ -585,7 +585,7 @@ define noundef i64 @offer(i64 %0) nounwind {
   %492 = load <2 x i64>, ptr %491, align 8
   %493 = inttoptr i64 %490 to ptr
   store <2 x i64> %492, ptr %493, align 8
-  %494 = add nsw i64 %484, 2
+  %494 = or disjoint i64 %484, 2
   br label %495
 495:
   %496 = phi i64 [ %494, %487 ], [ %484, %483 ]
@@ -825,7 +825,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2)
   %166 = icmp eq i64 %165, 0
   br i1 %166, label %169, label %167
 167:
-  %168 = phi i64 [ 3, %149 ], [ 3, %158 ], [ %189, %194 ], [ 0, %191 ]
+  %168 = phi i64 [ %189, %194 ], [ 3, %149 ], [ 3, %158 ], [ 0, %191 ]
   store i64 %168, ptr %0, align 8
   ret void
 169:
@@ -963,16 +963,16 @@ define i64 @advance(i64 %0) nounwind {
   %9 = load i64, ptr %6, align 8
   %10 = load atomic i64, ptr %8 acquire, align 8
   %11 = icmp slt i64 %9, %10
-  br i1 %11, label %12, label %562
+  br i1 %11, label %12, label %554
 12:
   %13 = add i64 %0, 184
   %14 = inttoptr i64 %13 to ptr
   %15 = inttoptr i64 %0 to ptr
-  %16 = add i64 %0, 224
+  %16 = add i64 %0, 200
   %17 = inttoptr i64 %16 to ptr
-  %18 = add i64 %0, 72
+  %18 = add i64 %0, 224
   %19 = inttoptr i64 %18 to ptr
-  %20 = add i64 %0, 200
+  %20 = add i64 %0, 72
   %21 = inttoptr i64 %20 to ptr
   %22 = add i64 %0, 32
   %23 = inttoptr i64 %22 to ptr
@@ -1026,7 +1026,7 @@ define i64 @advance(i64 %0) nounwind {
   %70 = icmp eq i64 %65, 0
   br i1 %70, label %75, label %71
 71:
-  %72 = load i64, ptr %21, align 8
+  %72 = load i64, ptr %17, align 8
   %73 = add i64 %66, 192
   %74 = inttoptr i64 %73 to ptr
   store i64 %72, ptr %74, align 8
@@ -1074,553 +1074,544 @@ define i64 @advance(i64 %0) nounwind {
   store i32 %106, ptr %109, align 4
   br label %110
 110:
-  store i64 0, ptr %17, align 8
-  %111 = load i64, ptr %19, align 8
+  store i64 0, ptr %19, align 8
+  %111 = load i64, ptr %21, align 8
   %112 = icmp sgt i64 %65, %111
-  br i1 %112, label %507, label %113
+  br i1 %112, label %503, label %113
 113:
-  br i1 %70, label %357, label %114
+  br i1 %70, label %353, label %114
 114:
   %115 = load i64, ptr %23, align 8
   %116 = load i64, ptr %25, align 8
   %117 = load i64, ptr %27, align 8
   %118 = icmp slt i64 %115, 1
-  br i1 %118, label %241, label %333
+  br i1 %118, label %237, label %329
 119:
-  %120 = icmp eq i64 %344, 0
-  br i1 %120, label %241, label %121
+  %120 = icmp eq i64 %340, 0
+  br i1 %120, label %237, label %121
 121:
   %122 = inttoptr i64 %116 to ptr
-  br label %123
+  br label %125
 123:
-  %124 = phi i64 [ %162, %239 ], [ %344, %121 ]
-  %125 = load i64, ptr %31, align 8
-  %126 = add nsw i64 %125, -7046029254386353131
-  store i64 %126, ptr %31, align 8
-  %127 = lshr i64 %126, 32
-  %128 = xor i64 %127, %126
-  %129 = mul i64 %128, -2960836687051489901
-  %130 = lshr i64 %129, 32
-  %131 = xor i64 %130, %129
-  %132 = mul i64 %131, -2960836687051489901
-  %133 = lshr i64 %132, 43
-  %134 = lshr i64 %132, 11
-  %135 = xor i64 %133, %134
-  %136 = uitofp nneg i64 %135 to double
-  %137 = fmul double %136, 0x3CA0000000000000
-  %138 = sitofp i64 %124 to double
-  %139 = fmul double %137, %138
-  %140 = fptosi double %139 to i64
-  %141 = load i64, ptr %122, align 8
-  %142 = icmp sgt i64 %141, %140
-  br i1 %142, label %157, label %143
-143:
-  %144 = phi i64 [ %150, %143 ], [ %140, %123 ]
-  %145 = phi i64 [ %151, %143 ], [ 0, %123 ]
-  %146 = shl i64 %145, 3
-  %147 = add i64 %146, %116
-  %148 = inttoptr i64 %147 to ptr
-  %149 = load i64, ptr %148, align 8
-  %150 = sub nsw i64 %144, %149
-  %151 = add nuw nsw i64 %145, 1
-  %152 = shl i64 %151, 3
-  %153 = add i64 %152, %116
-  %154 = inttoptr i64 %153 to ptr
-  %155 = load i64, ptr %154, align 8
-  %156 = icmp slt i64 %150, %155
-  br i1 %156, label %157, label %143
-157:
-  %158 = phi i64 [ 0, %123 ], [ %152, %143 ]
-  %159 = add i64 %158, %116
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load i64, ptr %160, align 8
-  %162 = sub nsw i64 %124, %161
-  store i64 0, ptr %160, align 8
+  %124 = icmp eq i64 %160, 0
+  br i1 %124, label %237, label %125
+125:
+  %126 = phi i64 [ %340, %121 ], [ %160, %123 ]
+  %127 = load i64, ptr %31, align 8
+  %128 = add nsw i64 %127, -7046029254386353131
+  store i64 %128, ptr %31, align 8
+  %129 = lshr i64 %128, 32
+  %130 = xor i64 %129, %128
+  %131 = mul i64 %130, -2960836687051489901
+  %132 = lshr i64 %131, 32
+  %133 = xor i64 %132, %131
+  %134 = mul i64 %133, -2960836687051489901
+  %135 = lshr i64 %134, 43
+  %136 = lshr i64 %134, 11
+  %137 = xor i64 %135, %136
+  %138 = uitofp nneg i64 %137 to double
+  %139 = fmul double %138, 0x3CA0000000000000
+  %140 = sitofp i64 %126 to double
+  %141 = fmul double %139, %140
+  %142 = fptosi double %141 to i64
+  %143 = load i64, ptr %122, align 8
+  %144 = icmp sgt i64 %143, %142
+  br i1 %144, label %156, label %145
+145:
+  %146 = phi i64 [ %154, %145 ], [ %143, %125 ]
+  %147 = phi i64 [ %150, %145 ], [ 0, %125 ]
+  %148 = phi i64 [ %149, %145 ], [ %142, %125 ]
+  %149 = sub nsw i64 %148, %146
+  %150 = add nuw nsw i64 %147, 1
+  %151 = shl i64 %150, 3
+  %152 = add i64 %151, %116
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = icmp slt i64 %149, %154
+  br i1 %155, label %156, label %145
+156:
+  %157 = phi i64 [ 0, %125 ], [ %151, %145 ]
+  %158 = phi ptr [ %122, %125 ], [ %153, %145 ]
+  %159 = phi i64 [ %143, %125 ], [ %154, %145 ]
+  %160 = sub nsw i64 %126, %159
+  store i64 0, ptr %158, align 8
   store i64 0, ptr %4, align 8
-  %163 = load i64, ptr %33, align 8
-  %164 = add i64 %163, %158
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = add i64 %164, 8
-  %168 = inttoptr i64 %167 to ptr
-  %169 = load i64, ptr %168, align 8
-  %170 = sub i64 %169, %166
-  %171 = load i64, ptr %31, align 8
-  %172 = add nsw i64 %171, -7046029254386353131
-  store i64 %172, ptr %31, align 8
-  %173 = lshr i64 %172, 32
-  %174 = xor i64 %173, %172
-  %175 = mul i64 %174, -2960836687051489901
-  %176 = lshr i64 %175, 32
-  %177 = xor i64 %176, %175
-  %178 = mul i64 %177, -2960836687051489901
-  %179 = lshr i64 %178, 43
-  %180 = lshr i64 %178, 11
-  %181 = xor i64 %179, %180
-  %182 = uitofp nneg i64 %181 to double
-  %183 = fmul double %182, 0x3CA0000000000000
-  %184 = sitofp i64 %170 to double
-  %185 = fmul double %183, %184
-  %186 = fptosi double %185 to i64
-  %187 = tail call i64 @llvm.smax.i64(i64 %170, i64 0)
-  %188 = add nsw i64 %170, -1
-  %189 = sitofp i64 %188 to double
-  %190 = trunc i64 %170 to i32
-  br label %191
-191:
-  %192 = phi i64 [ 0, %157 ], [ %235, %224 ]
-  %193 = phi i64 [ %186, %157 ], [ %230, %224 ]
-  %194 = phi i64 [ 0, %157 ], [ %225, %224 ]
-  %195 = icmp eq i64 %192, %187
-  br i1 %195, label %239, label %234
-196:
-  %197 = phi i64 [ %238, %237 ], [ %198, %220 ]
-  %198 = add nsw i64 %197, -7046029254386353131
-  %199 = lshr i64 %198, 32
-  %200 = xor i64 %199, %198
-  %201 = mul i64 %200, -2960836687051489901
-  %202 = lshr i64 %201, 32
-  %203 = xor i64 %202, %201
-  %204 = mul i64 %203, -2960836687051489901
-  %205 = lshr i64 %204, 43
-  %206 = lshr i64 %204, 11
-  %207 = xor i64 %205, %206
-  %208 = uitofp nneg i64 %207 to double
-  %209 = fmul double %208, 0x3CA0000000000000
-  %210 = fmul double %209, %189
-  %211 = fptosi double %210 to i64
-  %212 = add nsw i64 %211, 1
-  %213 = trunc i64 %212 to i32
-  %214 = icmp eq i32 %213, 0
-  br i1 %214, label %220, label %215
-215:
-  %216 = phi i32 [ %218, %215 ], [ %213, %196 ]
-  %217 = phi i32 [ %216, %215 ], [ %190, %196 ]
-  %218 = urem i32 %217, %216
-  %219 = icmp eq i32 %218, 0
-  br i1 %219, label %220, label %215
-220:
-  %221 = phi i32 [ %190, %196 ], [ %216, %215 ]
-  %222 = icmp eq i32 %221, 1
-  br i1 %222, label %223, label %196
-223:
-  store i64 %198, ptr %31, align 8
-  br label %224
-224:
-  %225 = phi i64 [ %194, %234 ], [ %212, %223 ]
-  %226 = add nsw i64 %225, %193
-  %227 = icmp slt i64 %226, %170
-  %228 = select i1 %227, i64 0, i64 %170
-  %229 = sub nsw i64 %225, %228
-  %230 = add nsw i64 %229, %193
-  %231 = add nsw i64 %230, %166
+  %161 = load i64, ptr %33, align 8
+  %162 = add i64 %161, %157
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i64, ptr %163, align 8
+  %165 = add i64 %162, 8
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i64, ptr %166, align 8
+  %168 = sub i64 %167, %164
+  %169 = load i64, ptr %31, align 8
+  %170 = add nsw i64 %169, -7046029254386353131
+  store i64 %170, ptr %31, align 8
+  %171 = lshr i64 %170, 32
+  %172 = xor i64 %171, %170
+  %173 = mul i64 %172, -2960836687051489901
+  %174 = lshr i64 %173, 32
+  %175 = xor i64 %174, %173
+  %176 = mul i64 %175, -2960836687051489901
+  %177 = lshr i64 %176, 43
+  %178 = lshr i64 %176, 11
+  %179 = xor i64 %177, %178
+  %180 = uitofp nneg i64 %179 to double
+  %181 = fmul double %180, 0x3CA0000000000000
+  %182 = sitofp i64 %168 to double
+  %183 = fmul double %181, %182
+  %184 = fptosi double %183 to i64
+  %185 = tail call i64 @llvm.smax.i64(i64 %168, i64 0)
+  %186 = add nsw i64 %168, -1
+  %187 = sitofp i64 %186 to double
+  %188 = trunc i64 %168 to i32
+  br label %189
+189:
+  %190 = phi i64 [ 0, %156 ], [ %233, %222 ]
+  %191 = phi i64 [ %184, %156 ], [ %228, %222 ]
+  %192 = phi i64 [ 0, %156 ], [ %223, %222 ]
+  %193 = icmp eq i64 %190, %185
+  br i1 %193, label %123, label %232
+194:
+  %195 = phi i64 [ %236, %235 ], [ %196, %213 ]
+  %196 = add nsw i64 %195, -7046029254386353131
+  %197 = lshr i64 %196, 32
+  %198 = xor i64 %197, %196
+  %199 = mul i64 %198, -2960836687051489901
+  %200 = lshr i64 %199, 32
+  %201 = xor i64 %200, %199
+  %202 = mul i64 %201, -2960836687051489901
+  %203 = lshr i64 %202, 43
+  %204 = lshr i64 %202, 11
+  %205 = xor i64 %203, %204
+  %206 = uitofp nneg i64 %205 to double
+  %207 = fmul double %206, 0x3CA0000000000000
+  %208 = fmul double %207, %187
+  %209 = fptosi double %208 to i64
+  %210 = add nsw i64 %209, 1
+  %211 = trunc i64 %210 to i32
+  %212 = icmp eq i32 %211, 0
+  br i1 %212, label %213, label %216
+213:
+  %214 = phi i32 [ %188, %194 ], [ %218, %216 ]
+  %215 = icmp eq i32 %214, 1
+  br i1 %215, label %221, label %194
+216:
+  %217 = phi i32 [ %218, %216 ], [ %188, %194 ]
+  %218 = phi i32 [ %219, %216 ], [ %211, %194 ]
+  %219 = urem i32 %217, %218
+  %220 = icmp eq i32 %219, 0
+  br i1 %220, label %213, label %216
+221:
+  store i64 %196, ptr %31, align 8
+  br label %222
+222:
+  %223 = phi i64 [ %192, %232 ], [ %210, %221 ]
+  %224 = add nsw i64 %223, %191
+  %225 = icmp slt i64 %224, %168
+  %226 = select i1 %225, i64 0, i64 %168
+  %227 = sub nsw i64 %223, %226
+  %228 = add nsw i64 %227, %191
+  %229 = add nsw i64 %228, %164
   store i64 0, ptr %4, align 8
-  call fastcc void @0(ptr %4, i64 %0, i64 %231)
-  %232 = load i64, ptr %4, align 8
-  %233 = icmp eq i64 %232, 1
-  br i1 %233, label %191, label %505
-234:
-  %235 = add nuw i64 %192, 1
-  %236 = icmp eq i64 %192, 1
-  br i1 %236, label %237, label %224
+  call fastcc void @0(ptr %4, i64 %0, i64 %229)
+  %230 = load i64, ptr %4, align 8
+  %231 = icmp eq i64 %230, 1
+  br i1 %231, label %189, label %501
+232:
+  %233 = add nuw i64 %190, 1
+  %234 = icmp eq i64 %190, 1
+  br i1 %234, label %235, label %222
+235:
+  %236 = load i64, ptr %31, align 8
+  br label %194
 237:
-  %238 = load i64, ptr %31, align 8
-  br label %196
-239:
-  %240 = icmp eq i64 %162, 0
-  br i1 %240, label %241, label %123
-241:
-  %242 = load i64, ptr %27, align 8
-  %243 = icmp sgt i64 %242, %117
-  br i1 %243, label %507, label %244
+  %238 = load i64, ptr %27, align 8
+  %239 = icmp sgt i64 %238, %117
+  br i1 %239, label %503, label %240
+240:
+  %241 = load i64, ptr %35, align 8
+  %242 = icmp eq i64 %241, 0
+  br i1 %242, label %503, label %243
+243:
+  br i1 %118, label %324, label %342
 244:
-  %245 = load i64, ptr %35, align 8
-  %246 = icmp eq i64 %245, 0
-  br i1 %246, label %507, label %247
-247:
-  br i1 %118, label %330, label %346
-248:
   store i64 0, ptr %3, align 8
-  %249 = load i64, ptr %33, align 8
-  %250 = add i64 %249, %349
+  %245 = load i64, ptr %33, align 8
+  %246 = add i64 %245, %345
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load i64, ptr %247, align 8
+  %249 = add i64 %345, 8
+  %250 = add i64 %249, %245
   %251 = inttoptr i64 %250 to ptr
   %252 = load i64, ptr %251, align 8
-  %253 = add i64 %349, 8
-  %254 = add i64 %253, %249
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i64, ptr %255, align 8
-  %257 = sub i64 %256, %252
-  %258 = load i64, ptr %31, align 8
-  %259 = add nsw i64 %258, -7046029254386353131
-  store i64 %259, ptr %31, align 8
-  %260 = lshr i64 %259, 32
-  %261 = xor i64 %260, %259
-  %262 = mul i64 %261, -2960836687051489901
-  %263 = lshr i64 %262, 32
-  %264 = xor i64 %263, %262
-  %265 = mul i64 %264, -2960836687051489901
-  %266 = lshr i64 %265, 43
-  %267 = lshr i64 %265, 11
-  %268 = xor i64 %266, %267
-  %269 = uitofp nneg i64 %268 to double
-  %270 = fmul double %269, 0x3CA0000000000000
-  %271 = sitofp i64 %257 to double
-  %272 = fmul double %270, %271
-  %273 = fptosi double %272 to i64
-  %274 = tail call i64 @llvm.smax.i64(i64 %257, i64 0)
-  %275 = add nsw i64 %257, -1
-  %276 = sitofp i64 %275 to double
-  %277 = trunc i64 %257 to i32
-  br label %278
-278:
-  %279 = phi i64 [ 0, %248 ], [ %322, %311 ]
-  %280 = phi i64 [ 0, %248 ], [ %312, %311 ]
-  %281 = phi i64 [ %273, %248 ], [ %317, %311 ]
-  %282 = icmp eq i64 %279, %274
-  br i1 %282, label %326, label %321
-283:
-  %284 = phi i64 [ %325, %324 ], [ %285, %307 ]
-  %285 = add nsw i64 %284, -7046029254386353131
-  %286 = lshr i64 %285, 32
-  %287 = xor i64 %286, %285
-  %288 = mul i64 %287, -2960836687051489901
-  %289 = lshr i64 %288, 32
-  %290 = xor i64 %289, %288
-  %291 = mul i64 %290, -2960836687051489901
-  %292 = lshr i64 %291, 43
-  %293 = lshr i64 %291, 11
-  %294 = xor i64 %292, %293
-  %295 = uitofp nneg i64 %294 to double
-  %296 = fmul double %295, 0x3CA0000000000000
-  %297 = fmul double %296, %276
-  %298 = fptosi double %297 to i64
-  %299 = add nsw i64 %298, 1
-  %300 = trunc i64 %299 to i32
-  %301 = icmp eq i32 %300, 0
-  br i1 %301, label %307, label %302
-302:
-  %303 = phi i32 [ %304, %302 ], [ %277, %283 ]
-  %304 = phi i32 [ %305, %302 ], [ %300, %283 ]
-  %305 = urem i32 %303, %304
-  %306 = icmp eq i32 %305, 0
-  br i1 %306, label %307, label %302
+  %253 = sub i64 %252, %248
+  %254 = load i64, ptr %31, align 8
+  %255 = add nsw i64 %254, -7046029254386353131
+  store i64 %255, ptr %31, align 8
+  %256 = lshr i64 %255, 32
+  %257 = xor i64 %256, %255
+  %258 = mul i64 %257, -2960836687051489901
+  %259 = lshr i64 %258, 32
+  %260 = xor i64 %259, %258
+  %261 = mul i64 %260, -2960836687051489901
+  %262 = lshr i64 %261, 43
+  %263 = lshr i64 %261, 11
+  %264 = xor i64 %262, %263
+  %265 = uitofp nneg i64 %264 to double
+  %266 = fmul double %265, 0x3CA0000000000000
+  %267 = sitofp i64 %253 to double
+  %268 = fmul double %266, %267
+  %269 = fptosi double %268 to i64
+  %270 = tail call i64 @llvm.smax.i64(i64 %253, i64 0)
+  %271 = add nsw i64 %253, -1
+  %272 = sitofp i64 %271 to double
+  %273 = trunc i64 %253 to i32
+  br label %274
+274:
+  %275 = phi i64 [ 0, %244 ], [ %318, %307 ]
+  %276 = phi i64 [ 0, %244 ], [ %308, %307 ]
+  %277 = phi i64 [ %269, %244 ], [ %313, %307 ]
+  %278 = icmp eq i64 %275, %270
+  br i1 %278, label %327, label %317
+279:
+  %280 = phi i64 [ %321, %320 ], [ %281, %298 ]
+  %281 = add nsw i64 %280, -7046029254386353131
+  %282 = lshr i64 %281, 32
+  %283 = xor i64 %282, %281
+  %284 = mul i64 %283, -2960836687051489901
+  %285 = lshr i64 %284, 32
+  %286 = xor i64 %285, %284
+  %287 = mul i64 %286, -2960836687051489901
+  %288 = lshr i64 %287, 43
+  %289 = lshr i64 %287, 11
+  %290 = xor i64 %288, %289
+  %291 = uitofp nneg i64 %290 to double
+  %292 = fmul double %291, 0x3CA0000000000000
+  %293 = fmul double %292, %272
+  %294 = fptosi double %293 to i64
+  %295 = add nsw i64 %294, 1
+  %296 = trunc i64 %295 to i32
+  %297 = icmp eq i32 %296, 0
+  br i1 %297, label %298, label %301
+298:
+  %299 = phi i32 [ %273, %279 ], [ %302, %301 ]
+  %300 = icmp eq i32 %299, 1
+  br i1 %300, label %306, label %279
+301:
+  %302 = phi i32 [ %304, %301 ], [ %296, %279 ]
+  %303 = phi i32 [ %302, %301 ], [ %273, %279 ]
+  %304 = urem i32 %303, %302
+  %305 = icmp eq i32 %304, 0
+  br i1 %305, label %298, label %301
+306:
+  store i64 %281, ptr %31, align 8
+  br label %307
 307:
-  %308 = phi i32 [ %277, %283 ], [ %304, %302 ]
-  %309 = icmp eq i32 %308, 1
-  br i1 %309, label %310, label %283
-310:
-  store i64 %285, ptr %31, align 8
-  br label %311
-311:
-  %312 = phi i64 [ %280, %321 ], [ %299, %310 ]
-  %313 = add nsw i64 %312, %281
-  %314 = icmp slt i64 %313, %257
-  %315 = select i1 %314, i64 0, i64 %257
-  %316 = sub nsw i64 %312, %315
-  %317 = add nsw i64 %316, %281
-  %318 = add nsw i64 %317, %252
+  %308 = phi i64 [ %276, %317 ], [ %295, %306 ]
+  %309 = add nsw i64 %308, %277
+  %310 = icmp slt i64 %309, %253
+  %311 = select i1 %310, i64 0, i64 %253
+  %312 = sub nsw i64 %308, %311
+  %313 = add nsw i64 %312, %277
+  %314 = add nsw i64 %313, %248
   store i64 0, ptr %3, align 8
-  call fastcc void @0(ptr %3, i64 %0, i64 %318)
-  %319 = load i64, ptr %3, align 8
-  %320 = icmp eq i64 %319, 1
-  br i1 %320, label %278, label %355
-321:
-  %322 = add nuw i64 %279, 1
-  %323 = icmp eq i64 %279, 1
-  br i1 %323, label %324, label %311
+  call fastcc void @0(ptr %3, i64 %0, i64 %314)
+  %315 = load i64, ptr %3, align 8
+  %316 = icmp eq i64 %315, 1
+  br i1 %316, label %274, label %351
+317:
+  %318 = add nuw i64 %275, 1
+  %319 = icmp eq i64 %275, 1
+  br i1 %319, label %320, label %307
+320:
+  %321 = load i64, ptr %31, align 8
+  br label %279
+322:
+  %323 = load i64, ptr %27, align 8
+  br label %324
 324:
-  %325 = load i64, ptr %31, align 8
-  br label %283
-326:
-  %327 = icmp eq i64 %115, %348
-  br i1 %327, label %328, label %346
-328:
-  %329 = load i64, ptr %27, align 8
-  br label %330
-330:
-  %331 = phi i64 [ %329, %328 ], [ %242, %247 ]
-  %332 = icmp sgt i64 %331, %117
-  br i1 %332, label %507, label %562
-333:
-  %334 = phi i64 [ %344, %333 ], [ 0, %114 ]
-  %335 = phi i64 [ %336, %333 ], [ 0, %114 ]
-  %336 = add nuw nsw i64 %335, 1
-  %337 = shl i64 %335, 3
-  %338 = load i64, ptr %29, align 8
-  %339 = add i64 %338, %337
-  %340 = inttoptr i64 %339 to ptr
-  %341 = load i64, ptr %340, align 8
-  %342 = add i64 %337, %116
-  %343 = inttoptr i64 %342 to ptr
-  store i64 %341, ptr %343, align 8
-  %344 = add nsw i64 %341, %334
-  %345 = icmp eq i64 %115, %336
-  br i1 %345, label %119, label %333
-346:
-  %347 = phi i64 [ %348, %326 ], [ 0, %247 ]
-  %348 = add nuw nsw i64 %347, 1
-  %349 = shl i64 %347, 3
-  %350 = load i64, ptr %29, align 8
-  %351 = add i64 %350, %349
-  %352 = inttoptr i64 %351 to ptr
-  %353 = load i64, ptr %352, align 8
-  %354 = icmp eq i64 %353, 0
-  br i1 %354, label %248, label %326
-355:
-  %356 = icmp sgt i64 %319, 1
-  br i1 %356, label %505, label %326
-357:
+  %325 = phi i64 [ %238, %243 ], [ %323, %322 ]
+  %326 = icmp sgt i64 %325, %117
+  br i1 %326, label %503, label %554
+327:
+  %328 = icmp eq i64 %115, %344
+  br i1 %328, label %322, label %342
+329:
+  %330 = phi i64 [ %340, %329 ], [ 0, %114 ]
+  %331 = phi i64 [ %332, %329 ], [ 0, %114 ]
+  %332 = add nuw nsw i64 %331, 1
+  %333 = shl i64 %331, 3
+  %334 = load i64, ptr %29, align 8
+  %335 = add i64 %334, %333
+  %336 = inttoptr i64 %335 to ptr
+  %337 = load i64, ptr %336, align 8
+  %338 = add i64 %333, %116
+  %339 = inttoptr i64 %338 to ptr
+  store i64 %337, ptr %339, align 8
+  %340 = add nsw i64 %337, %330
+  %341 = icmp eq i64 %115, %332
+  br i1 %341, label %119, label %329
+342:
+  %343 = phi i64 [ %344, %327 ], [ 0, %243 ]
+  %344 = add nuw nsw i64 %343, 1
+  %345 = shl i64 %343, 3
+  %346 = load i64, ptr %29, align 8
+  %347 = add i64 %346, %345
+  %348 = inttoptr i64 %347 to ptr
+  %349 = load i64, ptr %348, align 8
+  %350 = icmp eq i64 %349, 0
+  br i1 %350, label %244, label %327
+351:
+  %352 = icmp sgt i64 %315, 1
+  br i1 %352, label %501, label %327
+353:
   store i64 0, ptr %2, align 8
-  %358 = load i64, ptr %6, align 8
-  %359 = load i64, ptr %37, align 8
-  %360 = add i64 %359, -7046029254386353131
-  %361 = lshr i64 %360, 32
-  %362 = xor i64 %361, %360
-  %363 = mul i64 %362, -2960836687051489901
-  %364 = lshr i64 %363, 32
-  %365 = xor i64 %364, %363
-  %366 = mul i64 %365, -2960836687051489901
-  %367 = lshr i64 %366, 32
-  %368 = xor i64 %367, %366
-  %369 = add i64 %368, %358
-  %370 = lshr i64 %369, 32
-  %371 = xor i64 %370, %369
-  %372 = mul i64 %371, -2960836687051489901
-  %373 = lshr i64 %372, 32
-  %374 = xor i64 %373, %372
-  %375 = mul i64 %374, -2960836687051489901
-  %376 = lshr i64 %375, 32
-  %377 = xor i64 %376, %375
-  %378 = load i64, ptr %15, align 8
-  %379 = add i64 %378, 512
-  %380 = inttoptr i64 %379 to ptr
-  %381 = load i64, ptr %380, align 8
-  store i64 %377, ptr %31, align 8
-  %382 = xor i64 %377, -1
-  %383 = lshr i64 %382, 32
-  %384 = xor i64 %383, %382
-  %385 = mul i64 %384, -2960836687051489901
-  %386 = lshr i64 %385, 32
-  %387 = xor i64 %386, %385
-  %388 = mul i64 %387, -2960836687051489901
-  %389 = lshr i64 %388, 32
-  %390 = xor i64 %389, %388
-  %391 = inttoptr i64 %381 to ptr
-  store i64 %390, ptr %391, align 8
-  %392 = load i64, ptr %39, align 8
-  %393 = tail call i64 @llvm.smin.i64(i64 %358, i64 1073741822)
-  %394 = shl i64 %393, 1
-  %395 = add i64 %394, 3
-  %396 = and i64 %395, 4294967295
-  %397 = inttoptr i64 %392 to ptr
-  store i64 %396, ptr %397, align 8
-  %398 = load i64, ptr %41, align 8
-  %399 = icmp eq i64 %398, 0
-  br i1 %399, label %448, label %444
-400:
-  %401 = phi i64 [ %406, %400 ], [ %454, %448 ]
-  %402 = phi i64 [ %404, %400 ], [ %452, %448 ]
-  %403 = inttoptr i64 %401 to ptr
-  store i64 1, ptr %403, align 8
-  %404 = add nsw i64 %402, 8
-  %405 = inttoptr i64 %404 to ptr
-  %406 = load i64, ptr %405, align 8
-  %407 = icmp eq i64 %406, 0
-  br i1 %407, label %408, label %400
-408:
-  %409 = load i64, ptr %47, align 8
-  %410 = icmp eq i64 %409, 0
-  br i1 %410, label %411, label %413
-411:
+  %354 = load i64, ptr %6, align 8
+  %355 = load i64, ptr %37, align 8
+  %356 = add i64 %355, -7046029254386353131
+  %357 = lshr i64 %356, 32
+  %358 = xor i64 %357, %356
+  %359 = mul i64 %358, -2960836687051489901
+  %360 = lshr i64 %359, 32
+  %361 = xor i64 %360, %359
+  %362 = mul i64 %361, -2960836687051489901
+  %363 = lshr i64 %362, 32
+  %364 = xor i64 %363, %362
+  %365 = add i64 %364, %354
+  %366 = lshr i64 %365, 32
+  %367 = xor i64 %366, %365
+  %368 = mul i64 %367, -2960836687051489901
+  %369 = lshr i64 %368, 32
+  %370 = xor i64 %369, %368
+  %371 = mul i64 %370, -2960836687051489901
+  %372 = lshr i64 %371, 32
+  %373 = xor i64 %372, %371
+  %374 = load i64, ptr %15, align 8
+  %375 = add i64 %374, 512
+  %376 = inttoptr i64 %375 to ptr
+  %377 = load i64, ptr %376, align 8
+  store i64 %373, ptr %31, align 8
+  %378 = xor i64 %373, -1
+  %379 = lshr i64 %378, 32
+  %380 = xor i64 %379, %378
+  %381 = mul i64 %380, -2960836687051489901
+  %382 = lshr i64 %381, 32
+  %383 = xor i64 %382, %381
+  %384 = mul i64 %383, -2960836687051489901
+  %385 = lshr i64 %384, 32
+  %386 = xor i64 %385, %384
+  %387 = inttoptr i64 %377 to ptr
+  store i64 %386, ptr %387, align 8
+  %388 = load i64, ptr %39, align 8
+  %389 = tail call i64 @llvm.smin.i64(i64 %354, i64 1073741822)
+  %390 = shl i64 %389, 1
+  %391 = add i64 %390, 3
+  %392 = and i64 %391, 4294967295
+  %393 = inttoptr i64 %388 to ptr
+  store i64 %392, ptr %393, align 8
+  %394 = load i64, ptr %41, align 8
+  %395 = icmp eq i64 %394, 0
+  br i1 %395, label %444, label %440
+396:
+  %397 = phi i64 [ %402, %396 ], [ %450, %444 ]
+  %398 = phi i64 [ %400, %396 ], [ %448, %444 ]
+  %399 = inttoptr i64 %397 to ptr
+  store i64 1, ptr %399, align 8
+  %400 = add nsw i64 %398, 8
+  %401 = inttoptr i64 %400 to ptr
+  %402 = load i64, ptr %401, align 8
+  %403 = icmp eq i64 %402, 0
+  br i1 %403, label %404, label %396
+404:
+  %405 = load i64, ptr %47, align 8
+  %406 = icmp eq i64 %405, 0
+  br i1 %406, label %407, label %409
+407:
   store i64 0, ptr %2, align 8
   call fastcc void @0(ptr %2, i64 %0, i64 0)
-  %412 = load i64, ptr %2, align 8
-  br label %505
-413:
-  %414 = load i64, ptr %15, align 8
-  %415 = add i64 %414, 32
-  %416 = inttoptr i64 %415 to ptr
-  %417 = load i64, ptr %416, align 8
-  %418 = add i64 %417, 328
-  %419 = inttoptr i64 %418 to ptr
-  %420 = load atomic i64, ptr %419 acquire, align 8
-  %421 = load i64, ptr %47, align 8
-  %422 = load i64, ptr %31, align 8
-  %423 = add nsw i64 %422, -7046029254386353131
-  store i64 %423, ptr %31, align 8
-  %424 = lshr i64 %423, 32
-  %425 = xor i64 %424, %423
-  %426 = mul i64 %425, -2960836687051489901
-  %427 = lshr i64 %426, 32
-  %428 = xor i64 %427, %426
-  %429 = mul i64 %428, -2960836687051489901
-  %430 = lshr i64 %429, 43
-  %431 = lshr i64 %429, 11
-  %432 = xor i64 %430, %431
-  %433 = uitofp nneg i64 %432 to double
-  %434 = fmul double %433, 0x3CA0000000000000
-  %435 = sitofp i64 %421 to double
-  %436 = fmul double %434, %435
-  %437 = fptosi double %436 to i64
-  %438 = load i64, ptr %49, align 8
-  %439 = shl nsw i64 %420, 3
-  %440 = mul nsw i64 %439, %437
-  %441 = add nsw i64 %440, %438
-  %442 = load i64, ptr %51, align 8
-  %443 = icmp sgt i64 %420, 3
-  br i1 %443, label %469, label %480
+  %408 = load i64, ptr %2, align 8
+  br label %501
+409:
+  %410 = load i64, ptr %15, align 8
+  %411 = add i64 %410, 32
+  %412 = inttoptr i64 %411 to ptr
+  %413 = load i64, ptr %412, align 8
+  %414 = add i64 %413, 328
+  %415 = inttoptr i64 %414 to ptr
+  %416 = load atomic i64, ptr %415 acquire, align 8
+  %417 = load i64, ptr %47, align 8
+  %418 = load i64, ptr %31, align 8
+  %419 = add nsw i64 %418, -7046029254386353131
+  store i64 %419, ptr %31, align 8
+  %420 = lshr i64 %419, 32
+  %421 = xor i64 %420, %419
+  %422 = mul i64 %421, -2960836687051489901
+  %423 = lshr i64 %422, 32
+  %424 = xor i64 %423, %422
+  %425 = mul i64 %424, -2960836687051489901
+  %426 = lshr i64 %425, 43
+  %427 = lshr i64 %425, 11
+  %428 = xor i64 %426, %427
+  %429 = uitofp nneg i64 %428 to double
+  %430 = fmul double %429, 0x3CA0000000000000
+  %431 = sitofp i64 %417 to double
+  %432 = fmul double %430, %431
+  %433 = fptosi double %432 to i64
+  %434 = load i64, ptr %49, align 8
+  %435 = shl nsw i64 %416, 3
+  %436 = mul nsw i64 %435, %433
+  %437 = add nsw i64 %436, %434
+  %438 = load i64, ptr %51, align 8
+  %439 = icmp slt i64 %416, 4
+  br i1 %439, label %476, label %465
+440:
+  %441 = icmp ne i64 %354, -9223372036854775808
+  %442 = icmp ne i64 %394, -1
+  %443 = or i1 %441, %442
+  br i1 %443, label %452, label %444
 444:
-  %445 = icmp ne i64 %358, -9223372036854775808
-  %446 = icmp ne i64 %398, -1
-  %447 = or i1 %445, %446
-  br i1 %447, label %456, label %448
-448:
-  %449 = phi i64 [ 3, %357 ], [ 3, %444 ], [ %468, %456 ]
-  %450 = load i64, ptr %43, align 8
-  %451 = inttoptr i64 %450 to ptr
-  store i64 %449, ptr %451, align 8
-  %452 = load i64, ptr %45, align 8
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i64, ptr %453, align 8
-  %455 = icmp eq i64 %454, 0
-  br i1 %455, label %408, label %400
-456:
-  %457 = sdiv i64 %358, %398
-  %458 = srem i64 %358, %398
-  %459 = xor i64 %458, %398
-  %460 = icmp sgt i64 %459, -1
-  %461 = icmp eq i64 %458, 0
-  %462 = or i1 %461, %460
-  %463 = zext i1 %462 to i64
-  %464 = add nsw i64 %457, %463
-  %465 = tail call i64 @llvm.smin.i64(i64 %464, i64 1073741823)
-  %466 = shl i64 %465, 1
-  %467 = and i64 %466, 4294967294
-  %468 = or disjoint i64 %467, 1
-  br label %448
-469:
-  %470 = phi i64 [ %477, %469 ], [ 0, %413 ]
-  %471 = shl nsw i64 %470, 3
-  %472 = add nsw i64 %471, %441
-  %473 = add nsw i64 %471, %442
-  %474 = inttoptr i64 %472 to ptr
-  %475 = load <4 x i64>, ptr %474, align 8
-  %476 = inttoptr i64 %473 to ptr
-  store <4 x i64> %475, ptr %476, align 8
-  %477 = add nuw nsw i64 %470, 4
-  %478 = add nuw nsw i64 %470, 8
-  %479 = icmp sgt i64 %478, %420
-  br i1 %479, label %480, label %469
+  %445 = phi i64 [ 3, %353 ], [ 3, %440 ], [ %464, %452 ]
+  %446 = load i64, ptr %43, align 8
+  %447 = inttoptr i64 %446 to ptr
+  store i64 %445, ptr %447, align 8
+  %448 = load i64, ptr %45, align 8
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load i64, ptr %449, align 8
+  %451 = icmp eq i64 %450, 0
+  br i1 %451, label %404, label %396
+452:
+  %453 = sdiv i64 %354, %394
+  %454 = srem i64 %354, %394
+  %455 = xor i64 %454, %394
+  %456 = icmp sgt i64 %455, -1
+  %457 = icmp eq i64 %454, 0
+  %458 = or i1 %457, %456
+  %459 = zext i1 %458 to i64
+  %460 = add nsw i64 %453, %459
+  %461 = tail call i64 @llvm.smin.i64(i64 %460, i64 1073741823)
+  %462 = shl i64 %461, 1
+  %463 = and i64 %462, 4294967294
+  %464 = or disjoint i64 %463, 1
+  br label %444
+465:
+  %466 = phi i64 [ %474, %465 ], [ 4, %409 ]
+  %467 = phi i64 [ %466, %465 ], [ 0, %409 ]
+  %468 = shl nsw i64 %467, 3
+  %469 = add nsw i64 %468, %437
+  %470 = add nsw i64 %468, %438
+  %471 = inttoptr i64 %469 to ptr
+  %472 = load <4 x i64>, ptr %471, align 8
+  %473 = inttoptr i64 %470 to ptr
+  store <4 x i64> %472, ptr %473, align 8
+  %474 = add nuw nsw i64 %466, 4
+  %475 = icmp sgt i64 %474, %416
+  br i1 %475, label %476, label %465
+476:
+  %477 = phi i64 [ 0, %409 ], [ %466, %465 ]
+  %478 = and i64 %416, 2
+  %479 = icmp eq i64 %478, 0
+  br i1 %479, label %488, label %480
 480:
-  %481 = phi i64 [ 0, %413 ], [ %477, %469 ]
-  %482 = and i64 %420, 2
-  %483 = icmp eq i64 %482, 0
-  br i1 %483, label %492, label %484
-484:
-  %485 = shl nsw i64 %481, 3
-  %486 = add nsw i64 %485, %441
-  %487 = add nsw i64 %485, %442
-  %488 = inttoptr i64 %486 to ptr
-  %489 = load <2 x i64>, ptr %488, align 8
-  %490 = inttoptr i64 %487 to ptr
-  store <2 x i64> %489, ptr %490, align 8
-  %491 = add nsw i64 %481, 2
-  br label %492
+  %481 = shl nsw i64 %477, 3
+  %482 = add nsw i64 %481, %437
+  %483 = add nsw i64 %481, %438
+  %484 = inttoptr i64 %482 to ptr
+  %485 = load <2 x i64>, ptr %484, align 8
+  %486 = inttoptr i64 %483 to ptr
+  store <2 x i64> %485, ptr %486, align 8
+  %487 = or disjoint i64 %477, 2
+  br label %488
+488:
+  %489 = phi i64 [ %487, %480 ], [ %477, %476 ]
+  %490 = and i64 %416, 1
+  %491 = icmp eq i64 %490, 0
+  br i1 %491, label %499, label %492
 492:
-  %493 = phi i64 [ %491, %484 ], [ %481, %480 ]
-  %494 = and i64 %420, 1
-  %495 = icmp eq i64 %494, 0
-  br i1 %495, label %503, label %496
-496:
-  %497 = shl i64 %493, 3
-  %498 = add i64 %497, %441
-  %499 = inttoptr i64 %498 to ptr
-  %500 = load i64, ptr %499, align 8
-  %501 = add i64 %497, %442
-  %502 = inttoptr i64 %501 to ptr
-  store i64 %500, ptr %502, align 8
-  br label %503
-503:
-  %504 = load i64, ptr %53, align 8
-  store i64 %504, ptr %55, align 8
-  br label %514
-505:
-  %506 = phi i64 [ %412, %411 ], [ %232, %224 ], [ %319, %355 ]
-  switch i64 %506, label %562 [
-    i64 1, label %507
-    i64 0, label %514
+  %493 = shl i64 %489, 3
+  %494 = add i64 %493, %437
+  %495 = inttoptr i64 %494 to ptr
+  %496 = load i64, ptr %495, align 8
+  %497 = add i64 %493, %438
+  %498 = inttoptr i64 %497 to ptr
+  store i64 %496, ptr %498, align 8
+  br label %499
+499:
+  %500 = load i64, ptr %53, align 8
+  store i64 %500, ptr %55, align 8
+  br label %507
+501:
+  %502 = phi i64 [ %230, %222 ], [ %408, %407 ], [ %315, %351 ]
+  switch i64 %502, label %554 [
+    i64 1, label %503
+    i64 0, label %507
   ]
-507:
-  %508 = load i64, ptr %41, align 8
-  %509 = load i64, ptr %6, align 8
-  %510 = add nsw i64 %509, %508
-  store i64 %510, ptr %6, align 8
+503:
+  %504 = load i64, ptr %41, align 8
+  %505 = load i64, ptr %6, align 8
+  %506 = add nsw i64 %505, %504
+  store i64 %506, ptr %6, align 8
   store i64 0, ptr %14, align 8
-  %511 = load i64, ptr %6, align 8
-  %512 = load atomic i64, ptr %8 acquire, align 8
-  %513 = icmp slt i64 %511, %512
-  br i1 %513, label %561, label %562
-514:
-  %515 = load i64, ptr %51, align 8
-  %516 = load i64, ptr %21, align 8
-  store i64 %516, ptr %51, align 8
-  store i64 %515, ptr %21, align 8
-  %517 = add nsw i64 %65, 1
-  store i64 %517, ptr %14, align 8
-  %518 = load i64, ptr %55, align 8
-  %519 = load i64, ptr %57, align 8
-  %520 = add i64 %518, 16
-  %521 = inttoptr i64 %520 to ptr
-  %522 = load i64, ptr %521, align 8
-  %523 = inttoptr i64 %519 to ptr
-  store i64 %522, ptr %523, align 8
-  %524 = load i64, ptr %55, align 8
-  %525 = add i64 %524, 8
+  br label %550
+507:
+  %508 = load i64, ptr %51, align 8
+  %509 = load i64, ptr %17, align 8
+  store i64 %509, ptr %51, align 8
+  store i64 %508, ptr %17, align 8
+  %510 = add nsw i64 %65, 1
+  store i64 %510, ptr %14, align 8
+  %511 = load i64, ptr %55, align 8
+  %512 = load i64, ptr %57, align 8
+  %513 = add i64 %511, 16
+  %514 = inttoptr i64 %513 to ptr
+  %515 = load i64, ptr %514, align 8
+  %516 = inttoptr i64 %512 to ptr
+  store i64 %515, ptr %516, align 8
+  %517 = load i64, ptr %55, align 8
+  %518 = add i64 %517, 8
+  %519 = inttoptr i64 %518 to ptr
+  %520 = load i64, ptr %519, align 8
+  %521 = load i64, ptr %45, align 8
+  %522 = shl i64 %520, 3
+  %523 = add i64 %521, %522
+  %524 = inttoptr i64 %523 to ptr
+  %525 = load i64, ptr %524, align 8
   %526 = inttoptr i64 %525 to ptr
   %527 = load i64, ptr %526, align 8
-  %528 = load i64, ptr %45, align 8
-  %529 = shl i64 %527, 3
-  %530 = add i64 %528, %529
-  %531 = inttoptr i64 %530 to ptr
-  %532 = load i64, ptr %531, align 8
-  %533 = inttoptr i64 %532 to ptr
-  %534 = load i64, ptr %533, align 8
-  %535 = add nsw i64 %534, 2
-  store i64 %535, ptr %533, align 8
-  %536 = load i64, ptr %59, align 8
-  %537 = load i64, ptr %55, align 8
-  %538 = add i64 %537, 8
-  %539 = inttoptr i64 %538 to ptr
-  %540 = load i64, ptr %539, align 8
-  %541 = shl i64 %540, 3
-  %542 = add i64 %541, %536
+  %528 = add nsw i64 %527, 2
+  store i64 %528, ptr %526, align 8
+  %529 = load i64, ptr %59, align 8
+  %530 = load i64, ptr %55, align 8
+  %531 = add i64 %530, 8
+  %532 = inttoptr i64 %531 to ptr
+  %533 = load i64, ptr %532, align 8
+  %534 = shl i64 %533, 3
+  %535 = add i64 %534, %529
+  %536 = inttoptr i64 %535 to ptr
+  %537 = load i64, ptr %536, align 8
+  %538 = add nsw i64 %537, 1
+  store i64 %538, ptr %536, align 8
+  %539 = load i64, ptr %61, align 8
+  %540 = tail call i64 @llvm.smax.i64(i64 %539, i64 %65)
+  store i64 %540, ptr %61, align 8
+  %541 = load i64, ptr %15, align 8
+  %542 = add i64 %541, 32
   %543 = inttoptr i64 %542 to ptr
   %544 = load i64, ptr %543, align 8
-  %545 = add nsw i64 %544, 1
-  store i64 %545, ptr %543, align 8
-  %546 = load i64, ptr %61, align 8
-  %547 = tail call i64 @llvm.smax.i64(i64 %546, i64 %65)
-  store i64 %547, ptr %61, align 8
-  %548 = load i64, ptr %15, align 8
-  %549 = add i64 %548, 32
-  %550 = inttoptr i64 %549 to ptr
-  %551 = load i64, ptr %550, align 8
-  %552 = add i64 %551, 512
-  %553 = inttoptr i64 %552 to ptr
-  %554 = load atomic i64, ptr %553 acquire, align 8
-  %555 = load i64, ptr %63, align 8
-  %556 = icmp sgt i64 %554, %555
-  br i1 %556, label %562, label %557
-557:
-  %558 = load i64, ptr %6, align 8
-  %559 = load atomic i64, ptr %8 acquire, align 8
-  %560 = icmp slt i64 %558, %559
-  br i1 %560, label %561, label %562
-561:
-  br label %64
-562:
-  %563 = phi i64 [ 1, %1 ], [ 1, %507 ], [ 5, %330 ], [ 1, %557 ], [ %506, %505 ], [ 2, %514 ]
-  ret i64 %563
+  %545 = add i64 %544, 512
+  %546 = inttoptr i64 %545 to ptr
+  %547 = load atomic i64, ptr %546 acquire, align 8
+  %548 = load i64, ptr %63, align 8
+  %549 = icmp sgt i64 %547, %548
+  br i1 %549, label %554, label %550
+550:
+  %551 = load i64, ptr %6, align 8
+  %552 = load atomic i64, ptr %8 acquire, align 8
+  %553 = icmp slt i64 %551, %552
+  br i1 %553, label %64, label %554
+554:
+  %555 = phi i64 [ 1, %1 ], [ 1, %550 ], [ %502, %501 ], [ 5, %324 ], [ 2, %507 ]
+  ret i64 %555
 }
 declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.smax.i64(i64, i64)
