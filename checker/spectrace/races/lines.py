@@ -71,7 +71,7 @@ class LineTracer(Tracer):
                 task.switch_at_site(site, "read", place)
 
     def _list_callbacks(self) -> dict[int, Callable[..., Any]]:
-        def jump(code: CodeType, source: int, target: int) -> Any:
+        def jump(code: CodeType, source: int, target: int) -> Any:  # pragma: no cover (a callback)
             """Reports a loop's turn within one line, which LINE omits."""
             if target > source or _find_line(code, target) != _find_line(code, source):
                 return sys.monitoring.DISABLE

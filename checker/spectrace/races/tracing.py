@@ -78,7 +78,7 @@ class Tracer(ABC):
         inner = self._list_callbacks()
         self._tool, self._events = tool, sum(inner)
 
-        def enter(code: CodeType, offset: int) -> Any:
+        def enter(code: CodeType, offset: int) -> Any:  # pragma: no cover (a callback)
             is_traced = self._enter_frame(sys._getframe(1))
             if is_traced:
                 sys.monitoring.set_local_events(tool, code, self._events)

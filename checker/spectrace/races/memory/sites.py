@@ -194,7 +194,7 @@ def find_while_loops(code: CodeType) -> list[range]:
     return loops
 
 
-def _choose_rule(step: dis.Instruction) -> tuple[Rule, int]:
+def _choose_rule(step: dis.Instruction) -> tuple[Rule, int]:  # pragma: no cover (in a callback)
     rule, count = RULES[step.opname]
     if rule in (call, call_unpacked):
         count = 1 - find_effect(step)  # one result replaces all operands

@@ -181,7 +181,7 @@ class AccessTracer(Tracer):
         if (self.is_needed or self.recording) and local.task and local.task.is_lasting:
             self.enter_running_frames()
 
-    def _enter_frame(self, frame: FrameType) -> bool | None:
+    def _enter_frame(self, frame: FrameType) -> bool | None:  # pragma: no cover (in a callback)
         """Returns whether to trace a function that is being entered, and finds its sites once.
 
         None means not this time, but that the question is to be asked again at its next call.
@@ -228,7 +228,7 @@ class AccessTracer(Tracer):
         return {offset: site for offset, site in found.items() if offset not in exits}
 
     def _list_callbacks(self) -> dict[int, Callable[..., Any]]:
-        def step(code: CodeType, offset: int) -> Any:
+        def step(code: CodeType, offset: int) -> Any:  # pragma: no cover (a callback)
             site = self._sites[id(code)].get(offset)
             return None if site and self._visit(site, sys._getframe(1)) else sys.monitoring.DISABLE
 
