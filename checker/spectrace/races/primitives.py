@@ -40,6 +40,7 @@ import logging
 import queue
 import sys
 import threading
+import warnings
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
@@ -53,7 +54,6 @@ from spectrace.races.events import make_place
 from spectrace.races.native_writes import run_known
 from spectrace.races.patching import (
     WRAPPER_DEPTH,
-    describe_unknown_version,
     require_members,
     wrapping_builtin,
 )
@@ -380,6 +380,13 @@ def _import(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
     return module
 
 
+def _lock_warnings(original: Callable[..., Any], lock: object) -> Any:
+    """Switches before a change of the filters, since no thread can during it."""
+    if task := local.task:
+        task.switch(*find_site("acquire"))
+    return original(lock)
+
+
 def _is_worth_logging(record: logging.LogRecord) -> bool:
     """Filters out a pool's log of `Stop`, which unwinds threads at the end of a schedule."""
     return not (record.exc_info and record.exc_info[0] is Stop)
@@ -392,8 +399,6 @@ def _patch() -> ExitStack:
     require_members(ThreadPoolExecutor(), "_threads", "_idle_semaphore", "_work_queue")
     require_members(Future(), "_exception")
     require_members(vars(importlib)["_bootstrap"], "_find_and_load")
-    if not _is_free(threading.RLock()):
-        raise describe_unknown_version("the `repr` of `RLock` has changed")
     builtins: list[tuple[Any, tuple[str, ...], Callable[..., Any]]] = [
         (_thread.LockType, ("acquire", "acquire_lock", "__enter__"), _acquire),
         (_thread.LockType, ("release", "release_lock", "__exit__"), _release),
@@ -416,6 +421,7 @@ def _patch() -> ExitStack:
         (ThreadPoolExecutor, "submit", _submit),
         *((Future, name, _read_job) for name in JOB_READERS if hasattr(Future, name)),
         (Future, "add_done_callback", _add_callback),
+        (vars(warnings)["_Lock"], "__enter__", _lock_warnings),
         (vars(importlib)["_bootstrap"], "_find_and_load", _import),
     ]
     with ExitStack() as stack:

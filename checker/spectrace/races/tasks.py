@@ -46,6 +46,7 @@ from types import CodeType
 from typing import Any
 
 from spectrace.drivers.aio.watchdog import Stack, read_stack
+from spectrace.races import warnings_lock
 from spectrace.races.events import CALL, Timeout, find_package, identify_timeout, make_event
 from spectrace.races.schedules import NO_CALL, TIMES_OUT, Kind, Need, Place, name_visit
 
@@ -244,6 +245,8 @@ class Task:
         precedes_step: is an access or a lock next? It is False before I/O, where a pause is tried
         even at the start of a call, since it may reveal something that cannot be scheduled.
         """
+        if warnings_lock.is_held():
+            return
         scheduler = self.scheduler
         if scheduler.findings.sees_all_accesses:
             is_first = precedes_step and self.call != NO_CALL and not self.has_stepped
@@ -331,7 +334,8 @@ class Task:
         is_timer = isinstance(self.thread, threading.Timer)
         self.is_impatient = self.is_sleeping or ((is_short or is_timer) and self.can_switch())
         try:
-            self.scheduler.hand_over(self)
+            with warnings_lock.released():
+                self.scheduler.hand_over(self)
             if self.is_released:
                 raise Released
             if ready is not bool:  # which stands for "never"

@@ -1,0 +1,77 @@
+"""Code that uses `warnings`, whose native lock the scheduler cannot replace."""
+
+import threading
+import warnings
+from functools import partial
+from types import SimpleNamespace
+
+import pytest
+
+import spectrace
+
+pytestmark = [pytest.mark.verdict, pytest.mark.filterwarnings("always")]
+race = partial(spectrace.race, saved=False, shrink=False, schedules=40)
+
+
+@pytest.mark.parametrize("is_locked", [False, True])
+def test_calls_that_warn_have_their_verdict(is_locked):
+    def add(shop):
+        warnings.warn("old", DeprecationWarning, stacklevel=1)
+        with shop.lock if is_locked else threading.Lock():
+            shop.count += 1
+
+    with warnings.catch_warnings(record=True) as shown:
+        result = race(
+            lambda: SimpleNamespace(count=0, lock=threading.Lock()),
+            add,
+            add,
+            invariant=lambda shop: shop.count == 2,
+        )
+    assert shown and result.verdict == ("accept" if is_locked else "reject")
+
+
+def test_two_warnings_are_never_shown_at_once(monkeypatch):
+    counts = [0]
+
+    def show(*_):
+        counts[0] += 1
+
+    def warn(_):
+        warnings.warn("old", stacklevel=1)
+
+    monkeypatch.setattr(warnings, "showwarning", show)
+    result = race(lambda: counts[0], warn, warn, invariant=lambda first: counts[0] == first + 2)
+    assert result.verdict == "accept"
+
+
+def test_overlapping_catch_warnings_leave_a_filter_behind():
+    def ignore(_):
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+
+    with warnings.catch_warnings():
+        result = race(lambda: warnings.filters, ignore, ignore, invariant=is_in_force)
+    assert result.verdict == "reject"
+
+
+def is_in_force(filters):
+    return warnings.filters is filters
+
+
+def test_a_thread_may_wait_while_it_shows_a_warning(monkeypatch):
+    lock = threading.Lock()
+
+    def show(*_):
+        with lock:
+            pass
+
+    def warn(_):
+        warnings.warn("old", stacklevel=1)
+
+    def hold_and_warn(_):
+        with lock:
+            pass
+        warn(_)
+
+    monkeypatch.setattr(warnings, "showwarning", show)
+    assert race(list, warn, hold_and_warn, invariant=lambda _: True).verdict == "accept"
