@@ -3,9 +3,9 @@ sort Edge
 message Purge
 single process Origin
     action Publish
-        send Purge to Shield
+        send Purge to Shield  #!
 single process Shield
-    on Purge
+    on Purge  #!
         choose e in Edge
         send Purge to e
 process Edge

@@ -39,7 +39,11 @@ from spectrace.core.spec.language.rules.comprehensions import (
 )
 from spectrace.core.spec.language.rules.connections import PAST, check_current_connection
 from spectrace.core.spec.language.rules.definitions import call_definition, check_arity
-from spectrace.core.spec.language.rules.lookup import report_message_as_value, report_missing_field
+from spectrace.core.spec.language.rules.lookup import (
+    report_message_as_value,
+    report_missing_field,
+    report_procedure_as_value,
+)
 from spectrace.core.spec.language.rules.options import as_written
 from spectrace.core.spec.language.rules.queries import check_byzantine, check_enabled
 from spectrace.core.spec.language.wording import a_kind, describe_fields
@@ -172,9 +176,7 @@ def _report_unknown_callee(checker: TypeChecker, e: s.Call) -> ir.Expr:
 
 
 def _report_procedure_as_value(checker: TypeChecker, e: s.Call) -> ir.Expr:
-    message = f"`{e.name.name}` is a definition with a block and has no value"
-    hint = "a line of its own, `f(…)`, runs its statements; a value is `def f(…) = …`"
-    checker.report.error("E210", message, e.name.span, "a value", hint)
+    report_procedure_as_value(checker, e.name.name, e.name.span)
     return _recover_from_call(checker, e)
 
 

@@ -127,7 +127,15 @@ def check_global(checker: TypeChecker, e: s.Name) -> ir.Expr:
             return call_definition(checker, names.defs[e.name], [], e)
         case "process":  # a single one; any other has the name of its type
             return names.processes[e.name].name_single(e.span)
+        case "procedure":  # pragma: no branch (each other kind has its case above)
+            report_procedure_as_value(checker, e.name, e.span)
     return checker.placeholder(e.span)
+
+
+def report_procedure_as_value(checker: TypeChecker, name: str, at: Span) -> None:
+    message = f"`{name}` is a definition with a block and has no value"
+    hint = "a line of its own, `f(…)`, runs its statements; a value is `def f(…) = …`"
+    checker.report.error("E210", message, at, "a value", hint)
 
 
 def all_values(checker: TypeChecker, t: Type, e: s.Expr) -> ir.Expr:
