@@ -88,7 +88,7 @@ class Diagnosis:
     property: str | None = None  # the name of the violated property
     expected: dict[str, Any] = field(default_factory=dict)
     others: list[dict[str, Any]] = field(default_factory=list)  # where other nodes are stuck
-    blamed: list[BlamedLine] = field(default_factory=list)  # `before`, for diagrams
+    blamed: list[BlamedLine] = field(default_factory=list, compare=False)  # `before`, for diagrams
 
     def data(self) -> dict[str, Any]:
         return {key: value for key, value in vars(self).items() if key != "blamed"}
