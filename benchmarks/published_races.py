@@ -8,7 +8,7 @@ The 20 tests are in published/. Before any was run, `random.Random(81).sample(so
 drew the held-out half, which is not for work on the search. The tool `sequential` only checks that
 the calls work one after the other, and `table` prints the stored results of the other two.
 
-The script needs Python 3.11 on Linux. It installs frontrun and each release into `--folder`, where
+The script needs Linux. It installs frontrun and each release into `--folder`, where
 results/ gets a JSON file for each run, with the tool's report. A run has a process of its own, and
 ends with `limit` after `--seconds` of CPU time, counted from the end of the imports.
 

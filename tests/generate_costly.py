@@ -49,7 +49,7 @@ PROMISED = (
 )
 RANDOM_RELEASED = ("test_last_release.py", "test_a_rewritten_spec_has_the_released_steps")
 COMMENTS = {
-    "default": "Chosen by hand, so that each file with the marker `verdict` has a default case.",
+    "default": "Chosen by hand, so that each file with the marker `verdict` has a default case, and each new branch.",
     "slow": "CI runs these after the default tests. The id of a test without parameters is empty.",
     "long": "CI leaves these out. None has the marker `verdict`.",
     "further": "Further seeds and instances of tests with that marker. This table may only shrink.",

@@ -1,6 +1,10 @@
 """redis-py: its pool hands out more than `max_connections` in 2.10.6. It has a lock by now."""
 
 import os
+from contextlib import suppress
+
+with suppress(ImportError):
+    import setuptools  # noqa: F401 (it supplies the distutils that 2.10.6 imports)
 
 import redis
 

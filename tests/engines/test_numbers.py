@@ -6,7 +6,9 @@ import pytest
 from agreement import agree, instance_of
 
 from spectrace.core.engines.native.run import Exploration
+from spectrace.core.spec.instantiate.oversized import _extrapolate
 from spectrace.core.spec.lower.layout import TooWide
+from spectrace.core.spec.typed import types
 
 # name: (spec, verdict, distinct states)
 CASES: dict[str, tuple[str, str, int]] = {
@@ -132,3 +134,9 @@ def test_oversized_numbers_are_refused_with_their_location() -> None:
     )
     with pytest.raises(TooWide, match=r"number of .* bits \(random:10\)"):
         Exploration(instance_of(text)).run()
+
+
+@pytest.mark.parametrize(("before", "after", "last"), [(2, 3, 6), (3, 3, 3), (3, 2, 2)])
+def test_only_a_sequence_that_grows_in_one_round_grows_in_all(before, after, last):
+    old, new = types.Seq(types.BOOL, before), types.Seq(types.BOOL, after)
+    assert _extrapolate(old, new, 4) == types.Seq(types.BOOL, last)

@@ -217,6 +217,12 @@ def test_the_lemmas_of_a_stopped_search_say_what_is_known_of_them(are_proved, wo
     assert f"1 lemma found so far, {words}" in join(lemma_report.format_report(search, False))
 
 
+def test_lemmas_that_the_failed_proof_does_not_assume_say_so():
+    search = FoundLemmas(failure=OUT_OF_TIME, lemmas=["lemma Found1: a"], are_assumed=False)
+    search.open = ["Sane (Put)"]
+    assert "the state above need not satisfy" in join(lemma_report.format_report(search, False))
+
+
 @pytest.mark.parametrize(
     ("are_inductive", "stop", "are_kept"),
     [

@@ -143,6 +143,19 @@ def test_sqlite_has_the_same_transactions_under_the_scheduler(drive, mode):
     assert histories == [use_database(mode, seed) for seed in range(40)]
 
 
+@pytest.mark.parametrize("autocommit", [True, sqlite3.LEGACY_TRANSACTION_CONTROL])
+def test_a_transaction_that_a_call_leaves_open_is_rolled_back(autocommit):
+    with closing(sqlite3.connect(":memory:", autocommit=autocommit, check_same_thread=False)) as db:
+        db.execute("create table t(x)")
+
+        def insert(_):
+            db.execute("begin")
+            db.execute("insert into t values (1)")
+
+        spectrace.race(list, insert, len, invariant=lambda _: True, saved=False, schedules=3)
+        assert not db.in_transaction and not db.execute("select * from t").fetchall()
+
+
 @pytest.mark.slow
 def test_copies_blobs_and_implied_commits_wait_for_a_locked_database(drive, tmp_path):
     def connect():

@@ -380,11 +380,8 @@ class Aside:
             "_default_executor": _INLINE,
         }
         usual = {name: members[name] for name in (*self._members, *own)}
-        with uncontrolled(), without_running_loop(), ExitStack() as stack:
+        with uncontrolled(), without_running_loop():
             asyncio._set_running_loop(loop)
-            if paused := asyncio.current_task():  # pragma: no cover (needs a server)
-                asyncio._leave_task(loop, paused)
-                stack.callback(asyncio._enter_task, loop, paused)
             members.update(self._members | own)
             try:
                 yield usual["_ready"]

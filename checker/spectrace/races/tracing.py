@@ -62,7 +62,7 @@ class Tracer(ABC):
     def enter_thread(self) -> None:  # noqa: B027
         """Is called in each thread, when the scheduler first chooses it."""
 
-    def enter_running_frames(self) -> None:
+    def enter_running_frames(self) -> None:  # pragma: no cover (needs aiosqlite or anyio)
         """Also traces the functions that this thread is in already, such as a worker's loop."""
         for frame, _ in traceback.walk_stack(sys._getframe()):
             if self._enter_frame(frame):

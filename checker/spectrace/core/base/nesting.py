@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 from itertools import accumulate
-from typing import AnyStr
 
 from spectrace.core.base.exits import UsageError
 

@@ -43,7 +43,6 @@ from inspect import signature
 from multiprocessing.pool import ApplyResult
 from subprocess import Popen
 from time import sleep
-from types import CoroutineType
 from typing import Any
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
@@ -492,8 +491,7 @@ def _is_of_coroutine(unraisable: Any) -> bool:
 
     A coroutine is finalized while it waits only if its task has outlived the loop.
     """
-    is_named = "<coroutine object" in str(unraisable.err_msg)
-    return is_named or type(unraisable.object) is CoroutineType
+    return "<coroutine object" in str(unraisable.err_msg)
 
 
 def _add_never_awaited(scope: Scope, warning: RuntimeWarning) -> bool:

@@ -175,7 +175,7 @@ class AccessTracer(Tracer):
     def is_traced(self, module: str) -> bool:
         return self.sees_all or super().is_traced(module)
 
-    def enter_thread(self) -> None:
+    def enter_thread(self) -> None:  # pragma: no cover (such workers are of aiosqlite and anyio)
         # A worker that outlives a schedule is inside its loop already, so no call event would
         # start the tracing of that function.
         if (self.is_needed or self.recording) and local.task and local.task.is_lasting:

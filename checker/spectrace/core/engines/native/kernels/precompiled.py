@@ -44,7 +44,6 @@ class Target(NamedTuple):
 
 TARGETS = {
     "x86_64-linux": Target("x86_64-unknown-linux-gnu", "x86-64-v3", X86_64_V3),
-    "x86_64-darwin": Target("x86_64-apple-darwin20", "x86-64-v3", X86_64_V3),
     # LLVM's linker loads ELF on Windows too.
     "x86_64-windows": Target("x86_64-pc-windows-msvc-elf", "x86-64-v3", X86_64_V3),
     "aarch64-linux": Target("aarch64-unknown-linux-gnu", "generic", "+lse"),

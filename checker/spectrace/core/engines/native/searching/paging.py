@@ -48,7 +48,7 @@ MIN_BYTES = 1 << 21  # of an array in the file
 TRIM_SECONDS = 0.01
 MIN_MAPPED_BYTES = 1 << 25  # of the files, which may stay resident however small the limit is
 SET_HANDLER = 304  # the index of PyDataMem_SetHandler in NumPy's C API
-NUMPY_VERSIONS = ("1.", "2.")  # in which that index is known
+NUMPY_VERSIONS = ("2.",)  # in which that index is known
 CAPSULE_NAME = b"mem_handler"
 
 
