@@ -25,11 +25,11 @@ from seconds import join_case, name_case, read_seconds, split_case, write_second
 from tiers import is_named_by_position
 
 FILE = Path(__file__).with_name("costly.toml")
-# All are seconds on a 2 GHz Xeon with two cores, as CI runs the cases.
+# All are seconds on an AMD EPYC with two cores, as CI runs the cases.
 SLOW_ABOVE = 0.2
 VERDICT_SLOW_ABOVE = 0.4
 DEFAULT_BELOW = 0.1  # between the two, a case stays, so that a busy machine changes little
-SLOW_SECONDS = 8400  # of three workers together
+SLOW_SECONDS = 4500  # of three workers together
 WIDTH = 120
 
 MAIN_PROTOCOLS = ("raft", "paxos", "multi_paxos", "zab")
