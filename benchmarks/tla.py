@@ -437,6 +437,7 @@ def main() -> int:
         print(f"{'':<12} {'verdict':<18} {COLUMNS}")
         # Times are of first runs, so `--reduce` must not find the code of the run without it.
         cache, reduced_cache = Path(scratch) / "cache", Path(scratch) / "reduced cache"
+        cache.mkdir()
         os.environ["SPECTRACE_CACHE_DIR"] = str(cache)
         if options.table:  # or the first row of each call would pay for compiling the kernels
             measure([*spectrace_command(), "check", str(WARM_UP), "--no-deadlock"])
