@@ -1,6 +1,7 @@
 """Code that uses `warnings`, whose native lock the scheduler cannot replace."""
 
 import threading
+import time
 import warnings
 from functools import partial
 from types import SimpleNamespace
@@ -70,7 +71,7 @@ def test_a_thread_may_wait_while_it_shows_a_warning(monkeypatch):
 
     def hold_and_warn(_):
         with lock:
-            pass
+            time.sleep(0.001)
         warn(_)
 
     monkeypatch.setattr(warnings, "showwarning", show)

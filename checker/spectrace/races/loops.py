@@ -380,7 +380,7 @@ class Aside:
             "_default_executor": _INLINE,
         }
         usual = {name: members[name] for name in (*self._members, *own)}
-        with uncontrolled(), without_running_loop():
+        with uncontrolled(), without_running_loop():  # pragma: no cover (needs a server)
             asyncio._set_running_loop(loop)
             members.update(self._members | own)
             try:
