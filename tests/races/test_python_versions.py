@@ -3,6 +3,7 @@
 import dis
 import queue
 import sqlite3
+import sys
 import threading
 from contextlib import closing
 from itertools import product
@@ -14,6 +15,7 @@ import spectrace
 from spectrace.races import lines
 from spectrace.races.primitives import BOUND_BY_CONDITION, PRIMITIVES
 from spectrace.races.sqlite import SQLITE
+from spectrace.races.tracing import TOOL_IDS
 from spectrace.testing import Driver, DriverError, action
 from spectrace.testing.concurrent import switch
 
@@ -154,6 +156,34 @@ def test_a_transaction_that_a_call_leaves_open_is_rolled_back(autocommit):
 
         spectrace.race(list, insert, len, invariant=lambda _: True, saved=False, schedules=3)
         assert not db.in_transaction and not db.execute("select * from t").fetchall()
+
+
+def test_a_connection_without_autocommit_keeps_a_transaction_after_that():
+    with closing(sqlite3.connect(":memory:", autocommit=False, check_same_thread=False)) as db:
+        db.execute("create table t(x)")
+        db.commit()
+
+        def insert(_):
+            db.execute("insert into t values (1)")
+
+        spectrace.race(list, insert, len, invariant=lambda _: True, saved=False, schedules=3)
+        assert db.in_transaction and not db.execute("select * from t").fetchall()
+
+
+def test_a_subclass_of_rlock_excludes_while_another_tool_monitors():
+    class Guard(type(threading.RLock())):
+        count = 0
+
+    def add(guard):
+        with guard:
+            guard.count += 1
+
+    sys.monitoring.use_tool_id(TOOL_IDS[0], "another")
+    try:
+        result = spectrace.race(Guard, add, add, invariant=lambda x: x.count == 2, saved=False)
+    finally:
+        sys.monitoring.free_tool_id(TOOL_IDS[0])
+    assert result.verdict == "accept"
 
 
 @pytest.mark.slow

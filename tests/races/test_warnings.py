@@ -9,6 +9,8 @@ from types import SimpleNamespace
 import pytest
 
 import spectrace
+from spectrace.races import warnings_lock
+from spectrace.races.primitives import PRIMITIVES
 
 pytestmark = [pytest.mark.verdict, pytest.mark.filterwarnings("always")]
 race = partial(spectrace.race, saved=False, shrink=False, schedules=40)
@@ -76,3 +78,9 @@ def test_a_thread_may_wait_while_it_shows_a_warning(monkeypatch):
 
     monkeypatch.setattr(warnings, "showwarning", show)
     assert race(list, warn, hold_and_warn, invariant=lambda _: True).verdict == "accept"
+
+
+def test_asking_for_the_lock_leaves_it_held_also_outside_a_schedule():
+    with PRIMITIVES, warnings._lock:
+        assert warnings_lock.is_held() and warnings_lock.is_held()
+    assert not warnings_lock.is_held()
