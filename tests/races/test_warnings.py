@@ -47,6 +47,28 @@ def test_two_warnings_are_never_shown_at_once(monkeypatch):
     assert result.verdict == "accept"
 
 
+def test_another_call_can_see_a_warning_half_shown(monkeypatch):
+    state = SimpleNamespace(is_showing=False)
+
+    def show(*_):
+        state.is_showing = True
+        state.is_showing = False
+
+    def warn(_):
+        warnings.warn("old", stacklevel=1)
+
+    def look(_):
+        assert not state.is_showing
+
+    monkeypatch.setattr(warnings, "showwarning", show)
+    assert race(list, warn, look, invariant=lambda _: True).verdict == "reject"
+
+
+def test_a_warning_outside_a_schedule_is_shown():
+    with PRIMITIVES, pytest.warns(UserWarning, match="old"):
+        warnings.warn("old", stacklevel=1)
+
+
 def test_overlapping_catch_warnings_leave_a_filter_behind():
     def ignore(_):
         with warnings.catch_warnings():

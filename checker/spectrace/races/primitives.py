@@ -49,6 +49,7 @@ from types import FrameType
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext, wrapping
+from spectrace.races import warnings_lock
 from spectrace.races.adoption import adopt_waiter, list_other_threads
 from spectrace.races.events import make_place
 from spectrace.races.native_writes import run_known
@@ -387,6 +388,14 @@ def _lock_warnings(original: Callable[..., Any], lock: object) -> Any:
     return original(lock)
 
 
+def _show_warning(showing: RLock, original: Callable[..., Any], message: object) -> Any:
+    """Shows a warning under a lock that the scheduler knows, in place of the native one."""
+    if local.task is None:
+        return original(message)
+    with warnings_lock.released(), showing:
+        return original(message)
+
+
 def _is_worth_logging(record: logging.LogRecord) -> bool:
     """Filters out a pool's log of `Stop`, which unwinds threads at the end of a schedule."""
     return not (record.exc_info and record.exc_info[0] is Stop)
@@ -422,6 +431,7 @@ def _patch() -> ExitStack:
         *((Future, name, _read_job) for name in JOB_READERS if hasattr(Future, name)),
         (Future, "add_done_callback", _add_callback),
         (vars(warnings)["_Lock"], "__enter__", _lock_warnings),
+        (warnings, "_showwarnmsg", partial(_show_warning, threading.RLock())),
         (vars(importlib)["_bootstrap"], "_find_and_load", _import),
     ]
     with ExitStack() as stack:

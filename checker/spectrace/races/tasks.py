@@ -334,8 +334,7 @@ class Task:
         is_timer = isinstance(self.thread, threading.Timer)
         self.is_impatient = self.is_sleeping or ((is_short or is_timer) and self.can_switch())
         try:
-            with warnings_lock.released():
-                self.scheduler.hand_over(self)
+            self.scheduler.hand_over(self)
             if self.is_released:
                 raise Released
             if ready is not bool:  # which stands for "never"

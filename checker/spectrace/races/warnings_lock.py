@@ -1,7 +1,8 @@
 """The native lock of `warnings`, which a thread holds while it changes a filter or shows a warning.
 
 It cannot be replaced, and has no way to try it. If its holder lost the turn, the next thread to
-warn would block the whole test. So the holder passes no points, and gives the lock up for a wait.
+warn would block the whole test. So the holder passes no points. Showing a warning can run the
+code under test, so a thread gives the lock up for that (primitives.py).
 """
 
 from __future__ import annotations
