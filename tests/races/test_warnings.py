@@ -64,6 +64,19 @@ def test_another_call_can_see_a_warning_half_shown(monkeypatch):
     assert race(list, warn, look, invariant=lambda _: True).verdict == "reject"
 
 
+def test_no_thread_loses_its_turn_while_a_warning_is_made():
+    class Locking(UserWarning):
+        def __init__(self, text):
+            with threading.Lock():
+                super().__init__(text)
+
+    def warn(_):
+        warnings.warn("old", Locking, stacklevel=1)
+
+    with warnings.catch_warnings(record=True):
+        assert race(list, warn, warn, invariant=lambda _: True).verdict == "accept"
+
+
 def test_a_warning_outside_a_schedule_is_shown():
     with PRIMITIVES, pytest.warns(UserWarning, match="old"):
         warnings.warn("old", stacklevel=1)
