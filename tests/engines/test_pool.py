@@ -1,7 +1,9 @@
 """The threads of a search: they finish all calls, whatever happens, and end with their pool."""
 
+import ctypes
 import gc
 import signal
+import subprocess
 import threading
 import time
 import weakref
@@ -11,7 +13,8 @@ import numpy as np
 import pytest
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.engines.native.searching.pool import UNARY, Pool, _address_of_function
+from spectrace.core.base.python_process import python_command
+from spectrace.core.engines.native.searching.pool import WORD, Pool, _address_of_function
 
 
 @pytest.mark.parametrize("threads", [1, 2, 9])
@@ -19,7 +22,7 @@ def test_an_item_always_goes_to_the_same_thread(threads):
     pool = Pool(threads)
     idents = pool.map(lambda _: threading.get_ident(), range(20))
     assert idents[0] == threading.get_ident() and len(set(idents)) == threads
-    function = UNARY(lambda i: 2 * i + (threading.get_ident() != idents[i]))
+    function = ctypes.CFUNCTYPE(WORD, WORD)(lambda i: 2 * i + (threading.get_ident() != idents[i]))
     for count in (20, 0, 1, 5):
         results = pool.call(_address_of_function(function), [(i,) for i in range(count)])
         assert results == [*range(0, 2 * count, 2)]
@@ -59,6 +62,44 @@ def test_no_call_outlives_a_time_limit():
             while True:
                 pool.map(work, range(5))
         assert not running
+
+
+# Python runs audit hooks before a call of machine code, and signal handlers within them.
+INTERRUPTED_IN_HOOK = """
+import sys
+from contextlib import suppress
+from spectrace.core.base.python_process import python_command
+from spectrace.core.engines.native.searching.pool import Pool
+
+def interrupt(event, arguments):
+    global events_left
+    if event.startswith("ctypes."):
+        events_left -= 1
+        if events_left == 0:
+            raise KeyboardInterrupt
+
+def work(i):
+    begun.append(i)
+    if i:
+        sum(range(200_000))
+    ended.append(i)
+
+pool, events_left = Pool(3), 0
+pool.map(abs, range(3))
+sys.addaudithook(interrupt)
+for events_left in range(1, 20):
+    begun, ended = [], []
+    with suppress(KeyboardInterrupt):
+        pool.map(work, range(3))
+    assert sorted(ended) == ([0, 1, 2] if begun else []), (begun, ended)
+assert begun
+"""
+
+
+def test_all_calls_end_or_none_begins_if_an_audit_hook_is_interrupted():
+    """Ray installs such a hook. None can be removed, so this needs a process of its own."""
+    ended = subprocess.run(python_command(INTERRUPTED_IN_HOOK), capture_output=True, text=True)
+    assert (ended.returncode, ended.stderr) == (0, "")
 
 
 @pytest.mark.parametrize("closes", [False, True])

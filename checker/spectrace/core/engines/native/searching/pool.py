@@ -10,9 +10,8 @@ from __future__ import annotations
 
 import ctypes
 import weakref
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import partial
 from itertools import pairwise
 from typing import Any
 
@@ -25,7 +24,7 @@ from spectrace.core.engines.native.searching.memory import address_of
 
 POOL_KERNELS = get_kernels("search/pool")
 WORD = ctypes.c_int64
-UNARY = ctypes.CFUNCTYPE(WORD, WORD)
+RESUME = ctypes.CFUNCTYPE(WORD, ctypes.py_object, WORD)(next)  # takes a generator and a default
 ALLOCATE_LOCK = ctypes.PYFUNCTYPE(WORD)(("PyThread_allocate_lock", ctypes.pythonapi))
 ACQUIRE_LOCK = ctypes.PYFUNCTYPE(None, WORD, WORD)(("PyThread_acquire_lock", ctypes.pythonapi))
 FREE_LOCK = ctypes.PYFUNCTYPE(None, WORD)(("PyThread_free_lock", ctypes.pythonapi))
@@ -54,9 +53,15 @@ class Pool:
 
     def call(self, kernel: int, calls: Sequence[tuple[Any, ...]]) -> list[int]:
         """Calls the kernel at an address with each tuple of arguments. No thread needs the GIL."""
-        team = self._prepare(kernel, calls)
-        POOL_KERNELS.run(team.address)
-        results: list[int] = team.tasks[:, 0].tolist()
+        if self._team is None:
+            self._team = Team(self.threads)
+            self._dismiss = weakref.finalize(self, self._team.dismiss)
+            self._dismiss.atexit = False
+        self._team.assign(kernel, calls, min(self.threads, len(calls)))
+        # One call wakes the others and waits for them, since they use the caller's memory. A signal
+        # could cancel a second call before it begins, as in an audit hook.
+        POOL_KERNELS.run(self._team.address)
+        results: list[int] = self._team.tasks[:, 0].tolist()
         return results
 
     def map[T](self, function: Callable[..., T], *arguments: Iterable[Any]) -> list[T]:
@@ -70,33 +75,23 @@ class Pool:
         results: dict[int, T] = {}
         errors: list[BaseException] = []
 
-        def run(i: int) -> int:
+        def run(i: int) -> Iterator[None]:
+            # ctypes drops the exception of a callback. A function could get one from Ctrl-C before
+            # it has entered its `try`, but a generator waits inside it.
             try:
+                yield
                 if not errors:
                     results[i] = function(*items[i])
             except BaseException as error:
                 errors.append(error)
-            return 0
 
-        callback = UNARY(run)
-        team = self._prepare(_address_of_function(callback), [(i,) for i in range(len(items))])
-        try:
-            team.start()
-            for i in range(0, len(items), team.words[d.THREADS]):  # a callback would lose Ctrl-C
-                run(i)
-        finally:  # the others still use the caller's memory
-            team.wait()
+        runs = [run(i) for i in range(len(items))]
+        for each in runs:
+            next(each)
+        self.call(_address_of_function(RESUME), [(id(each), 0) for each in runs])
         if errors or len(results) < len(items):  # a callback may lack the memory to note its error
             raise errors[0] if errors else MemoryError
         return [results[i] for i in range(len(items))]
-
-    def _prepare(self, function: int, calls: Sequence[tuple[Any, ...]]) -> Team:
-        if self._team is None:
-            self._team = Team(self.threads)
-            self._dismiss = weakref.finalize(self, self._team.dismiss)
-            self._dismiss.atexit = False
-        self._team.assign(function, calls, min(self.threads, len(calls)))
-        return self._team
 
 
 class Team:
@@ -112,9 +107,7 @@ class Team:
         self.words = np.zeros(d.LOCKS + capacity, np.int64)
         self.address = address_of(self.words)
         self.tasks = np.zeros((0, d.TASK_WORDS), np.int64)
-        # These run no Python code, in which a signal could raise an exception.
-        self.start = partial(UNARY(POOL_KERNELS.address("start")), self.address)
-        self.wait = partial(UNARY(POOL_KERNELS.address("wait")), self.address)
+        self._wake = POOL_KERNELS.bind("wake", self.address)  # a finalizer must not wait for LLVM
         # Python's own locks are portable, and need no GIL.
         self.words[d.ACQUIRE] = _address_of_function(ACQUIRE_LOCK)
         self.words[d.RELEASE] = _address_of_function(ctypes.pythonapi.PyThread_release_lock)
@@ -138,7 +131,7 @@ class Team:
         """Ends the threads, by waking them without a function."""
         self.words[d.FUNCTION] = 0
         self.words[d.THREADS] = self._capacity  # Ctrl-C may have left a thread uncounted
-        self.start()
+        self._wake()
 
     def _serve(self, thread: int) -> None:
         POOL_KERNELS.serve(self.address, thread)

@@ -34,16 +34,8 @@ def run_share(pool, thread):
 @called
 def wake_others(pool):
     store(pool, fields.RUNNING, load(pool, fields.THREADS) - 1)
-    store(pool, fields.IS_STARTED, load(pool, fields.THREADS) > 1)
     for thread in range(1, load(pool, fields.THREADS)):
         call_at(load(pool, fields.RELEASE), load(pool, fields.LOCKS + thread))
-
-
-@called
-def wait_for_others(pool):
-    if load(pool, fields.IS_STARTED):
-        call_at(load(pool, fields.ACQUIRE), load(pool, fields.LOCKS), BLOCKING)
-        store(pool, fields.IS_STARTED, 0)
 
 
 @kernel("int64(int64, int64)")
@@ -62,18 +54,13 @@ def serve(pool, thread):
 def run(pool):
     wake_others(pool)
     run_share(pool, 0)
-    wait_for_others(pool)
+    if load(pool, fields.THREADS) > 1:
+        call_at(load(pool, fields.ACQUIRE), load(pool, fields.LOCKS), BLOCKING)
     return 0
 
 
 @kernel("int64(int64)")
-def start(pool):
-    """Wakes the other threads. The caller runs its own share, and then calls `wait`."""
+def wake(pool):
+    """Wakes the other threads without waiting for them, so that they can end."""
     wake_others(pool)
-    return 0
-
-
-@kernel("int64(int64)")
-def wait(pool):
-    wait_for_others(pool)
     return 0

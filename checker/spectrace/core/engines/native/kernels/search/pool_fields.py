@@ -14,7 +14,6 @@ TASKS = next(_index)  # of TASK_WORDS words for each call: its arguments, and la
 COUNT = next(_index)  # the number of these calls
 THREADS = next(_index)  # how many threads share them
 RUNNING = next(_index)  # how many of those have not finished, apart from the first
-IS_STARTED = next(_index)  # 1 until the first thread has waited for the others
 LOCKS = next(_index)  # the lock on which the first thread sleeps; those of the others follow
 
 TASK_WORDS = 12

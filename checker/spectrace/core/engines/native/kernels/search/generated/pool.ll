@@ -1,9 +1,9 @@
-; made from d44fd3050361d2835055b0ee1b88ef9884b1dee7c43742e0bce0b5064fcf54d5
+; made from fa54cec0e5eed73883e7a08491e0a90d90d212a0c5abd9bf1b3f35c429131a67
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr
   %4 = shl i64 %1, 3
-  %5 = add i64 %0, 64
+  %5 = add i64 %0, 56
   %6 = add i64 %4, %5
   %7 = inttoptr i64 %6 to ptr
   %8 = load i64, ptr %3, align 8
@@ -128,130 +128,126 @@ define noundef i64 @run(i64 %0) nounwind {
   %7 = inttoptr i64 %6 to ptr
   store i64 %5, ptr %7, align 8
   %8 = load i64, ptr %3, align 8
-  %9 = icmp sgt i64 %8, 1
-  %10 = zext i1 %9 to i64
-  %11 = add i64 %0, 56
-  %12 = inttoptr i64 %11 to ptr
-  store i64 %10, ptr %12, align 8
-  %13 = load i64, ptr %3, align 8
-  %14 = add i64 %13, -1
-  %15 = icmp slt i64 %14, 1
-  br i1 %15, label %33, label %16
-16:
-  %17 = add i64 %0, 8
-  %18 = inttoptr i64 %17 to ptr
-  %19 = add i64 %0, 64
-  br label %20
-20:
-  %21 = phi i64 [ 1, %16 ], [ %22, %20 ]
-  %22 = add nuw i64 %21, 1
-  %23 = shl i64 %21, 3
-  %24 = load i64, ptr %18, align 8
-  %25 = add i64 %19, %23
-  %26 = inttoptr i64 %25 to ptr
-  %27 = load i64, ptr %26, align 8
-  %28 = inttoptr i64 %24 to ptr
-  %29 = tail call i64 %28(i64 %27)
-  %30 = icmp eq i64 %22, %13
-  br i1 %30, label %31, label %20
-31:
-  %32 = load i64, ptr %3, align 8
-  br label %33
-33:
-  %34 = phi i64 [ %32, %31 ], [ %13, %1 ]
-  %35 = add i64 %0, 32
-  %36 = inttoptr i64 %35 to ptr
-  %37 = load i64, ptr %36, align 8
-  %38 = icmp sgt i64 %37, 0
-  %39 = icmp eq i64 %34, 0
-  br i1 %39, label %115, label %40
-40:
-  %41 = icmp sgt i64 %34, 0
-  %42 = xor i1 %41, %38
-  br i1 %42, label %104, label %43
-43:
-  %44 = srem i64 %37, %34
-  %45 = sub nsw i64 0, %44
-  %46 = select i1 %38, i64 %44, i64 %45
-  %47 = icmp sgt i64 %46, 0
-  %48 = sdiv i64 %37, %34
-  %49 = zext i1 %47 to i64
-  %50 = add i64 %48, %49
-  %51 = icmp sgt i64 %50, 0
-  br i1 %51, label %52, label %104
+  %9 = add i64 %8, -1
+  %10 = icmp slt i64 %9, 1
+  br i1 %10, label %28, label %11
+11:
+  %12 = add i64 %0, 8
+  %13 = inttoptr i64 %12 to ptr
+  %14 = add i64 %0, 56
+  br label %15
+15:
+  %16 = phi i64 [ 1, %11 ], [ %17, %15 ]
+  %17 = add nuw i64 %16, 1
+  %18 = shl i64 %16, 3
+  %19 = load i64, ptr %13, align 8
+  %20 = add i64 %14, %18
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = inttoptr i64 %19 to ptr
+  %24 = tail call i64 %23(i64 %22)
+  %25 = icmp eq i64 %17, %8
+  br i1 %25, label %26, label %15
+26:
+  %27 = load i64, ptr %3, align 8
+  br label %28
+28:
+  %29 = phi i64 [ %27, %26 ], [ %8, %1 ]
+  %30 = add i64 %0, 32
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = icmp sgt i64 %32, 0
+  %34 = icmp eq i64 %29, 0
+  br i1 %34, label %112, label %35
+35:
+  %36 = icmp sgt i64 %29, 0
+  %37 = xor i1 %36, %33
+  br i1 %37, label %109, label %38
+38:
+  %39 = srem i64 %32, %29
+  %40 = sub nsw i64 0, %39
+  %41 = select i1 %33, i64 %39, i64 %40
+  %42 = icmp sgt i64 %41, 0
+  %43 = sdiv i64 %32, %29
+  %44 = zext i1 %42 to i64
+  %45 = add i64 %43, %44
+  %46 = icmp sgt i64 %45, 0
+  br i1 %46, label %47, label %109
+47:
+  %48 = add i64 %0, 24
+  %49 = inttoptr i64 %48 to ptr
+  %50 = add i64 %0, 16
+  %51 = inttoptr i64 %50 to ptr
+  br label %52
 52:
-  %53 = add i64 %0, 24
-  %54 = inttoptr i64 %53 to ptr
-  %55 = add i64 %0, 16
-  %56 = inttoptr i64 %55 to ptr
-  br label %57
-57:
-  %58 = phi i64 [ %50, %52 ], [ %60, %57 ]
-  %59 = phi i64 [ 0, %52 ], [ %61, %57 ]
-  %60 = add nsw i64 %58, -1
-  %61 = add i64 %59, %34
-  %62 = mul nsw i64 %59, 96
-  %63 = load i64, ptr %54, align 8
-  %64 = add nsw i64 %63, %62
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = add i64 %64, 8
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i64, ptr %68, align 8
-  %70 = add i64 %64, 16
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i64, ptr %71, align 8
-  %73 = add i64 %64, 24
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i64, ptr %74, align 8
-  %76 = add i64 %64, 32
-  %77 = inttoptr i64 %76 to ptr
-  %78 = load i64, ptr %77, align 8
-  %79 = add i64 %64, 40
-  %80 = inttoptr i64 %79 to ptr
-  %81 = load i64, ptr %80, align 8
-  %82 = add i64 %64, 48
-  %83 = inttoptr i64 %82 to ptr
-  %84 = load i64, ptr %83, align 8
-  %85 = add i64 %64, 56
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  %88 = add i64 %64, 64
-  %89 = inttoptr i64 %88 to ptr
-  %90 = load i64, ptr %89, align 8
-  %91 = add i64 %64, 72
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i64, ptr %92, align 8
-  %94 = add i64 %64, 80
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i64, ptr %95, align 8
-  %97 = add i64 %64, 88
-  %98 = inttoptr i64 %97 to ptr
-  %99 = load i64, ptr %98, align 8
-  %100 = load i64, ptr %56, align 8
-  %101 = inttoptr i64 %100 to ptr
-  %102 = tail call i64 %101(i64 %66, i64 %69, i64 %72, i64 %75, i64 %78, i64 %81, i64 %84, i64 %87, i64 %90, i64 %93, i64 %96, i64 %99)
-  store i64 %102, ptr %65, align 8
-  %103 = icmp samesign ugt i64 %58, 1
-  br i1 %103, label %57, label %104
-104:
-  %105 = load i64, ptr %12, align 8
-  %106 = icmp eq i64 %105, 0
-  br i1 %106, label %115, label %107
+  %53 = phi i64 [ %45, %47 ], [ %55, %52 ]
+  %54 = phi i64 [ 0, %47 ], [ %56, %52 ]
+  %55 = add nsw i64 %53, -1
+  %56 = add i64 %54, %29
+  %57 = mul nsw i64 %54, 96
+  %58 = load i64, ptr %49, align 8
+  %59 = add nsw i64 %58, %57
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load i64, ptr %60, align 8
+  %62 = add i64 %59, 8
+  %63 = inttoptr i64 %62 to ptr
+  %64 = load i64, ptr %63, align 8
+  %65 = add i64 %59, 16
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load i64, ptr %66, align 8
+  %68 = add i64 %59, 24
+  %69 = inttoptr i64 %68 to ptr
+  %70 = load i64, ptr %69, align 8
+  %71 = add i64 %59, 32
+  %72 = inttoptr i64 %71 to ptr
+  %73 = load i64, ptr %72, align 8
+  %74 = add i64 %59, 40
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = add i64 %59, 48
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i64, ptr %78, align 8
+  %80 = add i64 %59, 56
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = add i64 %59, 64
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = add i64 %59, 72
+  %87 = inttoptr i64 %86 to ptr
+  %88 = load i64, ptr %87, align 8
+  %89 = add i64 %59, 80
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 8
+  %92 = add i64 %59, 88
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i64, ptr %93, align 8
+  %95 = load i64, ptr %51, align 8
+  %96 = inttoptr i64 %95 to ptr
+  %97 = tail call i64 %96(i64 %61, i64 %64, i64 %67, i64 %70, i64 %73, i64 %76, i64 %79, i64 %82, i64 %85, i64 %88, i64 %91, i64 %94)
+  store i64 %97, ptr %60, align 8
+  %98 = icmp samesign ugt i64 %53, 1
+  br i1 %98, label %52, label %107
+99:
+  %100 = inttoptr i64 %0 to ptr
+  %101 = load i64, ptr %100, align 8
+  %102 = add i64 %0, 56
+  %103 = inttoptr i64 %102 to ptr
+  %104 = load i64, ptr %103, align 8
+  %105 = inttoptr i64 %101 to ptr
+  %106 = tail call i64 %105(i64 %104, i64 1)
+  br label %112
 107:
-  %108 = inttoptr i64 %0 to ptr
-  %109 = load i64, ptr %108, align 8
-  %110 = add i64 %0, 64
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 8
-  %113 = inttoptr i64 %109 to ptr
-  %114 = tail call i64 %113(i64 %112, i64 1)
-  store i64 0, ptr %12, align 8
-  br label %115
-115:
+  %108 = load i64, ptr %3, align 8
+  br label %109
+109:
+  %110 = phi i64 [ %108, %107 ], [ %29, %38 ], [ %29, %35 ]
+  %111 = icmp sgt i64 %110, 1
+  br i1 %111, label %99, label %112
+112:
   ret i64 0
 }
-define noundef i64 @start(i64 %0) nounwind {
+define noundef i64 @wake(i64 %0) nounwind {
   %2 = add i64 %0, 40
   %3 = inttoptr i64 %2 to ptr
   %4 = load i64, ptr %3, align 8
@@ -260,51 +256,26 @@ define noundef i64 @start(i64 %0) nounwind {
   %7 = inttoptr i64 %6 to ptr
   store i64 %5, ptr %7, align 8
   %8 = load i64, ptr %3, align 8
-  %9 = icmp sgt i64 %8, 1
-  %10 = zext i1 %9 to i64
-  %11 = add i64 %0, 56
-  %12 = inttoptr i64 %11 to ptr
-  store i64 %10, ptr %12, align 8
-  %13 = load i64, ptr %3, align 8
-  %14 = add i64 %13, -1
-  %15 = icmp slt i64 %14, 1
-  br i1 %15, label %31, label %16
-16:
-  %17 = add i64 %0, 8
-  %18 = inttoptr i64 %17 to ptr
-  %19 = add i64 %0, 64
-  br label %20
-20:
-  %21 = phi i64 [ 1, %16 ], [ %22, %20 ]
-  %22 = add nuw i64 %21, 1
-  %23 = shl i64 %21, 3
-  %24 = load i64, ptr %18, align 8
-  %25 = add i64 %19, %23
-  %26 = inttoptr i64 %25 to ptr
-  %27 = load i64, ptr %26, align 8
-  %28 = inttoptr i64 %24 to ptr
-  %29 = tail call i64 %28(i64 %27)
-  %30 = icmp eq i64 %22, %13
-  br i1 %30, label %31, label %20
-31:
-  ret i64 0
-}
-define noundef i64 @wait(i64 %0) nounwind {
-  %2 = add i64 %0, 56
-  %3 = inttoptr i64 %2 to ptr
-  %4 = load i64, ptr %3, align 8
-  %5 = icmp eq i64 %4, 0
-  br i1 %5, label %14, label %6
-6:
-  %7 = inttoptr i64 %0 to ptr
-  %8 = load i64, ptr %7, align 8
-  %9 = add i64 %0, 64
-  %10 = inttoptr i64 %9 to ptr
-  %11 = load i64, ptr %10, align 8
-  %12 = inttoptr i64 %8 to ptr
-  %13 = tail call i64 %12(i64 %11, i64 1)
-  store i64 0, ptr %3, align 8
-  br label %14
-14:
+  %9 = add i64 %8, -1
+  %10 = icmp slt i64 %9, 1
+  br i1 %10, label %26, label %11
+11:
+  %12 = add i64 %0, 8
+  %13 = inttoptr i64 %12 to ptr
+  %14 = add i64 %0, 56
+  br label %15
+15:
+  %16 = phi i64 [ 1, %11 ], [ %17, %15 ]
+  %17 = add nuw i64 %16, 1
+  %18 = shl i64 %16, 3
+  %19 = load i64, ptr %13, align 8
+  %20 = add i64 %14, %18
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = inttoptr i64 %19 to ptr
+  %24 = tail call i64 %23(i64 %22)
+  %25 = icmp eq i64 %17, %8
+  br i1 %25, label %26, label %15
+26:
   ret i64 0
 }
