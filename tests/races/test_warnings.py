@@ -64,7 +64,7 @@ def test_another_call_can_see_a_warning_half_shown(monkeypatch):
     assert race(list, warn, look, invariant=lambda _: True).verdict == "reject"
 
 
-def test_no_thread_loses_its_turn_while_a_warning_is_made():
+def test_two_threads_may_be_making_a_warning():
     class Locking(UserWarning):
         def __init__(self, text):
             with threading.Lock():
@@ -75,6 +75,62 @@ def test_no_thread_loses_its_turn_while_a_warning_is_made():
 
     with warnings.catch_warnings(record=True):
         assert race(list, warn, warn, invariant=lambda _: True).verdict == "accept"
+
+
+@pytest.mark.parametrize("is_locked", [False, True])
+def test_another_call_can_see_a_warning_half_made(is_locked):
+    state, lock = SimpleNamespace(is_making=False), threading.Lock()
+
+    class Counted(UserWarning):
+        def __init__(self, text):
+            with lock if is_locked else threading.Lock():
+                state.is_making = True
+                state.is_making = False
+
+    def warn(_):
+        warnings.simplefilter("always")
+        warnings.warn("old", Counted, stacklevel=1)
+
+    def look(_):
+        with lock:
+            assert not state.is_making
+
+    def setup():
+        state.is_making = False
+
+    with warnings.catch_warnings(record=True):
+        result = race(setup, warn, look, invariant=lambda _: True)
+    assert result.verdict == ("accept" if is_locked else "reject")
+
+
+def test_a_thread_may_wait_while_it_makes_a_warning():
+    def wait(event):
+        class Waiting(UserWarning):
+            def __init__(self, text):
+                event.wait()
+
+        warnings.warn("old", Waiting, stacklevel=1)
+
+    def wake(event):
+        event.set()
+        warnings.warn("old", stacklevel=1)
+
+    with warnings.catch_warnings(record=True):
+        assert race(threading.Event, wait, wake, invariant=lambda _: True).verdict == "accept"
+
+
+def test_a_filter_is_added_in_one_step():
+    def ignore(_):
+        warnings.filterwarnings("ignore", "old", append=True)
+
+    def has_one(_):
+        return len(warnings.filters) == 1
+
+    with warnings.catch_warnings():
+        result = race(
+            warnings.resetwarnings, ignore, ignore, invariant=has_one, switch_in=["_py_warnings"]
+        )
+    assert result.verdict == "accept"
 
 
 def test_a_warning_outside_a_schedule_is_shown():
@@ -115,7 +171,14 @@ def test_a_thread_may_wait_while_it_shows_a_warning(monkeypatch):
     assert race(list, warn, hold_and_warn, invariant=lambda _: True).verdict == "accept"
 
 
-def test_asking_for_the_lock_leaves_it_held_also_outside_a_schedule():
-    with PRIMITIVES, warnings._lock:
-        assert warnings_lock.is_held() and warnings_lock.is_held()
-    assert not warnings_lock.is_held()
+def test_the_lock_is_taken_again_as_often_as_it_was_held():
+    with (
+        PRIMITIVES,
+        warnings._lock,
+        warnings._lock,
+        warnings_lock.released(),
+        pytest.raises(RuntimeError),
+    ):
+        warnings._release_lock()
+    with pytest.raises(RuntimeError):
+        warnings._release_lock()

@@ -49,7 +49,6 @@ from types import FrameType
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext, wrapping
-from spectrace.races import warnings_lock
 from spectrace.races.adoption import adopt_waiter, list_other_threads
 from spectrace.races.events import make_place
 from spectrace.races.native_writes import run_known
@@ -385,14 +384,21 @@ def _lock_warnings(original: Callable[..., Any], lock: object) -> Any:
     """Switches before a change of the filters, since no thread can during it."""
     if task := local.task:
         task.switch(*find_site("acquire"))
+        task.is_changing_filters = True
     return original(lock)
 
 
+def _unlock_warnings(original: Callable[..., Any], lock: object, *error: object) -> None:
+    original(lock, *error)
+    if task := local.task:
+        task.is_changing_filters = False
+
+
 def _show_warning(showing: RLock, original: Callable[..., Any], message: object) -> Any:
-    """Shows a warning under a lock that the scheduler knows, in place of the native one."""
+    """Shows a warning under a lock that the scheduler knows, as a switch frees the native one."""
     if local.task is None:
         return original(message)
-    with warnings_lock.released(), showing:
+    with showing:
         return original(message)
 
 
@@ -431,6 +437,7 @@ def _patch() -> ExitStack:
         *((Future, name, _read_job) for name in JOB_READERS if hasattr(Future, name)),
         (Future, "add_done_callback", _add_callback),
         (vars(warnings)["_Lock"], "__enter__", _lock_warnings),
+        (vars(warnings)["_Lock"], "__exit__", _unlock_warnings),
         (warnings, "_showwarnmsg", partial(_show_warning, threading.RLock())),
         (vars(importlib)["_bootstrap"], "_find_and_load", _import),
     ]

@@ -59,6 +59,7 @@ from typing import Any
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.background import Scope
 from spectrace.drivers.aio.watchdog import POLL_SECONDS, Interrupted, Watchdog
+from spectrace.races import warnings_lock
 from spectrace.races.adoption import list_other_threads
 from spectrace.races.affinity import pin_thread, unpin_thread
 from spectrace.races.children import Children
@@ -361,10 +362,11 @@ class Scheduler:
     def _await_turn(self, task: Task, chosen: Task) -> None:
         cpus = pin_thread()
         try:
-            self._resume(chosen, cpus)
-            # With a timeout, the watchdog can interrupt any thread that calls `drive`.
-            while not acquire(task.gate, True, POLL_SECONDS if task is self.main else -1):
-                pass
+            with warnings_lock.released():
+                self._resume(chosen, cpus)
+                # With a timeout, the watchdog can interrupt any thread that calls `drive`.
+                while not acquire(task.gate, True, POLL_SECONDS if task is self.main else -1):
+                    pass
         finally:
             unpin_thread(cpus)
 

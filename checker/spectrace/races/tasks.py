@@ -46,7 +46,6 @@ from types import CodeType
 from typing import Any
 
 from spectrace.drivers.aio.watchdog import Stack, read_stack
-from spectrace.races import warnings_lock
 from spectrace.races.events import CALL, Timeout, find_package, identify_timeout, make_event
 from spectrace.races.schedules import NO_CALL, TIMES_OUT, Kind, Need, Place, name_visit
 
@@ -152,6 +151,8 @@ class Task:
     """Has it passed a point in this call?"""
     is_spinning: bool = False
     """Is it in a loop that only another thread can end?"""
+    is_changing_filters: bool = False
+    """Is it changing the filters of `warnings`? Their lock makes that one step."""
     sleeps: int = 0
     """How often time was skipped for it since a call has last begun or ended."""
     stops: int = 0
@@ -245,7 +246,7 @@ class Task:
         precedes_step: is an access or a lock next? It is False before I/O, where a pause is tried
         even at the start of a call, since it may reveal something that cannot be scheduled.
         """
-        if warnings_lock.is_held():
+        if self.is_changing_filters:
             return
         scheduler = self.scheduler
         if scheduler.findings.sees_all_accesses:
