@@ -696,6 +696,45 @@ def test_a_change_of_the_schema_is_noticed():
         assert "current_timestamp" in schemas.look_up("sqlite3", database, WRITE)
 
 
+@pytest.mark.parametrize("last", [ALL_ROWS, YOUNG_ROWS], ids=["no clock", "clock"])
+@pytest.mark.parametrize("way", ["backup", "deserialize"])
+@pytest.mark.parametrize("command", ["drive", "race"])
+def test_a_copied_view_counts_as_it_is_now(drive, command, way, last):
+    first, second = (sqlite3.connect(":memory:", check_same_thread=False) for _ in range(2))
+    first.executescript(PLAIN + ALL_ROWS)
+    second.executescript(PLAIN + last)
+
+    def read(_):
+        time.sleep(60)
+        with closing(sqlite3.connect(":memory:")) as database:
+            for template in first, second:
+                if way == "backup":
+                    template.backup(target=database)
+                else:
+                    database.deserialize(template.serialize())
+                database.execute("select at from live").fetchall()
+
+    async def call(driver):
+        read(driver)
+
+    with closing(first), closing(second):
+        if command == "drive":
+            result = drive(call, is_fixed=True, steps=4)
+        else:
+            result = spectrace.race(list, read, len, observe=len, schedules=1, saved=False)
+    reasons = [x.reason for x in result.not_checked if x.subject == "server"]
+    assert ["`select at from live`" in x for x in reasons] == [True] * (last == YOUNG_ROWS)
+
+
+def test_a_copy_that_is_no_database_fails_only_when_the_code_uses_it():
+    schemas = Schemas()
+    with closing(sqlite3.connect(":memory:")) as database:
+        database.executescript(PLAIN)
+        assert "now" not in schemas.look_up("sqlite3", database, WRITE)
+        schemas.run_copy(sqlite3.Connection.deserialize, database, bytes(4096))
+        assert schemas.look_up("sqlite3", database, WRITE) == UNKNOWN
+
+
 def test_a_known_statement_begins_no_snapshot_of_a_file(tmp_path):
     schemas, staging = Schemas(), "insert into staged values (1)"
     one, other = (sqlite3.connect(tmp_path / "a.db", isolation_level=None) for _ in range(2))

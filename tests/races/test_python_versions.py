@@ -24,9 +24,9 @@ UNPATCHED = {
     type(threading.Lock()): "",
     type(threading.RLock()): "",
     queue.SimpleQueue: "",
-    # `iterdump` calls `execute`, and `deserialize` makes a private database.
+    # `iterdump` calls `execute`.
     sqlite3.Connection: """create_aggregate create_collation create_function create_window_function
-        cursor deserialize enable_load_extension getconfig getlimit in_transaction interrupt
+        cursor enable_load_extension getconfig getlimit in_transaction interrupt
         iterdump load_extension row_factory set_authorizer set_progress_handler set_trace_callback
         setconfig setlimit text_factory total_changes""",
     sqlite3.Cursor: """arraysize connection description lastrowid row_factory rowcount

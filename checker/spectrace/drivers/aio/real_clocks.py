@@ -28,7 +28,7 @@ CLIENTS = {
     "pymysql": ("cursors.Cursor", "execute"),
     "pg8000": ("core.CoreConnection", "execute_simple execute_unnamed prepare_statement"),
     "redis": ("client.Redis client.Pipeline", "execute_command"),
-    SQLITE: ("Connection Cursor", "execute executemany executescript"),
+    SQLITE: ("Connection Cursor", "execute executemany executescript backup deserialize"),
 }
 
 
@@ -68,11 +68,13 @@ def spell_out(part: Any, client: object) -> str:
     return part.decode(errors="replace") if isinstance(part, bytes) else str(part)
 
 
-def _wrap(library: str, original: Any) -> Any:
+def _wrap(library: str, name: str, original: Any) -> Any:
     def call(client: object, /, *args: Any, **options: Any) -> Any:
         use = find_clock_use()
         if not use or is_asking() or (library == SQLITE and not use.is_fixed):
             return original(client, *args, **options)
+        if name in ("backup", "deserialize"):
+            return use.server.schemas.run_copy(original, client, *args, **options)
         parts = args if library == "redis" else (*args, *options.values())[:1]
         text = " ".join(spell_out(part, client) for part in parts)
         is_locked = False
@@ -80,7 +82,7 @@ def _wrap(library: str, original: Any) -> Any:
             return original(client, *args, **options)
         except Exception as error:
             is_busy = getattr(error, "sqlite_errorname", "") == "SQLITE_BUSY"
-            is_locked = is_busy and original.__name__ == "execute"  # a script may have run in part
+            is_locked = is_busy and name == "execute"  # a script may have run in part
             raise
         finally:
             if not is_locked:  # then it has run nothing, and the look-up would fail as well
@@ -99,9 +101,8 @@ def _patch_client(library: str) -> ExitStack:
             with suppress(AttributeError):
                 kind = attrgetter(path)(sys.modules[library])
                 for name in vars(kind).keys() & methods if isinstance(kind, type) else ():
-                    stack.enter_context(
-                        replacing_builtin(kind, name, _wrap(library, vars(kind)[name]))
-                    )
+                    wrapper = _wrap(library, name, vars(kind)[name])
+                    stack.enter_context(replacing_builtin(kind, name, wrapper))
         return stack.pop_all()
 
 
