@@ -1,5 +1,6 @@
 """Code that uses `warnings`, whose native lock the scheduler cannot replace."""
 
+import subprocess
 import threading
 import time
 import warnings
@@ -9,6 +10,7 @@ from types import SimpleNamespace
 import pytest
 
 import spectrace
+from spectrace.core.base.python_process import python_command
 from spectrace.races import warnings_lock
 from spectrace.races.primitives import PRIMITIVES
 
@@ -117,6 +119,45 @@ def test_a_thread_may_wait_while_it_makes_a_warning():
 
     with warnings.catch_warnings(record=True):
         assert race(threading.Event, wait, wake, invariant=lambda _: True).verdict == "accept"
+
+
+STUBBORN = """
+import threading, warnings, spectrace
+from contextlib import suppress
+
+class Stubborn(UserWarning):
+    def __init__(self, text):
+        while True:
+            with suppress(BaseException):
+                threading.Event().wait()
+
+def warn(_):
+    warnings.warn("old", Stubborn)
+
+with warnings.catch_warnings():  # its end takes the lock
+    result = spectrace.race(list, warn, len, invariant=lambda _: True, saved=False, shrink=False)
+print(result.verdict)
+"""
+
+
+def test_a_thread_that_cannot_be_stopped_does_not_keep_the_lock():
+    """That thread stays for good, so it gets a process of its own."""
+    ended = subprocess.run(python_command(STUBBORN), capture_output=True, text=True, timeout=300)
+    assert ended.stdout == "reject\n", ended.stderr
+
+
+def test_a_warning_is_shown_without_the_native_lock(monkeypatch):
+    """The hook may block in native code, where its thread could never give the lock up."""
+
+    def show(*_):
+        with pytest.raises(RuntimeError):
+            warnings._release_lock()
+
+    def warn(_):
+        warnings.warn("old", stacklevel=1)
+
+    monkeypatch.setattr(warnings, "showwarning", show)
+    assert race(list, warn, len, invariant=lambda _: True).verdict == "accept"
 
 
 def test_a_filter_is_added_in_one_step():

@@ -49,6 +49,7 @@ from types import FrameType
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext, wrapping
+from spectrace.races import warnings_lock
 from spectrace.races.adoption import adopt_waiter, list_other_threads
 from spectrace.races.events import make_place
 from spectrace.races.native_writes import run_known
@@ -395,10 +396,10 @@ def _unlock_warnings(original: Callable[..., Any], lock: object, *error: object)
 
 
 def _show_warning(showing: RLock, original: Callable[..., Any], message: object) -> Any:
-    """Shows a warning under a lock that the scheduler knows, as a switch frees the native one."""
+    """Shows a warning under a lock that the scheduler knows, in place of the native one."""
     if local.task is None:
         return original(message)
-    with showing:
+    with warnings_lock.released(), showing:
         return original(message)
 
 

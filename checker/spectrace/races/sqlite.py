@@ -330,14 +330,9 @@ def _copy(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any
 
     def copy() -> Any:
         _ask(args[0], "pragma schema_version")
-        return _note_schema(task, original, *args, **kwargs)
+        return original(*args, **kwargs)
 
     return _run(task, args[0], original.__name__, copy)
-
-
-def _note_schema(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    with uncontrolled():
-        return task.scheduler.findings.clock.schemas.run_copy(original, *args, **kwargs)
 
 
 def _patch() -> ExitStack:
@@ -352,7 +347,6 @@ def _patch() -> ExitStack:
         (both[:1], "blobopen", _open_blob),
         (both[:1], "backup", _copy),
         (both[:1], "serialize", _copy),
-        (both[:1], "deserialize", _note_schema),
         (both, "close", _finish),
         *(((sqlite3.Blob,), name, _finish) for name in ("read", "write", "close", "__exit__")),
         *((both[1:], name, _finish) for name in ("fetchone", "fetchmany", "fetchall")),

@@ -46,6 +46,7 @@ from types import CodeType
 from typing import Any
 
 from spectrace.drivers.aio.watchdog import Stack, read_stack
+from spectrace.races import warnings_lock
 from spectrace.races.events import CALL, Timeout, find_package, identify_timeout, make_event
 from spectrace.races.schedules import NO_CALL, TIMES_OUT, Kind, Need, Place, name_visit
 
@@ -435,7 +436,8 @@ class Task:
         self.stops += self.is_stopped
         if self.stops > MAX_STOPS:  # it has a bare `except` in a loop
             sys.setprofile(None)
-            acquire(_make_gate())  # blocks for good
+            with warnings_lock.released():
+                acquire(_make_gate())  # blocks for good
         raise Stop
 
     def clean_up(self) -> None:

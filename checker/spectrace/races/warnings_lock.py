@@ -2,7 +2,8 @@
 
 It cannot be replaced, and has no way to try it. If its holder kept it without the turn, the next
 thread to warn would block the whole test. So a thread gives it up while it waits for its turn.
-The patches in primitives.py keep threads apart where the lock would.
+The patches in primitives.py take its place while a filter is changed or a warning is shown, but
+nothing does while a warning is constructed.
 """
 
 from __future__ import annotations

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 import sys
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from contextlib import closing, suppress
 from typing import Any
 
@@ -18,32 +18,25 @@ CHANGES_SCHEMA = re.compile(r"(^|;)\s*(create|alter)\s", re.I)
 NAMES_TABLE = re.compile(r"\b(from|into|update|table|view|trigger)\b", re.I)
 ASK_SQLITE = """SELECT tbl_name, 0, sql || ';', CASE type WHEN 'view' THEN '' ELSE '.' END
     FROM (SELECT * FROM sqlite_master UNION SELECT * FROM sqlite_temp_master) WHERE sql NOTNULL"""
-ASK_SQLITE_TEXT = "SELECT group_concat(sql) FROM sqlite_master"
 
 
 class Schemas:
-    """The definitions behind the statements of one test.
-
-    They are remembered, since reading a schema is slow and can begin a snapshot. A definition that
-    the test writes counts as a statement anyway, but one that it copies does not: see `run_copy`.
-    """
+    """The definitions behind the statements of one test."""
 
     def __init__(self) -> None:
         self._catalogues: dict[str, Catalogue | None] = {}  # of PostgreSQL, by database
-        self._copied: dict[str, object] = {}  # the text of the last copied schema, by database
-        self._found: dict[tuple[str, object, str], str] = {}
+        self._found: dict[tuple[str, str], str] = {}
         self._changes: set[str] = set()
 
     def look_up(self, library: str, connection: Any, text: str) -> str:
         """Call it right after the statement, since SQLite then has the locks that it needs."""
         if library == "redis" or (library == "sqlite3" and not NAMES_TABLE.search(text)):
             return ""
-        name = _name_database(library, connection)
-        key = name, self._copied.get(name), text
+        key = _name_database(library, connection), text
         if key not in self._found:
-            if library == "sqlite3" or name not in self._catalogues:
-                self._catalogues[name] = _read_catalogue(library, connection)
-            catalogue = self._catalogues[name]
+            if library == "sqlite3" or key[0] not in self._catalogues:
+                self._catalogues[key[0]] = _read_catalogue(library, connection)
+            catalogue = self._catalogues[key[0]]
             self._found[key] = catalogue.find_effects(text).definitions if catalogue else UNKNOWN
         definitions = self._found[key]
         # A change that each `setup` repeats costs only one new catalogue.
@@ -51,18 +44,6 @@ class Schemas:
             self._changes.add(text)
             self._catalogues, self._found = {}, {}
         return definitions
-
-    def run_copy(self, method: Callable[..., Any], /, *args: Any, **options: Any) -> Any:
-        """Runs SQLite's `backup` or `deserialize`, which replace a schema without a statement."""
-        result = method(*args, **options)
-        module = sys.modules["sqlite3"]
-        *_, target = (x for x in (*args, *options.values()) if isinstance(x, module.Connection))
-        try:  # asks the source of a backup, since reading its target could create a journal
-            text = module.Cursor(args[0]).execute(ASK_SQLITE_TEXT).fetchall()[0][0]
-        except module.Error:
-            text = object()  # it equals no other
-        self._copied[_name_database("sqlite3", target)] = text, options.get("name")
-        return result
 
 
 def is_asking() -> bool:
