@@ -25,7 +25,7 @@ from spectrace.drivers.aio.clock import FILE_TIMES, virtual_time
 from spectrace.drivers.aio.file_times import FileDates
 from spectrace.drivers.aio.loop import VirtualLoop
 from spectrace.drivers.aio.real_clocks import PATCHED_CLIENTS, ClockUse
-from spectrace.drivers.aio.schemas import UNKNOWN, Schemas
+from spectrace.drivers.aio.schemas import UNKNOWN, Schemas, _name_database
 from spectrace.drivers.aio.server_time import ServerClock
 from spectrace.testing import Driver, action
 
@@ -726,13 +726,44 @@ def test_a_copied_view_counts_as_it_is_now(drive, command, way, last):
     assert ["`select at from live`" in x for x in reasons] == [True] * (last == YOUNG_ROWS)
 
 
-def test_a_copy_that_is_no_database_fails_only_when_the_code_uses_it():
-    schemas = Schemas()
-    with closing(sqlite3.connect(":memory:")) as database:
-        database.executescript(PLAIN)
-        assert "now" not in schemas.look_up("sqlite3", database, WRITE)
-        schemas.run_copy(sqlite3.Connection.deserialize, database, bytes(4096))
-        assert schemas.look_up("sqlite3", database, WRITE) == UNKNOWN
+@pytest.mark.parametrize("file", ["file:shared?mode=memory&cache=shared", "data.db"])
+def test_a_copy_counts_for_other_connections_to_its_target(tmp_path, monkeypatch, file):
+    monkeypatch.chdir(tmp_path)
+    schemas, found = Schemas(), []
+    target, other = (sqlite3.connect(file, uri=True) for _ in range(2))
+    with closing(target), closing(other):
+        for view in ALL_ROWS, YOUNG_ROWS, ALL_ROWS:
+            with closing(sqlite3.connect(":memory:")) as template:
+                template.executescript(PLAIN + view)
+                template.backup(target)
+                schemas.note_copy(template, target)
+            found.append("current_timestamp" in schemas.look_up("sqlite3", other, "from live"))
+    assert found == [False, True, False]
+
+
+def test_a_copy_reads_only_its_target_again_and_only_once(tmp_path):
+    schemas, asked = Schemas(), []
+    source, target = sqlite3.connect(tmp_path / "a.db"), sqlite3.connect(":memory:")
+    with closing(source), closing(target):
+        source.executescript(PLAIN)
+        source.backup(target)
+        statements = [(x, text) for x in (source, target) for text in (WRITE, "from leases")]
+        for connection, text in statements:
+            schemas.look_up("sqlite3", connection, text)
+        source.set_trace_callback(lambda sql: asked.append(("source", sql)))
+        target.set_trace_callback(lambda sql: asked.append(("target", sql)))
+        schemas.note_copy(source, target)
+        for connection, text in statements:
+            schemas.look_up("sqlite3", connection, text)
+    assert [name for name, sql in asked if "sqlite_master" in sql] == ["target"]
+
+
+def test_deserialized_databases_are_told_apart_although_they_have_one_name(monkeypatch):
+    module = MagicMock()
+    module.Cursor().execute.return_value = [(0, "main", "x")]  # as in SQLite 3.40
+    monkeypatch.setitem(sys.modules, "sqlite3", module)
+    connections = object(), object()
+    assert len({_name_database("sqlite3", each) for each in connections}) == 2
 
 
 def test_a_known_statement_begins_no_snapshot_of_a_file(tmp_path):

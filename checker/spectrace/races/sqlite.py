@@ -27,7 +27,7 @@ import re
 import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
-from functools import partial
+from functools import partial, update_wrapper
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext, replacing_builtin
@@ -335,6 +335,17 @@ def _copy(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any
     return _run(task, args[0], original.__name__, copy)
 
 
+def _back_up(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    back_up = update_wrapper(partial(_replace_schema, task, original), original)
+    return _copy(task, back_up, *args, **kwargs)
+
+
+def _replace_schema(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> None:
+    with uncontrolled():
+        original(*args, **kwargs)
+        task.scheduler.findings.clock.schemas.note_copy(*args, *kwargs.values())
+
+
 def _patch() -> ExitStack:
     both = (sqlite3.Connection, sqlite3.Cursor)  # [:1] is only the connection, [1:] only the cursor
     wrappers: list[tuple[tuple[type, ...], str, Callable[..., Any]]] = [
@@ -345,7 +356,8 @@ def _patch() -> ExitStack:
         (both[:1], "rollback", _end_transaction),
         (both[:1], "__exit__", _leave),
         (both[:1], "blobopen", _open_blob),
-        (both[:1], "backup", _copy),
+        (both[:1], "backup", _back_up),
+        (both[:1], "deserialize", _replace_schema),
         (both[:1], "serialize", _copy),
         (both, "close", _finish),
         *(((sqlite3.Blob,), name, _finish) for name in ("read", "write", "close", "__exit__")),

@@ -21,29 +21,48 @@ ASK_SQLITE = """SELECT tbl_name, 0, sql || ';', CASE type WHEN 'view' THEN '' EL
 
 
 class Schemas:
-    """The definitions behind the statements of one test."""
+    """The definitions behind the statements of one test.
+
+    They are remembered, since reading a schema is slow and can begin a snapshot. A definition that
+    the test writes counts as a statement anyway, but one that it copies does not: see `note_copy`.
+    """
 
     def __init__(self) -> None:
-        self._catalogues: dict[str, Catalogue | None] = {}  # of PostgreSQL, by database
-        self._found: dict[tuple[str, str], str] = {}
+        self._catalogues: dict[str, Catalogue | None] = {}  # by database
+        self._found: dict[str, dict[str, str]] = {}  # by database and statement
+        self._in_doubt: set[str] = set()  # the databases that a copy may have replaced
         self._changes: set[str] = set()
 
     def look_up(self, library: str, connection: Any, text: str) -> str:
         """Call it right after the statement, since SQLite then has the locks that it needs."""
         if library == "redis" or (library == "sqlite3" and not NAMES_TABLE.search(text)):
             return ""
-        key = _name_database(library, connection), text
-        if key not in self._found:
-            if library == "sqlite3" or key[0] not in self._catalogues:
-                self._catalogues[key[0]] = _read_catalogue(library, connection)
-            catalogue = self._catalogues[key[0]]
-            self._found[key] = catalogue.find_effects(text).definitions if catalogue else UNKNOWN
-        definitions = self._found[key]
+        name = _name_database(library, connection)
+        found = self._found.setdefault(name, {})
+        if name in self._in_doubt:
+            self._in_doubt.remove(name)
+            if _read_catalogue(library, connection) != self._catalogues.get(name):
+                found.clear()
+        if text not in found:
+            if library == "sqlite3" or name not in self._catalogues:
+                self._catalogues[name] = _read_catalogue(library, connection)
+            catalogue = self._catalogues[name]
+            found[text] = catalogue.find_effects(text).definitions if catalogue else UNKNOWN
         # A change that each `setup` repeats costs only one new catalogue.
         if CHANGES_SCHEMA.search(text) and text not in self._changes:
             self._changes.add(text)
             self._catalogues, self._found = {}, {}
-        return definitions
+        return found[text]
+
+    def note_copy(self, *arguments: object) -> None:
+        """Takes the arguments of SQLite's `backup` or `deserialize`.
+
+        It reads no schema yet, since that could lock a database.
+        """
+        *_, target = (x for x in arguments if isinstance(x, sys.modules["sqlite3"].Connection))
+        name = _name_database("sqlite3", target)
+        # One that is named by its connection's address may share the target's memory.
+        self._in_doubt.update(x for x in self._found if x == name or x.isdigit())
 
 
 def is_asking() -> bool:
@@ -56,7 +75,8 @@ def _name_database(library: str, connection: Any) -> str:
         with suppress(Exception):  # then its catalogue cannot be read either
             cursor = sys.modules[library].Cursor(connection)
             [(*_, file), *_] = cursor.execute("PRAGMA database_list")
-            return str(file or id(connection))  # one in memory has no file
+            # One in memory has no file, or `x` after `deserialize` in older versions.
+            return str(file if len(file) > 1 else id(connection))
     return str(getattr(getattr(connection, "info", None), "dbname", library))
 
 
