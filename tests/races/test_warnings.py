@@ -122,36 +122,17 @@ def test_another_warning_can_be_made_between_two_of_one_call():
     assert result.verdict == "reject"
 
 
-@pytest.mark.parametrize("warns_in_lock", [False, True])
-def test_a_constructor_that_takes_a_lock_can_deadlock(warns_in_lock):
-    def make(lock):
-        class Locking(UserWarning):
-            def __init__(self, text):
-                with lock:
-                    pass
+def test_another_call_can_warn_between_two_changes_of_the_filters():
+    def be_strict(_):
+        warnings.simplefilter("error")
+        warnings.simplefilter("ignore")
 
-        warnings.warn("old", Locking, stacklevel=1)
+    def warn(_):
+        warnings.warn("old", stacklevel=1)
 
-    def warn(lock):
-        with lock if warns_in_lock else threading.Lock():
-            warnings.warn("old", stacklevel=1)
-
-    with warnings.catch_warnings(record=True):
-        result = race(threading.Lock, make, warn, invariant=lambda _: True)
-    assert result.verdict == ("reject" if warns_in_lock else "accept")
-
-
-def test_calls_under_one_lock_need_no_switch_at_the_filters():
-    def ignore(lock):
-        with lock, warnings.catch_warnings(action="ignore"):
-            pass
-
-    def count_schedules(call):
-        return race(threading.Lock, call, call, invariant=lambda _: True).schedules
-
-    assert count_schedules(ignore) == count_schedules(
-        lambda lock: lock.acquire() and lock.release()
-    )
+    setup = partial(warnings.simplefilter, "ignore")
+    with warnings.catch_warnings():
+        assert race(setup, be_strict, warn, invariant=lambda _: True).verdict == "reject"
 
 
 def test_a_thread_may_wait_while_it_makes_a_warning():

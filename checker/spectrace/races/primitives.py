@@ -382,32 +382,25 @@ def _import(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
 
 
 def _lock_warnings(original: Callable[..., Any], lock: object) -> Any:
-    """Makes a change of the filters one step, with a point only if it has a conflict."""
+    """Switches before a change of the filters, since no thread can during it."""
     if task := local.task:
-        task.filter_points = 0
+        task.switch(*find_site("acquire"))
+        task.is_changing_filters = True
     return original(lock)
 
 
 def _unlock_warnings(original: Callable[..., Any], lock: object, *error: object) -> None:
     original(lock, *error)
     if task := local.task:
-        task.filter_points = None
+        task.is_changing_filters = False
 
 
 def _show_warning(showing: RLock, original: Callable[..., Any], message: object) -> Any:
     """Shows a warning under a lock that the scheduler knows, in place of the native one."""
-    if (task := local.task) is None:
+    if local.task is None:
         return original(message)
-
-    def is_free() -> bool:
-        return not any(each.waits_in_warning for each in task.scheduler.tasks.values())
-
-    with warnings_lock.released():
-        if not is_free():
-            text, place = find_site("warn")
-            task.wait_until(is_free, text, None, place)
-        with showing:
-            return original(message)
+    with warnings_lock.released(), showing:
+        return original(message)
 
 
 def _is_worth_logging(record: logging.LogRecord) -> bool:

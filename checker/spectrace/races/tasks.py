@@ -152,10 +152,8 @@ class Task:
     """Has it passed a point in this call?"""
     is_spinning: bool = False
     """Is it in a loop that only another thread can end?"""
-    filter_points: int | None = None
-    """While it changes the filters of `warnings`, how many points it has come to in doing so."""
-    waits_in_warning: bool = False
-    """Does it wait in the constructor of a warning, and so with the lock of `warnings`?"""
+    is_changing_filters: bool = False
+    """Is it changing the filters of `warnings`? Their lock makes that one step."""
     sleeps: int = 0
     """How often time was skipped for it since a call has last begun or ended."""
     stops: int = 0
@@ -249,10 +247,8 @@ class Task:
         precedes_step: is an access or a lock next? It is False before I/O, where a pause is tried
         even at the start of a call, since it may reveal something that cannot be scheduled.
         """
-        if self.filter_points is not None:
-            self.filter_points += 1
-            if self.filter_points > 1:  # the first stands for one before their lock
-                return
+        if self.is_changing_filters:
+            return
         scheduler = self.scheduler
         if scheduler.findings.sees_all_accesses:
             is_first = precedes_step and self.call != NO_CALL and not self.has_stepped
@@ -339,7 +335,6 @@ class Task:
         self.is_deadline = self.serves_call and not (self.is_sleeping or is_short)
         is_timer = isinstance(self.thread, threading.Timer)
         self.is_impatient = self.is_sleeping or ((is_short or is_timer) and self.can_switch())
-        self.waits_in_warning = warnings_lock.is_held()
         try:
             self.scheduler.hand_over(self)
             if self.is_released:
@@ -357,7 +352,7 @@ class Task:
             return False
         finally:
             self.ready = self.due = self.outside = None
-            self.is_relaying = self.waits_in_warning = False
+            self.is_relaying = False
 
     def wait_until(
         self,
