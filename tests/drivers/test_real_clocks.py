@@ -726,22 +726,20 @@ def test_a_copied_view_counts_as_it_is_now(drive, command, way, last):
     assert ["`select at from live`" in x for x in reasons] == [True] * (last == YOUNG_ROWS)
 
 
-@pytest.mark.parametrize("file", ["file:shared?mode=memory&cache=shared", "data.db"])
-def test_a_copy_counts_for_other_connections_to_its_target(tmp_path, monkeypatch, file):
-    monkeypatch.chdir(tmp_path)
+def test_a_copy_counts_for_other_connections_to_its_memory():
     schemas, found = Schemas(), []
-    target, other = (sqlite3.connect(file, uri=True) for _ in range(2))
+    target, other = (sqlite3.connect("file:m?mode=memory&cache=shared", uri=True) for _ in range(2))
     with closing(target), closing(other):
         for view in ALL_ROWS, YOUNG_ROWS, ALL_ROWS:
             with closing(sqlite3.connect(":memory:")) as template:
                 template.executescript(PLAIN + view)
                 template.backup(target)
-                schemas.note_copy(template, target)
+            schemas.note_copy()
             found.append("current_timestamp" in schemas.look_up("sqlite3", other, "from live"))
     assert found == [False, True, False]
 
 
-def test_a_copy_reads_only_its_target_again_and_only_once(tmp_path):
+def test_after_a_copy_a_database_in_memory_is_read_once_and_a_file_never(tmp_path):
     schemas, asked = Schemas(), []
     source, target = sqlite3.connect(tmp_path / "a.db"), sqlite3.connect(":memory:")
     with closing(source), closing(target):
@@ -752,7 +750,7 @@ def test_a_copy_reads_only_its_target_again_and_only_once(tmp_path):
             schemas.look_up("sqlite3", connection, text)
         source.set_trace_callback(lambda sql: asked.append(("source", sql)))
         target.set_trace_callback(lambda sql: asked.append(("target", sql)))
-        schemas.note_copy(source, target)
+        schemas.note_copy()
         for connection, text in statements:
             schemas.look_up("sqlite3", connection, text)
     assert [name for name, sql in asked if "sqlite_master" in sql] == ["target"]

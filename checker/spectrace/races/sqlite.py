@@ -27,7 +27,7 @@ import re
 import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
-from functools import partial, update_wrapper
+from functools import partial
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext, replacing_builtin
@@ -330,20 +330,14 @@ def _copy(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any
 
     def copy() -> Any:
         _ask(args[0], "pragma schema_version")
-        return original(*args, **kwargs)
+        return _note_copy(task, original, *args, **kwargs)
 
     return _run(task, args[0], original.__name__, copy)
 
 
-def _back_up(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    back_up = update_wrapper(partial(_replace_schema, task, original), original)
-    return _copy(task, back_up, *args, **kwargs)
-
-
-def _replace_schema(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> None:
-    with uncontrolled():
-        original(*args, **kwargs)
-        task.scheduler.findings.clock.schemas.note_copy(*args, *kwargs.values())
+def _note_copy(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    task.scheduler.findings.clock.schemas.note_copy()
+    return original(*args, **kwargs)
 
 
 def _patch() -> ExitStack:
@@ -356,9 +350,9 @@ def _patch() -> ExitStack:
         (both[:1], "rollback", _end_transaction),
         (both[:1], "__exit__", _leave),
         (both[:1], "blobopen", _open_blob),
-        (both[:1], "backup", _back_up),
-        (both[:1], "deserialize", _replace_schema),
+        (both[:1], "backup", _copy),
         (both[:1], "serialize", _copy),
+        (both[:1], "deserialize", _note_copy),
         (both, "close", _finish),
         *(((sqlite3.Blob,), name, _finish) for name in ("read", "write", "close", "__exit__")),
         *((both[1:], name, _finish) for name in ("fetchone", "fetchmany", "fetchall")),

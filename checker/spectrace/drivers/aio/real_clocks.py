@@ -74,9 +74,8 @@ def _wrap(library: str, name: str, original: Any) -> Any:
         if not use or is_asking() or (library == SQLITE and not use.is_fixed):
             return original(client, *args, **options)
         if name in ("backup", "deserialize"):
-            result = original(client, *args, **options)
-            use.server.schemas.note_copy(client, *args, *options.values())
-            return result
+            use.server.schemas.note_copy()
+            return original(client, *args, **options)
         parts = args if library == "redis" else (*args, *options.values())[:1]
         text = " ".join(spell_out(part, client) for part in parts)
         is_locked = False

@@ -54,15 +54,12 @@ class Schemas:
             self._catalogues, self._found = {}, {}
         return found[text]
 
-    def note_copy(self, *arguments: object) -> None:
-        """Takes the arguments of SQLite's `backup` or `deserialize`.
+    def note_copy(self) -> None:
+        """SQLite's `backup` or `deserialize` puts the schema of each database in memory in doubt.
 
-        It reads no schema yet, since that could lock a database.
+        Any of them may share the target's memory. To compare a file could begin a snapshot.
         """
-        *_, target = (x for x in arguments if isinstance(x, sys.modules["sqlite3"].Connection))
-        name = _name_database("sqlite3", target)
-        # One that is named by its connection's address may share the target's memory.
-        self._in_doubt.update(x for x in self._found if x == name or x.isdigit())
+        self._in_doubt = set(filter(str.isdigit, self._found))  # these are named by an address
 
 
 def is_asking() -> bool:
