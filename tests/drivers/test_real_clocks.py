@@ -756,6 +756,16 @@ def test_after_a_copy_a_database_in_memory_is_read_once_and_a_file_never(tmp_pat
     assert [name for name, sql in asked if "sqlite_master" in sql] == ["target"]
 
 
+def test_a_copy_that_is_no_database_has_an_unknown_schema():
+    schemas = Schemas()
+    with closing(sqlite3.connect(":memory:")) as database:
+        database.executescript(PLAIN)
+        assert "now" not in schemas.look_up("sqlite3", database, WRITE)
+        database.deserialize(bytes(4096))
+        schemas.note_copy()
+        assert schemas.look_up("sqlite3", database, WRITE) == UNKNOWN
+
+
 def test_deserialized_databases_are_told_apart_although_they_have_one_name(monkeypatch):
     module = MagicMock()
     module.Cursor().execute.return_value = [(0, "main", "x")]  # as in SQLite 3.40

@@ -147,9 +147,6 @@ class Catalogue:
             if not TRIGGER_WITHOUT_QUERY.match(self._definitions[name])
         }
 
-    def __eq__(self, other: object) -> bool:
-        return isinstance(other, Catalogue) and vars(self) == vars(other)
-
     def find_effects(self, statement: str) -> Effects:
         code = COMMENT_OR_STRING.sub(r" \1", statement := statement.lower())
         verbs = [word[0] for part in code.split(";") if (word := re.search(r"\w+", part))]

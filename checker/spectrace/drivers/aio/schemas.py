@@ -18,6 +18,8 @@ CHANGES_SCHEMA = re.compile(r"(^|;)\s*(create|alter)\s", re.I)
 NAMES_TABLE = re.compile(r"\b(from|into|update|table|view|trigger)\b", re.I)
 ASK_SQLITE = """SELECT tbl_name, 0, sql || ';', CASE type WHEN 'view' THEN '' ELSE '.' END
     FROM (SELECT * FROM sqlite_master UNION SELECT * FROM sqlite_temp_master) WHERE sql NOTNULL"""
+# It is far quicker than a catalogue. As bytes, it avoids the code's `text_factory`.
+ASK_SQLITE_TEXT = "SELECT CAST(group_concat(sql) AS BLOB) FROM sqlite_master"
 
 
 class Schemas:
@@ -30,6 +32,7 @@ class Schemas:
     def __init__(self) -> None:
         self._catalogues: dict[str, Catalogue | None] = {}  # by database
         self._found: dict[str, dict[str, str]] = {}  # by database and statement
+        self._texts: dict[str, object] = {}  # the schemas in memory, as they were last read
         self._in_doubt: set[str] = set()  # the databases that a copy may have replaced
         self._changes: set[str] = set()
 
@@ -41,9 +44,11 @@ class Schemas:
         found = self._found.setdefault(name, {})
         if name in self._in_doubt:
             self._in_doubt.remove(name)
-            if _read_catalogue(library, connection) != self._catalogues.get(name):
+            if _read_text(connection) != self._texts[name]:
                 found.clear()
         if text not in found:
+            if name == str(id(connection)):  # it is in memory
+                self._texts[name] = _read_text(connection)
             if library == "sqlite3" or name not in self._catalogues:
                 self._catalogues[name] = _read_catalogue(library, connection)
             catalogue = self._catalogues[name]
@@ -59,7 +64,7 @@ class Schemas:
 
         Any of them may share the target's memory. To compare a file could begin a snapshot.
         """
-        self._in_doubt = set(filter(str.isdigit, self._found))  # these are named by an address
+        self._in_doubt = set(self._texts)
 
 
 def is_asking() -> bool:
@@ -75,6 +80,13 @@ def _name_database(library: str, connection: Any) -> str:
             # One in memory has no file, or `x` after `deserialize` in older versions.
             return str(file if len(file) > 1 else id(connection))
     return str(getattr(getattr(connection, "info", None), "dbname", library))
+
+
+def _read_text(connection: Any) -> object:
+    try:
+        return sys.modules["sqlite3"].Cursor(connection).execute(ASK_SQLITE_TEXT).fetchall()
+    except Exception:
+        return object()  # it equals no other
 
 
 def _read_catalogue(library: str, connection: Any) -> Catalogue | None:
