@@ -66,6 +66,17 @@ def test_another_call_can_see_a_warning_half_shown(monkeypatch):
     assert race(list, warn, look, invariant=lambda _: True).verdict == "reject"
 
 
+def test_a_warning_can_be_recorded_between_two_looks_at_the_records():
+    def warn(_):
+        warnings.warn("old", stacklevel=1)
+
+    def look(_):
+        assert len(shown) == len(shown)
+
+    with warnings.catch_warnings(record=True) as shown:
+        assert race(shown.clear, warn, look, invariant=lambda _: True).verdict == "reject"
+
+
 def test_two_threads_may_be_making_a_warning():
     class Locking(UserWarning):
         def __init__(self, text):

@@ -400,7 +400,7 @@ def _show_warning(showing: RLock, original: Callable[..., Any], message: object)
     if local.task is None:
         return original(message)
     with warnings_lock.released(), showing:
-        return original(message)
+        return invoke(original, message)  # else the library's accesses count as the scheduler's
 
 
 def _is_worth_logging(record: logging.LogRecord) -> bool:
