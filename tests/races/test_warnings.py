@@ -13,6 +13,7 @@ import spectrace
 from spectrace.core.base.python_process import python_command
 from spectrace.races import warnings_lock
 from spectrace.races.primitives import PRIMITIVES
+from spectrace.testing.concurrent import switch
 
 pytestmark = [pytest.mark.verdict, pytest.mark.filterwarnings("always")]
 race = partial(spectrace.race, saved=False, shrink=False, schedules=40)
@@ -213,6 +214,19 @@ def test_a_filter_is_added_in_one_step():
             warnings.resetwarnings, ignore, ignore, invariant=has_one, switch_in=["_py_warnings"]
         )
     assert result.verdict == "accept"
+
+
+def test_no_point_within_a_change_of_the_filters_lets_another_change_begin():
+    inside = []
+
+    def change(_):
+        with warnings._lock:
+            assert not inside
+            inside.append(1)
+            switch("as a finalizer may")
+            inside.pop()
+
+    assert race(inside.clear, change, change, invariant=lambda _: True).verdict == "accept"
 
 
 def test_a_warning_outside_a_schedule_is_shown():
