@@ -45,7 +45,7 @@ from spectrace.core.interface.machine import (
     Step,
     WrongCall,
 )
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.spec import (
     Binder,
     EvaluationError,
@@ -403,14 +403,35 @@ class FollowedService:
         remedy = "let the code answer it"
         for name in self.requests:
             if needs_replies and name not in self._answered:
-                yield NotChecked(Unchecked.RESULT, f"request {name}", "never answered", remedy)
+                yield NotChecked(
+                    Unchecked.RESULT,
+                    f"request {name}",
+                    "never answered",
+                    remedy,
+                    Weight.REMARK,
+                    Cause.STALL,
+                )
             elif (name, True) in given_up:
                 reason = "the code has given up a call whose reply was ready"
-                yield NotChecked(Unchecked.RESULT, f"request {name}", reason, remedy)
+                yield NotChecked(
+                    Unchecked.RESULT,
+                    f"request {name}",
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.NOT_COMPARED,
+                )
             if (name, False) in given_up:
                 reason = "the code has given up a running call, where the settings go on waiting"
                 how = "add that case to `unknown` in the settings"
-                yield NotChecked(Unchecked.RESULT, f"abandoned {name}", reason, how)
+                yield NotChecked(
+                    Unchecked.RESULT,
+                    f"abandoned {name}",
+                    reason,
+                    how,
+                    Weight.REMARK,
+                    Cause.NOT_COMPARED,
+                )
         if self.interface.object and self._missing:
             yield omit(f"the history lacks {', '.join(self._missing)}", "report these requests too")
         elif needs_replies and self.interface.object and not self._linearizable:

@@ -11,9 +11,11 @@ from called import REPO
 
 import spectrace
 from spectrace.core.base.not_checked import (
+    Cause,
     DeclaredIn,
     NotChecked,
     Unchecked,
+    Weight,
     demand_check,
     format_declarations,
     format_not_checked,
@@ -23,7 +25,12 @@ from spectrace.core.base.not_checked import (
 )
 from spectrace.proofs import account
 
-ACTIONS = [NotChecked(Unchecked.ACTION, f"Retry{n}", "never happens", "fix it") for n in range(12)]
+ACTIONS = [
+    NotChecked(
+        Unchecked.ACTION, f"Retry{n}", "never happens", "fix it", Weight.REMARK, Cause.UNUSED
+    )
+    for n in range(12)
+]
 READERS = {
     DeclaredIn.INSTANCE: lambda line: line.split('"')[1:2],
     DeclaredIn.CONFIGURATION: lambda line: split_declarations(line.partition(":")[2]),
@@ -52,7 +59,10 @@ def test_any_subject_can_be_declared_as_offered(where: DeclaredIn) -> None:
     draw = random.Random(1)
     for _ in range(300):
         subjects = ["".join(draw.choices("ab ,'\"\\()[*é\n", k=5)) + "z" for _ in range(3)]
-        entries = [NotChecked(Unchecked.RULE, subject, "", "") for subject in subjects]
+        entries = [
+            NotChecked(Unchecked.RULE, subject, "", "", Weight.REMARK, Cause.UNUSED)
+            for subject in subjects
+        ]
         _, *lines = format_declarations(mark_intended(entries, [], where))
         declarations = [name for line in lines for name in READERS[where](line)]
         assert all(entry.intended for entry in mark_intended(entries, declarations)), lines
@@ -66,7 +76,10 @@ def test_a_printed_list_is_a_declaration() -> None:
 
 def test_intended_entries_are_counted() -> None:
     subjects = ["refused Vote", "Reset", "refused Ack"]
-    entries = [NotChecked(Unchecked.ACTION, x, "in `skip`", "", intended=True) for x in subjects]
+    entries = [
+        NotChecked(Unchecked.ACTION, x, "in `skip`", "", Weight.INTENDED, Cause.UNUSED)
+        for x in subjects
+    ]
     names = "inputs that the spec refuses, 1 unused action"
     assert format_not_checked(entries) == [f"not checked (intended): {names} (see -v)"]
 
@@ -114,9 +127,13 @@ def test_what_a_proof_never_covers_takes_one_line() -> None:
     assert all(entry.intended for entry in mark_intended(entries, [names]))
 
 
-def test_the_summary_names_only_declared_properties() -> None:
+def test_the_summary_names_every_property() -> None:
     entries = [
-        NotChecked(Unchecked.PROPERTY, x, "", "", intended=x == "Far") for x in ("Far", "Ends")
+        NotChecked(Unchecked.PROPERTY, "Far", "", "", Weight.NOTE, Cause.VACUOUS),
+        NotChecked(Unchecked.PROPERTY, "Ends", "", "", Weight.GAP, Cause.LIMIT),
     ]
     (line,) = format_not_checked(mark_intended([*entries, *ACTIONS[:2]], ["Ends, Retry0, Retry1"]))
-    assert line == "not checked (intended): property Ends, 1 property, 2 unused actions (see -v)"
+    assert line == (
+        "not checked (note): property Far; "
+        "not checked (intended): property Ends, 2 unused actions (see -v)"
+    )

@@ -11,8 +11,10 @@ from called import Command
 
 import spectrace
 from spectrace.core.base.not_checked import (
+    Cause,
     NotChecked,
     Unchecked,
+    Weight,
     describe_gaps,
     format_declarations,
     mark_intended,
@@ -211,7 +213,10 @@ def test_a_sweep_stores_its_entries() -> None:
 def test_a_declaration_may_be_written_as_it_is_printed(declaration: str, marked: list[int]) -> None:
     titles = ["action Go", "action Stop", "field Go", "rule f(a, Go, b) = n", "event x, Stop"]
     parts = (title.split(" ", 1) for title in titles)
-    entries = [NotChecked(Unchecked(kind), subject, "", "") for kind, subject in parts]
+    entries = [
+        NotChecked(Unchecked(kind), subject, "", "", Weight.REMARK, Cause.UNUSED)
+        for kind, subject in parts
+    ]
     assert [n for n, x in enumerate(mark_intended(entries, [declaration])) if x.intended] == marked
 
 
@@ -222,22 +227,26 @@ def test_a_configuration_declares_no_whole_kind_by_the_printed_form() -> None:
 
 
 def test_a_declaration_of_lost_lines_covers_each_source_and_no_other_does() -> None:
-    entry = NotChecked(Unchecked.EVENT, "dropped nginx.service", "lost", "raise the limit")
+    entry = NotChecked(
+        Unchecked.EVENT, "dropped nginx.service", "lost", "raise the limit", Weight.GAP, Cause.LOST
+    )
     assert entry.matches("dropped") and not entry.matches("truncated")
 
 
 def test_the_verdict_names_properties_and_describes_other_gaps() -> None:
     def describe(kind: Unchecked, subject: str) -> str:
-        gap = NotChecked(kind, subject, "no time", "wait", gap=True)
+        gap = NotChecked(kind, subject, "no time", "wait", Weight.GAP, Cause.LIMIT)
         return describe_gaps([gap]).partition("leaves out ")[2]
 
     assert describe(Unchecked.PROPERTY, "Low") == "property Low"
     assert "RandomElement" not in describe(Unchecked.STATES, "RandomElement")
 
 
-@pytest.mark.parametrize(("gap", "start"), [(True, "exit"), (False, "--strict: exit")])
-def test_an_entry_that_cannot_be_declared_must_be_checked(gap: bool, start: str) -> None:
-    entry = NotChecked(Unchecked.PROPERTY, "Low", "no time", "wait", gap=gap)
+@pytest.mark.parametrize(
+    ("weight", "start"), [(Weight.GAP, "exit"), (Weight.REMARK, "--strict: exit")]
+)
+def test_an_entry_that_cannot_be_declared_must_be_checked(weight: Weight, start: str) -> None:
+    entry = NotChecked(Unchecked.PROPERTY, "Low", "no time", "wait", weight, Cause.LIMIT)
     assert format_declarations([entry]) == [
         f"{start} code 20, until these are checked: property Low"
     ]

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.experiments.sweeps import pool
 from spectrace.experiments.sweeps.worker import measure_run
 
@@ -54,7 +54,9 @@ def test_an_evaluation_error_in_a_comparison(
 def test_a_comparison_needs_figures_but_claims_no_property(
     has_gap: bool, code: int, tmp_path: Path, monkeypatch
 ) -> None:
-    gap = NotChecked(Unchecked.PROPERTY, "Few", "never evaluated", "evaluate it").data()
+    gap = NotChecked(
+        Unchecked.PROPERTY, "Few", "never evaluated", "evaluate it", Weight.GAP, Cause.LIMIT
+    ).data()
     row = {"verdict": "unknown", "exit": 20, "not_checked": [gap] * has_gap, "sizes": {}}
     monkeypatch.setattr(pool.WorkerPool, "run", lambda _, tasks: ((*x, row) for x in tasks))
     (spec := tmp_path / "votes.spec").write_text(VOTES)

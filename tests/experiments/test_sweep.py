@@ -18,7 +18,7 @@ from called import command, environment
 
 import spectrace
 from spectrace import cli
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.models.loading import released
 from spectrace.experiments.sweeps import pool
 from spectrace.experiments.sweeps.api import command_line_of
@@ -295,8 +295,12 @@ def test_a_sweep_has_the_exit_code_of_its_unexpected_run(
         assert (f"exit code {code}: {verdict}" in str(result)) == bool(code)
 
 
-GAP = NotChecked(Unchecked.PROPERTY, "Low", "never evaluated", "evaluate it")
-REMARK = NotChecked(Unchecked.ACTION, "Up", "never happened", "enable it")
+GAP = NotChecked(
+    Unchecked.PROPERTY, "Low", "never evaluated", "evaluate it", Weight.GAP, Cause.LIMIT
+)
+REMARK = NotChecked(
+    Unchecked.ACTION, "Up", "never happened", "enable it", Weight.REMARK, Cause.UNUSED
+)
 
 
 @pytest.mark.verdict

@@ -7,7 +7,7 @@ from tla_text import module_text
 
 import spectrace
 from spectrace.core.base.errors import Disagreement
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla import merged_states
 from spectrace.core.checking.tla.model import TlaModel
@@ -97,7 +97,8 @@ def test_the_search_without_a_symmetry_closes_no_other_gap(check):
 def test_the_search_without_a_symmetry_keeps_the_gaps_of_the_first(monkeypatch):
     second = Mock(holds=True, failure=None, result=Result(Verdict.HOLDS))
     monkeypatch.setattr(merged_states, "ModelSearch", lambda *_: Mock(run=lambda: second))
-    gaps = [NotChecked(Unchecked.STATES, x, "", "", gap=True) for x in ("SYMMETRY", "Gen")]
+    causes = (Cause.SYMMETRY, Cause.ASSUMED)
+    gaps = [NotChecked(Unchecked.STATES, "SYMMETRY", "", "", Weight.GAP, x) for x in causes]
     first = Mock(result=Result(Verdict.HOLDS, omissions=gaps))
     merged_states.search_without_symmetry(Mock(), first, SearchOptions(), None)
     assert [x.is_gap for x in first.result.omissions] == [False, True]

@@ -23,12 +23,18 @@ user has asked for the omission, as by the driver's `skip`.
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import replace
 
 from spectrace.core.interface.machine import (
     list_other_requests,
 )
-from spectrace.core.interface.reports import Account, NotChecked, Unchecked, leave_to_check
+from spectrace.core.interface.reports import (
+    Account,
+    Cause,
+    NotChecked,
+    Unchecked,
+    Weight,
+    leave_to_check,
+)
 from spectrace.drivers.assertions import list_used_names
 from spectrace.drivers.driver import MARKS, Driver
 from spectrace.drivers.graph import InputGraph
@@ -84,7 +90,10 @@ def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budge
         is_skipped = signature in graph.methods.skipped
         reason = "in `skip`" if is_skipped else "never taken"
         remedy = f"choose an instance or more `{budget}` that reach it"
-        account.supply(NotChecked(Unchecked.ACTION, name, reason, remedy, place, is_skipped))
+        weight = Weight.INTENDED if is_skipped else Weight.REMARK
+        account.supply(
+            NotChecked(Unchecked.ACTION, name, reason, remedy, weight, Cause.UNUSED, place)
+        )
 
 
 def _enter_refusals(
@@ -96,17 +105,31 @@ def _enter_refusals(
     driver's `late_timers` that never fired after the spec had disabled their actions.
     """
     for name in sorted(signature.name for signature in player.graph.methods.unrefused):
-        entry = NotChecked(Unchecked.ACTION, f"{REFUSED} {name}", "in `skip`", "remove it there")
-        account.supply(replace(entry, intended=True))
+        entry = NotChecked(
+            Unchecked.ACTION,
+            f"{REFUSED} {name}",
+            "in `skip`",
+            "remove it there",
+            Weight.INTENDED,
+            Cause.SWITCHED_OFF,
+        )
+        account.supply(entry)
     if player.refusals and "refused" not in result.phases:
         how = "drive it without `threads`, too" if has_threads else "allow more time"
         reason = "the code got no input that the spec refuses"
-        account.supply(NotChecked(Unchecked.ACTION, REFUSED, reason, how))
+        account.supply(
+            NotChecked(Unchecked.ACTION, REFUSED, reason, how, Weight.REMARK, Cause.UNUSED)
+        )
     methods = player.graph.methods
     unfired = methods.late_timers - methods.skipped - player.evidence.late_timers
     for name in sorted(signature.name for signature in unfired):
         remedy = "choose an instance in which another step disables it"
-        account.supply(NotChecked(Unchecked.ACTION, f"late {name}", "never fired late", remedy))
+        reason = "never fired late"
+        account.supply(
+            NotChecked(
+                Unchecked.ACTION, f"late {name}", reason, remedy, Weight.REMARK, Cause.UNUSED
+            )
+        )
 
 
 def enter_requests(account: Account, player: Player, is_replay: bool) -> None:
@@ -123,13 +146,24 @@ def enter_requests(account: Account, player: Player, is_replay: bool) -> None:
     for name in sorted(player.evidence.left_waiting):
         reason = "the code leaves a call untaken that the spec does not hold back"
         remedy = "let it take the call"
-        entries.append(NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy))
+        entries.append(
+            NotChecked(
+                Unchecked.RESULT, f"unanswered {name}", reason, remedy, Weight.REMARK, Cause.STALL
+            )
+        )
     for name in sorted(s.name for s in methods.requested if methods.has_method(s)):
         reason = "its method is never called, since a request takes this action"
-        entries.append(NotChecked(Unchecked.ACTION, name, reason, "remove the method"))
+        entries.append(
+            NotChecked(
+                Unchecked.ACTION, name, reason, "remove the method", Weight.REMARK, Cause.UNUSED
+            )
+        )
     for name in sorted(player.runtime.steps_with_values & followed.keys()):
         reason = "what its method returns is not compared"
-        entries.append(NotChecked(Unchecked.RESULT, name, reason, "pass it to `reply` instead"))
+        remedy = "pass it to `reply` instead"
+        entries.append(
+            NotChecked(Unchecked.RESULT, name, reason, remedy, Weight.REMARK, Cause.NOT_COMPARED)
+        )
     for entry in entries:
         account.supply(entry)
 
@@ -156,7 +190,7 @@ def enter_members(account: Account, methods: DriverMethods) -> None:
         kind = Unchecked.ACTION if callable(spare[name]) else Unchecked.CONFIGURATION
         reason = "a member of the driver that no step and no method uses"
         remedy = "correct its name, or add its decorator or its fault"
-        account.supply(NotChecked(kind, name, reason, remedy))
+        account.supply(NotChecked(kind, name, reason, remedy, Weight.REMARK, Cause.UNUSED))
 
 
 def _enter_comparisons(account: Account, result: DriveResult, player: Player) -> None:
@@ -166,7 +200,8 @@ def _enter_comparisons(account: Account, result: DriveResult, player: Player) ->
 
     def supply(kind: Unchecked, name: str, how: str, is_ignored: bool = False) -> None:
         intended = is_ignored or bool(methods.driver.checks_itself)
-        account.supply(NotChecked(kind, name, "never compared", how, intended=intended, gap=False))
+        weight = Weight.INTENDED if intended else Weight.REMARK
+        account.supply(NotChecked(kind, name, "never compared", how, weight, Cause.NOT_COMPARED))
 
     for name, variable in graph.spec.variables.items():
         if not (variable.is_hidden or variable.is_ghost):

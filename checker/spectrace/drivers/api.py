@@ -31,7 +31,14 @@ from typing import Any
 
 from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import StopCause, UsageError, arguments, require_posix
-from spectrace.core.interface.reports import DeclaredIn, JudgedResult, NotChecked, Unchecked
+from spectrace.core.interface.reports import (
+    Cause,
+    DeclaredIn,
+    JudgedResult,
+    NotChecked,
+    Unchecked,
+    Weight,
+)
 from spectrace.core.interface.runtime import limit_loading, perf_counter
 from spectrace.core.interface.search import Result, Trace
 from spectrace.drivers.accounting import list_unused
@@ -178,7 +185,17 @@ def drive(
         result.scenario = result.scenario.replace("\n", f"{remark}\n", 1)
     for text in warnings:
         remedy = "let it exit with 0 at the end of its input"
-        result.add_not_checked(NotChecked(Unchecked.RESULT, "exit", text, remedy, warning=text))
+        result.add_not_checked(
+            NotChecked(
+                Unchecked.RESULT,
+                "exit",
+                text,
+                remedy,
+                Weight.REMARK,
+                Cause.NOT_COMPARED,
+                warning=text,
+            )
+        )
     if threads or script:
         idle = {"steps": steps, "tour": tour, "max_transitions": max_transitions}
         idle |= {"depth": depth, "seed": seed} if script else {}
@@ -226,7 +243,12 @@ def _list_thread_settings(driver: type[Driver]) -> list[NotChecked]:
     for name in ("switch_in", "clients", "aborts", "blocking", "preconditions", "callers"):
         if isinstance(value := getattr(driver, name), list | tuple | str) and value:
             reason = f"`{name}` needs `threads`: no calls have overlapped, so no race could show"
-            return [NotChecked(Unchecked.CONFIGURATION, name, reason, "pass `threads=2`")]
+            remedy = "pass `threads=2`"
+            return [
+                NotChecked(
+                    Unchecked.CONFIGURATION, name, reason, remedy, Weight.REMARK, Cause.UNUSED
+                )
+            ]
     return []
 
 
@@ -236,7 +258,9 @@ def _list_idle_options(options: Mapping[str, object], mode: str) -> Iterator[Not
     for name, value in options.items():
         if value != defaults[name].default:
             reason = f"it has no effect with `{mode}`"
-            yield NotChecked(Unchecked.CONFIGURATION, name, reason, "leave it out")
+            yield NotChecked(
+                Unchecked.CONFIGURATION, name, reason, "leave it out", Weight.REMARK, Cause.UNUSED
+            )
 
 
 def _check_driver(driver: object) -> None:

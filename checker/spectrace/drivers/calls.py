@@ -19,7 +19,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, format_count
 from spectrace.drivers.aio.loop import Incarnation
 from spectrace.drivers.graph import AbstractInput, Situation
 
@@ -30,7 +30,8 @@ TIMEOUT_HINT = "let a step call `self.advance()` if it waits for a timeout (`asy
 
 def describe_unfinished(name: str, reason: str, remedy: str, gap: bool) -> NotChecked:
     """The entry has a name of its own, so that to declare the step's result does not excuse it."""
-    return NotChecked(Unchecked.DEADLOCK, f"unfinished {name}", reason, remedy, gap=gap)
+    weight = Weight.GAP if gap else Weight.REMARK
+    return NotChecked(Unchecked.DEADLOCK, f"unfinished {name}", reason, remedy, weight, Cause.STALL)
 
 
 @dataclass(slots=True)
@@ -132,4 +133,6 @@ class Calls:
         for name in sorted(self.cancelled_at_once):
             reason = f"a call of `{name}` is cancelled in its own step, {UNTESTED}"
             hint = "catch `asyncio.CancelledError` in the method if that is intended"
-            yield NotChecked(Unchecked.RESULT, name, reason, hint)
+            yield NotChecked(
+                Unchecked.RESULT, name, reason, hint, Weight.REMARK, Cause.NOT_COMPARED
+            )

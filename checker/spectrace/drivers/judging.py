@@ -20,7 +20,7 @@ compared, and `graph.taken` the different transitions. docs/reference/drivers.md
 from __future__ import annotations
 
 from spectrace.core.interface.errors import Error
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, format_count
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.calls import describe_unfinished
 from spectrace.drivers.errors import DriverError
@@ -72,7 +72,12 @@ class Judge:
         self, kind: Unchecked, subject: str, reason: str, remedy: str, gap: bool = False
     ) -> None:
         """Lists `subject` in the result as not checked, with a warning."""
-        self.result.add_not_checked(NotChecked(kind, subject, reason, remedy, gap=gap), warns=True)
+        self.result.add_not_checked(
+            NotChecked(
+                kind, subject, reason, remedy, Weight.GAP if gap else Weight.REMARK, Cause.UNUSED
+            ),
+            warns=True,
+        )
 
     def judge_search(self) -> None:
         """Notes what a search has left untested. Raises DriverError if nothing was compared."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.core.interface.machine import Key, ModelError, Property
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline
 from spectrace.drivers.graph import InputGraph
 from spectrace.drivers.result import DriveResult
@@ -52,7 +52,10 @@ def _omit(
     result: DriveResult, props: list[Property], reason: str, remedy: str, intended: bool = False
 ) -> None:
     for prop in props:
-        entry = NotChecked(Unchecked.PROPERTY, prop.name, reason, remedy, prop.place, intended)
+        weight = Weight.INTENDED if intended else Weight.GAP
+        entry = NotChecked(
+            Unchecked.PROPERTY, prop.name, reason, remedy, weight, Cause.NOT_EVALUATED, prop.place
+        )
         result.add_not_checked(entry)
 
 

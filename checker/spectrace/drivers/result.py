@@ -245,7 +245,7 @@ class DriveResult(JudgedResult):
         """Marks the entries that the user has declared in `not_checked`, and drops their
         warnings."""
         self._entries = mark_intended(self._entries, declarations, where)
-        unintended = {entry.warning for entry in self._entries if not entry.intended}
+        unintended = {entry.warning for entry in self._entries if not entry.is_excused}
         others = self.list_other_warnings()
         self.warnings = [text for text in self.warnings if text in unintended or text in others]
 

@@ -30,7 +30,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass, replace
 
 from spectrace.core.interface.errors import StopCause
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.server_time import REAL_SECONDS
 from spectrace.drivers.errors import (
@@ -174,7 +174,9 @@ class Runner:
         if doubt := self.player.runtime.clock_doubt:
             reason = f"the test's time differs from a clock that it cannot move, in {doubt}"
             remedy = "let the code take all its times from Python, and leave out any `patch_time()`"
-            entry = NotChecked(Unchecked.CLOCK, "server", reason, remedy, gap=True)
+            entry = NotChecked(
+                Unchecked.CLOCK, "server", reason, remedy, Weight.GAP, Cause.UNSUPPORTED
+            )
             self.result.add_not_checked(entry, warns=True)
 
     def _confirm_in_real_time(self, failure: Behaviour) -> None:
@@ -210,7 +212,9 @@ class Runner:
             raised = f"the code raises {describe_exception(wrong)}"
             reason = f"if time passes, {wrong.text if isinstance(wrong, Mismatch) else raised}"
             remedy = "let a time-out only call `reply.unknown()`, or add its action to the spec"
-            entry = NotChecked(Unchecked.CLOCK, "time-outs", reason, remedy)
+            entry = NotChecked(
+                Unchecked.CLOCK, "time-outs", reason, remedy, Weight.REMARK, Cause.ASSUMED
+            )
             self.result.add_not_checked(entry, warns=True)
         if player.has_time_passed or player.with_timers is None:
             return
@@ -218,7 +222,10 @@ class Runner:
         if error is not None and not (_is_timeout(error) or isinstance(error, WrongTimeout)):
             reason = "no step lets time pass, but if it did, the code would raise "
             reason += describe_exception(error)
-            entry = NotChecked(Unchecked.CLOCK, "timers", reason, "call `self.advance()` in a step")
+            remedy = "call `self.advance()` in a step"
+            entry = NotChecked(
+                Unchecked.CLOCK, "timers", reason, remedy, Weight.REMARK, Cause.UNUSED
+            )
             self.result.add_not_checked(entry, warns=True)
 
     def _fire_timers(self, plan: Plan) -> BaseException | None:

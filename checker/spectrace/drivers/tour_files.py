@@ -30,7 +30,7 @@ from typing import Any
 from spectrace.core.interface.errors import StopCause, UsageError
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.machine import Key, list_other_requests
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, format_count
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline
 from spectrace.drivers.graph import MAX_INITIAL_STATES, AbstractInput, Situation, list_starts
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
@@ -294,12 +294,21 @@ def write_files(
         if signature not in taken and not signature.is_switched_off:
             remedy = "choose an instance that reaches it"
             result.add_not_checked(
-                NotChecked(Unchecked.ACTION, signature.name, "in no file", remedy)
+                NotChecked(
+                    Unchecked.ACTION,
+                    signature.name,
+                    "in no file",
+                    remedy,
+                    Weight.REMARK,
+                    Cause.UNUSED,
+                )
             )
     for name in sorted(encoder.ambiguous):
         reason = "it makes a choice that only the next state shows"
         remedy = "make that choice a parameter of the action"
-        result.add_not_checked(NotChecked(Unchecked.ACTION, name, reason, remedy))
+        result.add_not_checked(
+            NotChecked(Unchecked.ACTION, name, reason, remedy, Weight.REMARK, Cause.UNSUPPORTED)
+        )
     result.omitted = _describe_omitted(spec)
     stopwatch.end_phase("search")
     return result

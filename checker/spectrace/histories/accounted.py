@@ -62,7 +62,7 @@ class AccountedResult(ReportedResult):
     def _list_unread_fields(self) -> list[str]:
         """Returns the fields that were neither read nor declared, and may explain a rejection."""
         unread = (self._spell(x) for x in list_unused(self.history) if x.kind is Unchecked.FIELD)
-        return sorted({entry.subject for entry in self._mark(unread) if not entry.intended})
+        return sorted({entry.subject for entry in self._mark(unread) if not entry.is_excused})
 
     def _spell(self, entry: NotChecked) -> NotChecked:
         """Returns the entry with its field's name as the file spells it."""

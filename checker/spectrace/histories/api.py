@@ -256,7 +256,7 @@ def _judge_absent_replies(
     """
     result = judge(ReplyMeanings(null_reply))
     subjects = find_absent_replies(result.history) if result.provisional == "accept" else {}
-    undeclared = {entry.subject for entry in result.not_checked if not entry.intended}
+    undeclared = {entry.subject for entry in result.not_checked if not entry.is_excused}
     replies = [reply for reply, subject in subjects.items() if subject in undeclared]
     if not replies:
         return result

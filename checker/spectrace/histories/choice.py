@@ -31,7 +31,7 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.loading import TlaOptions, load, locating_errors, model_of
 from spectrace.core.interface.machine import normalize
-from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, mark_intended
 from spectrace.core.interface.spec import Model
 from spectrace.histories.distinct_values import decide_register, decide_transactions
 from spectrace.histories.objects import conventions, quick_search
@@ -135,7 +135,15 @@ def _choose_container(history: History, operations: list[ClientOperation]) -> st
     if any("peek" in possible_actions(operation.f) for operation in operations):
         reason = "`push`, `pop` and `peek` are checked as a stack"
         remedy = "confirm it with --object lifo_stack"
-        entry = NotChecked(Unchecked.CONFIGURATION, "object", reason, remedy, warning=reason)
+        entry = NotChecked(
+            Unchecked.CONFIGURATION,
+            "object",
+            reason,
+            remedy,
+            Weight.REMARK,
+            Cause.ASSUMED,
+            warning=reason,
+        )
         history.omissions.append(entry)
         return STACK
     history.questions.append(
@@ -254,7 +262,10 @@ def _omit_properties(history: History, places: dict[str, str], intended: Sequenc
     reason = "only the actions of the object are used"
     remedy = "use `spectrace check`"
     entries = (
-        NotChecked(Unchecked.PROPERTY, x, reason, remedy, places[x], gap=False) for x in places
+        NotChecked(
+            Unchecked.PROPERTY, x, reason, remedy, Weight.REMARK, Cause.NOT_EVALUATED, places[x]
+        )
+        for x in places
     )
     history.omissions += mark_intended(entries, intended)
 

@@ -15,7 +15,14 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import Exit, UsageError, suggest_name
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count, format_seconds
+from spectrace.core.interface.reports import (
+    Cause,
+    NotChecked,
+    Unchecked,
+    Weight,
+    format_count,
+    format_seconds,
+)
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, perf_counter
 from spectrace.histories.accounted import INTERRUPTED, AccountedResult, format_row
 from spectrace.histories.isolation.anomalies import (
@@ -305,7 +312,9 @@ def check_isolation(
     if result.provisional == "accept" and not has_observed_write(transactions):
         reason = "no transaction reads a value that another one wrote"
         remedy = "let the clients read what they write"
-        doubts.append(NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, gap=False))
+        doubts.append(
+            NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, Weight.REMARK, Cause.VACUOUS)
+        )
     if result.provisional == "accept" and is_unordered:
         reason = "no transaction follows another in time or within a session, as the level asks"
         doubts.append(doubt(Unchecked.ORDER, "order", reason))

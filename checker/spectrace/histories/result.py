@@ -205,7 +205,7 @@ class HistoryResult(AccountedResult):
                 *caveats.list_unobserved([x.operations for x in self.all_parts.values()]),
                 *caveats.list_unread_updates(history, self.names == TOTAL_QUEUE),
             ]
-            doubts += sorted(unobserved, key=lambda entry: entry.intended)[:1]
+            doubts += sorted(unobserved, key=lambda entry: entry.is_excused)[:1]
             specs = [x for x in objects.values() if isinstance(x, SpecObject)]
             doubts += caveats.list_unchosen_results({a for x in specs for a in x.without_result})
         self._settle(keys, self.initial, doubts)

@@ -17,8 +17,10 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.interface.reports import (
     NO_DEADLOCK,
+    Cause,
     NotChecked,
     Unchecked,
+    Weight,
     format_count,
     leave_to_check,
     list_omitted_properties,
@@ -76,18 +78,30 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
     claims = *proof.plan.lemmas, *proof.plan.invariants, *proof.plan.steps, "no evaluation errors"
     for name in claims if only else ():
         if name not in only:
-            yield NotChecked(Unchecked.PROPERTY, name, "left out by --only", "omit --only")
+            yield NotChecked(
+                Unchecked.PROPERTY,
+                name,
+                "left out by --only",
+                "omit --only",
+                Weight.GAP,
+                Cause.SWITCHED_OFF,
+            )
     unbroken = {entry.subject: entry for entry in list_unbroken(proof.original or instance)}
     for name in (x for x in proof.impossible if not is_added_step(x)):
         warning = f"action {name} {IMPOSSIBLE}"
-        entry = NotChecked(Unchecked.ACTION, name, IMPOSSIBLE, "correct its guard", warning=warning)
+        remedy = "correct its guard"
+        entry = NotChecked(
+            Unchecked.ACTION, name, IMPOSSIBLE, remedy, Weight.REMARK, Cause.UNUSED, warning=warning
+        )
         yield unbroken.get(name, entry)
     for name in proof.unencoded:
         reason = "not proved free of evaluation errors, for lack of an encoding"
         if name in (proof.original or instance).model.locate_behavioural():  # no proof decides it
             yield leave_to_check(Unchecked.PROPERTY, name, reason=reason)
         else:
-            yield NotChecked(Unchecked.PROPERTY, name, reason, USE_CHECK)
+            yield NotChecked(
+                Unchecked.PROPERTY, name, reason, USE_CHECK, Weight.GAP, Cause.UNSUPPORTED
+            )
     if proof.is_general and (proof.original or instance).model.limited:
         yield FULL_NETWORK
     # The audit of an encoding for any size should have checked a real step of each action.
@@ -97,7 +111,9 @@ def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecke
         names = [name for name in names if not is_added_step(name)]
         switched_off = find_disabled_actions(instance, names)
         for name in dict.fromkeys(name for name in names if name not in switched_off):
-            yield unbroken.get(name) or NotChecked(Unchecked.ACTION, name, NOT_AUDITED, RAISE_AUDIT)
+            yield unbroken.get(name) or NotChecked(
+                Unchecked.ACTION, name, NOT_AUDITED, RAISE_AUDIT, Weight.REMARK, Cause.LIMIT
+            )
 
 
 def describe_recursion(model: Model) -> list[str]:
@@ -113,7 +129,9 @@ def describe_recursion(model: Model) -> list[str]:
 def describe_deadlock(reason: str) -> NotChecked:
     """Returns the entry for a proof that cannot exclude deadlocks, although the user wants that."""
     if reason in (TOO_LARGE, FORGED):
-        return replace(NO_DEADLOCK, reason=reason, remedy=USE_CHECK, intended=False)
+        return replace(
+            NO_DEADLOCK, reason=reason, remedy=USE_CHECK, weight=Weight.GAP, cause=Cause.LIMIT
+        )
     return leave_to_check(Unchecked.DEADLOCK, NO_DEADLOCK.subject, reason=reason)
 
 
@@ -121,7 +139,8 @@ def describe_hang(failure: SpecReport) -> NotChecked:
     """The entry that a declaration must match to accept a deadlock or a violation of liveness."""
     name = failure.result.property
     kind = Unchecked.PROPERTY if name else Unchecked.DEADLOCK
-    return NotChecked(kind, name or kind.value, "the instance has a counterexample", USE_CHECK)
+    reason = "the instance has a counterexample"
+    return NotChecked(kind, name or kind.value, reason, USE_CHECK, Weight.GAP, Cause.STALL)
 
 
 def note_failure(entries: Iterable[NotChecked], failure: SpecReport | None) -> Iterator[NotChecked]:
@@ -133,7 +152,7 @@ def note_failure(entries: Iterable[NotChecked], failure: SpecReport | None) -> I
                 steps = format_count(len(failure.result.trace), "step")
                 event = "exceed it" if is_full else "get stuck"
                 found = f"instance `{failure.instance.name}` can {event} after {steps}"
-                entry = replace(entry, reason=found, remedy=USE_CHECK, intended=False)
+                entry = replace(entry, reason=found, remedy=USE_CHECK, weight=Weight.GAP)
         yield entry
 
 
@@ -143,24 +162,30 @@ def note_open_hangs(entries: Iterable[NotChecked], instance: Instance) -> Iterat
     for entry in entries:
         if entry.kind is Unchecked.PROPERTY and entry.subject in names:
             entry = replace(
-                entry, reason=HANG_OPEN, remedy=f"raise it, or {USE_CHECK}", intended=False
+                entry, reason=HANG_OPEN, remedy=f"raise it, or {USE_CHECK}", weight=Weight.GAP
             )
         yield entry
 
 
 def list_audit_gaps(audit: ProofAudit | None) -> Iterator[NotChecked]:
     if audit and not audit.states:
-        yield NotChecked(
-            Unchecked.AUDIT, "audit", "not audited: no state fits the budget", RAISE_AUDIT
-        )
+        reason = "not audited: no state fits the budget"
+        yield NotChecked(Unchecked.AUDIT, "audit", reason, RAISE_AUDIT, Weight.REMARK, Cause.LIMIT)
     if audit and audit.encoding and audit.encoding.is_empty:
-        yield NotChecked(
-            Unchecked.AUDIT, "audit", "encoding not audited: no step fits", RAISE_AUDIT
-        )
+        reason = "encoding not audited: no step fits"
+        yield NotChecked(Unchecked.AUDIT, "audit", reason, RAISE_AUDIT, Weight.REMARK, Cause.LIMIT)
 
 
 def describe_ignored(warning: str) -> NotChecked:
     """The entry for a warning that begins with the flag or the file which the proof has ignored."""
     subject, _, reason = warning.partition(" is ")
     remedy = "change the flags"
-    return NotChecked(Unchecked.CONFIGURATION, subject, reason, remedy, warning=warning)
+    return NotChecked(
+        Unchecked.CONFIGURATION,
+        subject,
+        reason,
+        remedy,
+        Weight.REMARK,
+        Cause.ASSUMED,
+        warning=warning,
+    )

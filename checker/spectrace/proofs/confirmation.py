@@ -13,7 +13,7 @@ from functools import partial
 from importlib.util import find_spec
 
 from spectrace.core.interface.errors import AuditError, UsageError, suggest_install
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, format_count
 from spectrace.core.interface.runtime import run_in_workers, suspend_limits
 from spectrace.proofs.options import ProveArguments
 
@@ -44,7 +44,8 @@ class Confirmation:
         if names := self.unconfirmed:
             listed = ", ".join(names[:MAX_NAMED]) + ", …" * (len(names) > MAX_NAMED)
             remedy = "raise --timeout"
-            yield NotChecked(Unchecked.AUDIT, "cvc5", f"only Z3 has proved {listed}", remedy)
+            reason = f"only Z3 has proved {listed}"
+            yield NotChecked(Unchecked.AUDIT, "cvc5", reason, remedy, Weight.REMARK, Cause.LIMIT)
 
 
 def require_cvc5() -> None:

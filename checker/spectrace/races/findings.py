@@ -22,7 +22,7 @@ from functools import cache
 from types import CodeType
 from typing import Any, NamedTuple
 
-from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, truncate
 from spectrace.drivers.aio.server_time import REAL_SECONDS, ServerClock
 from spectrace.drivers.result import shorten_path
 from spectrace.races.events import CALL, Timeout, classify_file, find_package
@@ -125,11 +125,18 @@ class Findings:
         reason: str,
         remedy: str,
         place: str | None = None,
-        gap: bool | None = None,
+        weight: Weight = Weight.REMARK,
     ) -> None:
         """Adds an entry to `not_checked`, with a warning, unless its subject has one."""
         entry = NotChecked(
-            kind, subject, reason, remedy, place, warning=f"{reason}; {remedy}", gap=gap
+            kind,
+            subject,
+            reason,
+            remedy,
+            weight,
+            Cause.UNSUPPORTED,
+            place,
+            warning=f"{reason}; {remedy}",
         )
         self.not_checked.setdefault((kind, subject), entry)
 
@@ -182,8 +189,16 @@ def _describe_unfired(subject: str, timeouts: list[Timeout]) -> NotChecked:
     reason = f"the timeout at {' and '.join(places) or 'a call'} has fired in no schedule"
     is_long = any(timeout.is_long for timeout in timeouts)
     remedy = "raise `patience` above it" if is_long else "make it shorter than what it waits for"
-    entry = NotChecked(Unchecked.CLOCK, subject, reason, remedy, warning=f"{reason}; {remedy}")
-    return replace(entry, intended=True, warning="") if is_default else entry
+    entry = NotChecked(
+        Unchecked.CLOCK,
+        subject,
+        reason,
+        remedy,
+        Weight.REMARK,
+        Cause.UNUSED,
+        warning=f"{reason}; {remedy}",
+    )
+    return replace(entry, weight=Weight.NOTE, warning="") if is_default else entry
 
 
 class SwitchSite(NamedTuple):

@@ -20,7 +20,7 @@ from __future__ import annotations
 import random
 from dataclasses import replace
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.drivers.errors import DriverError, describe_exception
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Scenario
@@ -32,6 +32,8 @@ FIRST_USE = NotChecked(
     "even calls that do not overlap fail unless `observe` runs before them, so races at the "
     "first use were not tested",
     "move what `observe` prepares to `setup`",
+    Weight.REMARK,
+    Cause.UNSUPPORTED,
 )
 DATE_STAYS_AHEAD = NotChecked(
     Unchecked.CLOCK,
@@ -39,6 +41,8 @@ DATE_STAYS_AHEAD = NotChecked(
     "even calls that do not overlap fail when a schedule starts at the real date again, so skipped "
     "time adds up, and whatever is older than the run may have expired",
     "let `setup` make whatever remembers the time",
+    Weight.REMARK,
+    Cause.ASSUMED,
 )
 
 

@@ -21,7 +21,7 @@ from importlib.machinery import EXTENSION_SUFFIXES
 from types import BuiltinFunctionType, FrameType, ModuleType
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.drivers.driver import Driver
 from spectrace.drivers.result import shorten_path
 from spectrace.races.events import classify_file, find_package
@@ -86,7 +86,15 @@ def _note_use(findings: Findings, frame: FrameType, extension: str) -> None:
     if extension not in PURE_EXTENSIONS:
         place = f"{shorten_path(frame.f_code.co_filename)}:{frame.f_code.co_firstlineno}"
         reason = "no switches inside native extensions"
-        entry = NotChecked(Unchecked.SWITCH, extension, reason, AS_ONE_STEP, place)
+        entry = NotChecked(
+            Unchecked.SWITCH,
+            extension,
+            reason,
+            AS_ONE_STEP,
+            Weight.REMARK,
+            Cause.UNSUPPORTED,
+            place,
+        )
         findings.not_checked.setdefault((entry.kind, extension), entry)
 
 

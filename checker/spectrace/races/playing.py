@@ -28,7 +28,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.core.interface.machine import show_plain
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.drivers.driver import Driver, Input, Session
 from spectrace.drivers.errors import DriverError, describe_exception
 from spectrace.drivers.graph import Node
@@ -234,7 +234,16 @@ class Run(ABC):
         elif result is not None and not self.driver.checks_itself:
             reason = f"what `{call.input.name}` returns is not compared"
             remedy = "give the action a parameter `result`, or return nothing"
-            self.not_checked.append(NotChecked(Unchecked.RESULT, call.input.name, reason, remedy))
+            self.not_checked.append(
+                NotChecked(
+                    Unchecked.RESULT,
+                    call.input.name,
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.NOT_COMPARED,
+                )
+            )
         self.schedule.events.append(Event(call.thread, Kind.END, text))
         return error is None or call.is_aborted
 

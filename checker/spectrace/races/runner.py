@@ -35,7 +35,7 @@ from dataclasses import replace
 from itertools import combinations, islice
 
 from spectrace.core.interface.errors import StopCause
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError
@@ -422,7 +422,15 @@ class ConcurrentRunner:
             reason = f"`switch_in` has `{name}`, but no call has run a line of it"
             remedy = "name the modules that the calls run"
             result.add_not_checked(
-                NotChecked(Unchecked.SWITCH, name, reason, remedy, warning=reason)
+                NotChecked(
+                    Unchecked.SWITCH,
+                    name,
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.UNUSED,
+                    warning=reason,
+                )
             )
 
     def _has_seen_all_accesses(self) -> bool:
@@ -432,7 +440,12 @@ class ConcurrentRunner:
     def _omit(
         self, kind: Unchecked, subject: str, reason: str, remedy: str, gap: bool = False
     ) -> None:
-        self.result.add_not_checked(NotChecked(kind, subject, reason, remedy, gap=gap), warns=True)
+        self.result.add_not_checked(
+            NotChecked(
+                kind, subject, reason, remedy, Weight.GAP if gap else Weight.REMARK, Cause.LIMIT
+            ),
+            warns=True,
+        )
 
     def _list_missing_lines(self) -> list[NotChecked]:
         """Returns an entry for each module that calls have run, but that is not in `switch_in`.
@@ -445,7 +458,10 @@ class ConcurrentRunner:
             modules = sorted(self.searcher.findings.modules)
             subjects = [f"lines:{name}" for name in modules if not tracer.is_traced(name)]
         reason, remedy = "no switches at lines", "`switch_in` names the modules for that"
-        return [NotChecked(Unchecked.SWITCH, subject, reason, remedy) for subject in subjects]
+        return [
+            NotChecked(Unchecked.SWITCH, subject, reason, remedy, Weight.REMARK, Cause.UNUSED)
+            for subject in subjects
+        ]
 
     def _judge_jobs(self) -> None:
         """Adds a limit if an executor's jobs could overlap, but none had a place to switch at."""

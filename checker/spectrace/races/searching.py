@@ -31,7 +31,7 @@ from copy import copy
 from dataclasses import replace
 from types import ModuleType
 
-from spectrace.core.interface.reports import Unchecked
+from spectrace.core.interface.reports import Unchecked, Weight
 from spectrace.drivers.aio.server_time import REAL_SECONDS
 from spectrace.drivers.driver import MARKS
 from spectrace.drivers.errors import DriverError, describe_exception, suggest
@@ -290,7 +290,11 @@ class Searcher:
         if SKIPPED.wall and (statement := self.findings.clock.cause):
             reason = "skipped time was not applied to the server's clock, which matters in"
             self.findings.omit(
-                Unchecked.CLOCK, "server", f"{reason} `{statement}`", SHORTER_SLEEPS, gap=True
+                Unchecked.CLOCK,
+                "server",
+                f"{reason} `{statement}`",
+                SHORTER_SLEEPS,
+                weight=Weight.GAP,
             )
 
     def _excuse(self, run: Run) -> None:

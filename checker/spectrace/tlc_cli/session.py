@@ -29,9 +29,11 @@ from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.not_checked import (
+    Cause,
     DeclaredIn,
     NotChecked,
     Unchecked,
+    Weight,
     format_declarations,
     format_not_checked,
     mark_intended,
@@ -148,7 +150,15 @@ class Session(TlaLoader):
             # Smoke tests rely on this: they begin in random states, and check a refinement.
             reason = "a simulation does not check what it says of the first state"
             self._omissions += [
-                NotChecked(Unchecked.PROPERTY, each.name, reason, USE_CHECK, each.location.place)
+                NotChecked(
+                    Unchecked.PROPERTY,
+                    each.name,
+                    reason,
+                    USE_CHECK,
+                    Weight.GAP,
+                    Cause.UNSUPPORTED,
+                    each.location.place,
+                )
                 for each in opened.model.initial_properties
             ]
             opened.model = opened.evaluator.model = replace(opened.model, initial_properties=())
@@ -169,7 +179,7 @@ class Session(TlaLoader):
                 self.writer.write_warning(text, is_urgent=True)
         entries = mark_intended(model.omissions, model.intended)
         suppressed = set(self.settings.suppressed)
-        unwanted = {x.warning for x in entries if x.intended or suppressed.intersection(x.codes)}
+        unwanted = {x.warning for x in entries if x.is_excused or suppressed.intersection(x.codes)}
         for warning in (each for each in model.warnings if each not in unwanted):
             text = warning.replace(CHOICES, f"{CHOICES}, or use `spectrace tlc --translate`")
             self.writer.write_warning(text, is_urgent=warning in model.urgent_warnings)
@@ -277,7 +287,9 @@ class Session(TlaLoader):
         text += f"\n{remark}" if remark else ""
         if self.verdict == "unknown" and cause in PLANNED_STOPS:
             reason = f"beyond {name_stop_cause(cause)}"
-            entry = NotChecked(Unchecked.STATES, "states", reason, "let it finish")
+            entry = NotChecked(
+                Unchecked.STATES, "states", reason, "let it finish", Weight.GAP, Cause.LIMIT
+            )
             self._omissions.append(entry)
         if cause in (*PLANNED_STOPS, StopCause.INTERRUPT):
             self.writer.write(Code.GENERAL, text)
@@ -305,7 +317,7 @@ class Session(TlaLoader):
             model = self.opened.model
             lost = map(describe_lost_update, model.lost_updates.list_lost())
             entries += mark_intended(list(lost), model.intended)
-        entries = [x for x in entries if not x.intended]
+        entries = [x for x in entries if not x.is_excused]
         return [(code, x) for x in entries for code in x.codes if code in self.settings.escalated]
 
     def write_omissions(self, entries: list[NotChecked], blocking: list[NotChecked]) -> None:
@@ -315,7 +327,7 @@ class Session(TlaLoader):
         """
         fails = bool(blocking)
         written = self.opened.model.warnings if self.opened and not fails else ()
-        new = [entry for entry in entries if not (entry.intended or entry.warning in written)]
+        new = [entry for entry in entries if not (entry.is_excused or entry.warning in written)]
         if self.opened and self.opened.model.lost_updates.list_lost():
             from spectrace.tlc_cli.warnings import write_lost_updates
 

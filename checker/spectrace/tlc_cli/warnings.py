@@ -18,5 +18,5 @@ def write_lost_updates(model: Model, writer: MessageWriter) -> None:
             text = (
                 f"The variable {update.variable} was changed while it is specified as UNCHANGED at"
             )
-        if entry.codes and not entry.intended:
+        if entry.codes and not entry.is_excused:
             writer.write_warning(f"{text}\n{format_location(update.location)}", code=entry.codes[0])

@@ -18,7 +18,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked, find_declared
+from spectrace.core.interface.reports import NotChecked, Unchecked, Weight, find_declared
 from spectrace.core.interface.runtime import Same
 from spectrace.core.interface.spec import (
     FALSE,
@@ -245,8 +245,8 @@ class Obligations:
             if entry.kind is not Unchecked.PROPERTY or entry.subject not in names:
                 yield entry
             elif reason := unjudged.get(entry.subject):
-                gap = not self.is_remark(entry.subject)
-                yield replace(entry, reason=reason, remedy=USE_CHECK, intended=False, gap=gap)
+                weight = Weight.REMARK if self.is_remark(entry.subject) else Weight.GAP
+                yield replace(entry, reason=reason, remedy=USE_CHECK, weight=weight)
 
     def is_remark(self, name: str) -> bool:
         """Is an unjudged goal no gap?

@@ -23,7 +23,7 @@ import msgspec
 
 from spectrace.core.interface.diagrams import as_dict
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, format_count
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.files.records import is_header
 from spectrace_impl.records.lines import describe_damage, read_record
@@ -217,4 +217,7 @@ class Pieces:
             # A node's last line may be torn or unwritten, and then no recorded step is left out.
             gap = not all(x.startswith(OPEN_END) or x.endswith(CUT_OFF) for x in texts)
             reason = ", and ".join(texts)
-            yield NotChecked(Unchecked.EVENT, subject, reason, REMEDIES[subject], gap=gap)
+            weight = Weight.GAP if gap else Weight.REMARK
+            yield NotChecked(
+                Unchecked.EVENT, subject, reason, REMEDIES[subject], weight, Cause.LOST
+            )

@@ -20,7 +20,14 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count, mark_intended
+from spectrace.core.interface.reports import (
+    Cause,
+    NotChecked,
+    Unchecked,
+    Weight,
+    format_count,
+    mark_intended,
+)
 from spectrace.core.interface.runtime import Budget
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Instance, Model, SpecCoverage
@@ -196,7 +203,9 @@ def validate_record(
         )
         omissions = [*_list_omissions(model, replay, result), *pieces.list_omissions()]
         if result.is_partial and not pieces.missing:
-            omissions.append(NotChecked(Unchecked.EVENT, MISSING, *PARTIAL))
+            omissions.append(
+                NotChecked(Unchecked.EVENT, MISSING, *PARTIAL, weight=Weight.GAP, cause=Cause.LOST)
+            )
         result.unfinished = list(goals.list_unfinished())
         result.not_checked += mark_intended(omissions, replay.instance.intended)
         result.answered = replay.own_requests.history.answered if replay.own_requests else {}
@@ -222,7 +231,9 @@ def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Itera
     if text != model.source.packed and not is_released_text(model, text):
         reason = "the record has another text of this spec, and was checked against that"
         remedy = "validate it with a copy of the spec's file"
-        yield NotChecked(Unchecked.CONFIGURATION, model.name, reason, remedy)
+        yield NotChecked(
+            Unchecked.CONFIGURATION, model.name, reason, remedy, Weight.REMARK, Cause.STALE
+        )
     requests = replay.own_requests
     # `has_history` says that the replies are to be checked for linearizability, which needs the
     # records of all nodes.
@@ -234,11 +245,14 @@ def _list_omissions(model: Model, replay: Replay, result: RecordResult) -> Itera
         yield from requests.omissions
     # An early reply answers a request from before the record begins.
     if (replay.own_requests or replay.clients).has_early_replies:
-        yield NotChecked(Unchecked.RESULT, "answers", *PARTIAL)
+        yield NotChecked(
+            Unchecked.RESULT, "answers", *PARTIAL, weight=Weight.REMARK, cause=Cause.LOST
+        )
     elif result.counts["return"] and not result.served:
         reason = "nothing says where the requests of clients were executed"
+        remedy = "use `spectrace linearizable`"
         yield NotChecked(
-            Unchecked.RESULT, "answers", reason, "use `spectrace linearizable`", gap=True
+            Unchecked.RESULT, "answers", reason, remedy, Weight.GAP, Cause.NOT_COMPARED
         )
 
 

@@ -25,7 +25,7 @@ from typing import Any
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import note_file, spec_files
 from spectrace.core.interface.loading import load
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.spec import Model, ir, types
 from spectrace_impl.expressions import State
 from spectrace_impl.requests.interface import Interface, Request, SequentialObject, Status
@@ -221,4 +221,6 @@ class History:
 
 def omit(reason: str, remedy: str) -> NotChecked:
     """Returns the `NotChecked` entry which reports that linearizability was not checked."""
-    return NotChecked(Unchecked.PROPERTY, LINEARIZABLE, reason, remedy)
+    return NotChecked(
+        Unchecked.PROPERTY, LINEARIZABLE, reason, remedy, Weight.GAP, Cause.NOT_EVALUATED
+    )

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from math import prod
 
-from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, mark_intended
 from spectrace.core.interface.spec import FaultDecl, find_disabled_actions, types
 from spectrace_impl.records.faults import BREAKS, FAULT_OF_EVENT, read_budgets
 from spectrace_impl.requests.history import LINEARIZABLE
@@ -52,7 +52,8 @@ def list_untried_actions(
     for name in plan.protocol.interface.requests if plan.protocol.interface and answered else ():
         if not answered.get(name):
             is_intended = name not in answered  # the user's own clients have not made it
-            entries.append(NotChecked(Unchecked.ACTION, name, reason, remedy, None, is_intended))
+            weight = Weight.NOTE if is_intended else Weight.REMARK
+            entries.append(NotChecked(Unchecked.ACTION, name, reason, remedy, weight, Cause.UNUSED))
     instance = plan.nodes.instance
     return mark_intended([*entries, *_list_idle_settings(plan)], instance.intended)
 
@@ -70,7 +71,8 @@ def list_unused_handlers(plan: ClusterPlan, taken: Container[str]) -> Iterator[N
     remedy = "try another --seed, more faults or clients"
     for name in sorted(unused.difference(find_disabled_actions(instance, unused))):
         place = instance.model.place(handlers[name])
-        yield NotChecked(Unchecked.ACTION, name, reason, remedy, place, is_intended)
+        weight = Weight.NOTE if is_intended else Weight.REMARK
+        yield NotChecked(Unchecked.ACTION, name, reason, remedy, weight, Cause.UNUSED, place)
 
 
 def list_missing_faults(
@@ -105,9 +107,8 @@ def list_missing_faults(
             missing = "no such node has restarted before the run ended"
         reason = f"the instance declares this fault, and {missing}"
         place = instance.model.place(fault)
-        yield NotChecked(
-            Unchecked.ACTION, name, reason, remedy, place, not is_requested, _is_fault=True
-        )
+        weight = Weight.REMARK if is_requested else Weight.NOTE
+        yield NotChecked(Unchecked.ACTION, name, reason, remedy, weight, Cause.UNUSED_FAULT, place)
 
 
 def list_uncrashable(plan: ClusterPlan) -> list[str]:
@@ -122,11 +123,12 @@ def find_spared(plan: ClusterPlan, declarations: Iterable[str]) -> dict[str, Not
     reason = "the instance has no such fault"
     spared = {}
     for name in list_uncrashable(plan):
+        remedy = "declare the fault"
         entry = NotChecked(
-            Unchecked.ACTION, f"crash {name}", reason, "declare the fault", _is_fault=True
+            Unchecked.ACTION, f"crash {name}", reason, remedy, Weight.REMARK, Cause.UNUSED_FAULT
         )
         (entry,) = mark_intended([entry], declared)
-        if entry.intended and not entry.covered_by:  # a wildcard must not hide a violation
+        if entry.is_excused and not entry.covered_by:  # a wildcard must not hide a violation
             spared[name] = entry
     return spared
 
@@ -147,7 +149,12 @@ def list_idle(conditions: Iterable[tuple[str, object, str]]) -> list[NotChecked]
     """
     return [
         NotChecked(
-            Unchecked.CONFIGURATION, name, f"it has no effect without {need}", "leave it out"
+            Unchecked.CONFIGURATION,
+            name,
+            f"it has no effect without {need}",
+            "leave it out",
+            Weight.REMARK,
+            Cause.UNUSED,
         )
         for name, is_idle, need in conditions
         if is_idle
@@ -183,7 +190,8 @@ def list_unused_links(links: Links, is_failover: bool = False) -> list[NotChecke
     if links.stray_leader:
         reason = f"later, {links.stray_leader} has led from elsewhere"
         remedy = "lengthen the warm-up, unless a fault is meant to move the leader"
-        entry = NotChecked(Unchecked.CONFIGURATION, place, reason, remedy, intended=is_failover)
+        weight = Weight.NOTE if is_failover else Weight.REMARK
+        entry = NotChecked(Unchecked.CONFIGURATION, place, reason, remedy, weight, Cause.ASSUMED)
         entries.append(entry)
     return entries
 
@@ -207,7 +215,8 @@ def list_unexplored_timing(network: Network, dismissed: Collection[str]) -> Iter
     for key, given in ("costs", network.costs), ("crashes", network.outages):
         if given:
             remedy = "try several seeds, and longer runs"
-            yield NotChecked(Unchecked.CONFIGURATION, key, reason, remedy, None, not dismissed)
+            weight = Weight.REMARK if dismissed else Weight.NOTE
+            yield NotChecked(Unchecked.CONFIGURATION, key, reason, remedy, weight, Cause.ASSUMED)
 
 
 def list_biased_draws(
@@ -220,7 +229,7 @@ def list_biased_draws(
     remedy = "let it range over fewer values"
     for name in sorted(large_choices):
         reason = f"of over {MAX_CHOICES:,} choices, only the first ones were drawn"
-        yield NotChecked(Unchecked.ACTION, name, reason, remedy, intended=True)
+        yield NotChecked(Unchecked.ACTION, name, reason, remedy, Weight.NOTE, Cause.LIMIT)
     for action in plan.nodes.actions:
         name = action.action.name
         timer = plan.protocol.timer(name)
@@ -232,7 +241,7 @@ def list_biased_draws(
         drawn = ", ".join(f"`{x}`" for x in action.sampled if x not in timer.per)
         if drawn and not (timer.each and prod(sizes) <= MAX_COMBINATIONS):
             reason = f"draws of {drawn} were not uniform, but preferred stored and extreme values"
-            yield NotChecked(Unchecked.ACTION, name, reason, remedy, intended=True)
+            yield NotChecked(Unchecked.ACTION, name, reason, remedy, Weight.NOTE, Cause.ASSUMED)
 
 
 def _list_untried(
@@ -271,4 +280,5 @@ def _list_untried(
             else:
                 continue
             place = plan.nodes.instance.model.place(action.action)
-            yield NotChecked(Unchecked.ACTION, name, reason, remedy, place, is_intended)
+            weight = Weight.NOTE if is_intended else Weight.REMARK
+            yield NotChecked(Unchecked.ACTION, name, reason, remedy, weight, Cause.UNUSED, place)

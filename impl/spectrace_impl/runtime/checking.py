@@ -15,7 +15,14 @@ from functools import partial
 from pathlib import Path
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.reports import NotChecked, TraceNamer, Unchecked, mark_intended
+from spectrace.core.interface.reports import (
+    Cause,
+    NotChecked,
+    TraceNamer,
+    Unchecked,
+    Weight,
+    mark_intended,
+)
 from spectrace.core.interface.runtime import end_on_signal
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Instance
@@ -54,7 +61,9 @@ def skip_check(plan: ClusterPlan, reason: str, remedy: str) -> RunCheck:
     entries = list_unchecked_properties(instance, None, reason, remedy)
     interface = plan.protocol.interface
     if plan.protocol.service or (interface and interface.object):
-        entry = NotChecked(Unchecked.PROPERTY, LINEARIZABLE, reason, remedy)
+        entry = NotChecked(
+            Unchecked.PROPERTY, LINEARIZABLE, reason, remedy, Weight.GAP, Cause.NOT_EVALUATED
+        )
         entries += mark_intended([entry], instance.intended)
     return RunCheck(instance, not_checked=entries)
 
@@ -80,7 +89,9 @@ def check_records(
         except (OSError, UsageError) as why:
             check = skip_check(plan, "the records cannot be checked", VALIDATE)
             remedy = getattr(why, "hint", None) or VALIDATE
-            check.not_checked.append(NotChecked(Unchecked.EVENT, MISSING, str(why), remedy))
+            check.not_checked.append(
+                NotChecked(Unchecked.EVENT, MISSING, str(why), remedy, Weight.GAP, Cause.LOST)
+            )
             return check
     return skip_check(plan, reason, VALIDATE)
 

@@ -17,7 +17,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.spec import Instance, assigned_variables, ir, reads
 from spectrace_impl.runtime.protocol import Protocol
 
@@ -78,7 +78,10 @@ def waits_for_clients(
 def describe_stall(may_block: str | None, is_after_fault: bool = True) -> NotChecked:
     if not is_after_fault:
         reason = "the cluster has stopped without any fault, which `may_block` does not excuse"
-        return NotChecked(Unchecked.DEADLOCK, STALL, reason, "use `spectrace check`")
+        return NotChecked(
+            Unchecked.DEADLOCK, STALL, reason, "use `spectrace check`", Weight.GAP, Cause.STALL
+        )
     reason = may_block or "the cluster has not recovered"
     remedy = 'if it blocks by design, write may_block = "REASON" in NAME.run.toml'
-    return NotChecked(Unchecked.DEADLOCK, STALL, reason, remedy, intended=bool(may_block))
+    weight = Weight.INTENDED if may_block else Weight.GAP
+    return NotChecked(Unchecked.DEADLOCK, STALL, reason, remedy, weight, Cause.STALL)

@@ -61,7 +61,7 @@ class CommandResult:
     total: float = 0.0
     """The seconds that the whole request took."""
     strict: bool = False
-    """Is a pass turned into exit code 20 by an entry of `not_checked` that is not intended?"""
+    """Is a pass turned into exit code 20 by an entry of `not_checked` that is a remark?"""
     is_prose: ClassVar[bool] = False
     """May the command break long lines? Not those of tables, or of text to be pasted."""
 
@@ -98,13 +98,13 @@ class CommandResult:
     @property
     def is_clean_pass(self) -> bool:
         """Is the exit code 0, also with `strict`?"""
-        return self.verdict_exit == Exit.OK and all(x.intended for x in self.not_checked)
+        return self.verdict_exit == Exit.OK and all(x.is_excused for x in self.not_checked)
 
     def format_not_checked(self, verbose: bool = False) -> list[str]:
-        """`not_checked` as lines of the text. Intended entries qualify no counterexample."""
+        """`not_checked` as lines of the text. Excused entries qualify no counterexample."""
         entries = self.not_checked
         if not verbose and self.verdict_exit not in (Exit.OK, Exit.UNKNOWN, Exit.INTERRUPTED):
-            entries = [entry for entry in entries if not entry.intended]
+            entries = [entry for entry in entries if not entry.is_excused]
         return format_not_checked(entries, self.blocking, verbose)
 
     def format_declarations(self) -> list[str]:

@@ -3,18 +3,15 @@
 Examples are an action that never happens, and a field of a log that no rule reads. Each becomes a
 `NotChecked` *entry* of the result, and a line "not checked: …" of its report.
 
-An entry is a *gap* if a stated property was not evaluated on the whole input, and then there is no
-pass. Any other is a *remark* about coverage, which fails only `--strict`. `list_blocking` is that
-rule.
+Its `Weight` says what it does to a pass, and `list_blocking` is that rule. Code that treats some
+entries specially goes by their `Cause`, and never by their text.
 
 A command enters everything that it was given in an `Account`, and marks what it has demonstrably
 used. The rest is the result's `not_checked`. So code that forgets an item reports it.
 
-An entry is *intended*, and blocks no pass, if its user has nothing to act on: a flag has asked
-for it, the command can never check it (`leave_to_check`), or a *declaration* such as
-`not_checked "action Reset"` accepts it. A report explains each other entry, and counts the intended
-ones in one line. A bare kind (`"action"`) or a wildcard (`"action Re*"`) also covers entries that
-its author has never seen, so that line says how many.
+A *declaration* such as `not_checked "action Reset"` makes an entry intended. A bare kind
+(`"action"`) or a wildcard (`"action Re*"`) also covers entries that its author has never seen, so
+the report says how many.
 """
 
 from __future__ import annotations
@@ -22,8 +19,8 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from enum import StrEnum
-from typing import Any
+from enum import StrEnum, auto
+from typing import Any, NamedTuple
 
 from spectrace.core.base.escaping import one_line
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
@@ -31,7 +28,6 @@ from spectrace.core.base.lazy import compile_on_use
 
 MAX_SUBJECTS = 8  # that one line of text names without --verbose
 MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any length
-INTENDED = "not checked (intended)"
 NEEDS_CHECK = "needs an exhaustive search"
 PLURALS = {"property": "properties", "switch": "switches"}
 UNCOUNTABLE = ("audit", "configuration", "io", "states")
@@ -82,8 +78,41 @@ class Unchecked(StrEnum):
     VARIABLE = "variable"
 
 
-# An entry of these kinds is a gap unless it says otherwise, so that forgetting is never a pass.
-GAP_KINDS = frozenset({"algorithm", "comparison", "deadlock", "event", "property", "states"})
+class Weight(StrEnum):
+    """What an entry does to a pass. The values are stable."""
+
+    GAP = "gap"  # a stated property was not evaluated on the whole input, so there is no pass
+    REMARK = "remark"  # a matter of coverage, which fails only `--strict`
+    NOTE = "note"  # the user has nothing to act on
+    INTENDED = "intended"  # the user has written it, as a flag, a setting or a declaration
+
+
+LEAD_INS = {Weight.NOTE: "not checked (note)", Weight.INTENDED: "not checked (intended)"}
+
+
+class Cause(StrEnum):
+    """Why something was not checked."""
+
+    ASSUMED = auto()  # a value, an order or a reading was taken on trust
+    BOUND = auto()  # it lies beyond a bound, a constraint or a capacity
+    CUT_STEP = auto()  # a property is skipped on the steps that a bound cuts
+    LIMIT = auto()  # the time, the memory or the counted work has run out
+    LOST = auto()  # a part of the input is missing
+    NEEDS_CHECK = auto()  # the command can never check it, unlike `check`
+    NOT_COMPARED = auto()
+    NOT_EVALUATED = auto()
+    NOTHING_STATED = auto()  # the input gives nothing to check
+    OTHER_INSTANCE = auto()
+    STALE = auto()  # it was made from another text, or by another release
+    STALL = auto()  # the run has stopped making progress
+    SWITCHED_OFF = auto()
+    SYMMETRY = auto()  # a declared symmetry is false or unproved
+    UNREADABLE = auto()
+    UNSUPPORTED = auto()
+    UNUSED = auto()  # it never happens, or has no effect
+    UNUSED_FAULT = auto()
+    VACUOUS = auto()
+    VIEW = auto()
 
 
 class DeclaredIn(StrEnum):
@@ -102,6 +131,13 @@ class DeclaredIn(StrEnum):
 IN_SPEC = DeclaredIn.INSTANCE, DeclaredIn.NEW_INSTANCE
 
 
+class Fix(NamedTuple):
+    """Lines to paste, after which an item is checked."""
+
+    how: str  # such as "add to the instance" or "run"
+    lines: tuple[str, ...]
+
+
 @dataclass(frozen=True)
 class NotChecked:
     """One thing that the user has supplied, and that the verdict does not cover."""
@@ -114,16 +150,18 @@ class NotChecked:
     """Why it was not checked, such as "read by no rule". It fits one subject as well as many."""
     remedy: str
     """How to have it checked."""
+    weight: Weight
+    """What it does to a pass: "gap", "remark", "note" or "intended"."""
+    cause: Cause
+    """The reason as one word, such as "unused"."""
     place: str | None = None
     """Where it is, as `file:line` or `file`."""
-    intended: bool = False
-    """Is it excused, since the user has asked for it or can do nothing about it?"""
+    fix: Fix | None = field(default=None, repr=False, compare=False, kw_only=True)
+    """What a report offers for pasting, in place of a declaration."""
     warning: str = field(default="", repr=False, compare=False)
     """Its text in the result's `warnings`, if programs look for it there."""
     codes: tuple[int, ...] = field(default=(), repr=False, compare=False, kw_only=True)
     """The numbers of the warnings that TLC or SANY gives for the same cause."""
-    gap: bool | None = field(default=None, repr=False, compare=False, kw_only=True)
-    """Is it a gap, and not only a remark? None leaves that to its kind."""
     covered_by: str | None = field(default=None, repr=False, compare=False)
     """The bare kind or wildcard that has made it intended, if no declaration names it."""
     declare_as: tuple[str, ...] | None = field(default=None, repr=False, compare=False)
@@ -135,12 +173,8 @@ class NotChecked:
     """Where the user can declare it; None if no declaration applies to it."""
     _declared: tuple[str, ...] = field(default=(), repr=False, compare=False)
     """The declarations that are already in that place."""
-    _out_of_scope: bool = field(default=False, repr=False, compare=False)
-    """Can the command never check it? A report names such entries as left to `check`."""
     is_declared: bool = field(default=False, repr=False, compare=False)
-    """Has a declaration made it intended? A report names such a property even without `-v`."""
-    _is_fault: bool = field(default=False, repr=False, compare=False)
-    """Is the action a fault? A report names it even without `-v`."""
+    """Has a declaration made it intended?"""
 
     @property
     def title(self) -> str:
@@ -150,7 +184,17 @@ class NotChecked:
     @property
     def is_gap(self) -> bool:
         """Does it rule out a pass, even without `--strict`?"""
-        return not self.intended and (self.kind in GAP_KINDS if self.gap is None else self.gap)
+        return self.weight is Weight.GAP
+
+    @property
+    def intended(self) -> bool:
+        """Has the user asked for it?"""
+        return self.weight is Weight.INTENDED
+
+    @property
+    def is_excused(self) -> bool:
+        """Does a pass stand, even with `--strict`?"""
+        return self.weight in (Weight.NOTE, Weight.INTENDED)
 
     def matches(self, declaration: str) -> bool:
         """Does a declaration name this entry, by its kind, its subject or both?
@@ -164,10 +208,10 @@ class NotChecked:
         if self.kind is Unchecked.FIELD and declaration not in names:
             return any(self.matches(f"{declaration}{sign}*") for sign in ".[")
         # So does one of lost lines cover each source, as in `dropped nginx.service`.
-        if self.subject.startswith("dropped ") and replace(self, subject="dropped").matches(
-            declaration
-        ):
-            return True
+        if self.cause is Cause.LOST and " " in self.subject:
+            whole = replace(self, subject=self.subject.split()[0])
+            if whole.matches(declaration):
+                return True
         plural = f"{_pluralise(self.kind)} {self.subject}"  # as a printed list begins
         return declaration in (*names, plural, PLAIN_TITLES.get(self.title))
 
@@ -177,12 +221,13 @@ class NotChecked:
         if self.covered_by:
             keys.append("covered_by")
         values = {key: getattr(self, key) for key in keys}
-        return {"kind": self.kind.value, **values, "gap": self.is_gap}
+        values |= {"gap": self.is_gap, "weight": self.weight.value, "cause": self.cause.value}
+        return {"kind": self.kind.value, **values}
 
 
 def list_blocking(entries: Iterable[NotChecked], strict: bool = False) -> list[NotChecked]:
     """Returns the entries that turn the exit code 0 into 20."""
-    return [entry for entry in entries if entry.is_gap or (strict and not entry.intended)]
+    return [entry for entry in entries if entry.is_gap or (strict and not entry.is_excused)]
 
 
 class Account:
@@ -209,13 +254,13 @@ def leave_to_check(
 ) -> NotChecked:
     """Returns the entry for something that a command can never check, like liveness in a proof."""
     return NotChecked(
-        kind, subject, reason, "use `spectrace check`", place, True, _out_of_scope=True
+        kind, subject, reason, "use `spectrace check`", Weight.NOTE, Cause.NEEDS_CHECK, place
     )
 
 
 def demand_check(entries: Iterable[NotChecked]) -> list[NotChecked]:
-    """For a verdict that has checked nothing at all, what it leaves to `check` is not intended."""
-    return [replace(x, intended=False) if x._out_of_scope else x for x in entries]
+    """For a verdict that has checked nothing at all, what it leaves to `check` is a gap."""
+    return [replace(x, weight=Weight.GAP) if x.cause is Cause.NEEDS_CHECK else x for x in entries]
 
 
 def describe_saved_search(doubt: str) -> NotChecked:
@@ -226,7 +271,14 @@ def describe_saved_search(doubt: str) -> NotChecked:
     """
     remedy = "search again without it"
     return NotChecked(
-        Unchecked.CONFIGURATION, "--resume", doubt, remedy, warning=doubt, declare_as=()
+        Unchecked.CONFIGURATION,
+        "--resume",
+        doubt,
+        remedy,
+        Weight.REMARK,
+        Cause.STALE,
+        warning=doubt,
+        declare_as=(),
     )
 
 
@@ -257,7 +309,7 @@ def mark_intended(
         if entry.declare_as == ():
             return entry
         # In the instance, this declaration would also stop `run` and `prove` looking for a hang.
-        if not matching and entry._out_of_scope and where in IN_SPEC:
+        if not matching and entry.cause is Cause.NEEDS_CHECK and where in IN_SPEC:
             return entry
         if not matching:
             return replace(entry, _declare_in=where, _declared=tuple(declarations))
@@ -266,15 +318,18 @@ def mark_intended(
             x != entry.subject and (x == entry.kind or x.endswith("*")) for x in matching
         )
         covered_by = matching[0] if is_broad else None
-        return replace(entry, intended=True, is_declared=True, covered_by=covered_by)
+        return replace(entry, weight=Weight.INTENDED, is_declared=True, covered_by=covered_by)
 
-    return [entry if entry.intended else mark(entry) for entry in entries]
+    return [entry if entry.is_excused else mark(entry) for entry in entries]
 
 
 def find_declared(properties: Iterable[str], declarations: Sequence[str]) -> set[str]:
     """Returns those of the properties that the user has declared as not checked."""
-    entries = [NotChecked(Unchecked.PROPERTY, name, "", "") for name in properties]
-    return {entry.subject for entry in mark_intended(entries, declarations) if entry.intended}
+    entries = [
+        NotChecked(Unchecked.PROPERTY, name, "", "", Weight.GAP, Cause.NOT_EVALUATED)
+        for name in properties
+    ]
+    return {entry.subject for entry in mark_intended(entries, declarations) if entry.is_excused}
 
 
 def describe_gaps(gaps: list[NotChecked]) -> str:
@@ -292,23 +347,29 @@ def format_not_checked(
     """The lines of a report about these entries; none without entries.
 
     blocking: those that have changed the exit code.
-    verbose: give every name, and the reasons for the intended entries too.
+    verbose: give every name, and the reasons for the notes and the intended entries too.
     """
     entries = list(entries)
-    intended = [entry for entry in entries if entry.intended]
+    excused = [entry for entry in entries if entry.is_excused]
     if verbose:
-        lines = format_groups(entries, limit=None) + _count_covered(intended)
+        lines = format_groups(entries, limit=None) + _count_covered(excused)
     else:
-        lines = format_groups(x for x in entries if not x.intended)
-        lines += [_summarise_intended(intended)] if intended else []
+        lines = format_groups(x for x in entries if not x.is_excused)
+        lines += [_summarise_excused(excused)] if excused else []
     return lines + format_declarations(blocking)
 
 
 def format_groups(entries: Iterable[NotChecked], limit: int | None = MAX_SUBJECTS) -> list[str]:
     """A line for each group of entries with the same kind and reason, with up to `limit` names."""
     groups: dict[tuple[object, ...], list[NotChecked]] = {}
-    for entry in sorted(entries, key=lambda entry: entry.intended):
-        key = (entry.kind, entry.reason, entry.remedy, entry.intended, _find_plain_title(entry))
+    for entry in sorted(entries, key=lambda entry: entry.is_excused):
+        key = (
+            entry.kind,
+            entry.reason,
+            entry.remedy,
+            entry.is_excused and entry.weight,
+            _find_plain_title(entry),
+        )
         groups.setdefault(key, []).append(entry)
     return [one_line(_format_group(group, limit)) for group in groups.values()]
 
@@ -317,8 +378,8 @@ def _format_group(group: list[NotChecked], limit: int | None) -> str:
     """Formats a group as "not checked: KIND NAMES (PLACE): REASON; REMEDY"."""
     first = group[0]
     what = _format_names(group, limit)
-    if first.intended:
-        return f"{INTENDED}: {what}: {first.reason}"
+    if first.is_excused:
+        return f"{LEAD_INS[first.weight]}: {what}: {first.reason}"
     place = f" ({first.place})" if first.place else ""
     return f"not checked: {what}{place}: {first.reason}; {first.remedy}"
 
@@ -335,6 +396,8 @@ def _find_plain_title(entry: NotChecked) -> str | None:
 def _format_names(group: list[NotChecked], limit: int | None = None) -> str:
     """Names entries of one kind, as in `actions Read, Write`."""
     subjects = list(dict.fromkeys(entry.subject for entry in group))
+    if group[0].kind is Unchecked.PROPERTY:  # a reader would take an unnamed one for checked
+        limit = None
     if plain := _find_plain_title(group[0]):
         names = ", ".join(x.partition(" ")[2] for x in subjects if " " in x)
         return f"{plain} ({names})" if names else plain
@@ -355,29 +418,29 @@ def _group_by_kind(entries: list[NotChecked]) -> list[list[NotChecked]]:
     return list(groups.values())
 
 
-def _summarise_intended(entries: list[NotChecked]) -> str:
-    """Returns one line, which names only the properties that a reader could take for checked."""
-    left = [x for x in entries if x._out_of_scope and not x.is_declared]
-    others = [x for x in entries if x not in left]
-    declared = [x for x in others if x.is_declared and x.kind is Unchecked.PROPERTY]
+def _summarise_excused(entries: list[NotChecked]) -> str:
+    """Returns one line, which names the properties and the faults, and counts the rest."""
+    left = [x for x in entries if x.cause is Cause.NEEDS_CHECK and not x.intended]
     parts = [f"only `check` covers {_list_subjects(left)}"] if left else []
-    if others:
-        items = [_format_names(group, MAX_SUBJECTS) for group in _group_by_kind(declared)]
-        if faults := [x for x in others if x._is_fault]:
-            items.append(f"the {'faults' if len(faults) > 1 else 'fault'} {_list_subjects(faults)}")
-        counted = [x for x in others if x not in declared and not x._is_fault]
-        items += map(_count_group, _group_by_kind(counted))
-        covered = "".join(f"; {count}" for count in _count_covered(others))
-        parts.append(f"{INTENDED}: {', '.join(items)}{covered} (see -v)")
-    return one_line("; ".join(parts))
+    for weight, lead_in in LEAD_INS.items():
+        if group := [x for x in entries if x.weight is weight and x not in left]:
+            parts.append("; ".join([f"{lead_in}: {_summarise(group)}", *_count_covered(group)]))
+    return one_line("; ".join(parts) + (" (see -v)" if len(left) < len(entries) else ""))
+
+
+def _summarise(entries: list[NotChecked]) -> str:
+    named = [x for x in entries if x.kind is Unchecked.PROPERTY]
+    items = [_format_names(group) for group in _group_by_kind(named)]
+    if faults := [x for x in entries if x.cause is Cause.UNUSED_FAULT]:
+        items.append(f"the {'faults' if len(faults) > 1 else 'fault'} {_list_subjects(faults)}")
+    counted = [x for x in entries if x not in named and x not in faults]
+    return ", ".join([*items, *map(_count_group, _group_by_kind(counted))])
 
 
 def _list_subjects(entries: list[NotChecked]) -> str:
     """Names entries as in `Commits, Released and deadlocks`."""
     names = [x.subject for x in entries if x.kind is not Unchecked.DEADLOCK]
     names = [PLAIN_TITLES.get(f"configuration {name}", name) for name in dict.fromkeys(names)]
-    if len(names) > MAX_SUBJECTS:
-        names[MAX_SUBJECTS:] = [f"{len(names) - MAX_SUBJECTS:,} more"]
     if any(x.kind is Unchecked.DEADLOCK for x in entries):
         names.append("deadlocks")
     return " and ".join(filter(None, [", ".join(names[:-1]), names[-1]]))
@@ -399,14 +462,23 @@ def _count_covered(entries: list[NotChecked]) -> list[str]:
 
 
 def format_declarations(blocking: Iterable[NotChecked], owner: str = "") -> list[str]:
-    """The end of a report whose pass these entries block: the declarations that would excuse them.
+    """The end of a report whose pass these entries block: the lines to paste.
+
+    A declaration switches a check off, so only an entry without a fix is offered one.
 
     owner: the name of the instance or configuration, if the report is about several.
     """
+    fixes: dict[str, dict[Fix, None]] = {}
     places: dict[DeclaredIn | None, list[NotChecked]] = {}
     for entry in blocking:
-        places.setdefault(entry._declare_in, []).append(entry)
+        if entry.fix:
+            fixes.setdefault(entry.fix.how, {})[entry.fix] = None
+        else:
+            places.setdefault(entry._declare_in, []).append(entry)
     lines = []
+    for how, pasted in fixes.items():
+        lines.append(f"to check what was left out, {how}:")
+        lines += [f"  {line}" for fix in pasted for line in fix.lines]
     for where, group in places.items():
         titles = list(
             dict.fromkeys(x for entry in group for x in entry.declare_as or [entry.title])

@@ -21,7 +21,7 @@ from spectrace.core.base import arguments
 from spectrace.core.base.command_result import JudgedResult, to_lines
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit, StopCause
-from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight, format_not_checked
 from spectrace.core.base.styled_text import Text
 from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.checking.options import find_end, loading_within, shorten_limits
@@ -29,7 +29,6 @@ from spectrace.core.engines.results import Limits, Trace
 from spectrace.core.models.outcomes import ScenarioOutcome
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.report import text as report
-from spectrace.core.report.account import intend
 from spectrace.core.report.changes import LOOP_HEADING, STUTTERING
 from spectrace.core.system.clocks import perf_counter
 
@@ -86,12 +85,19 @@ class Scenarios(JudgedResult):
     @property
     def not_checked(self) -> list[NotChecked]:
         reason = "it has no number, as the steps of a printed trace do"
-        entries = [NotChecked(Unchecked.EVENT, x, reason, "give it one") for x in self.dropped]
+        entries = [
+            NotChecked(Unchecked.EVENT, x, reason, "give it one", Weight.GAP, Cause.UNREADABLE)
+            for x in self.dropped
+        ]
         entries += [entry for presenter in self.presenters for entry in presenter.omissions]
         # `cut` says that the instance's bound has excluded states. The user has asked for that, so
-        # `intend` makes an entry for an intended omission.
         if any(outcome.cut for outcome in self.found):
-            entries.append(intend(Unchecked.STATES, "states", "beyond the bound", "raise it"))
+            reason = "beyond the bound"
+            entries.append(
+                NotChecked(
+                    Unchecked.STATES, "states", reason, "raise it", Weight.INTENDED, Cause.BOUND
+                )
+            )
         return list(dict.fromkeys(entries))
 
     def lines(self) -> list[str]:

@@ -17,9 +17,11 @@ from spectrace.core.base.escaping import one_line
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import (
     CONFIG_DECLARATION,
+    Cause,
     DeclaredIn,
     NotChecked,
     Unchecked,
+    Weight,
     format_declarations,
     format_not_checked,
     list_blocking,
@@ -30,7 +32,7 @@ from spectrace.core.checking import ci_reports
 from spectrace.core.checking.loading import LoadOptions, PlusCalChoice
 from spectrace.core.checking.testing import Case, run_cases
 from spectrace.core.engines.results import Limits, Progress
-from spectrace.core.report.account import drop_named_states, intend
+from spectrace.core.report.account import drop_named_states
 from spectrace.core.report.text import BAD, DIM, DOUBT, GOOD, format_count
 from spectrace.core.system.clocks import perf_counter
 
@@ -82,7 +84,14 @@ class Tests(JudgedResult):
     @property
     def not_checked(self) -> list[NotChecked]:
         slow = [
-            intend(Unchecked.CONFIGURATION, case.title, "it is marked slow", "add --slow")
+            NotChecked(
+                Unchecked.CONFIGURATION,
+                case.title,
+                "it is marked slow",
+                "add --slow",
+                Weight.INTENDED,
+                Cause.SWITCHED_OFF,
+            )
             for case in self.cases
             if case.status == "skipped"
         ]
@@ -155,10 +164,13 @@ class Tests(JudgedResult):
 def describe_unmatched(config: str) -> Case:
     """The case of a configuration of TLC that is named after no module beside it."""
     remedy = "put it beside its module, with a name that begins with the module's"
-    entry = NotChecked(Unchecked.CONFIGURATION, config, "not tested", remedy, config, gap=True)
+    reason = "not tested"
+    entry = NotChecked(
+        Unchecked.CONFIGURATION, config, reason, remedy, Weight.GAP, Cause.NOT_EVALUATED, config
+    )
     declared = CONFIG_DECLARATION.findall(spec_files.peek(Path(config)))
     entries = mark_intended([entry], declared, DeclaredIn.CONFIGURATION)
-    if entries[0].intended:
+    if entries[0].is_excused:
         return Case(config, "", "skipped", file=config, not_checked=entries)
     problems = [f"{entry.reason}; {remedy}"]
     return Case(config, "", "unknown", problems=problems, file=config, not_checked=entries)

@@ -29,7 +29,7 @@ from spectrace.core.base import hooks
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.core.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
 from spectrace.core.base.exits import StopCause
-from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight, mark_intended
 from spectrace.core.base.spec_files import has_file, is_tla
 from spectrace.core.base.stops import STOPS, format_bugs
 from spectrace.core.base.thread_stack import with_deep_stack
@@ -106,7 +106,7 @@ class Case:
     @property
     def unintended(self) -> list[NotChecked]:
         """The entries of `not_checked` that the user has not declared as intended."""
-        return [entry for entry in self.not_checked if not entry.intended]
+        return [entry for entry in self.not_checked if not entry.is_excused]
 
     @property
     def title(self) -> str:
@@ -237,7 +237,9 @@ def _describe_count(name: str, case: Case) -> NotChecked:
     """Returns the entry for a count, such as `orbits`, that is expected but was not measured."""
     reason = "expected, but this result has no such count"
     place = f"{case.file}:{case.line}"
-    return NotChecked(Unchecked.CONFIGURATION, name, reason, "remove it", place)
+    return NotChecked(
+        Unchecked.CONFIGURATION, name, reason, "remove it", Weight.REMARK, Cause.NOT_COMPARED, place
+    )
 
 
 def _search_for_test(

@@ -10,7 +10,7 @@ This module only builds the entries. native/vacuous.py and checking/tla/vacuity.
 
 from __future__ import annotations
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.engines.results import Result
 
 INITIAL_UNITS = 200_000  # the budget of work for evaluating a condition on the initial states
@@ -19,21 +19,24 @@ NO_PROPERTY = NotChecked(
     "property",
     "there is none, and deadlocks are allowed, so only an evaluation error could fail this check",
     "add a property, or check for deadlocks",
-    gap=False,
+    Weight.REMARK,
+    Cause.NOTHING_STATED,
 )
 UNFINISHED = NotChecked(
     Unchecked.PROPERTY,
     "vacuity",
     "a limit has ended the search for vacuous properties and for branches that never happen",
     "allow more time or memory",
-    gap=False,
+    Weight.REMARK,
+    Cause.LIMIT,
 )
 NOT_WITH_REDUCTION = NotChecked(
     Unchecked.PROPERTY,
     "vacuity",
     "--reduce skips this",
     "leave out --reduce",
-    intended=True,
+    Weight.INTENDED,
+    Cause.SWITCHED_OFF,
 )
 # See checking/spec/idle_states.py.
 IDLE = NotChecked(
@@ -41,7 +44,8 @@ IDLE = NotChecked(
     "deadlock",
     "old messages can be received again, which counts as a step",
     "declare `terminal`, or use `network bag`",
-    intended=True,
+    Weight.NOTE,
+    Cause.NOTHING_STATED,
 )
 IDLE_BIT = 30  # in a walk's count of an action's self-loops: it has met such a state
 MAY_BE_IDLE = NotChecked(
@@ -49,7 +53,8 @@ MAY_BE_IDLE = NotChecked(
     "deadlock",
     "only random walks have looked for one that an old message hides",
     "use a plain `spectrace check`",
-    intended=True,
+    Weight.NOTE,
+    Cause.LIMIT,
 )
 
 
@@ -77,7 +82,7 @@ def describe_vacuous(
     remedy = f"correct it, or choose sizes that {'fill it' if is_set else 'make it true'}"
     if is_initial:
         remedy = "write `[]` or `~>` if it is meant for all states"
-    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, gap=False)
+    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, Weight.REMARK, Cause.VACUOUS, place)
 
 
 def describe_reached(
@@ -88,19 +93,14 @@ def describe_reached(
     finding = f"{goal} is already true {when} {'' if is_initial else describe_scope(result)}"
     reason = f"holds vacuously{'' if is_whole else ' in part'}: {finding.strip()}"
     remedy = "correct it, so that it demands progress"
-    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, gap=False)
+    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, Weight.REMARK, Cause.VACUOUS, place)
 
 
 def describe_constant(name: str, place: str | None) -> NotChecked:
     reason = "holds vacuously: it is true whatever values the variables have"
+    remedy = "complete it, or make it an assumption"
     return NotChecked(
-        Unchecked.PROPERTY,
-        name,
-        reason,
-        "complete it, or make it an assumption",
-        place,
-        codes=(2149,),
-        gap=False,
+        Unchecked.PROPERTY, name, reason, remedy, Weight.REMARK, Cause.VACUOUS, place, codes=(2149,)
     )
 
 
@@ -108,8 +108,9 @@ def describe_idle_refinement(name: str, result: Result) -> NotChecked:
     step = f"step {describe_scope(result)}".rstrip()
     reason = f"holds vacuously: no {step} changes the abstract state"
     warning = f"refinement {name} {reason}"
+    remedy = "correct its mapping"
     return NotChecked(
-        Unchecked.PROPERTY, name, reason, "correct its mapping", warning=warning, gap=False
+        Unchecked.PROPERTY, name, reason, remedy, Weight.REMARK, Cause.VACUOUS, warning=warning
     )
 
 

@@ -17,9 +17,12 @@ if TYPE_CHECKING:
     from spectrace.core.base.escaping import escape_controls, one_line, printable, write_stderr
     from spectrace.core.base.not_checked import (
         Account,
+        Cause,
         DeclaredIn,
+        Fix,
         NotChecked,
         Unchecked,
+        Weight,
         demand_check,
         find_declared,
         format_groups,

@@ -23,7 +23,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 from spectrace.core.base import spec_files
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.fast_dataclass import dataclass, field
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.toml_file import TomlFile, read_toml
 
 if TYPE_CHECKING:
@@ -178,10 +178,21 @@ def list_other_requests(spec: str, followed: Collection[str], how: str) -> Itera
     try:
         declared = read_run_table(spec, "requests")
     except UsageError as why:  # a check that does not need the settings keeps its verdict
-        yield NotChecked(Unchecked.CONFIGURATION, "requests", why.text, "correct that file")
+        remedy = "correct that file"
+        yield NotChecked(
+            Unchecked.CONFIGURATION, "requests", why.text, remedy, Weight.REMARK, Cause.UNREADABLE
+        )
         return
     reason = "the settings declare it, but its replies are not compared"
     for name in declared:
         if name not in followed:
             place = str(spec_files.run_file(spec))
-            yield NotChecked(Unchecked.RESULT, f"request {name}", reason, how, place)
+            yield NotChecked(
+                Unchecked.RESULT,
+                f"request {name}",
+                reason,
+                how,
+                Weight.REMARK,
+                Cause.NOT_COMPARED,
+                place,
+            )

@@ -16,7 +16,14 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import NotChecked, Unchecked, demand_check, leave_to_check
+from spectrace.core.base.not_checked import (
+    Cause,
+    NotChecked,
+    Unchecked,
+    Weight,
+    demand_check,
+    leave_to_check,
+)
 from spectrace.core.base.source import Span
 from spectrace.core.engines.results import Result
 from spectrace.core.engines.vacuity import NO_PROPERTY
@@ -34,12 +41,14 @@ WRITE_THEM = "let a step write them"
 WALK_MORE = "walk more, or use `spectrace check`"
 
 
-def intend(kind: Unchecked, subject: str, reason: str, remedy: str) -> NotChecked:
-    """Makes an entry for an omission that the user has asked for, by a flag or a setting."""
-    return NotChecked(kind, subject, reason, remedy, intended=True)
-
-
-NO_DEADLOCK = intend(Unchecked.DEADLOCK, "deadlock", "switched off", "switch the check on")
+NO_DEADLOCK = NotChecked(
+    Unchecked.DEADLOCK,
+    "deadlock",
+    "switched off",
+    "switch the check on",
+    Weight.INTENDED,
+    Cause.SWITCHED_OFF,
+)
 
 
 def describe_untaken(name: str, place: str | None, result: Result, walked: bool) -> NotChecked:
@@ -50,16 +59,21 @@ def describe_untaken(name: str, place: str | None, result: Result, walked: bool)
         reason, remedy = "never taken in the reduced search", "leave out --reduce"
     elif not result.exhaustive:
         reason = "not taken in any explored state"
-    return NotChecked(Unchecked.ACTION, name, reason, remedy, place)
+    return NotChecked(Unchecked.ACTION, name, reason, remedy, Weight.REMARK, Cause.UNUSED, place)
 
 
 def describe_undecided(name: str) -> NotChecked:
     reason, remedy = "undecided until a search ends", "raise the limit, or choose smaller sizes"
-    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, declare_as=())
+    return NotChecked(
+        Unchecked.PROPERTY, name, reason, remedy, Weight.GAP, Cause.LIMIT, declare_as=()
+    )
 
 
 def describe_switched_off(name: str, settings: str) -> NotChecked:
-    return intend(Unchecked.ACTION, name, f"switched off by {settings}", "give it another value")
+    reason = f"switched off by {settings}"
+    return NotChecked(
+        Unchecked.ACTION, name, reason, "give it another value", Weight.INTENDED, Cause.SWITCHED_OFF
+    )
 
 
 def list_spec_omissions(
@@ -77,30 +91,36 @@ def list_spec_omissions(
         checked.update(result.witnesses)
         # Walks claim no proof, and have evaluated these properties in every state.
         for entry in list_omitted_properties(instance, checked, gaps, checks_more=deadlock):
-            yield replace(entry, gap=False) if entry.subject in gaps else entry
+            yield replace(entry, weight=Weight.REMARK) if entry.subject in gaps else entry
     else:
         yield from (
-            x for x in list_omitted_properties(instance) if result.cut or x.reason != MAY_SKIP
+            x
+            for x in list_omitted_properties(instance)
+            if result.cut or x.cause is not Cause.CUT_STEP
         )
     for refinement in (x for x in instance.refinements if x.drops_fairness and not walked):
         yield _describe_dropped_fairness(instance, refinement)
     if walked or result.stopped_by is None:
         untaken = list(list_untaken(instance, result, walked))
         yield from untaken
-        yield from list_unwritten(instance, {x.subject: x.reason for x in untaken if x.intended})
+        yield from list_unwritten(instance, {x.subject: x.reason for x in untaken if x.is_excused})
     if result.cut and instance.limits_backlog:
         yield _describe_backlog(instance)
     elif result.cut or result.excluded:
         limit = text.name_bound(instance)
         reason = f"{limit} cut {text.format_cut(result)} (TLC checks one step further)"
-        yield intend(Unchecked.STATES, "states", reason, f"raise {limit}")
+        yield NotChecked(
+            Unchecked.STATES, "states", reason, f"raise {limit}", Weight.INTENDED, Cause.BOUND
+        )
     if result.viewed:
         from spectrace.core.spec.typed.view import ignored_variables
 
         reason = "all but one for each value of the view, so behaviours may be missing"
         if omitted := ignored_variables(instance):
             reason += f" (it omits {', '.join(omitted)})"
-        yield intend(Unchecked.STATES, "states", reason, "remove the view")
+        yield NotChecked(
+            Unchecked.STATES, "states", reason, "remove the view", Weight.INTENDED, Cause.VIEW
+        )
 
 
 def list_omitted_properties(
@@ -147,33 +167,54 @@ def list_omitted_properties(
     entries = []
     for name, span in places.items():
         place = model.source.locate(span)
-        entry = partial(NotChecked, Unchecked.PROPERTY, name)
+        entry = partial(
+            NotChecked,
+            Unchecked.PROPERTY,
+            name,
+            place=place,
+            weight=Weight.GAP,
+            cause=Cause.NOT_EVALUATED,
+        )
         if gaps and name in gaps:
-            entries.append(entry(*gaps[name], place))
+            entries.append(entry(*gaps[name]))
         elif name in (own if checked is None else checked) or name in elsewhere:
             continue
         elif name in own and name in safety:
-            entries.append(entry("it was not evaluated", USE_CHECK, place))
+            entries.append(entry("it was not evaluated", USE_CHECK))
         elif name in in_check | reachable or (name in own and name not in behavioural):
             entries.append(leave_to_check(Unchecked.PROPERTY, name, place))
         else:
             reason, remedy, is_intended = _explain_omission(model, name, instance)
-            entries.append(entry(reason, remedy, place, is_intended))
+            entries.append(
+                entry(
+                    reason,
+                    remedy,
+                    weight=Weight.NOTE if is_intended else Weight.GAP,
+                    cause=Cause.OTHER_INSTANCE,
+                )
+            )
     for each in (x for x in instance.properties if x.may_skip_cuts):
         entries.append(
-            intend(Unchecked.PROPERTY, f"{each.name} on cut steps", MAY_SKIP, "widen its type")
+            NotChecked(
+                Unchecked.PROPERTY,
+                f"{each.name} on cut steps",
+                MAY_SKIP,
+                "widen its type",
+                Weight.NOTE,
+                Cause.CUT_STEP,
+            )
         )
     # A proof may have found its lemmas itself, so they are not what the user has asked about.
     lemmas = {each.name for each in instance.properties if each.kind == "lemma"}
     if checks_more or places.keys() & {*(checked or ())} - {*lemmas, *(gaps or ())}:
         return entries
     entries = demand_check(entries)
-    return entries if is_run or not all(x.intended for x in entries) else [*entries, NO_PROPERTY]
+    return entries if is_run or not all(x.is_excused for x in entries) else [*entries, NO_PROPERTY]
 
 
 def drop_named_states(entries: list[NotChecked]) -> list[NotChecked]:
     """Leaves out the entries for a bound or a view, which the verdict itself names."""
-    return [x for x in entries if x.is_declared or not x.intended or x.title != Unchecked.STATES]
+    return [x for x in entries if x.is_declared or not x.is_excused or x.title != Unchecked.STATES]
 
 
 def _find_declaration(model: Model, instance: Instance) -> InstanceDecl:
@@ -187,9 +228,13 @@ def _describe_backlog(instance: Instance) -> NotChecked:
     reason = f"those with more than {backlog} closed connections of a client at a server"
     declaration = instance.model.instances.get(instance.name)
     if declaration and declaration.backlog is not None:
-        return intend(Unchecked.STATES, "states", reason, "raise `backlog`")
+        return NotChecked(
+            Unchecked.STATES, "states", reason, "raise `backlog`", Weight.INTENDED, Cause.BOUND
+        )
     remedy = f"state that limit in the instance, as `backlog {backlog}`"
-    return NotChecked(Unchecked.STATES, "states", reason, remedy, declare_as=())
+    return NotChecked(
+        Unchecked.STATES, "states", reason, remedy, Weight.GAP, Cause.BOUND, declare_as=()
+    )
 
 
 def _describe_dropped_fairness(instance: Instance, refinement: BoundRefinement) -> NotChecked:
@@ -205,7 +250,10 @@ def _describe_dropped_fairness(instance: Instance, refinement: BoundRefinement) 
     reason = "no action of this instance is fair, so it may stop where the abstract spec goes on"
     remedy = "make the actions `fair` that must happen"
     place = model.source.locate(refinement.span)
-    return NotChecked(Unchecked.PROPERTY, f"fairness of {name}", reason, remedy, place, is_covered)
+    weight = Weight.NOTE if is_covered else Weight.GAP
+    return NotChecked(
+        Unchecked.PROPERTY, f"fairness of {name}", reason, remedy, weight, Cause.VACUOUS, place
+    )
 
 
 def _find_properties(owner: Model | Instance) -> dict[str, Span | None]:
@@ -281,7 +329,7 @@ def list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[N
             entry = describe_untaken(
                 name, instance.model.source.locate(action.span), result, walked
             )
-        yield replace(entry, _is_fault=action.is_fault)
+        yield replace(entry, cause=Cause.UNUSED_FAULT) if action.is_fault else entry
 
 
 def describe_cut_fault(instance: Instance, fault: Transition) -> NotChecked:
@@ -293,8 +341,9 @@ def describe_cut_fault(instance: Instance, fault: Transition) -> NotChecked:
     place = instance.model.source.locate(fault.span)
     # These steps lead to the states that a capacity leaves out.
     is_accepted = FULL in instance.vars and "states" in instance.intended
+    weight = Weight.INTENDED if is_accepted else Weight.REMARK
     return NotChecked(
-        Unchecked.ACTION, fault.name, reason, remedy, place, is_accepted, _is_fault=True
+        Unchecked.ACTION, fault.name, reason, remedy, weight, Cause.UNUSED_FAULT, place
     )
 
 
@@ -317,7 +366,10 @@ def list_unbroken(instance: Instance) -> Iterator[NotChecked]:
     for action in instance.actions:
         is_handler = action.kind == "handler" and action.ends and not action.is_implicit
         if is_handler and not _can_break(instance, action):
-            yield intend(Unchecked.ACTION, action.name, reason, "add `fault disconnect <= 1`")
+            remedy = "add `fault disconnect <= 1`"
+            yield NotChecked(
+                Unchecked.ACTION, action.name, reason, remedy, Weight.NOTE, Cause.UNUSED
+            )
 
 
 def list_unwritten(instance: Instance, switched_off: dict[str, str]) -> Iterator[NotChecked]:
@@ -336,4 +388,6 @@ def list_unwritten(instance: Instance, switched_off: dict[str, str]) -> Iterator
                 reason = "no step writes its variables"
                 if reasons:
                     reason = f"the steps that write its variables are {reasons[0]}"
-                yield intend(Unchecked.PROPERTY, prop.name, reason, WRITE_THEM)
+                yield NotChecked(
+                    Unchecked.PROPERTY, prop.name, reason, WRITE_THEM, Weight.NOTE, Cause.VACUOUS
+                )

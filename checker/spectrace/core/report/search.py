@@ -254,7 +254,7 @@ class SearchReport(JudgedResult, ABC):
 
     def _list_shown_entries(self, verbose: bool) -> list[NotChecked]:
         if self.has_failed and not verbose:  # intended entries only qualify a pass
-            return [entry for entry in self.not_checked if not entry.intended]
+            return [entry for entry in self.not_checked if not entry.is_excused]
         return self.not_checked if verbose else drop_named_states(self.not_checked)
 
     def title(self, defaults: bool = True) -> Text:

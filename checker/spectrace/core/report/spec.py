@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit, StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
-from spectrace.core.base.not_checked import DeclaredIn, NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, DeclaredIn, NotChecked, Unchecked, Weight
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.styled_text import Text
@@ -272,7 +272,14 @@ class SpecReport(SearchReport):
                 remedy = lint.hint or "rewrite it"
                 warning = f"{lint.message} ({place})"
                 yield NotChecked(
-                    Unchecked.CONFIGURATION, lint.code, lint.message, remedy, place, warning=warning
+                    Unchecked.CONFIGURATION,
+                    lint.code,
+                    lint.message,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.ASSUMED,
+                    place,
+                    warning=warning,
                 )
 
     def list_counts(self) -> list[str]:

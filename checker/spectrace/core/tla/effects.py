@@ -22,7 +22,7 @@ from collections.abc import Iterable
 from functools import cached_property
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
@@ -247,7 +247,15 @@ class EffectRule:
                 remedy += ', or let it decide only about `TLCSet("exit", TRUE)`'
             reason = f"behaviours cannot be checked exactly with `{name}`"
             place = (effect.location or formula.location).place
-            entry = NotChecked(Unchecked.PROPERTY, formula.name, reason, remedy, place)
+            entry = NotChecked(
+                Unchecked.PROPERTY,
+                formula.name,
+                reason,
+                remedy,
+                Weight.GAP,
+                Cause.UNSUPPORTED,
+                place,
+            )
             entries.setdefault(formula.name, entry)
         return list(entries.values())
 

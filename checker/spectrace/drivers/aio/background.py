@@ -45,7 +45,7 @@ from subprocess import Popen
 from time import sleep
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.patches import SharedContext, wrapping
 from spectrace.drivers.aio.transport import HANG_UPS, MemoryTransport
@@ -154,7 +154,18 @@ class Background:
         """The exceptions that were seen, and that may not be the fault of the code."""
         remedy = "handle the exception, or list its class in `allowed_errors`"
         texts = self.warnings.values()
-        return [NotChecked(Unchecked.RESULT, "exception", x, remedy, warning=x) for x in texts]
+        return [
+            NotChecked(
+                Unchecked.RESULT,
+                "exception",
+                x,
+                remedy,
+                Weight.REMARK,
+                Cause.NOT_COMPARED,
+                warning=x,
+            )
+            for x in texts
+        ]
 
     def list_endless(self) -> list[str]:
         """The steps whose threads and jobs have never ended."""

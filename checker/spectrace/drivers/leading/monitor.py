@@ -22,7 +22,14 @@ from spectrace.core.interface.machine import (
     State,
     Value,
 )
-from spectrace.core.interface.reports import NotChecked, Unchecked, leave_to_check, truncate
+from spectrace.core.interface.reports import (
+    Cause,
+    NotChecked,
+    Unchecked,
+    Weight,
+    leave_to_check,
+    truncate,
+)
 from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
 from spectrace.drivers.errors import DriverError, Mismatch, PropertyViolation
 from spectrace.drivers.leading.events import Process
@@ -263,18 +270,37 @@ class Monitor:
             if reason := self._explain_gap(prop):
                 remedy = "observe more, or take more steps"
                 # A lemma serves the proof about the spec's own steps.
-                is_intended = prop.name in self._skip or prop.kind == "lemma"
                 # One that was evaluated whenever it could have changed only lacks coverage.
                 gap = prop.name in self._gaps.keys() | self._doubted
                 yield NotChecked(
-                    Unchecked.PROPERTY, prop.name, reason, remedy, prop.place, is_intended, gap=gap
+                    Unchecked.PROPERTY,
+                    prop.name,
+                    reason,
+                    remedy,
+                    Weight.INTENDED
+                    if prop.name in self._skip
+                    else Weight.NOTE
+                    if prop.kind == "lemma"
+                    else Weight.GAP
+                    if gap
+                    else Weight.REMARK,
+                    Cause.NOT_EVALUATED,
+                    prop.place,
                 )
         for name, place in machine.liveness.items():
             yield leave_to_check(Unchecked.PROPERTY, name, place)
         for name, shown in self._oversized.items():
             reason = f"`{name}` leaves its type with {shown}, which a property may overlook"
             remedy = 'correct the code, or make the size larger or "unbounded" in the `.run.toml`'
-            yield NotChecked(Unchecked.VARIABLE, name, reason, remedy, warning=reason)
+            yield NotChecked(
+                Unchecked.VARIABLE,
+                name,
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.ASSUMED,
+                warning=reason,
+            )
         yield from self.base.list_limits()
 
     def _explain_gap(self, prop: Property) -> str | None:

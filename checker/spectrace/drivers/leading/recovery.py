@@ -28,7 +28,7 @@ from itertools import islice
 from typing import Any
 
 from spectrace.core.interface.errors import Error, SettingsError
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.errors import Mismatch
 from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Plan, Situation
@@ -135,28 +135,39 @@ class RecoveringPlayer(SimulationPlayer):
     def list_unrecovered(self) -> Iterator[NotChecked]:
         if stalled := self.stalled or self.excused:
             entry = self.monitor.base.goals.stall
-            if self.stalled and entry.intended:
+            if self.stalled and entry.is_excused:
                 reason = "the code stalls without any fault, which `may_block` does not excuse"
-                entry = replace(entry, reason=reason, remedy="correct the code", intended=False)
+                entry = replace(entry, reason=reason, remedy="correct the code", weight=Weight.GAP)
             warning = "; ".join(map(" ".join, stalled.stalls))
             yield replace(entry, warning=f"after the faults have ended, {warning}")
         if self.stalled:
             return
         if self.was_cut_short:
             reason = f"a recovery was cut short after {MAX_STEPS:,} steps"
-            yield NotChecked(Unchecked.DEADLOCK, "stall", reason, "shorten the code's timers")
+            yield NotChecked(
+                Unchecked.DEADLOCK,
+                "stall",
+                reason,
+                "shorten the code's timers",
+                Weight.GAP,
+                Cause.STALL,
+            )
         elif self.mistake:
             remedy = "correct the settings"
-            yield NotChecked(Unchecked.DEADLOCK, "stall", self.mistake, remedy)
+            yield NotChecked(
+                Unchecked.DEADLOCK, "stall", self.mistake, remedy, Weight.GAP, Cause.STALL
+            )
         elif self.bounds:
             # The size may have nothing to do with the goal. To declare it excuses no other stall.
             remedy = 'to tell whether the code stalls, raise it with -D or make it "unbounded"'
             for name, reason in self.bounds.items():
-                yield NotChecked(Unchecked.DEADLOCK, f"stall at {name}", reason, remedy)
+                yield NotChecked(
+                    Unchecked.DEADLOCK, f"stall at {name}", reason, remedy, Weight.GAP, Cause.STALL
+                )
         elif self.hindered or (self.why_unjudged and not (self.recoveries or self.excused)):
             reason = self.hindered or f"no recovery was judged: {self.why_unjudged}"
             remedy = "change that, if the code has to recover"
-            yield NotChecked(Unchecked.DEADLOCK, "stall", reason, remedy, intended=True)
+            yield NotChecked(Unchecked.DEADLOCK, "stall", reason, remedy, Weight.NOTE, Cause.STALL)
 
 
 class _RecoveringRun(SimulatedRun):

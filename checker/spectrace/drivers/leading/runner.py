@@ -9,8 +9,10 @@ from pathlib import PurePath
 
 from spectrace.core.interface.reports import (
     Account,
+    Cause,
     NotChecked,
     Unchecked,
+    Weight,
     mark_intended,
     write_stderr,
 )
@@ -75,7 +77,7 @@ class SimulationRunner(Runner):
     def _is_stall_intended(self) -> bool:
         declared = [*self.graph.methods.intended, *self.graph.spec.machine.intended]
         entry, *_ = mark_intended(self.player.list_unrecovered(), declared)
-        return entry.intended
+        return entry.is_excused
 
     def _add_counts(self) -> None:
         super()._add_counts()
@@ -194,66 +196,157 @@ class SimulationRunner(Runner):
         covered = player.counts.keys() | methods.outputs | methods.requested
         for step in self.graph.spec.actions:
             if step in methods.skipped:
-                yield NotChecked(Unchecked.ACTION, step.name, "in `skip`", remedy, intended=True)
+                yield NotChecked(
+                    Unchecked.ACTION,
+                    step.name,
+                    "in `skip`",
+                    remedy,
+                    Weight.INTENDED,
+                    Cause.SWITCHED_OFF,
+                )
             elif step.is_notice and not (step.is_implicit or player.listeners):
                 if not methods.takes_notice(step.process):
                     reason = "the driver has no method for it"
-                    yield NotChecked(Unchecked.ACTION, "on disconnect", reason, "name it in `@on`")
+                    yield NotChecked(
+                        Unchecked.ACTION,
+                        "on disconnect",
+                        reason,
+                        "name it in `@on`",
+                        Weight.REMARK,
+                        Cause.UNUSED,
+                    )
             elif step.is_implicit or step.kind == "handler":
                 continue
             elif not (step in covered or step.is_switched_off):
                 reason = (
                     "never taken" if methods.is_called(step) else "the driver has no method for it"
                 )
-                yield NotChecked(Unchecked.ACTION, step.name, reason, remedy)
+                yield NotChecked(
+                    Unchecked.ACTION, step.name, reason, remedy, Weight.REMARK, Cause.UNUSED
+                )
         wants_breaks = player.listeners or self.graph.spec.break_budget[1]
         if BREAK.name in methods.driver.skip:
-            yield NotChecked(Unchecked.ACTION, BREAK.name, "in `skip`", remedy, intended=True)
+            yield NotChecked(
+                Unchecked.ACTION,
+                BREAK.name,
+                "in `skip`",
+                remedy,
+                Weight.INTENDED,
+                Cause.SWITCHED_OFF,
+            )
         elif wants_breaks and not player.counts[BREAK]:
             how = "give the instance a `fault disconnect`, and let the code use `self.network`"
-            yield NotChecked(Unchecked.ACTION, BREAK.name, "no connection was broken", how)
+            yield NotChecked(
+                Unchecked.ACTION,
+                BREAK.name,
+                "no connection was broken",
+                how,
+                Weight.REMARK,
+                Cause.UNUSED,
+            )
         faults = sorted({x.name for x in player.counts if x.kind in ("crash", "stop")})
         for name in faults if player.listeners and not player.has_lost_sockets else ():
             how = "call `listen` inside `with self.running_as(process):`"
-            yield NotChecked(Unchecked.ACTION, name, "it has hit no process with a socket", how)
+            yield NotChecked(
+                Unchecked.ACTION,
+                name,
+                "it has hit no process with a socket",
+                how,
+                Weight.REMARK,
+                Cause.UNUSED,
+            )
         for name in sorted(player.listeners - player.reached):
-            yield NotChecked(Unchecked.IO, name, "the code never connects to it", "let it do so")
+            yield NotChecked(
+                Unchecked.IO,
+                name,
+                "the code never connects to it",
+                "let it do so",
+                Weight.REMARK,
+                Cause.UNUSED,
+            )
         for name in sorted(s.name for s in methods.unrefused if s.kind == "handler"):
             reason = "it is in `skip`, but the simulated network holds no message back"
-            yield NotChecked(Unchecked.CONFIGURATION, f"refused {name}", reason, "do not skip it")
+            yield NotChecked(
+                Unchecked.CONFIGURATION,
+                f"refused {name}",
+                reason,
+                "do not skip it",
+                Weight.REMARK,
+                Cause.UNUSED,
+            )
         if any(action.kind == "byzantine" for action in self.graph.spec.machine.actions):
             yield NotChecked(
-                Unchecked.ACTION, "byzantine", "no message is forged", "leave out --code-leads"
+                Unchecked.ACTION,
+                "byzantine",
+                "no message is forged",
+                "leave out --code-leads",
+                Weight.REMARK,
+                Cause.UNUSED,
             )
         unused = player.handlers - set(player.used_handlers.values())
         for name in sorted(
             unused if player.counts[DELIVERY] else unused or self.graph.spec.messages
         ):
-            yield NotChecked(Unchecked.ACTION, name, "no such message was delivered", remedy)
+            yield NotChecked(
+                Unchecked.ACTION,
+                name,
+                "no such message was delivered",
+                remedy,
+                Weight.REMARK,
+                Cause.UNUSED,
+            )
         for name in sorted(player.undelivered):
             reason = "it is sent but never delivered, since no process handles it"
             yield NotChecked(
-                Unchecked.ACTION, f"on {name}", reason, "name it in `@on`", intended=True
+                Unchecked.ACTION,
+                f"on {name}",
+                reason,
+                "name it in `@on`",
+                Weight.NOTE,
+                Cause.UNUSED,
             )
         if methods.driver.max_delay is not None and not player.has_time_passed:
             reason = "it has no effect, since the virtual clock has never moved"
-            yield NotChecked(Unchecked.CONFIGURATION, "max_delay", reason, "leave it out")
+            yield NotChecked(
+                Unchecked.CONFIGURATION,
+                "max_delay",
+                reason,
+                "leave it out",
+                Weight.REMARK,
+                Cause.UNUSED,
+            )
         if player.has_exceeded_delay:
             reason = "a step has moved the clock beyond it, while a message was in transit"
-            yield NotChecked(Unchecked.CLOCK, "max_delay", reason, "let only timers move the clock")
+            yield NotChecked(
+                Unchecked.CLOCK,
+                "max_delay",
+                reason,
+                "let only timers move the clock",
+                Weight.REMARK,
+                Cause.ASSUMED,
+            )
         if player.has_held_time:
             reason = (
                 "after a crash or stop, time stood still for a timer that belongs to no process"
             )
             remedy = "in `setup`, start each process inside `with self.running_as(process):`"
-            yield NotChecked(Unchecked.CLOCK, "timers", reason, remedy)
+            yield NotChecked(Unchecked.CLOCK, "timers", reason, remedy, Weight.REMARK, Cause.UNUSED)
 
     def _list_unjudged(self) -> Iterator[NotChecked]:
         requests = self.graph.methods.requests
         for name in requests.service.requests if requests else ():
             if requests and not requests.service.is_in_history(name):
                 reason = "no `object` of the settings judges its replies"
-                yield NotChecked(Unchecked.RESULT, f"request {name}", reason, "name one")
+                yield NotChecked(
+                    Unchecked.RESULT,
+                    f"request {name}",
+                    reason,
+                    "name one",
+                    Weight.REMARK,
+                    Cause.NOT_COMPARED,
+                )
         for name in sorted(self.player.runtime.steps_with_values):
             reason = "what its method returns is not compared"
-            yield NotChecked(Unchecked.RESULT, name, reason, "assert it")
+            yield NotChecked(
+                Unchecked.RESULT, name, reason, "assert it", Weight.REMARK, Cause.NOT_COMPARED
+            )

@@ -25,7 +25,7 @@ from spectrace.core.interface.machine import (
     State,
     Value,
 )
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.runtime import replace
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import (
@@ -203,13 +203,17 @@ class ObservedSpec(ObservedModel):
             if 0 != self.spec.params[name] == self.larger.instance.sizes[name]:
                 reason = "guards keep to this parameter, so it may have limited the run"
                 remedy = 'if it only bounds the model, raise it with -D or make it "unbounded"'
-                yield NotChecked(Unchecked.CONFIGURATION, name, reason, remedy)
+                yield NotChecked(
+                    Unchecked.CONFIGURATION, name, reason, remedy, Weight.REMARK, Cause.BOUND
+                )
         for name, var in self.instance.vars.items():
             is_budget = var.hidden == "fault" and isinstance(var.type, types.Int) and var.type.hi
             if is_budget and name not in {*self._assigned, self.spec.break_budget[0]}:
                 reason = "the instance allows them, but the spec has no message for them to hit"
                 remedy = "declare a `message` with a handler"
-                yield NotChecked(Unchecked.CONFIGURATION, name, reason, remedy)
+                yield NotChecked(
+                    Unchecked.CONFIGURATION, name, reason, remedy, Weight.REMARK, Cause.UNUSED
+                )
 
     # ── recovery ──
 

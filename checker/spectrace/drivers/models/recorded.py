@@ -13,7 +13,7 @@ from typing import Any
 from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.loading import LoadOptions, find_tla_options, model_of
 from spectrace.core.interface.machine import Key
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Instance, SpecPresenter, types
 from spectrace.drivers.models.spec import DrivenSpec
@@ -50,7 +50,10 @@ class DrivenRecord(DrivenSpec):
         rejection = self.run.rejection
         if rejection and not rejection.property:
             remedy = "correct the spec, and record another run"
-            yield NotChecked(Unchecked.ACTION, "last step", rejection.reasons[0], remedy)
+            reason = rejection.reasons[0]
+            yield NotChecked(
+                Unchecked.ACTION, "last step", reason, remedy, Weight.REMARK, Cause.NOT_COMPARED
+            )
 
     def record(self, source: Key, number: int) -> None:
         """Adds a transition to the coverage.

@@ -21,7 +21,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.exits import Exit
-from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked, mark_intended
+from spectrace.core.base.not_checked import (
+    Cause,
+    NotChecked,
+    Unchecked,
+    Weight,
+    format_not_checked,
+    mark_intended,
+)
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.interface.errors import StopCause
 from spectrace.core.interface.reports import Text
@@ -121,7 +128,12 @@ class Weakening(CommandResult):
             if is_slow := self.instance.model.instances[name].slow:
                 reason, remedy = "it is marked slow", "choose it with -i"
             # The last two arguments are the place, and whether the omission is intended.
-            entries.append(NotChecked(Unchecked.CONFIGURATION, name, reason, remedy, None, is_slow))
+            weight = Weight.INTENDED if is_slow else Weight.REMARK
+            entries.append(
+                NotChecked(
+                    Unchecked.CONFIGURATION, name, reason, remedy, weight, Cause.SWITCHED_OFF
+                )
+            )
         return entries if self.checks_deadlock else [*entries, NO_DEADLOCK]
 
     # findings
@@ -133,10 +145,16 @@ class Weakening(CommandResult):
             changes = report.format_count(undecided, "undecided change")
             reason = f"{changes} with too many states, or too large ones"
             remedy = "add an invariant that bounds what grows, or raise --max-states"
-            entries.append(NotChecked(Unchecked.STATES, "states", reason, remedy, gap=False))
+            entries.append(
+                NotChecked(Unchecked.STATES, "states", reason, remedy, Weight.REMARK, Cause.LIMIT)
+            )
         if not self.changes:
             reason, remedy = "the spec has no place for such a change", "try other kinds"
-            entries.append(NotChecked(Unchecked.CONFIGURATION, "--kinds", reason, remedy))
+            entries.append(
+                NotChecked(
+                    Unchecked.CONFIGURATION, "--kinds", reason, remedy, Weight.REMARK, Cause.UNUSED
+                )
+            )
         original = self._describe().original
         return mark_intended(entries, original.intended, original.declared_in)
 

@@ -20,7 +20,14 @@ from pathlib import Path
 
 from spectrace.core.interface.errors import Exit, arguments
 from spectrace.core.interface.loading import released
-from spectrace.core.interface.reports import DeclaredIn, NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.reports import (
+    Cause,
+    DeclaredIn,
+    NotChecked,
+    Unchecked,
+    Weight,
+    mark_intended,
+)
 from spectrace.core.interface.runtime import count_cores, perf_counter
 from spectrace.core.interface.search import expects_failure
 from spectrace.experiments.sweeps.kind import OMISSIONS, SAMPLES, Row, SweepRun, format_value
@@ -43,6 +50,8 @@ BIASED = NotChecked(
     "stored runs",
     "an earlier release has measured some, and its figures differ from today's",
     "repeat them with `sweep --retry`, or name a new --store",
+    Weight.REMARK,
+    Cause.STALE,
 )
 
 
@@ -166,13 +175,30 @@ def _is_expected(run: SweepRun, row: Row) -> bool:
     return expects_failure(run.spec, run.instance, row["verdict"], row["property"])
 
 
+def _read_omission(stored: Row) -> NotChecked:
+    """Reverses `NotChecked.data`. Releases up to 0.16.0 have stored no weight and no cause."""
+    weight = "intended" if stored["intended"] else "gap" if stored.get("gap") else "remark"
+    return NotChecked(
+        Unchecked(stored["kind"]),
+        stored["subject"],
+        stored["reason"],
+        stored["remedy"],
+        Weight(stored.get("weight", weight)),
+        Cause(stored.get("cause", Cause.STALE)),
+        stored["place"],
+        covered_by=stored.get("covered_by"),
+    )
+
+
 def _read_omissions(row: Row) -> list[NotChecked]:
     """Returns what a stored run has reported as not checked."""
     if row[OMISSIONS] is None and row["exit"] == Exit.OK:
         reason = "an earlier release has stored it without what it left out"
-        return [NotChecked(Unchecked.RESULT, row["spec"], reason, "name a new --store")]
-    stored = ({"gap": False, **x, "kind": Unchecked(x["kind"])} for x in row[OMISSIONS] or ())
-    entries = [NotChecked(**fields) for fields in stored]
+        remedy = "name a new --store"
+        return [
+            NotChecked(Unchecked.RESULT, row["spec"], reason, remedy, Weight.REMARK, Cause.STALE)
+        ]
+    entries = [_read_omission(stored) for stored in row[OMISSIONS] or ()]
     # `repeated_by` is the command line that repeats the run, and so has the spec's file name.
     is_tla = ".tla" in row["repeated_by"]
     return mark_intended(entries, (), DeclaredIn.CONFIGURATION if is_tla else DeclaredIn.INSTANCE)

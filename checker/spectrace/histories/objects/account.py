@@ -32,7 +32,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.conventions import EXISTED
 from spectrace.histories.objects.envelopes import CONTENTS, PRESENCE
@@ -52,7 +52,9 @@ def list_unused(history: History) -> Iterator[NotChecked]:
     """Yields an entry for all that the check has not read. The same one may come several times."""
     for name in sorted(history.fields - _list_always_read(history)):
         if place := _find_unread(history.operations, name):
-            yield NotChecked(Unchecked.FIELD, name, UNREAD, REMEDY, place)
+            yield NotChecked(
+                Unchecked.FIELD, name, UNREAD, REMEDY, Weight.REMARK, Cause.NOT_COMPARED, place
+            )
     yield from _list_unused_parts(history.operations)
     yield from _list_unused_values(history.operations)
 
@@ -68,11 +70,27 @@ def list_assumed(history: History) -> Iterator[NotChecked]:
         if name == "result":
             reason = "not logged, so it was taken for true"
             remedy = "log it as `result`"
-            yield NotChecked(Unchecked.RESULT, title, reason, remedy, results.place_of(op))
+            yield NotChecked(
+                Unchecked.RESULT,
+                title,
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.ASSUMED,
+                results.place_of(op),
+            )
         else:
             reason = "not given, so null or a whole object was taken for its value"
             remedy = f"give it in a field `{name}`"
-            yield NotChecked(Unchecked.ARGUMENT, f"{title}.{name}", reason, remedy, op.at.place)
+            yield NotChecked(
+                Unchecked.ARGUMENT,
+                f"{title}.{name}",
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.ASSUMED,
+                op.at.place,
+            )
 
 
 def _list_always_read(history: History) -> set[str]:
@@ -162,7 +180,15 @@ def _list_unused_parts(operations: list[ClientOperation]) -> Iterator[NotChecked
                 line = op.done if is_reply and op.done else op.at
                 outer = fields.ANSWERS if is_reply else fields.ARGUMENTS
                 path = f"{fields.first_name(line.data, outer) or 'value'}.{name}"
-                yield NotChecked(Unchecked.FIELD, path, UNREAD, REMEDY, line.place)
+                yield NotChecked(
+                    Unchecked.FIELD,
+                    path,
+                    UNREAD,
+                    REMEDY,
+                    Weight.REMARK,
+                    Cause.NOT_COMPARED,
+                    line.place,
+                )
 
 
 def _list_spare(f: str, taken: tuple[str, ...], is_reply: bool, *names: str) -> list[str]:
@@ -199,7 +225,15 @@ def _list_unused_values(operations: list[ClientOperation]) -> Iterator[NotChecke
         if op.is_echo_dropped:
             reason = "it repeats the argument, so it was taken for no result"
             remedy = "if it is one, call its field `result`"
-            yield NotChecked(Unchecked.RESULT, op.title, reason, remedy, results.place_of(op))
+            yield NotChecked(
+                Unchecked.RESULT,
+                op.title,
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.NOT_COMPARED,
+                results.place_of(op),
+            )
         if given == answer:
             continue
         # A read that no spec has seen was checked by a built-in (shipped) object, which compares
@@ -208,10 +242,26 @@ def _list_unused_values(operations: list[ClientOperation]) -> Iterator[NotChecke
         has_given = given is not None and given is not MISSING
         may_be_unread = has_given and (is_shipped_read or op.taken is not None)
         if may_be_unread and has_unread_argument(op) and not is_same(given, answer):
-            yield NotChecked(Unchecked.ARGUMENT, op.title, UNREAD, REMEDY, op.at.place)
+            yield NotChecked(
+                Unchecked.ARGUMENT,
+                op.title,
+                UNREAD,
+                REMEDY,
+                Weight.REMARK,
+                Cause.NOT_COMPARED,
+                op.at.place,
+            )
         if answer is None or answer is MISSING or is_shipped_read or "result" in op.parameters:
             continue
         if answer not in results.DONE and op.known and not only_acknowledges(answer, given):
             place = results.place_of(op)
             remedy = "use an object whose action has a `result`"
-            yield NotChecked(Unchecked.RESULT, op.title, "not compared", remedy, place)
+            yield NotChecked(
+                Unchecked.RESULT,
+                op.title,
+                "not compared",
+                remedy,
+                Weight.REMARK,
+                Cause.NOT_COMPARED,
+                place,
+            )

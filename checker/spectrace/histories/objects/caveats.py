@@ -24,7 +24,14 @@ from itertools import islice
 from typing import Any
 
 from spectrace.core.interface.machine import normalize
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count, truncate
+from spectrace.core.interface.reports import (
+    Cause,
+    NotChecked,
+    Unchecked,
+    Weight,
+    format_count,
+    truncate,
+)
 from spectrace.histories.objects import results
 from spectrace.histories.objects.drains import list_undelivered
 from spectrace.histories.objects.dropped_replies import is_query
@@ -96,8 +103,9 @@ def list_unobserved(parts: list[list[ClientOperation]]) -> Iterator[NotChecked]:
         remedy = "let the clients read what they write"
         place = unobserved[0][0].at.place
         is_intended = len(unobserved) < len(updated)
+        weight = Weight.NOTE if is_intended else Weight.REMARK
         yield NotChecked(
-            Unchecked.EVENT, "unobserved", reason, remedy, place, is_intended, gap=False
+            Unchecked.EVENT, "unobserved", reason, remedy, weight, Cause.VACUOUS, place
         )
 
 
@@ -149,7 +157,10 @@ def list_unread_updates(history: History, needs_drain: bool) -> Iterator[NotChec
         place = unread[0].at.place
         # That no item is lost is a part of what the object states, and only a drain can show it.
         gap = needs_drain or is_drained
-        yield NotChecked(Unchecked.EVENT, "unobserved", reason, remedy, place, is_intended, gap=gap)
+        weight = Weight.NOTE if is_intended else Weight.GAP if gap else Weight.REMARK
+        yield NotChecked(
+            Unchecked.EVENT, "unobserved", reason, remedy, weight, Cause.VACUOUS, place
+        )
 
 
 def _shows_contents(f: str) -> bool:
@@ -171,7 +182,15 @@ def list_changed_types(history: History) -> Iterator[NotChecked]:
         if found := changed & collect_scalars([op.answer]):
             reason = f'the number {min(found)} comes back as "{min(found)}", and counts as equal'
             remedy = "log both with one type"
-            yield NotChecked(Unchecked.RESULT, "types", reason, remedy, results.place_of(op))
+            yield NotChecked(
+                Unchecked.RESULT,
+                "types",
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.ASSUMED,
+                results.place_of(op),
+            )
             return
 
 
@@ -208,7 +227,9 @@ def list_doubts(history: History) -> Iterator[NotChecked]:
     is_empty = all(_finds_nothing(op) for op in operations if op.known)
     if is_empty and not all(is_query(x) or only_reads(x) for x in (*operations, *history.aborted)):
         reason = "no update is known to have succeeded, and every read is empty or zero"
-        yield NotChecked(Unchecked.EVENT, "updates", reason, "let some succeed", gap=False)
+        yield NotChecked(
+            Unchecked.EVENT, "updates", reason, "let some succeed", Weight.REMARK, Cause.VACUOUS
+        )
     if are_all_concurrent(operations):
         reason = "all operations overlap in time, so their order was not checked"
         yield doubt(Unchecked.ORDER, "order", reason)

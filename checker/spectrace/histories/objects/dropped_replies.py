@@ -32,7 +32,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, truncate
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.fields import possible_actions
 from spectrace.histories.objects.json_values import value_text
@@ -85,7 +85,9 @@ class ReplyMeanings:
         history.guesses += [f"{x} read as a result of `{f}`" for f, x in sorted(self.own_results)]
         for text in sorted(set(self.null_reply) - used):
             reason = f"no read has the reply {text}"
-            entry = NotChecked(Unchecked.CONFIGURATION, "--null-reply", reason, "", intended=True)
+            entry = NotChecked(
+                Unchecked.CONFIGURATION, "--null-reply", reason, "", Weight.NOTE, Cause.UNUSED
+            )
             history.omissions.append(entry)
 
     def _find_null_reply(self, operation: ClientOperation) -> str | None:
@@ -187,7 +189,15 @@ def list_dropped_replies(history: History) -> Iterator[NotChecked]:
             remedy = f"if it means null, pass --null-reply {shlex.quote(reply)}"
         elif not (operation.failed or is_query(operation)):
             remedy = "log `status` fail if it had no effect, or ok and its `result`"
-        yield NotChecked(Unchecked.RESULT, subject, reason, remedy, results.place_of(operation))
+        yield NotChecked(
+            Unchecked.RESULT,
+            subject,
+            reason,
+            remedy,
+            Weight.REMARK,
+            Cause.ASSUMED,
+            results.place_of(operation),
+        )
 
 
 def is_query(operation: ClientOperation) -> bool:

@@ -41,7 +41,7 @@ from operator import attrgetter, not_
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.histories.objects.calls import read_calls, read_responses, settle_columns, split_call
 from spectrace.histories.objects.clock import (
     UNIT_HINT,
@@ -270,7 +270,11 @@ def _ignore(history: History, lines: list[LogLine]) -> None:
     if not _is_record(history) and (line := next(others, None)):
         remedy = "give it a kind or its times"
         reason = "lines that belong to no operation"
-        history.omissions.append(NotChecked(Unchecked.EVENT, "other", reason, remedy, line.place))
+        history.omissions.append(
+            NotChecked(
+                Unchecked.EVENT, "other", reason, remedy, Weight.GAP, Cause.UNREADABLE, line.place
+            )
+        )
 
 
 # ── events ──
@@ -318,7 +322,9 @@ def _real_time_positions(history: History, columns: Columns, clock: HistoryClock
             if is_numbered and not (have_types(values, int) and values == sorted(values)):
                 reason = "it disagrees with the order of the lines, which was used"
                 remedy = "sort the lines, or remove `index` to go by the time"
-                history.omissions.append(NotChecked(Unchecked.CLOCK, name, reason, remedy))
+                history.omissions.append(
+                    NotChecked(Unchecked.CLOCK, name, reason, remedy, Weight.REMARK, Cause.UNUSED)
+                )
         return list(range(len(events)))
     return times
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.histories.objects.json_values import NestedKey, canonical, identity_name
 from spectrace.logs.events.expressions import MISSING
 
@@ -61,7 +61,15 @@ class InitialValues:
         used = {name for key in keys for name in _list_spellings(key)} if self.keys else set()
         unused = ", ".join(name for name in self._by_name if name not in used)
         text = f"--initial: no operation has the key {unused}"
-        entry = NotChecked(Unchecked.CONFIGURATION, "initial", text, "correct it", warning=text)
+        entry = NotChecked(
+            Unchecked.CONFIGURATION,
+            "initial",
+            text,
+            "correct it",
+            Weight.REMARK,
+            Cause.UNUSED,
+            warning=text,
+        )
         return [entry] if unused else []
 
     def of(self, key: Any) -> Any:

@@ -22,7 +22,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.histories.objects.fields import is_blank
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.files.lines import LogLine
@@ -37,7 +37,9 @@ def doubt(
     """A remark for `not_checked` that is also among the result's `warnings`."""
     warning = (f"{place}: " if place else "") + reason + (f"; {remedy}" if remedy else "")
     remedy = remedy or "make sure that this is right"
-    return NotChecked(kind, subject, reason, remedy, place, warning=warning, gap=False)
+    return NotChecked(
+        kind, subject, reason, remedy, Weight.REMARK, Cause.ASSUMED, place, warning=warning
+    )
 
 
 @dataclass(slots=True)

@@ -319,7 +319,7 @@ class LogReport(Validated):
         # A diagnosis needs the room, so what the user has meant to leave unchecked is not listed.
         # Ignored lines (EVENT) are, as they may be the cause of the rejection.
         if self.diagnosis and not verbose:
-            entries = [x for x in self.not_checked if not x.intended or x.kind is Unchecked.EVENT]
+            entries = [x for x in self.not_checked if not x.is_excused or x.kind is Unchecked.EVENT]
             account = [truncate(line, COLUMNS - 2) for line in format_groups(entries)]
         else:
             account = self.format_not_checked(verbose)

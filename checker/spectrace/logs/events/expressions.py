@@ -31,7 +31,7 @@ from typing import Any
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import TomlFile
 from spectrace.core.interface.machine import ConversionError, name_of
-from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, truncate
 from spectrace.logs.events.compiler import (
     FIND,
     GET,
@@ -415,7 +415,14 @@ class FieldCompiler:
             remedy = "correct the line, or let the binding say what it means"
             warning = f"{place}: `{shorten(subject)}` is not compared: {why}"
             self.skipped[subject] = NotChecked(
-                Unchecked.COMPARISON, subject, f"skipped, as {why}", remedy, place, warning=warning
+                Unchecked.COMPARISON,
+                subject,
+                f"skipped, as {why}",
+                remedy,
+                Weight.GAP,
+                Cause.NOT_COMPARED,
+                place,
+                warning=warning,
             )
 
     def list_fields(self, text: str) -> set[str]:

@@ -145,7 +145,7 @@ def extract_events(
     header = {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
     if given := {"i", "ts"}.intersection(chain(rules.give, *(x.give for x in rules.events))):
         header[GIVEN] = sorted(given)
-    if lost := [x for x in report.list_not_checked() if not x.intended]:
+    if lost := [x for x in report.list_not_checked() if not x.is_excused]:
         file = Path(rules.name).name  # the output must not depend on the folder
         # `validate` repeats these in its report.
         header[NOT_EXTRACTED] = {x.subject: x.reason.replace(rules.name, file) for x in lost}

@@ -13,9 +13,11 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from spectrace.core.interface.reports import (
+    Cause,
     DeclaredIn,
     NotChecked,
     Unchecked,
+    Weight,
     format_count,
     mark_intended,
 )
@@ -82,8 +84,9 @@ class ExtractionReport:
                 x,
                 text,
                 REMEDIES.get(DROPPED if x.startswith(DROPPED) else x, remedy),
+                Weight.GAP if _is_loss(x, text) else Weight.REMARK,
+                Cause.LOST,
                 warning=text,
-                gap=_is_loss(x, text),
             )
             for x, text in warnings
         ]
@@ -91,27 +94,60 @@ class ExtractionReport:
             place = self.rules.place_of(rule)
             if not self.matches[index]:
                 reason = "no line matches this rule"
-                entries.append(NotChecked(Unchecked.RULE, rule.title, reason, remedy, place))
+                entries.append(
+                    NotChecked(
+                        Unchecked.RULE,
+                        rule.title,
+                        reason,
+                        remedy,
+                        Weight.REMARK,
+                        Cause.UNUSED,
+                        place,
+                    )
+                )
             elif not (rule.give or rule.learn):
                 reason = "this rule has no `give` of its own, so its lines are left out"
                 entries.append(
-                    NotChecked(Unchecked.EVENT, rule.title, reason, remedy, place, gap=False)
+                    NotChecked(
+                        Unchecked.EVENT,
+                        rule.title,
+                        reason,
+                        remedy,
+                        Weight.REMARK,
+                        Cause.UNUSED,
+                        place,
+                    )
                 )
             else:
                 reason = "a rule captures this group, and no expression reads it"
                 for name in rule.unread_groups:
-                    entries.append(NotChecked(Unchecked.FIELD, name, reason, remedy, place))
+                    entries.append(
+                        NotChecked(
+                            Unchecked.FIELD,
+                            name,
+                            reason,
+                            remedy,
+                            Weight.REMARK,
+                            Cause.NOT_COMPARED,
+                            place,
+                        )
+                    )
         if self.unreadable.count:
             reason = f"not in the format of a line: {self.unreadable}"
+            weight = Weight.GAP if self.has_unread_event else Weight.REMARK
             entries.append(
-                NotChecked(Unchecked.EVENT, "unreadable", reason, remedy, gap=self.has_unread_event)
+                NotChecked(Unchecked.EVENT, "unreadable", reason, remedy, weight, Cause.UNREADABLE)
             )
         if self.open_lines.count:
             reason = f"last lines without a line end, which may be cut off: {self.open_lines}"
-            entries.append(NotChecked(Unchecked.EVENT, "line end", reason, "end it", intended=True))
+            entries.append(
+                NotChecked(Unchecked.EVENT, "line end", reason, "end it", Weight.NOTE, Cause.LOST)
+            )
         if self.unmatched.count:  # to select lines is the purpose of the rules
             reason = f"no [[event]] applies: {self.unmatched}"
-            entries.append(NotChecked(Unchecked.EVENT, "unmatched", reason, remedy, intended=True))
+            entries.append(
+                NotChecked(Unchecked.EVENT, "unmatched", reason, remedy, Weight.NOTE, Cause.UNUSED)
+            )
         return mark_intended(entries, self.rules.not_checked, DeclaredIn.RULES)
 
     def counts(self) -> dict[str, Any]:

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 from math import inf
 from typing import Any
 
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, format_count
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.tally import Tally
 
@@ -67,21 +67,47 @@ class ClockAccount:
         if is_only_order and len(self._counts) > 1 and not self._has_order:
             reason = "no clock names an event of another node, so the nodes may act in any order"
             remedy = "merge the clock of each received message"
-            yield NotChecked(Unchecked.ORDER, "clocks", reason, remedy)
+            yield NotChecked(
+                Unchecked.ORDER, "clocks", reason, remedy, Weight.REMARK, Cause.ASSUMED
+            )
         remedy = "give the whole log of each node"
         for node, gaps in self._gaps.items():
             more = f" (and {gaps.count - 1:,} more such places)" if gaps.count > 1 else ""
             reason = gaps.first + more
             warning = f"{gaps.first}: are lines missing?{more}"
-            yield NotChecked(Unchecked.CLOCK, f"gaps of {node}", reason, remedy, warning=warning)
+            yield NotChecked(
+                Unchecked.CLOCK,
+                f"gaps of {node}",
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.LOST,
+                warning=warning,
+            )
         for node, (count, event) in self._named.items():
             if (missing := count - self._counts.get(node, 0) - self._uncounted[node]) > 0:
                 reason = f"the clocks name {format_count(missing, 'event')} that no log has"
-                yield NotChecked(Unchecked.CLOCK, f"end of {node}", reason, remedy, event.place)
+                yield NotChecked(
+                    Unchecked.CLOCK,
+                    f"end of {node}",
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.LOST,
+                    event.place,
+                )
         if self._counts and (lines := self._without_clock).count:
             reason = f"no clock confirms the order of {format_count(lines.count, 'event')}"
             remedy = "give each line its node and its clock"
-            yield NotChecked(Unchecked.CLOCK, f"lines without {name}", reason, remedy, lines.first)
+            yield NotChecked(
+                Unchecked.CLOCK,
+                f"lines without {name}",
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.ASSUMED,
+                lines.first,
+            )
 
 
 class TimeAccount:
@@ -110,4 +136,6 @@ class TimeAccount:
         if len(self._deadlines) > 1 and not self.has_order:
             reason = "by their times, the events of different nodes may be in any order"
             remedy = f"give `uncertainty` in the unit of `{name}`, or log finer times"
-            yield NotChecked(Unchecked.ORDER, "uncertainty", reason, remedy)
+            yield NotChecked(
+                Unchecked.ORDER, "uncertainty", reason, remedy, Weight.REMARK, Cause.ASSUMED
+            )

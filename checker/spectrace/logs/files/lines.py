@@ -43,7 +43,7 @@ from spectrace.core.interface.files import (
     spec_files,
 )
 from spectrace.core.interface.machine import WrittenFloat, to_decimal
-from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, truncate
 from spectrace.core.interface.runtime import open_named_temporary
 from spectrace.logs.files import otlp
 from spectrace.logs.files.encodings import (
@@ -183,7 +183,8 @@ class Log(metaclass=_LogType):
         remedy = "correct its rules"
         for subject, reason in self.not_extracted.items():
             text, gap = f"in `extract`, {reason}", subject in self._losses
-            yield NotChecked(Unchecked.EVENT, subject, text, remedy, self.name, gap=gap)
+            weight = Weight.GAP if gap else Weight.REMARK
+            yield NotChecked(Unchecked.EVENT, subject, text, remedy, weight, Cause.LOST, self.name)
 
     def _locate(self, name: str) -> Path:
         """The file with the content. A pipe is copied, as it can be read only once."""

@@ -20,7 +20,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import BindError, suggest_name
 from spectrace.core.interface.machine import name_of
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.reports import text as report_text
 from spectrace.core.interface.spec import (
     UNLIMITED_CAPACITIES,
@@ -122,8 +122,9 @@ def compare_with_first(model: Model, used: Instance, binding: Binding) -> Iterat
         remedy = "choose an instance, or give parameters with -D"
         subject = f"instance {first.name}"
         is_harmless = not any(differences.values())
+        weight = Weight.NOTE if is_harmless else Weight.GAP
         yield NotChecked(
-            Unchecked.CONFIGURATION, subject, reason, remedy, intended=is_harmless, gap=True
+            Unchecked.CONFIGURATION, subject, reason, remedy, weight, Cause.OTHER_INSTANCE
         )
 
 

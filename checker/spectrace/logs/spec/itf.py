@@ -31,7 +31,7 @@ from spectrace.core.interface.diagrams import (
 )
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Expression
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.spec import Model, Var, ir
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.binding import Binding, EventSection
@@ -232,4 +232,7 @@ class ItfValidation(SpecValidation):
         assert isinstance(search.rules, ItfRules)
         reason = f"{self.name} has no action of this name, so any step is accepted for it"
         for name, place in search.rules.unknown.items():
-            yield NotChecked(Unchecked.ACTION, name, reason, "name it as the spec does", place)
+            remedy = "name it as the spec does"
+            yield NotChecked(
+                Unchecked.ACTION, name, reason, remedy, Weight.REMARK, Cause.ASSUMED, place
+            )

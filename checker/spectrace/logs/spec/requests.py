@@ -54,7 +54,7 @@ from spectrace.core.interface.machine import (
     WrongCall,
     read_run_table,
 )
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, format_count
 from spectrace.core.interface.runtime import replace
 from spectrace.core.interface.spec import Env, State, Transition
 from spectrace.logs.compiled.steps import CompiledMachine
@@ -305,19 +305,32 @@ class RequestRules(SpecRules):
                 continue
             reason = f"the log ends without a reply to {format_count(len(calls), 'call')}"
             remedy = "log every reply"
-            entry = NotChecked(Unchecked.RESULT, f"unanswered {name}", reason, remedy)
-            # Any log can end while a call is under way, so that gap is marked as `intended`. But a
+            entry = NotChecked(
+                Unchecked.RESULT, f"unanswered {name}", reason, remedy, Weight.REMARK, Cause.STALL
+            )
+            # Any log can end while a call is under way, so that is only a note. But a
             # call that the node could have answered or taken, or has passed over, may be lost.
             is_ready = any(call.has_reply or self._can_take(call, last) for call in calls)
             is_lost = is_ready or any(self._is_overtaken(call, left_open) for call in calls)
-            yield replace(entry, intended=not is_lost)
+            yield replace(entry, weight=Weight.REMARK if is_lost else Weight.NOTE)
         for section in self._unused_sections.values():
             place = f"{self.binding.file}:{section.at}"
             remedy = "correct it"
-            yield NotChecked(Unchecked.RULE, section.title, "no line matches it", remedy, place)
+            yield NotChecked(
+                Unchecked.RULE,
+                section.title,
+                "no line matches it",
+                remedy,
+                Weight.REMARK,
+                Cause.UNUSED,
+                place,
+            )
         if self.has_unread_value:
             reason = "the settings give it a value, which is not compared"
-            yield NotChecked(Unchecked.RESULT, "reply", reason, "give `value` in [[reply]]")
+            remedy = "give `value` in [[reply]]"
+            yield NotChecked(
+                Unchecked.RESULT, "reply", reason, remedy, Weight.REMARK, Cause.NOT_COMPARED
+            )
 
 
 class RequestSearch(SpecSearch):

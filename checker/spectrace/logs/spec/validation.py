@@ -32,8 +32,10 @@ from typing import TYPE_CHECKING, Any, cast
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Expression, Presenter, Step, list_other_requests
 from spectrace.core.interface.reports import (
+    Cause,
     NotChecked,
     Unchecked,
+    Weight,
     list_omitted_properties,
 )
 from spectrace.core.interface.spec import (
@@ -486,7 +488,7 @@ class SpecValidation(Validation):
 
     def list_notes(self) -> list[str]:
         # A report only counts the intended entries, and this one may be why a log is rejected.
-        return [x.reason for x in self._other_instance if x.intended]
+        return [x.reason for x in self._other_instance if x.is_excused]
 
     def list_held(self) -> list[str]:
         """Returns the names of the properties that are checked after each step."""
@@ -511,4 +513,13 @@ class SpecValidation(Validation):
             reason = f"not checked in every state: {fault.text}"
             warning = f"{name} was {reason} ({place})"
             remedy = "raise the capacity"
-            yield NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, warning=warning)
+            yield NotChecked(
+                Unchecked.PROPERTY,
+                name,
+                reason,
+                remedy,
+                Weight.GAP,
+                Cause.NOT_EVALUATED,
+                place,
+                warning=warning,
+            )

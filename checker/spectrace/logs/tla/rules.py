@@ -31,7 +31,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import SpecErrors, UsageError, suggest_name
 from spectrace.core.interface.machine import Action, Expression, Type, Value
-from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, truncate
 from spectrace.core.interface.tla import NamedTlaMachine, boolean
 from spectrace.logs.events.binding import Binding, EventSection
 from spectrace.logs.events.event import LogEvent
@@ -416,7 +416,9 @@ class DefaultRules(TlaRules):
                     remedy,
                 )
         reason = f"it differs from `{argument}`, which gives the argument of {kind.title}"
-        entry = NotChecked(Unchecked.FIELD, NODE, reason, remedy, e.place)
+        entry = NotChecked(
+            Unchecked.FIELD, NODE, reason, remedy, Weight.REMARK, Cause.NOT_COMPARED, e.place
+        )
         self.reader.skipped.setdefault(NODE, entry)
 
     def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:

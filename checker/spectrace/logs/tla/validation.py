@@ -36,7 +36,7 @@ from spectrace.core.interface.machine import (
     is_bool,
     is_collection,
 )
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.tla import (
     NamedTlaMachine,
     TlaPresenter,
@@ -337,7 +337,15 @@ class TlaValidation(Validation):
         if search.error:
             reason = f"a candidate was dropped, as {search.error}"
             remedy = "correct the module"
-            yield NotChecked(Unchecked.STATES, "errors", reason, remedy, warning=reason)
+            yield NotChecked(
+                Unchecked.STATES,
+                "errors",
+                reason,
+                remedy,
+                Weight.GAP,
+                Cause.NOT_EVALUATED,
+                warning=reason,
+            )
 
     def list_omissions(self, search: TlaSearch) -> Iterator[NotChecked]:
         r"""Yields the parts of the module and its configuration that the verdict does not cover.
@@ -358,7 +366,15 @@ class TlaValidation(Validation):
                     "it is no step of the next-state relation, so the spec does not vouch for it"
                 )
                 remedy = "add it to the module"
-                yield NotChecked(Unchecked.ACTION, name, reason, remedy, self.binding.file)
+                yield NotChecked(
+                    Unchecked.ACTION,
+                    name,
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.UNSUPPORTED,
+                    self.binding.file,
+                )
 
     def _list_bounds(self) -> list[str]:
         model = self.instance

@@ -39,9 +39,11 @@ from pathlib import Path
 
 from spectrace.core.interface.reports import (
     Account,
+    Cause,
     DeclaredIn,
     NotChecked,
     Unchecked,
+    Weight,
     format_count,
     mark_intended,
     truncate,
@@ -81,7 +83,10 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
     entries = mark_intended([*entries, *_list_unused_keys(result)], declared, where)
     if result.verdict == "accept" and not result.events:
         reason = "no line of the log was checked"
-        entry = NotChecked(Unchecked.EVENT, NO_EVENT, reason, "log some, or narrow `ignore`")
+        remedy = "log some, or narrow `ignore`"
+        entry = NotChecked(
+            Unchecked.EVENT, NO_EVENT, reason, remedy, Weight.GAP, Cause.NOTHING_STATED
+        )
         # An empty check must be declared by name: declaring the kind `event` is not enough.
         entries += mark_intended([entry], [x for x in declared if NO_EVENT in x], where)
     return entries
@@ -171,12 +176,28 @@ def _list_unused_keys(result: LogResult) -> Iterator[NotChecked]:
         if getattr(binding.order, key) != getattr(OrderSection, key):
             reason = f"it has no effect, as the order is by {binding.order.by}"
             remedy = 'write `by = "time"` in [order]'
-            yield NotChecked(Unchecked.CONFIGURATION, key, reason, remedy, binding.file)
+            yield NotChecked(
+                Unchecked.CONFIGURATION,
+                key,
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.UNUSED,
+                binding.file,
+            )
     name = result.validation.name
     if binding.spec and Path(binding.spec).stem.lower() != name.lower():
         reason = f"the binding is for `{binding.spec}`, not for `{name}`"
         remedy = "correct it or give another --binding"
-        yield NotChecked(Unchecked.CONFIGURATION, "spec", reason, remedy, binding.file)
+        yield NotChecked(
+            Unchecked.CONFIGURATION,
+            "spec",
+            reason,
+            remedy,
+            Weight.REMARK,
+            Cause.ASSUMED,
+            binding.file,
+        )
 
 
 def _list_present(result: LogResult) -> set[str]:
@@ -196,27 +217,43 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
         if absent := rules.absent[condition] - present:
             reason += f", but no line has `{min(absent)}`"
         remedy = "correct `ignore`"
-        yield NotChecked(Unchecked.EVENT, condition, reason, remedy, intended=not absent)
+        weight = Weight.GAP if absent else Weight.INTENDED
+        yield NotChecked(Unchecked.EVENT, condition, reason, remedy, weight, Cause.SWITCHED_OFF)
     for message in rules.unknown_messages:
         reason = "a message that is not in the spec"
-        yield NotChecked(Unchecked.EVENT, message, reason, "map it in [message]")
+        yield NotChecked(
+            Unchecked.EVENT, message, reason, "map it in [message]", Weight.GAP, Cause.UNREADABLE
+        )
     for log in logs:
         is_ignored = rules.ignored and log.name not in rules.used_files
         # `log.at` is the number of the last line that was read.
         if result.verdict == "accept" and len(logs) > 1 and (is_ignored or not log.at):
             reason = "all lines of this log are ignored" if log.at else "this log has no lines"
             remedy = "give the whole log of each node"
-            yield NotChecked(Unchecked.EVENT, log.name, reason, remedy)
+            yield NotChecked(Unchecked.EVENT, log.name, reason, remedy, Weight.GAP, Cause.UNUSED)
         if log.truncated_line:
             place = f"{log.name}:{log.truncated_line}"
             reason = "this last line is cut off, and left out"
             warning = f"{place}: {reason}"
             yield NotChecked(
-                Unchecked.EVENT, place, reason, "remove it", warning=warning, gap=False
+                Unchecked.EVENT,
+                place,
+                reason,
+                "remove it",
+                Weight.REMARK,
+                Cause.LOST,
+                warning=warning,
             )
         for cause, warning in log.warnings.items():
             entry = (Unchecked.EVENT, cause) if cause == "zeros" else (Unchecked.FIELD, log.name)
-            yield NotChecked(*entry, warning, "correct it", warning=warning)
+            yield NotChecked(
+                *entry,
+                warning,
+                "correct it",
+                weight=Weight.GAP if cause == "zeros" else Weight.REMARK,
+                cause=Cause.UNREADABLE,
+                warning=warning,
+            )
         yield from log.list_not_extracted()
         # `gaps` counts what the spans and records of an OpenTelemetry log lack.
         losses = {
@@ -227,17 +264,31 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
         for cause, warning in losses.items():
             subject = re.split("[,;]", cause)[0]
             remedy = "correct how the log is written"
-            yield NotChecked(Unchecked.EVENT, subject, warning, remedy, warning=warning)
+            yield NotChecked(
+                Unchecked.EVENT, subject, warning, remedy, Weight.GAP, Cause.LOST, warning=warning
+            )
     for warning in (*result.look_alikes, *result.validation.list_name_warnings()):
         remedy = "write each name in one way"
-        yield NotChecked(Unchecked.FIELD, "spelling", warning, remedy, warning=warning)
+        yield NotChecked(
+            Unchecked.FIELD,
+            "spelling",
+            warning,
+            remedy,
+            Weight.REMARK,
+            Cause.ASSUMED,
+            warning=warning,
+        )
     if repeated := rules.decoder.find_repeated_set():
         reason = f"{truncate(repr(repeated), 60)} has an element twice, and was taken for a set"
-        yield NotChecked(Unchecked.FIELD, "duplicates", reason, "log each element once")
+        remedy = "log each element once"
+        yield NotChecked(
+            Unchecked.FIELD, "duplicates", reason, remedy, Weight.REMARK, Cause.ASSUMED
+        )
     yield from rules.reader.skipped.values()
     if len(logs) > 1 and not result.binding.states_order:
         reason = "the files are taken to follow one another"
-        yield NotChecked(Unchecked.ORDER, "order", reason, 'say so with `by = "file"` in [order]')
+        remedy = 'say so with `by = "file"` in [order]'
+        yield NotChecked(Unchecked.ORDER, "order", reason, remedy, Weight.REMARK, Cause.ASSUMED)
 
 
 def _list_fields(result: LogResult) -> Iterator[NotChecked]:
@@ -259,13 +310,16 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
         titles = "/".join(dict.fromkeys(x.first.kind.short_title for x in values))
         result.unread.append(f"{path} of {titles}" if path in read else path)
         place = values[0].first.event.place
-        entry = NotChecked(Unchecked.FIELD, path, "nothing reads it", "compare it", place)
+        reason = "nothing reads it"
+        entry = NotChecked(
+            Unchecked.FIELD, path, reason, "compare it", Weight.REMARK, Cause.NOT_COMPARED, place
+        )
         if path in read:
             entry = _describe_partly_read(entry, values, result.binding.not_checked)
         elif path in _list_size_fields(result):
             entry = replace(entry, reason="only [sizes] reads it")
         if otlp.REFERENCE in values[0].first.event.data and otlp.is_bookkeeping(path):
-            entry = replace(entry, intended=True)
+            entry = replace(entry, weight=Weight.NOTE)
         name = path.rpartition(".")[2]
         if path == clock:
             remedy = 'give each line its node and write `by = "clock"` in [order]'
@@ -305,7 +359,9 @@ def _describe_partly_read(
     reason = f"not read in some {where} of {truncate(', '.join(titles), 100)}"
     entry = replace(entry, reason=reason, place=events[0].event.place)
     for_each_rule = tuple(f"{entry.title} of {title}" for title in titles)
-    return replace(entry, intended=not undeclared, declare_as=for_each_rule)
+    return replace(
+        entry, weight=Weight.REMARK if undeclared else Weight.INTENDED, declare_as=for_each_rule
+    )
 
 
 def _list_clock(result: LogResult) -> Iterator[NotChecked]:
@@ -324,7 +380,15 @@ def _list_clock(result: LogResult) -> Iterator[NotChecked]:
     if order.kind == "clock" and lines and all(order.clock(data) is MISSING for data in lines):
         reason = "no line has it, so the lines of different nodes may be in any order"
         remedy = "name the field of the vector clock with `clock` in [order]"
-        yield NotChecked(Unchecked.CLOCK, name, reason, remedy, warning=f"`{name}`: {reason}")
+        yield NotChecked(
+            Unchecked.CLOCK,
+            name,
+            reason,
+            remedy,
+            Weight.REMARK,
+            Cause.ASSUMED,
+            warning=f"`{name}`: {reason}",
+        )
 
 
 def _list_arguments(result: LogResult) -> list[NotChecked]:
@@ -342,7 +406,15 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
                 continue
             reason = "the line does not give it, so any value that fits is accepted"
             remedy = "log it and give it in `args`"
-            entry = NotChecked(Unchecked.ARGUMENT, f"{step}.{name}", reason, remedy, event.place)
+            entry = NotChecked(
+                Unchecked.ARGUMENT,
+                f"{step}.{name}",
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.ASSUMED,
+                event.place,
+            )
             # `self` is the process that takes the step. `call.named` has the parameters that take
             # their values from the binding's [names].
             if name == "self" and name not in (*call.args, *call.named):
@@ -351,7 +423,7 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
             # The binding can leave a parameter open on purpose, by giving it the field `missing`.
             # An argument is a triple (type, getter, text in the binding).
             is_intended = name in call.args and call.args[name][2] == "missing"
-            account.supply(replace(entry, intended=is_intended))
+            account.supply(replace(entry, weight=Weight.INTENDED) if is_intended else entry)
     return account.list_unused()
 
 
@@ -371,7 +443,10 @@ def _list_unused_arguments(result: LogResult) -> Iterator[NotChecked]:
         reason = f"no step has used the logged value, in {format_count(count, 'event')}"
         remedy = "give it only to steps that use it"
         place = places[subject, is_optional]
-        yield NotChecked(Unchecked.ARGUMENT, subject, reason, remedy, place, is_optional)
+        weight = Weight.NOTE if is_optional else Weight.REMARK
+        yield NotChecked(
+            Unchecked.ARGUMENT, subject, reason, remedy, weight, Cause.NOT_COMPARED, place
+        )
 
 
 def count_absent(result: LogResult) -> dict[str, int]:
@@ -413,18 +488,23 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
             never = "perhaps never" if taken else "never"  # `--per` keeps no single explanation
             reason = f"{never} taken, in {format_count(rule.seen, 'event')} of its rule"
             is_retried = rule.has_stepped and any(call.action in actions for call in calls)
-            yield NotChecked(Unchecked.ACTION, rule.brief_title, reason, remedy, place, is_retried)
+            weight = Weight.NOTE if is_retried else Weight.REMARK
+            yield NotChecked(
+                Unchecked.ACTION, rule.brief_title, reason, remedy, weight, Cause.UNUSED, place
+            )
             continue
         untaken = (call.text.partition("(")[0].strip() for call in calls if call.text not in taken)
         for title in dict.fromkeys(untaken):
             subject = f"{title} of {rule.brief_title}"
             reason = "no line takes this step"
-            yield NotChecked(Unchecked.RULE, subject, reason, remedy, place, intended=True)
+            yield NotChecked(
+                Unchecked.RULE, subject, reason, remedy, Weight.NOTE, Cause.UNUSED, place
+            )
         idle = sum(count for use, count in uses.items() if use.took_no_step)
         if idle:
             reason = f"{idle:,} of {rule.seen:,} events took no step"
             yield NotChecked(
-                Unchecked.EVENT, rule.brief_title, reason, remedy, place, intended=True
+                Unchecked.EVENT, rule.brief_title, reason, remedy, Weight.NOTE, Cause.UNUSED, place
             )
 
 
@@ -441,33 +521,43 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
         subject: str,
         reason: str,
         line: int,
+        weight: Weight,
         warning: str = "",
         kind: Unchecked = Unchecked.COMPARISON,
-        intended: bool = False,
-        gap: bool | None = None,
     ) -> None:
         place = f"{binding.file}:{line}" if line else binding.file or None
         remedy = "correct it"
-        account.supply(NotChecked(kind, subject, reason, remedy, place, intended, warning, gap=gap))
+        account.supply(
+            NotChecked(
+                kind, subject, reason, remedy, weight, Cause.NOT_COMPARED, place, warning=warning
+            )
+        )
 
     for kind in result.rules.kinds:
         # A rule that is not in `binding.event` is the implicit one for received messages.
         if not kind.seen and kind is result.rules.end:
-            supply(kind.title, "the end of the log was not reached", 0)
+            supply(kind.title, "the end of the log was not reached", 0, Weight.GAP)
         elif not kind.seen and (kind.rule in binding.event or not has_receipts):
             at = kind.rule.at
             is_repeated = sum(other.title == kind.title for other in result.rules.kinds) > 1
             subject = kind.rule.when if is_repeated else kind.title
             if earlier := _find_shadowing_rule(result.rules, kind):
                 reason = f"all its lines go to the earlier rule for `{earlier.rule.when}`"
-                supply(subject, reason, at, kind=Unchecked.EVENT)
+                supply(subject, reason, at, Weight.GAP, kind=Unchecked.EVENT)
             elif kind.ignored_by:
                 reason = f"all its lines are ignored, the first by `{kind.ignored_by}`"
                 is_named = f"rule {subject}" in binding.not_checked  # so its author has seen it
-                supply(subject, reason, at, kind=Unchecked.RULE if is_named else Unchecked.EVENT)
+                weight = Weight.REMARK if is_named else Weight.GAP
+                supply(
+                    subject,
+                    reason,
+                    at,
+                    weight,
+                    kind=Unchecked.RULE if is_named else Unchecked.EVENT,
+                )
             else:
-                is_spare = not _may_lose_lines(result.rules, kind)
-                supply(subject, "no line matches it", at, kind=Unchecked.RULE, intended=is_spare)
+                weight = Weight.REMARK if _may_lose_lines(result.rules, kind) else Weight.NOTE
+                supply(subject, "no line matches it", at, weight, kind=Unchecked.RULE)
         # Several rules may have the same comparison. It is "never compared" only if none of them
         # has used it. If another has, this rule gets an entry of its own where `_lacks` says so.
         for comparison in (*kind.before, *kind.after) if kind.seen else ():
@@ -479,16 +569,17 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
                 not is_general
                 or any(x.seen and result.validation.may_change(x, comparison.expr) for x in kinds)
             )
-            supply(subject, reason, kind.rule.at, f"`{subject}` was {reason}", gap=is_due)
+            weight = Weight.GAP if is_due else Weight.REMARK
+            supply(subject, reason, kind.rule.at, weight, f"`{subject}` was {reason}")
             if comparison.seen:
                 account.use(Unchecked.COMPARISON, subject)
             if (comparison.text, comparison.field) in compared and _lacks(result, kind, comparison):
                 reason = "no line of this rule has the field"
                 # A top-level one need not be logged by the steps that leave its value alone.
                 may_change = result.validation.may_change(kind, comparison.expr)
-                is_spare = is_general and not may_change
+                weight = Weight.REMARK if may_change else Weight.NOTE
                 subject = f"{subject} of {kind.short_title}"
-                supply(subject, reason, kind.rule.at, intended=is_spare, gap=not is_general)
+                supply(subject, reason, kind.rule.at, weight if is_general else Weight.GAP)
     # An [[agree]] demands that lines with the same value of `of` have the same `field`.
     for n, rule in enumerate(binding.agree):
         if n not in result.search.order.agreement.applied:
@@ -496,7 +587,12 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
                 x for text in (rule.field, rule.of) for x in result.rules.reader.list_fields(text)
             }
             reason = f"no two lines with it have the same `{rule.of}`"
-            supply(rule.field, reason, rule.at, gap=not fields <= _list_present(result))
+            supply(
+                rule.field,
+                reason,
+                rule.at,
+                Weight.REMARK if fields <= _list_present(result) else Weight.GAP,
+            )
     # An event checks nothing if its rule has no steps (`plans`), and it has no comparison, no
     # request or reply of a client (`calls`), and no part of the initial state (`sets`).
     for decoded, _, _ in result.survey.samples:
@@ -555,4 +651,13 @@ def _describe_idle_event(result: LogResult, title: str, place: str) -> NotChecke
     if not any(k.before or k.after or k.sets or any(k.plans) for k in result.rules.kinds if k.seen):
         reason = warning = f"nothing was checked against the spec: {reason}"
     remedy = "give it steps, or `ignore` such lines"
-    return NotChecked(Unchecked.EVENT, title, reason, remedy, place, warning=warning)
+    return NotChecked(
+        Unchecked.EVENT,
+        title,
+        reason,
+        remedy,
+        Weight.GAP,
+        Cause.NOTHING_STATED,
+        place,
+        warning=warning,
+    )

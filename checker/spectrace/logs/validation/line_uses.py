@@ -17,7 +17,14 @@ from dataclasses import dataclass
 from functools import cache, partial
 from typing import NamedTuple
 
-from spectrace.core.interface.reports import NotChecked, Unchecked, format_count, truncate
+from spectrace.core.interface.reports import (
+    Cause,
+    NotChecked,
+    Unchecked,
+    Weight,
+    format_count,
+    truncate,
+)
 from spectrace.logs.events.compiler import Keys
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.validation.audit import Reference
@@ -216,7 +223,15 @@ class LineUses:
 def describe_skipped(name: str) -> NotChecked:
     """The entry for a property in the `skip` of a binding or a watcher."""
     reason, remedy = "it is in `skip`", "remove it there"
-    return NotChecked(Unchecked.PROPERTY, name, reason, remedy, intended=True, is_declared=True)
+    return NotChecked(
+        Unchecked.PROPERTY,
+        name,
+        reason,
+        remedy,
+        Weight.INTENDED,
+        Cause.SWITCHED_OFF,
+        is_declared=True,
+    )
 
 
 def describe_absent(counts: Mapping[str, int], noun: str) -> list[str]:

@@ -38,7 +38,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Action, Expression, Type, Value
-from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, truncate
 from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.events.binding import (
     EventSection,
@@ -625,14 +625,24 @@ class BindingRules:
                 reason = "two lines give it different values, and only the last counts"
                 remedy = "narrow the rule with `set`"
                 subject = f"initial {setting.text}"
-                entry = NotChecked(Unchecked.FIELD, subject, reason, remedy, decoded.event.place)
+                entry = NotChecked(
+                    Unchecked.FIELD,
+                    subject,
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.NOT_COMPARED,
+                    decoded.event.place,
+                )
                 self.reader.skipped.setdefault(subject, entry)
 
     def note_foreign(self, e: LogEvent, subject: str) -> None:
         """Records that an optional step was left out for an argument that it can never have."""
         reason = "a line gives a value that the spec does not have, so the step was left out"
         remedy = "correct [sizes] or [values]"
-        entry = NotChecked(Unchecked.ARGUMENT, subject, reason, remedy, e.place)
+        entry = NotChecked(
+            Unchecked.ARGUMENT, subject, reason, remedy, Weight.REMARK, Cause.NOT_COMPARED, e.place
+        )
         self.reader.skipped.setdefault(subject, entry)
 
     def read(self, e: LogEvent, t: Type, raw: Any, text: str) -> Value:

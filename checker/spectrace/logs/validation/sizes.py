@@ -16,7 +16,7 @@ from itertools import chain
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.machine import name_of, read_whole_number
-from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, truncate
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, key_of
 from spectrace.logs.files.lines import Log
@@ -106,12 +106,9 @@ def describe_shrunk(
     if is_number:
         reason = f"it is {found} by the log but {declared} in {instance}, and {step} depends on it"
         remedy = "give its real value in [sizes]"
+    weight = Weight.GAP if is_number or found < declared else Weight.REMARK
     return NotChecked(
-        Unchecked.CONFIGURATION,
-        f"size of {sort}",
-        reason,
-        remedy,
-        gap=is_number or found < declared,
+        Unchecked.CONFIGURATION, f"size of {sort}", reason, remedy, weight, Cause.ASSUMED
     )
 
 

@@ -14,10 +14,12 @@ from typing import Any
 
 from spectrace.core.interface.machine import Coverage
 from spectrace.core.interface.reports import (
+    Cause,
     DeclaredIn,
     JudgedResult,
     NotChecked,
     Unchecked,
+    Weight,
     format_count,
     mark_intended,
 )
@@ -97,27 +99,57 @@ class Seen(JudgedResult):
         for why, count in self.unchecked.copy().items():  # another thread may report meanwhile
             reason = f"{why} ({format_count(count, 'step')})"
             entries.append(
-                NotChecked(Unchecked.STATES, "steps", reason, "see `spectrace docs watch`")
+                NotChecked(
+                    Unchecked.STATES,
+                    "steps",
+                    reason,
+                    "see `spectrace docs watch`",
+                    Weight.GAP,
+                    Cause.LOST,
+                )
             )
         if not self.steps:
             entries.append(_describe_silence(self._handlers, self.is_block))
         for (kind, name), is_used in self.is_used.copy().items():
             if not is_used:
-                entries.append(NotChecked(kind, name, *NEVER_USED[kind]))
+                entries.append(
+                    NotChecked(
+                        kind, name, *NEVER_USED[kind], weight=Weight.REMARK, cause=Cause.UNUSED
+                    )
+                )
         for name in self.ignored.copy():
             remedy = "name its step in `events`"
-            entries.append(NotChecked(Unchecked.EVENT, name, "it is no step", remedy))
+            entries.append(
+                NotChecked(
+                    Unchecked.EVENT, name, "it is no step", remedy, Weight.GAP, Cause.UNREADABLE
+                )
+            )
         for name in self.unread.copy():
             remedy = "name its argument or variable in `fields`"
-            entries.append(NotChecked(Unchecked.FIELD, name, "its step does not read it", remedy))
+            entries.append(
+                NotChecked(
+                    Unchecked.FIELD,
+                    name,
+                    "its step does not read it",
+                    remedy,
+                    Weight.REMARK,
+                    Cause.NOT_COMPARED,
+                )
+            )
         for name in sorted(self.open.copy()):
             reason = "a report does not give it, so any value is accepted"
             remedy = "report it, or pass `...` for it"
-            entries.append(NotChecked(Unchecked.ARGUMENT, name, reason, remedy))
+            entries.append(
+                NotChecked(Unchecked.ARGUMENT, name, reason, remedy, Weight.REMARK, Cause.ASSUMED)
+            )
         for name, count in self.unused.copy().items():
             reason = f"the spec has not used the reported value, in {format_count(count, 'step')}"
             remedy = "report it only where the step chooses it"
-            entries.append(NotChecked(Unchecked.ARGUMENT, name, reason, remedy))
+            entries.append(
+                NotChecked(
+                    Unchecked.ARGUMENT, name, reason, remedy, Weight.REMARK, Cause.NOT_COMPARED
+                )
+            )
         entries += self._model.unapplied
         entries += [x for x in self._model.omitted if x.subject not in skipped]
         return mark_intended(
@@ -206,7 +238,8 @@ def _describe_silence(handlers: Sequence[logging.Handler], is_gap: bool) -> NotC
                 reason += f"; the logger `{logger.name}` drops what is below "
                 reason += logging.getLevelName(level)
                 remedy = "lower its level with `setLevel`"
-    return NotChecked(Unchecked.STATES, "steps", reason, remedy, gap=is_gap)
+    weight = Weight.GAP if is_gap else Weight.REMARK
+    return NotChecked(Unchecked.STATES, "steps", reason, remedy, weight, Cause.NOTHING_STATED)
 
 
 def _add_bounded(counts: Counter[str], name: str, count: int) -> str:

@@ -22,8 +22,10 @@ from dataclasses import replace
 from spectrace.core.interface.loading import OpenModel
 from spectrace.core.interface.reports import (
     NO_DEADLOCK,
+    Cause,
     NotChecked,
     Unchecked,
+    Weight,
     leave_to_check,
 )
 from spectrace.core.interface.search import Result, Verdict
@@ -40,12 +42,16 @@ from spectrace.proofs.tla.constants import list_instantiated_assumptions
 from spectrace.proofs.tla.instances import Bridge
 from spectrace.proofs.tla.theorem import OWN_NAME, Theorem
 
-AUDIT_OFF = NotChecked(Unchecked.AUDIT, "audit", "switched off", "switch it on", intended=True)
+AUDIT_OFF = NotChecked(
+    Unchecked.AUDIT, "audit", "switched off", "switch it on", Weight.INTENDED, Cause.SWITCHED_OFF
+)
 NOT_REPEATED = NotChecked(
     Unchecked.AUDIT,
     "lemmas",
     "the proof from their text was stopped",
     "run `prove` again",
+    Weight.REMARK,
+    Cause.LIMIT,
     warning="the second proof, from the text of the lemmas, was stopped; run `prove` again",
 )
 
@@ -74,7 +80,15 @@ def describe_named_set(name: str) -> NotChecked:
     """The entry for a set that keeps its size, although a proof for any size was asked for."""
     reason = f"{name} is not arbitrary, since the spec or a fixed constant names an element of it"
     remedy = f"for a constant C, state `ASSUME C \\in {name}` or the like"
-    return NotChecked(Unchecked.CONFIGURATION, name, reason, remedy, warning=f"{reason}; {remedy}")
+    return NotChecked(
+        Unchecked.CONFIGURATION,
+        name,
+        reason,
+        remedy,
+        Weight.REMARK,
+        Cause.ASSUMED,
+        warning=f"{reason}; {remedy}",
+    )
 
 
 def _list_unloaded(opened: OpenModel, bridge: Bridge) -> Iterator[NotChecked]:
@@ -113,7 +127,13 @@ def _list_unstated(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> Itera
             reason = "the proof is without this replacement, which may change a property"
             place = entry.name.location.place
             yield NotChecked(
-                Unchecked.CONFIGURATION, entry.name.text, reason, shared.USE_CHECK, place
+                Unchecked.CONFIGURATION,
+                entry.name.text,
+                reason,
+                shared.USE_CHECK,
+                Weight.REMARK,
+                Cause.UNSUPPORTED,
+                place,
             )
 
 
@@ -135,7 +155,9 @@ def list_audit_gaps(
         where = f" {' or '.join(missing)}" if audit.states else ""
         reason = f"the translation was not compared with the TLA+ evaluator{where}"
         remedy = f"it must be able to list initial states; {shared.RAISE_AUDIT}"
-        yield NotChecked(Unchecked.AUDIT, "audit", reason, remedy)
+        yield NotChecked(
+            Unchecked.AUDIT, "audit", reason, remedy, Weight.REMARK, Cause.NOT_EVALUATED
+        )
     if not audit.states:
         return
     reached = {name for name in audit.actions if encoded is None or name in encoded}
@@ -155,4 +177,4 @@ def list_unexercised(opened: OpenModel, enabled: EnabledBranches) -> Iterator[No
 def _give_reason(untaken: Iterable[NotChecked], reason: str, remedy: str) -> Iterator[NotChecked]:
     """Sets the reason and remedy of entries, except for actions that a constant switches off."""
     for entry in untaken:
-        yield entry if entry.intended else replace(entry, reason=reason, remedy=remedy)
+        yield entry if entry.is_excused else replace(entry, reason=reason, remedy=remedy)

@@ -875,7 +875,7 @@ def export_module(
         warnings.append("the queries may be no proof, as `prove` did not end with `holds`")
     warnings += [f"the queries assume {text}, which the module does not" for text in missing]
     warnings += [
-        f"not checked: {x.subject}: {x.reason}" for x in result.not_checked if not x.intended
+        f"not checked: {x.subject}: {x.reason}" for x in result.not_checked if not x.is_excused
     ]
     proof = attempt.weakest or result.translated.proof
     files = build_proof_files(proof, request.options, seconds, attempt.word_queries(missing))

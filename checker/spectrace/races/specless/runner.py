@@ -22,7 +22,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.result import shorten_path
@@ -179,10 +179,9 @@ class RaceRunner(ConcurrentRunner):
             reason = "not all schedules were recorded, so the bound covers only the known conflicts"
             remedy = "pass `strict=True`, which records all with one preemption"
             # `strict` would also pass if the later levels had not been tried at all.
-            entry = NotChecked(
-                Unchecked.SWITCH, "conflicts", reason, remedy, intended=self._unrecorded_level > 1
-            )
-            self.result.add_not_checked(entry, warns=not entry.intended)
+            weight = Weight.NOTE if self._unrecorded_level > 1 else Weight.REMARK
+            entry = NotChecked(Unchecked.SWITCH, "conflicts", reason, remedy, weight, Cause.LIMIT)
+            self.result.add_not_checked(entry, warns=not entry.is_excused)
         if place := self.searcher.tracer.large_value:
             reason = f"native code at {shorten_path(place.file)}:{place.line} gets a value "
             reason += "with too many parts to find all its conflicts"

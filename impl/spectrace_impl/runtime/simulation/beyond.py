@@ -13,7 +13,14 @@ from contextlib import suppress
 from dataclasses import replace
 
 from spectrace.core.interface.errors import BindError
-from spectrace.core.interface.reports import DeclaredIn, NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.reports import (
+    Cause,
+    DeclaredIn,
+    NotChecked,
+    Unchecked,
+    Weight,
+    mark_intended,
+)
 from spectrace_impl.runtime.goals import STALL
 from spectrace_impl.runtime.simulation.result import Run
 
@@ -38,10 +45,11 @@ def look_beyond(
     subject = f"beyond {' and '.join(bounds)}"
     remedy = f"repeat the command with that -D, or accept it with --not-checked '{subject}'"
     is_gap = bool(larger and larger.exit)
-    entry = NotChecked(Unchecked.STATES, subject, reason, remedy, gap=is_gap)
+    weight = Weight.GAP if is_gap else Weight.REMARK
+    entry = NotChecked(Unchecked.STATES, subject, reason, remedy, weight, Cause.BOUND)
     patterns = [*declared, *result.plan.nodes.instance.intended]
     (entry,) = mark_intended([entry], patterns, DeclaredIn.FLAG)
-    is_shown = larger and larger.provisional != "nothing_found" and not entry.intended
+    is_shown = larger and larger.provisional != "nothing_found" and not entry.is_excused
     return replace(
         result, beyond=larger if is_shown else None, omissions=[*result.omissions, entry]
     )
@@ -54,9 +62,9 @@ def _describe_doubt(result: Run, larger: Run | None) -> str | None:
     where = f"with {result.format_raised()}, which the instance does not allow"
     if larger.provisional != "nothing_found":
         return f"{f'{larger.property} is violated' if larger.property else 'the run fails'} {where}"
-    known = {entry.subject for entry in result.omissions if not entry.intended}
+    known = {entry.subject for entry in result.omissions if not entry.is_excused}
     safety = {x.name for x in larger.plan.nodes.instance.properties if x.kind != "reachable"}
     for entry in larger.omissions:
-        if not entry.intended and entry.subject in {STALL, "--explore", *safety} - known:
+        if not entry.is_excused and entry.subject in {STALL, "--explore", *safety} - known:
             return f"{where}, {entry.title} is not checked: {entry.reason}"
     return None

@@ -24,7 +24,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.core.interface.errors import BindError, UnsupportedError
-from spectrace.core.interface.reports import NotChecked, Unchecked, find_declared
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, find_declared
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
@@ -143,8 +143,9 @@ class Explorer:
         return cluster if outcome.has_failed else None
 
     def _omit(self, reason: str, is_intended: bool, gap: bool = True) -> None:
+        weight = Weight.NOTE if is_intended else Weight.GAP if gap else Weight.REMARK
         entry = NotChecked(
-            Unchecked.CONFIGURATION, "--explore", reason, USE_CHECK, None, is_intended, gap=gap
+            Unchecked.CONFIGURATION, "--explore", reason, USE_CHECK, weight, Cause.LIMIT
         )
         if entry not in self.summary.omissions:
             self.summary.omissions.append(entry)

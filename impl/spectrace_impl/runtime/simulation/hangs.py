@@ -57,7 +57,7 @@ class HangJudge:
     @property
     def would_fail(self) -> bool:
         """Has a hang after a fault no excuse?"""
-        return not (self._protocol.may_block or self._stall.intended)
+        return not (self._protocol.may_block or self._stall.is_excused)
 
     def judge(
         self, instance: Instance, hang: Result, played: Trace, exact: Replay, real: Replay
@@ -97,7 +97,7 @@ class HangJudge:
         summary = self._summary
         is_excused = bool(self._protocol.may_block) and has_fault(hang.trace)
         if not (hang.property and self._stall.covered_by == "deadlock"):
-            is_excused |= self._stall.intended
+            is_excused |= self._stall.is_excused
         if not self.hung or (not is_excused, lasts) > (not self.is_excused, summary.hang_lasts):
             self.is_excused, summary.hang_lasts = is_excused, lasts
             self.hung = cluster or self._player.replay(instance, hang.trace)

@@ -17,7 +17,7 @@ from collections.abc import Mapping, Sequence
 from math import prod
 
 from spectrace.core.interface.errors import Error, SpecErrors, UsageError
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.spec import (
     DomainTooLarge,
     EvaluationError,
@@ -206,7 +206,16 @@ class Metrics:
 
     def _omit(self, subject: str, reason: str, remedy: str) -> None:
         if all(entry.subject != subject for entry in self.omissions):
-            self.omissions.append(NotChecked(Unchecked.CONFIGURATION, subject, reason, remedy))
+            self.omissions.append(
+                NotChecked(
+                    Unchecked.CONFIGURATION,
+                    subject,
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.NOT_EVALUATED,
+                )
+            )
 
 
 def _divide(terms: Sequence[float]) -> float | None:

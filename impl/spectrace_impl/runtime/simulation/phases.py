@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError, arguments
 from spectrace.core.interface.files import open_replacement
-from spectrace.core.interface.reports import NotChecked, Unchecked, leave_to_check
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, leave_to_check
 from spectrace.core.interface.spec import Value
 from spectrace_impl.local_instance import size_name_of
 from spectrace_impl.records.account import USE_CHECK, list_reached
@@ -332,7 +332,13 @@ def _list_unreached(plan: ClusterPlan, outcome: RunOutcome) -> Iterator[NotCheck
             is_seen = prop.name in {*explored.reached_outside, *outcome.witnesses}
             reason = "reached only outside the instance" if is_seen else "not reached"
             yield NotChecked(
-                Unchecked.PROPERTY, prop.name, reason, USE_CHECK, local.model.place(prop), gap=False
+                Unchecked.PROPERTY,
+                prop.name,
+                reason,
+                USE_CHECK,
+                Weight.REMARK,
+                Cause.LIMIT,
+                local.model.place(prop),
             )
     for scenario in local.model.scenarios:
         if local.name in scenario.instances or not scenario.instances:

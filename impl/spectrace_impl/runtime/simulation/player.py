@@ -10,7 +10,7 @@ from typing import Any
 
 from spectrace.core.interface.diagrams import as_dict
 from spectrace.core.interface.errors import BindError, UnsupportedError, UsageError
-from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, truncate
 from spectrace.core.interface.search import Obstacle, Trace
 from spectrace.core.interface.spec import Instance, SpecReport, Value
 from spectrace_impl.records.account import USE_CHECK
@@ -134,7 +134,10 @@ class Player:
                 is_gap = True
             cluster.outcome.exploration.traced_steps = len(trace)
         if reason:
-            entry = NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK, gap=is_gap)
+            weight = Weight.GAP if is_gap else Weight.REMARK
+            entry = NotChecked(
+                Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK, weight, Cause.NOT_COMPARED
+            )
             cluster.outcome.omissions.append(entry)
         return cluster
 
@@ -164,7 +167,14 @@ class Player:
                 outcome.missed = suspect
             elif is_missed is not False:
                 reason = f"the replay does not show what the file says ({truncate(claim, 100)})"
-                entry = NotChecked(Unchecked.CONFIGURATION, "--replay", reason, USE_CHECK)
+                entry = NotChecked(
+                    Unchecked.CONFIGURATION,
+                    "--replay",
+                    reason,
+                    USE_CHECK,
+                    Weight.REMARK,
+                    Cause.NOT_COMPARED,
+                )
                 outcome.omissions.append(entry)
 
     def add_clients(self, instance: Instance, trace: Trace, alone: Replay) -> Replay:

@@ -11,7 +11,7 @@ from collections import Counter
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.spec import DomainTooLarge, EvaluationError, ir
 from spectrace_impl.records.conditions import Condition, Evaluator
 from spectrace_impl.records.faults import BREAKS, read_budgets
@@ -77,7 +77,9 @@ def check_progress(cluster: Simulator) -> Progress:
             progress.stalls[0].guards.append(f"{name}: not taken, since there is a leader")
     except FAILURES as why:
         reason = f"the recovery after the run was cut short: {why}"
-        outcome.omissions.append(NotChecked(Unchecked.DEADLOCK, STALL, reason, "run for longer"))
+        outcome.omissions.append(
+            NotChecked(Unchecked.DEADLOCK, STALL, reason, "run for longer", Weight.GAP, Cause.STALL)
+        )
     return progress
 
 
@@ -131,7 +133,9 @@ def _check_clients(recovery: Recovery, outcome: RunOutcome) -> Progress:
     for name in recovery.backups:
         reason = "only one node has ever executed commands, so the others need not catch up"
         remedy = "let them learn what is decided"
-        outcome.omissions.append(NotChecked(Unchecked.RESULT, name, reason, remedy, intended=True))
+        outcome.omissions.append(
+            NotChecked(Unchecked.RESULT, name, reason, remedy, Weight.NOTE, Cause.VACUOUS)
+        )
     progress = Progress()
     for name, problem in missed:
         node = cluster.nodes[name]
@@ -156,7 +160,14 @@ def _check_clients(recovery: Recovery, outcome: RunOutcome) -> Progress:
             reason = f"the run was idle after {last:.3g} s"
             remedy = "lift the spec's bounds with -D or in `[sizes]`"
             outcome.omissions.append(
-                NotChecked(Unchecked.CONFIGURATION, "--duration", reason, remedy)
+                NotChecked(
+                    Unchecked.CONFIGURATION,
+                    "--duration",
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.UNUSED,
+                )
             )
     return progress
 

@@ -13,12 +13,14 @@ from typing import Any
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import BindError, Exit
 from spectrace.core.interface.reports import (
+    Cause,
     DeclaredIn,
     JudgedResult,
     NotChecked,
     Text,
     TraceNamer,
     Unchecked,
+    Weight,
     find_declared,
     format_count,
     format_not_checked,
@@ -59,7 +61,12 @@ from spectrace_impl.runtime.simulation.traces import has_fault
 MAX_LINE = 400  # characters of a line that shows a step
 BY_TIMERS = "the stated timers rule it out"
 NOTHING_CHECKED = NotChecked(
-    Unchecked.PROPERTY, "any", "the run has evaluated none", "give it one to check", gap=False
+    Unchecked.PROPERTY,
+    "any",
+    "the run has evaluated none",
+    "give it one to check",
+    Weight.REMARK,
+    Cause.NOTHING_STATED,
 )
 MAX_STALLS = 5  # that are shown without --verbose
 VERDICTS = {  # kind of a finding → verdict
@@ -206,7 +213,7 @@ class Run(JudgedResult):
         is_coverage = self.replayed and entry.kind is Unchecked.ACTION
         is_dismissed = entry.subject.removeprefix("with ") in self.outcome.exploration.dismissed
         is_told = is_coverage or (is_dismissed and entry.kind is Unchecked.STATES)
-        return not entry.intended or (is_pass and not is_told)
+        return not entry.is_excused or (is_pass and not is_told)
 
     def _describe_pass(self, verbose: bool) -> Iterator[str]:
         """Says what was checked, under which conditions, and what the timed run did."""
@@ -347,7 +354,7 @@ class Run(JudgedResult):
     def _is_stalled(self) -> bool:
         """Is there a stall that the user has not declared as intended?"""
         return bool(self.progress.stalls) and any(
-            x.subject == STALL and not x.intended for x in self.omissions
+            x.subject == STALL and not x.is_excused for x in self.omissions
         )
 
     def _list_stalls(self, verbose: bool) -> Iterator[str]:
@@ -374,7 +381,7 @@ class Run(JudgedResult):
         explored = self.outcome.exploration
         if self.replayed:
             # A stall may be the same failure, even if it is declared.
-            doubts = {x.subject for x in self.omissions if not x.intended or x.subject == STALL}
+            doubts = {x.subject for x in self.omissions if not x.is_excused or x.subject == STALL}
             if not explored.claimed or doubts & {"--replay", STALL, explored.claimed}:
                 return "this trace"
             name = explored.claimed
@@ -636,7 +643,7 @@ def result_of(
     )
     sought = {x.name for x in local.properties if x.kind == "reachable"}  # phases.py lists these
     omissions = [x for x in omissions if x.subject not in sought]
-    omissions = [replace(x, gap=False) if x.subject in remarks else x for x in omissions]
+    omissions = [replace(x, weight=Weight.REMARK) if x.subject in remarks else x for x in omissions]
     omissions = mark_intended(
         omissions, intended if shadow else [x.title for x in omissions], DeclaredIn.FLAG
     )
@@ -655,12 +662,12 @@ def result_of(
     is_failure = bool(is_own and missed and lasts and is_claimed and missed not in declared)
     if is_failure:  # `may_block` is a part of the claim, but a declaration excuses no failure
         omissions = [
-            replace(x, intended=False) if x.subject == STALL and x.is_declared else x
+            replace(x, weight=Weight.GAP) if x.subject == STALL and x.is_declared else x
             for x in omissions
         ]
     if unmet - {DEADLOCK}:  # to accept deadlocks is not to give up liveness
         omissions = [
-            replace(x, intended=False, covered_by=None) if x.covered_by == DEADLOCK else x
+            replace(x, weight=Weight.GAP, covered_by=None) if x.covered_by == DEADLOCK else x
             for x in omissions
         ]
     untried = list_untried_actions(
@@ -670,11 +677,11 @@ def result_of(
     claims = {x.name for x in local.properties} | {x.name for x in local.temporal}
     has_checked = claims - {x.subject for x in omissions} or explored.reached
     has_checked_more = outcome.counts["invoke"] or (has_deadlocks and not skipped)
-    is_clean = not progress.stalls and all(x.intended for x in omissions)
+    is_clean = not progress.stalls and all(x.is_excused for x in omissions)
     if shadow and is_timed and is_clean and not (has_checked or has_checked_more):
         omissions += mark_intended([NOTHING_CHECKED], [*intended, *local.intended], DeclaredIn.FLAG)
     is_stalled = bool(progress.stalls) and any(
-        x.subject == STALL and not x.intended for x in omissions
+        x.subject == STALL and not x.is_excused for x in omissions
     )
     if hang and is_stalled:
         trace = TraceNamer(hang.instance).trace(hang.result.trace)
@@ -735,21 +742,25 @@ def _enter_exploration(
     entry = describe_own_stall(plan, outcome)
     if hang:
         entry = describe_stall(plan.protocol.may_block, has_fault(hang.result.trace))
-    if hang and entry.intended and progress.stalls:  # the stall of the timed run may have no excuse
+    if (
+        hang and entry.is_excused and progress.stalls
+    ):  # the stall of the timed run may have no excuse
         hang = explored.hang = None
     missed = (hang.result.property or DEADLOCK) if hang else outcome.missed
     explored.dismissed.pop(str(missed), None)
     for name, why in explored.dismissed.items():
         text = f"the checker has a counterexample, but {why}"
         outcome.omissions.append(
-            NotChecked(Unchecked.STATES, f"with {name}", text, USE_CHECK, intended=True)
+            NotChecked(
+                Unchecked.STATES, f"with {name}", text, USE_CHECK, Weight.NOTE, Cause.ASSUMED
+            )
         )
     if outcome.has_failed or not missed or (progress.stalls and not hang):
         return None
     problem = f"can fail to satisfy {missed}"
     if missed == DEADLOCK:
         problem = "can deadlock, in a state that is not `terminal`"
-    if hang and not (entry.intended or explored.hang_lasts):
+    if hang and not (entry.is_excused or explored.hang_lasts):
         reason = "the hang need not last on the nodes, but nothing that is stated ends it"
         entry = replace(entry, reason=reason, remedy="state random timers, or add fairness")
     outcome.omissions = [*(x for x in outcome.omissions if x.subject != STALL), entry]

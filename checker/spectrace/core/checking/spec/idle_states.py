@@ -17,7 +17,7 @@ from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.errors import BindError, UnsupportedError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import NotChecked
+from spectrace.core.base.not_checked import NotChecked, Weight
 from spectrace.core.checking.options import shorten_limits
 from spectrace.core.checking.spec.conclusion import SpecConclusion, copy_failure
 from spectrace.core.engines.python.explore import ReferenceSearch
@@ -118,4 +118,4 @@ def _describe(instance: Instance) -> NotChecked:
     reason = "`terminal` is false in a state that can no longer change"
     remedy = "a plain `spectrace check` with higher limits shows the steps"
     place = instance.model.place(terminal)
-    return replace(IDLE, reason=reason, remedy=remedy, place=place, intended=False)
+    return replace(IDLE, reason=reason, remedy=remedy, place=place, weight=Weight.GAP)

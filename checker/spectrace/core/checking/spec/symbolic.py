@@ -22,7 +22,7 @@ from spectrace.core.base.deadline import (
 from spectrace.core.base.errors import Disagreement, UnsupportedError, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.phases import phase
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.base.thread_stack import with_deep_stack
@@ -91,7 +91,17 @@ def search_symbolic(
     places = instance.model.locate_behavioural()
     for name in (*nested, *(x.name for x in instance.refinements)):
         remedy = "check it with another engine"
-        conclusion.result.omit(NotChecked(Unchecked.PROPERTY, name, LEFT_OUT, remedy, places[name]))
+        conclusion.result.omit(
+            NotChecked(
+                Unchecked.PROPERTY,
+                name,
+                LEFT_OUT,
+                remedy,
+                Weight.GAP,
+                Cause.UNSUPPORTED,
+                places[name],
+            )
+        )
     return conclusion
 
 

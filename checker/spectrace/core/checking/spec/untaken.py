@@ -38,4 +38,4 @@ def confirm_untaken(
 
 def has_doubts(instance: Instance, result: Result) -> bool:
     entries = list_untaken(instance, result, walked=False)
-    return not all(x.intended for x in mark_intended(entries, instance.intended))
+    return not all(x.is_excused for x in mark_intended(entries, instance.intended))

@@ -20,7 +20,7 @@ from random import Random
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.checking.auditing.budget import deadline
 from spectrace.core.tla.replay import Inspector, rehearse
 from spectrace.core.tla.semantics.asymmetry import locate_asymmetry
@@ -177,4 +177,6 @@ class SymmetryAudit:
             reason += f", because of `{location.text}`"
         place = (location or self._model.symmetry.location).place
         remedy = "check with --no-symmetry, or take these values out of the SYMMETRY"
-        return NotChecked(Unchecked.STATES, "SYMMETRY", reason, remedy, place)
+        return NotChecked(
+            Unchecked.STATES, "SYMMETRY", reason, remedy, Weight.GAP, Cause.SYMMETRY, place
+        )

@@ -9,6 +9,7 @@ from contextlib import suppress
 
 from spectrace.core.base.errors import Disagreement
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.not_checked import Cause, Weight
 from spectrace.core.checking.auditing.hidden import find_hidden
 from spectrace.core.checking.auditing.interface import AuditedModel
 from spectrace.core.checking.options import SearchOptions
@@ -79,5 +80,6 @@ def search_without_symmetry(
         result.advice = "the SYMMETRY hides this failure from the search, as in TLC"
     elif second.result.verdict is Verdict.HOLDS:
         result.omissions = [
-            replace(x, gap=False) if x.subject == "SYMMETRY" else x for x in result.omissions
+            replace(x, weight=Weight.REMARK) if x.cause is Cause.SYMMETRY else x
+            for x in result.omissions
         ]

@@ -25,6 +25,7 @@ from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Progress
+from spectrace.core.base.not_checked import Cause, Weight
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.core.checking.options import SearchOptions
@@ -139,7 +140,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
 
         result = conclusion.result
         if not result.hidden and any(
-            x.subject == "SYMMETRY" and x.is_gap for x in result.omissions
+            x.cause is Cause.SYMMETRY and x.is_gap for x in result.omissions
         ):
             plain = copy(self.opened)
             plain.evaluator = self._pristine.copy(quiet=True)
@@ -218,8 +219,10 @@ class TlaModel(CheckedModel[TlaConclusion]):
         if failure is None:
             if self.has_liveness:
                 # Random walks claim nothing about liveness.
-                is_gap = result.stopped_by == StopCause.EFFECTS
-                result.omit(*(replace(x, gap=is_gap) for x in EffectRule(model).list_not_checked()))
+                weight = Weight.GAP if result.stopped_by == StopCause.EFFECTS else Weight.REMARK
+                result.omit(
+                    *(replace(x, weight=weight) for x in EffectRule(model).list_not_checked())
+                )
             return result
         result.verdict = Verdict.DEADLOCK if failure.kind == "deadlock" else Verdict.VIOLATED
         result.audit = None

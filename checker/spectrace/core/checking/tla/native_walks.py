@@ -28,7 +28,7 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import StopCause
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.tla.periodic import PeriodicCheck
@@ -214,7 +214,7 @@ class PlainWalks:
         # Each warning is included if its flag is true.
         self.result.warnings = [UNLISTED_START] * draws_start + [TOO_WIDE] * is_too_wide
         self.result.omissions = [  # intended, since a simulation is meant to take a sample
-            NotChecked(Unchecked.STATES, "states", text, "use `check`", intended=True)
+            NotChecked(Unchecked.STATES, "states", text, "use `check`", Weight.NOTE, Cause.LIMIT)
             for text in self.result.warnings
         ]
         self._taken = 0

@@ -27,7 +27,7 @@ from spectrace.core.base.errors import Disagreement, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.audit_symmetry import Screen, SymmetryAudit
 from spectrace.core.checking.tla.conclusion import TlaConclusion
@@ -72,8 +72,9 @@ class ReducedSearch:
             conclusion = self._analyse_and_search()
         if self._opened.model.temporal_properties:
             reason = "temporal properties need all states"
+            remedy = "omit it"
             entry = NotChecked(
-                Unchecked.CONFIGURATION, "--reduce", reason, "omit it", intended=True
+                Unchecked.CONFIGURATION, "--reduce", reason, remedy, Weight.NOTE, Cause.UNSUPPORTED
             )
             conclusion.result.omit(entry)
         return conclusion
@@ -101,13 +102,23 @@ class ReducedSearch:
         result.obstacles = sets.list_obstacles() or ([] if result.reduced else [NO_SETS])
         model = self._opened.model
         is_listed = model.temporal_properties or any(
-            x.subject == "SYMMETRY" for x in result.omissions
+            x.cause is Cause.SYMMETRY for x in result.omissions
         )
         if model.symmetry and sets.doubt and conclusion.holds and not is_listed:
             reason = f"it is used, but not proved: {sets.doubt}"
             remedy = "add --no-symmetry"
             place = model.symmetry.location.place
-            result.omit(NotChecked(Unchecked.STATES, "SYMMETRY", reason, remedy, place, gap=False))
+            result.omit(
+                NotChecked(
+                    Unchecked.STATES,
+                    "SYMMETRY",
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.SYMMETRY,
+                    place,
+                )
+            )
         return conclusion
 
     def _may_refute(self) -> bool:

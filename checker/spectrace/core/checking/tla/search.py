@@ -31,7 +31,7 @@ from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.phases import phase
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.paging import repeat_with_paging
@@ -396,14 +396,18 @@ def complete_search(
     result.viewed = model.view is not None
     draws = _list_draws(model)
     result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed or draws)
-    if model.skips_choices or any(entry.subject == "SYMMETRY" for entry in result.omissions):
+    if model.skips_choices or any(entry.cause is Cause.SYMMETRY for entry in result.omissions):
         result.exhaustive = False
     if conclusion.failure is None:
         result.omit(*draws)
     if is_whole and not result.distinct_states:
         reason = "there is no initial state within the constraints, so nothing was explored"
         remedy = "weaken them, or correct the initial predicate"
-        result.omit(NotChecked(Unchecked.STATES, "states", reason, remedy, warning=reason))
+        result.omit(
+            NotChecked(
+                Unchecked.STATES, "states", reason, remedy, Weight.GAP, Cause.BOUND, warning=reason
+            )
+        )
     elif is_whole and (warning := format_never_enabled(result)):
         result.warnings.append(warning)
     has_passed = conclusion.failure is None and result.stopped_by in (None, StopCause.EXIT)
@@ -434,7 +438,16 @@ def _list_draws(model: Model) -> list[NotChecked]:
             place = term.location.place if term.location else model.sources[0].name
             warning = f"`{name}` at {place}: {ONLY_DRAWN}"
             remedy = "choose with `\\E` to check them all"
-            entry = NotChecked(Unchecked.STATES, name, ONLY_DRAWN, remedy, place, warning=warning)
+            entry = NotChecked(
+                Unchecked.STATES,
+                name,
+                ONLY_DRAWN,
+                remedy,
+                Weight.GAP,
+                Cause.ASSUMED,
+                place,
+                warning=warning,
+            )
             entries.setdefault(name, entry)
     return list(entries.values())
 

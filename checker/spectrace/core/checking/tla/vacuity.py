@@ -261,13 +261,13 @@ def _list_unused(evaluator: Evaluator, sweep: Sweep, conclusion: TlaConclusion) 
                 entries = [describe_constant(name, properties[name][0].location.place)]
             unchanging = report.list_unchanging(name, is_used[subscripts[name]])
             entries = entries or list(report.excuse_by_log(unchanging))
-            if all(entry.intended for entry in entries):
+            if all(entry.is_excused for entry in entries):
                 entries += report.list_misspelt(name, spellings[name], is_used[spellings[name]])
             is_invariant = all(formula in model.invariants for formula in properties[name])
             static = []
             if is_invariant and not entries and is_static(parts.root):
                 static = [parts.root]
-            elif is_invariant and all(entry.intended for entry in entries):
+            elif is_invariant and all(entry.is_excused for entry in entries):
                 unused = {x.location for x in is_used[parts] if not is_used[parts][x]}
                 claims = list_claims(parts.root, unused)  # one with a premise may be switched off
                 claims = (x for x in claims if not (entries and parts.list_outermost([x])))

@@ -18,7 +18,7 @@ from contextlib import suppress
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.source import Span, line_name
 from spectrace.core.engines.native.codegen.property_bits import split_into_words
 from spectrace.core.engines.native.programs import strip_program
@@ -104,7 +104,7 @@ def list_vacuous(
         entry = describe_vacuous(name, place, result, words, is_set=is_set, is_whole=each.is_whole)
         if params := find_premise_params(instance, each, result.switched_off, may_be_true):
             reason = f"{words} is switched off by {', '.join(params)}"
-            yield replace(entry, reason=reason, intended=True)
+            yield replace(entry, reason=reason, weight=Weight.INTENDED)
         else:
             kind = "invariant" if name in invariants else "property"
             yield replace(entry, warning=f"{kind} {name} {entry.reason}")
@@ -130,7 +130,16 @@ def describe_dead(
             line = f" (line {line_name(guard.line)})" if guard.line else ""
             reason += f": its guard{line} is {truth}"
         warning = f"action {name} {reason}"
-        yield NotChecked(Unchecked.ACTION, name, reason, ENABLE, places[name], warning=warning)
+        yield NotChecked(
+            Unchecked.ACTION,
+            name,
+            reason,
+            ENABLE,
+            Weight.REMARK,
+            Cause.UNUSED,
+            places[name],
+            warning=warning,
+        )
 
 
 def _find_false_guards(

@@ -24,7 +24,14 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import DeclaredIn, NotChecked, Unchecked, mark_intended
+from spectrace.core.base.not_checked import (
+    Cause,
+    DeclaredIn,
+    NotChecked,
+    Unchecked,
+    Weight,
+    mark_intended,
+)
 from spectrace.core.engines import results
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.models.labelled_scenarios import follow_labels
@@ -112,7 +119,8 @@ class TlaPresenter(Presenter):
                 formula.name,
                 reason,
                 "only `check` applies it",
-                intended=True,
+                Weight.NOTE,
+                Cause.UNSUPPORTED,
             )
             for formula in filter(None, (*model.bounds, model.view, model.symmetry))
         ]

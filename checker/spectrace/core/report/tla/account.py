@@ -15,7 +15,14 @@ from functools import partial
 from itertools import starmap
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import NEEDS_CHECK, NotChecked, Unchecked, leave_to_check
+from spectrace.core.base.not_checked import (
+    NEEDS_CHECK,
+    Cause,
+    NotChecked,
+    Unchecked,
+    Weight,
+    leave_to_check,
+)
 from spectrace.core.engines.results import Result
 from spectrace.core.engines.vacuity import describe_constant
 from spectrace.core.report.account import (
@@ -23,7 +30,6 @@ from spectrace.core.report.account import (
     USE_CHECK,
     describe_switched_off,
     describe_untaken,
-    intend,
 )
 from spectrace.core.report.tla.trace_specs import Deepest, find_entries, list_log_ends
 from spectrace.core.tla.semantics.errors import EvaluationError
@@ -33,8 +39,13 @@ from spectrace.core.tla.semantics.model import Action, Formula, Model
 from spectrace.core.tla.semantics.terms import Kind, walk
 
 ASSERTIONS = ("TLC!Assert", "TLCExt!AssertEq", "TLCExt!AssertError")
-UNTESTED_SYMMETRY = intend(
-    Unchecked.AUDIT, "SYMMETRY", "not tested in this run", "run `check` with its audit"
+UNTESTED_SYMMETRY = NotChecked(
+    Unchecked.AUDIT,
+    "SYMMETRY",
+    "not tested in this run",
+    "run `check` with its audit",
+    Weight.NOTE,
+    Cause.NOT_EVALUATED,
 )
 
 
@@ -50,7 +61,9 @@ def list_omitted_tla_properties(
     for formula in (x for x in model.properties if x not in checked):
         name, place = formula.name, formula.location.place
         if model.init is None or formula in (*model.invariants, *model.action_properties):
-            entries[name] = NotChecked(Unchecked.PROPERTY, name, reason, USE_CHECK, place)
+            entries[name] = NotChecked(
+                Unchecked.PROPERTY, name, reason, USE_CHECK, Weight.GAP, Cause.NOT_EVALUATED, place
+            )
         else:
             has_safety = any(x.name == name and x in checked for x in model.safety_properties)
             why = f"its liveness part {NEEDS_CHECK}" if has_safety else reason
@@ -69,12 +82,20 @@ def list_omitted_formulas(model: Model, used: Collection[Formula | None]) -> Ite
         if formula not in used:
             is_harmless = formula in (model.view, model.symmetry)  # they only merge states
             place = formula.location.place
+            weight = Weight.NOTE if is_harmless else Weight.REMARK
             yield NotChecked(
-                Unchecked.CONFIGURATION, formula.name, reason, remedy, place, is_harmless
+                Unchecked.CONFIGURATION, formula.name, reason, remedy, weight, Cause.UNUSED, place
             )
     if model.periodic:
         reason = "evaluated only now and then, in a long run"
-        yield intend(Unchecked.CONFIGURATION, model.periodic.name, reason, "use a POSTCONDITION")
+        yield NotChecked(
+            Unchecked.CONFIGURATION,
+            model.periodic.name,
+            reason,
+            "use a POSTCONDITION",
+            Weight.NOTE,
+            Cause.UNSUPPORTED,
+        )
 
 
 def describe_lost_update(update: Update) -> NotChecked:
@@ -85,7 +106,9 @@ def describe_lost_update(update: Update) -> NotChecked:
         subject = f"second {name}' in {owner}"
         reason = f"{name}' gets another value at line {line}, so some steps never happen"
         remedy = f"assign {name}' once, with all changes in one expression"
-        return NotChecked(Unchecked.ACTION, subject, reason, remedy, location.place)
+        return NotChecked(
+            Unchecked.ACTION, subject, reason, remedy, Weight.REMARK, Cause.UNUSED, location.place
+        )
     if name:
         subject, code = f"UNCHANGED {name} in {owner}", 2143
         reason = f"{name} is both assigned and UNCHANGED at line {line}, so some steps never happen"
@@ -94,7 +117,16 @@ def describe_lost_update(update: Update) -> NotChecked:
         subject, code = f"EXCEPT {location.text.partition('=')[0].strip()} in {owner}", 2144
         reason = f"the update at line {line} had no effect, as its key was not in the domain"
         remedy = "correct the key, or add it with `@@`"
-    return NotChecked(Unchecked.ACTION, subject, reason, remedy, location.place, codes=(code,))
+    return NotChecked(
+        Unchecked.ACTION,
+        subject,
+        reason,
+        remedy,
+        Weight.REMARK,
+        Cause.UNUSED,
+        location.place,
+        codes=(code,),
+    )
 
 
 def list_lost_updates(evaluator: Evaluator, deepest: Deepest) -> Iterator[NotChecked]:
@@ -111,8 +143,9 @@ def list_lost_updates(evaluator: Evaluator, deepest: Deepest) -> Iterator[NotChe
     harmless = {x.location for x in tried} - misspelt - {x.location for x in steps}
     logged = set(_list_logged_variables(evaluator, deepest))
     for update in lost:
-        is_intended = update.location in harmless or update.variable in logged
-        yield replace(describe_lost_update(update), intended=is_intended)
+        entry = describe_lost_update(update)
+        is_harmless = update.location in harmless or update.variable in logged
+        yield replace(entry, weight=Weight.NOTE) if is_harmless else entry
 
 
 def _list_logged_variables(evaluator: Evaluator, deepest: Deepest) -> Iterator[str]:
@@ -138,10 +171,19 @@ def list_placeholders(model: Model) -> Iterator[NotChecked]:
 def list_cut_states(model: Model, result: Result) -> Iterator[NotChecked]:
     """Yields entries for the states that a constraint has excluded, or that a VIEW has merged."""
     if result.cut or result.excluded:
-        yield intend(Unchecked.STATES, "states", "beyond the constraint", "weaken it")
+        yield NotChecked(
+            Unchecked.STATES,
+            "states",
+            "beyond the constraint",
+            "weaken it",
+            Weight.INTENDED,
+            Cause.BOUND,
+        )
     if result.viewed:
         reason = "all but one for each value of the view"
-        yield intend(Unchecked.STATES, "states", reason, "remove the VIEW")
+        yield NotChecked(
+            Unchecked.STATES, "states", reason, "remove the VIEW", Weight.INTENDED, Cause.VIEW
+        )
 
 
 def list_narrowed_properties(model: Model, result: Result) -> Iterator[NotChecked]:
@@ -156,11 +198,19 @@ def list_narrowed_properties(model: Model, result: Result) -> Iterator[NotChecke
             reason = "checked only on fair behaviours that never leave the constraints, if any"
             remedy = "bound the actions with guards"
             warning = f"Temporal properties were {reason}."
-            yield entry(reason, remedy, intended=not model.fairness, warning=warning, gap=False)
+            yield entry(
+                reason,
+                remedy,
+                weight=Weight.REMARK if model.fairness else Weight.INTENDED,
+                cause=Cause.BOUND,
+                warning=warning,
+            )
         if result.viewed:
             reason = "checked on one state for each value of the VIEW, which can hide a violation"
             warning = f"Temporal properties were {reason}."
-            yield entry(reason, "remove the VIEW", intended=True, warning=warning)
+            yield entry(
+                reason, "remove the VIEW", weight=Weight.INTENDED, cause=Cause.VIEW, warning=warning
+            )
 
 
 def format_never_enabled(result: Result) -> str:

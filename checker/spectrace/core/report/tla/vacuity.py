@@ -35,7 +35,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import NotChecked, Unchecked, split_declarations
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight, split_declarations
 from spectrace.core.engines.results import Result
 from spectrace.core.engines.vacuity import describe_reached, describe_scope, describe_vacuous
 from spectrace.core.report.account import describe_switched_off, describe_untaken
@@ -152,24 +152,24 @@ class VacuityReport:
             # The user's `not_checked` is matched against the definition's name, as line numbers
             # change. So declaring `Send` covers the entry "Send at line 12".
             elif is_quoted or any(map(replace(entry, subject=name).matches, declared)):
-                entry = replace(entry, intended=True)
+                entry = replace(entry, weight=Weight.INTENDED)
             elif self._raises_flag(part):
-                entry = replace(entry, reason="it only records a violation", intended=True)
+                entry = replace(entry, reason="it only records a violation", weight=Weight.NOTE)
             elif name == "Terminating" and self._model.algorithms:
-                entry = replace(entry, reason="the algorithm never ends", intended=True)
+                entry = replace(entry, reason="the algorithm never ends", weight=Weight.NOTE)
             # Of the branches with the same entry, one that is not intended must prevail.
-            if key not in entries or entries[key].intended:
+            if key not in entries or entries[key].is_excused:
                 entries[key] = replace(entry, warning=warning)
-            elif entry.declare_as and not entry.intended:
+            elif entry.declare_as and not entry.is_excused:
                 names = (*(entries[key].declare_as or ()), *entry.declare_as)
                 entries[key] = replace(entries[key], declare_as=names)
         return list(entries.values())
 
     def excuse_by_log(self, entries: Iterable[NotChecked]) -> Iterator[NotChecked]:
         for entry in entries:
-            is_excused = not entry.intended and self._has_followed_log
+            is_excused = not entry.is_excused and self._has_followed_log
             reason = f"{entry.reason}, with this log"
-            yield replace(entry, reason=reason, intended=True) if is_excused else entry
+            yield replace(entry, reason=reason, weight=Weight.NOTE) if is_excused else entry
 
     @cached_property
     def _has_followed_log(self) -> bool:
@@ -310,7 +310,7 @@ class VacuityReport:
             if switch := self._switches.find(part.route):
                 cause = "a constant" if switch == text.strip() else f"`{switch}`"
                 reason = f"{condition} is switched off by {cause}"
-                entry = replace(entry, reason=reason, intended=True)
+                entry = replace(entry, reason=reason, weight=Weight.INTENDED)
             yield entry
 
     def list_unchanging(self, name: str, is_used: Mapping[Part, bool]) -> Iterator[NotChecked]:
@@ -324,9 +324,8 @@ class VacuityReport:
                 reason = f"holds vacuously in every step: {finding}"
             remedy = "correct the subscript or the refinement mapping"
             place = part.location.place
-            yield NotChecked(
-                Unchecked.PROPERTY, name, reason, remedy, place, intended=bool(switch), gap=False
-            )
+            weight = Weight.INTENDED if switch else Weight.REMARK
+            yield NotChecked(Unchecked.PROPERTY, name, reason, remedy, weight, Cause.VACUOUS, place)
 
     def may_record_violation(self, variables: frozenset[Term]) -> bool:
         r"""Might some variables keep their values only because the protocol is correct?
@@ -353,7 +352,9 @@ class VacuityReport:
         reason = f"holds vacuously{'' if is_whole else ' in part'}: {finding}"
         remedy = "correct the invariant, or the action that should change what it reads"
         place = (claim.location or invariant.location).place
-        return NotChecked(Unchecked.PROPERTY, invariant.name, reason, remedy, place, gap=False)
+        return NotChecked(
+            Unchecked.PROPERTY, invariant.name, reason, remedy, Weight.REMARK, Cause.VACUOUS, place
+        )
 
     def list_misspelt(
         self, name: str, spellings: Spellings, is_used: Mapping[Part, bool]
@@ -368,8 +369,9 @@ class VacuityReport:
         }
         for string, place in places.items():
             reason = f'it looks for the string "{string}", which no action mentions'
+            remedy = "correct its spelling"
             yield NotChecked(
-                Unchecked.PROPERTY, name, reason, "correct its spelling", place, gap=False
+                Unchecked.PROPERTY, name, reason, remedy, Weight.REMARK, Cause.VACUOUS, place
             )
 
 
@@ -392,7 +394,13 @@ def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Mod
     elif not places:
         remedy = "correct its premise, or the fairness that rules it out"
     return NotChecked(
-        Unchecked.PROPERTY, formula.name, reason, remedy, formula.location.place, gap=not has_fair
+        Unchecked.PROPERTY,
+        formula.name,
+        reason,
+        remedy,
+        Weight.REMARK if has_fair else Weight.GAP,
+        Cause.VACUOUS,
+        formula.location.place,
     )
 
 

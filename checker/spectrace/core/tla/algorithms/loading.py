@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator
 
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.source import Source
 from spectrace.core.tla.language.load import LoadedSpec
 from spectrace.core.tla.language.modules import read_module
@@ -104,7 +104,16 @@ class AlgorithmReader:
                 place, _, problem = text.partition(": ")
                 reason, _, remedy = problem.rpartition("; ")
                 line = place.rpartition(":")[0]
-                yield NotChecked(Unchecked.ALGORITHM, "meaning", reason, remedy, line, warning=text)
+                yield NotChecked(
+                    Unchecked.ALGORITHM,
+                    "meaning",
+                    reason,
+                    remedy,
+                    Weight.GAP,
+                    Cause.ASSUMED,
+                    line,
+                    warning=text,
+                )
             warning = ""
             if not each.is_checked:
                 reason = f"the translation is stale ({each.problem})"
@@ -116,11 +125,20 @@ class AlgorithmReader:
             else:
                 continue
             place = each.location.place
-            entry = NotChecked(Unchecked.ALGORITHM, "PlusCal", reason, CHOICES, place, is_chosen)
             codes = (4803, 4804, 4805) if each.translation == "stale" else ()
             # Only a stale translation stands in for its algorithm. The verdict names the others.
-            is_gap = each.translation == "stale"
-            yield replace(entry, warning=warning, codes=codes, gap=is_gap)
+            weight = Weight.GAP if each.translation == "stale" else Weight.REMARK
+            yield NotChecked(
+                Unchecked.ALGORITHM,
+                "PlusCal",
+                reason,
+                CHOICES,
+                Weight.INTENDED if is_chosen else weight,
+                Cause.STALE,
+                place,
+                warning=warning,
+                codes=codes,
+            )
 
     def read(self, source: Source, start: int) -> Module:
         if "--algorithm" not in source.text and "--fair" not in source.text:

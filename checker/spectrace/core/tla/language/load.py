@@ -33,7 +33,7 @@ from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.files import exists, is_dir
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import find_configs, note_inputs, probe_input
 from spectrace.core.base.thread_stack import with_deep_stack
@@ -600,7 +600,13 @@ class LoadedSpec:
                 location = spec.subscript.location
                 remedy = "name all variables there"
                 entry = NotChecked(
-                    Unchecked.STATES, "states", reason, remedy, location.place, gap=False
+                    Unchecked.STATES,
+                    "states",
+                    reason,
+                    remedy,
+                    Weight.REMARK,
+                    Cause.ASSUMED,
+                    location.place,
                 )
                 self._loader.omit(replace(entry, warning=f"{location}: {reason}", codes=(2140,)))
         return spec
@@ -639,7 +645,15 @@ class LoadedSpec:
                 remedy = "did you mean INVARIANT?"
                 warning = f"{formula.location}: the PROPERTY {formula.name} {reason}; {remedy}"
                 place = formula.location.place
-                entry = NotChecked(Unchecked.PROPERTY, formula.name, f"it {reason}", remedy, place)
+                entry = NotChecked(
+                    Unchecked.PROPERTY,
+                    formula.name,
+                    f"it {reason}",
+                    remedy,
+                    Weight.GAP,
+                    Cause.UNSUPPORTED,
+                    place,
+                )
                 self._loader.omit(replace(entry, warning=warning, codes=(2255,)))
         return properties
 

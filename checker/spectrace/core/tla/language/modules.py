@@ -18,7 +18,7 @@ from pathlib import Path
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.files import is_file
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import note_inputs
 from spectrace.core.tla.language import errors, syntax, text
@@ -145,7 +145,14 @@ class ModuleLoader:
         if os.path.isfile(compiled):
             reason = "is not loaded: the definitions in TLA+ are used"
             remedy = "make sure that they mean the same"
-            entry = NotChecked(Unchecked.CONFIGURATION, compiled.name, f"it {reason}", remedy)
+            entry = NotChecked(
+                Unchecked.CONFIGURATION,
+                compiled.name,
+                f"it {reason}",
+                remedy,
+                Weight.REMARK,
+                Cause.UNUSED,
+            )
             entry = replace(entry, codes=(2400, 2402, 2403))
             self.omit(replace(entry, place=str(compiled), warning=f"{compiled} {reason}"))
         self._open.append(module.name)

@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.tla.language import syntax
 from spectrace.core.tla.language.config import Word, format_assignment
 from spectrace.core.tla.language.expand import Expander
@@ -51,6 +51,8 @@ def list_skipped_assumptions(
                     f"{module.name}!{unit.definition.name or 'ASSUME'}",
                     "not evaluated, as in TLC",
                     "name it, and ASSUME that name in the root module",
+                    Weight.REMARK,
+                    Cause.NOT_EVALUATED,
                     unit.definition.body.location.place,
                 )
 
@@ -100,7 +102,9 @@ def list_choices(expander: Expander) -> Iterator[NotChecked]:
         value = "the empty set" if name == "Gen" else "the least element"
         reason = f"Apalache may choose any value, but it is evaluated to {value}, as in TLC"
         remedy = "choose with `\\E` or `\\in` to check them all"
-        yield NotChecked(Unchecked.STATES, name, reason, remedy, location.place)
+        yield NotChecked(
+            Unchecked.STATES, name, reason, remedy, Weight.GAP, Cause.ASSUMED, location.place
+        )
 
 
 def list_assumed(model: Model) -> Iterator[NotChecked]:
@@ -112,13 +116,29 @@ def list_assumed(model: Model) -> Iterator[NotChecked]:
         remedy = "remove it from one of the two"
         place = formula.location.place
         yield NotChecked(
-            Unchecked.PROPERTY, formula.name, reason, remedy, place, codes=(2258,), gap=False
+            Unchecked.PROPERTY,
+            formula.name,
+            reason,
+            remedy,
+            Weight.REMARK,
+            Cause.VACUOUS,
+            place,
+            codes=(2258,),
         )
 
 
 def describe_entry(name: Word, reason: str, remedy: str, warning: str = "") -> NotChecked:
     place = name.location.place
-    return NotChecked(Unchecked.CONFIGURATION, name.text, reason, remedy, place, warning=warning)
+    return NotChecked(
+        Unchecked.CONFIGURATION,
+        name.text,
+        reason,
+        remedy,
+        Weight.REMARK,
+        Cause.UNUSED,
+        place,
+        warning=warning,
+    )
 
 
 def list_unused_entries(expander: Expander) -> Iterator[NotChecked]:

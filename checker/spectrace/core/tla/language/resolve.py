@@ -23,7 +23,7 @@ from collections.abc import Callable, Container, Iterable
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.tla.language import errors, syntax
 from spectrace.core.tla.language.errors import count_arguments
 from spectrace.core.tla.language.operators import PRIMITIVES
@@ -211,9 +211,17 @@ class Resolver:
             if not _have_same_form(known, symbol, any_arity):
                 raise errors.error(errors.DECLARED_TWICE, message, location, "rename one")
             reason = f"{message}; the first is used"
-            entry = (Unchecked.CONFIGURATION, symbol.name, reason, "rename one", location.place)
+            entry = (Unchecked.CONFIGURATION, symbol.name, reason, "rename one")
             self.omit(
-                NotChecked(*entry, warning=f"{location}: {reason}", codes=(4800, 4801)), location
+                NotChecked(
+                    *entry,
+                    Weight.REMARK,
+                    Cause.ASSUMED,
+                    location.place,
+                    warning=f"{location}: {reason}",
+                    codes=(4800, 4801),
+                ),
+                location,
             )
         if not is_local:
             self.module.exports[symbol.name] = known
