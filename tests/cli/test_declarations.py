@@ -65,13 +65,13 @@ def test_any_subject_can_be_declared_as_offered(where: DeclaredIn) -> None:
         ]
         _, *lines = format_declarations(mark_intended(entries, [], where))
         declarations = [name for line in lines for name in READERS[where](line)]
-        assert all(entry.intended for entry in mark_intended(entries, declarations)), lines
+        assert all(entry.is_excused for entry in mark_intended(entries, declarations)), lines
 
 
 def test_a_printed_list_is_a_declaration() -> None:
     names = "actions Retry0, Retry1"
     assert format_not_checked(ACTIONS[:2]) == [f"not checked: {names}: never happens; fix it"]
-    assert [x.intended for x in mark_intended(ACTIONS[:3], [names])] == [True, True, False]
+    assert [x.is_excused for x in mark_intended(ACTIONS[:3], [names])] == [True, True, False]
 
 
 def test_intended_entries_are_counted() -> None:
@@ -87,7 +87,7 @@ def test_intended_entries_are_counted() -> None:
 def test_an_offered_list_keeps_the_present_declarations() -> None:
     entries = mark_intended(ACTIONS[:2], ["Retry0"], DeclaredIn.DRIVER)
     assert (
-        format_declarations([x for x in entries if not x.intended])[-1]
+        format_declarations([x for x in entries if not x.is_excused])[-1]
         == '  not_checked = ["Retry0", "action Retry1"]'
     )
 
@@ -119,12 +119,12 @@ def test_what_a_proof_never_covers_takes_one_line() -> None:
     assert format_not_checked(entries) == [
         "only `check` covers Held, network capacity and deadlocks"
     ]
-    assert all(entry.intended for entry in entries)
+    assert all(entry.is_excused for entry in entries)
     entries = demand_check(entries)
-    assert not any(entry.intended for entry in entries)
+    assert not any(entry.is_excused for entry in entries)
     names = "property Held, deadlock, network capacity"
     assert len(format_not_checked(entries, verbose=True)) == 3
-    assert all(entry.intended for entry in mark_intended(entries, [names]))
+    assert all(entry.is_excused for entry in mark_intended(entries, [names]))
 
 
 def test_the_summary_names_every_property() -> None:

@@ -56,7 +56,7 @@ def write_module(config: str, body: str = "") -> str:
 
 
 def summarise(result) -> list[tuple[str, str, bool]]:
-    return [(entry.kind, entry.subject, entry.intended) for entry in result.not_checked]
+    return [(entry.kind, entry.subject, entry.is_excused) for entry in result.not_checked]
 
 
 @pytest.mark.parametrize("engine", ["native", "python"])
@@ -217,7 +217,9 @@ def test_a_declaration_may_be_written_as_it_is_printed(declaration: str, marked:
         NotChecked(Unchecked(kind), subject, "", "", Weight.REMARK, Cause.UNUSED)
         for kind, subject in parts
     ]
-    assert [n for n, x in enumerate(mark_intended(entries, [declaration])) if x.intended] == marked
+    assert [
+        n for n, x in enumerate(mark_intended(entries, [declaration])) if x.is_excused
+    ] == marked
 
 
 def test_a_configuration_declares_no_whole_kind_by_the_printed_form() -> None:

@@ -110,7 +110,7 @@ def test_a_record_and_a_watcher_leave_a_reachable_property_to_check(tmp_path):
     assert "Ends reachable" in str(run := spectrace.run(spec, record=record, **RUN))
     assert "Ends" not in [x.subject for x in run.not_checked]
     for result in (spectrace.validate(spec, record), spectrace.watch(spec).seen):
-        assert "Ends" in [x.subject for x in result.not_checked if x.intended]
+        assert "Ends" in [x.subject for x in result.not_checked if x.is_excused]
 
 
 @pytest.mark.slow
@@ -127,7 +127,7 @@ def test_every_command_lists_a_property_that_no_instance_decides(tmp_path):
     (tmp_path / "binding.toml").write_text('[[event]]\nwhen = "ev == \'tick\'"\ndo = "Tick"\n')
     results = [*run_commands(spec).values(), spectrace.validate(spec, log, strict=True)]
     for result in [*results, spectrace.watch(spec).seen]:
-        assert "Rests" in [x.subject for x in result.not_checked if not x.intended], str(result)
+        assert "Rests" in [x.subject for x in result.not_checked if not x.is_excused], str(result)
     assert {result.exit for result in results} == {20}
 
 

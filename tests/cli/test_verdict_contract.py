@@ -79,7 +79,8 @@ COMMANDS = [
     "run {}_run.spec --simulate --duration 1s",
     "sweep {}_sweep.toml --jobs 1",
 ]
-KEYS = {"kind", "subject", "reason", "remedy", "place", "intended", "gap"}
+BLOCKING = ("gap", "remark")  # with --strict
+KEYS = {"kind", "subject", "reason", "remedy", "place", "intended", "gap", "weight", "cause"}
 
 
 @pytest.mark.mostly_slow(every=8)
@@ -100,13 +101,13 @@ def test_the_account(
     lenient = cli(name, "--json", *partial)
     entries = lenient.json["not_checked"]
     has_gap = any(entry["gap"] for entry in entries)
-    assert lenient.code == 20 * has_gap and not all(entry["intended"] for entry in entries)
+    assert lenient.code == 20 * has_gap and any(entry["weight"] in BLOCKING for entry in entries)
     verdict = lenient.json["verdict"]
     assert verdict == "done" or has_gap == (verdict in ("unknown", "inconclusive"))
     assert all(entry.keys() == KEYS and Unchecked(entry["kind"]) for entry in entries)
     text = cli(name, "--strict", *partial)
     assert text.code == 20 and "not checked" in text.out and "exit code 20" in text.out, text.out
-    assert all(entry["subject"] in text.out for entry in entries if not entry["intended"])
+    assert all(entry["subject"] in text.out for entry in entries if entry["weight"] in BLOCKING)
 
     flags = paste_declarations(text.out, is_last=name != "tlc")
     declared = cli(name, "--strict", *partial, *flags)

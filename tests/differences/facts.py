@@ -73,7 +73,8 @@ def _add_result(facts: Facts, data: dict[str, Any], prefix: str) -> None:
 
     omissions = facts.sets.setdefault("omissions", set())
     for entry in data.get("not_checked", ()) if data.get("verdict") not in FAILURES else ():
-        omissions.add(f"{entry['kind']} {entry['subject']}{' (intended)' * entry['intended']}")
+        is_excused = entry["intended"] or entry.get("weight") == "note"
+        omissions.add(f"{entry['kind']} {entry['subject']}{' (intended)' * is_excused}")
 
 
 def _list_figures(data: dict[str, Any]) -> Iterator[tuple[str, float | None]]:

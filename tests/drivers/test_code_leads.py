@@ -91,7 +91,7 @@ def lead(tmp_path):
 
 
 def list_gaps(result):
-    return {entry.subject: entry.reason for entry in result.not_checked if not entry.intended}
+    return {entry.subject: entry.reason for entry in result.not_checked if not entry.is_excused}
 
 
 @pytest.mark.mostly_slow(every=2)

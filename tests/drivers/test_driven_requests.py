@@ -68,7 +68,7 @@ def copy_spec(folder, old, new):
 
 
 def list_subjects(result):
-    return {entry.subject for entry in result.not_checked if not entry.intended}
+    return {entry.subject for entry in result.not_checked if not entry.is_excused}
 
 
 @pytest.mark.mostly_slow(every=4)
@@ -113,7 +113,7 @@ def test_a_held_request_is_explained_saved_and_can_be_skipped(tmp_path):
     assert "dirty" in spectrace.drive(driver, **options).failure.remark
     assert spectrace.drive(driver, **options).found_by == "saved"
     skipped = spectrace.drive(vary(driver, skip=["refused read"]), **FAST)
-    assert [(x.subject, x.intended) for x in skipped.not_checked] == [("refused read", True)]
+    assert [(x.subject, x.is_excused) for x in skipped.not_checked] == [("refused read", True)]
 
 
 @pytest.mark.slow

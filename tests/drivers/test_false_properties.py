@@ -80,7 +80,7 @@ def test_only_the_states_that_the_code_has_reached_count(drive):
 def test_a_skipped_property_is_listed_and_not_evaluated(drive):
     result = drive(f"{LOW}\ninvariant Small: n < 4", {"skip": ["Low"]})
     assert result.exit == 0
-    assert [(x.subject, x.intended) for x in result.not_checked] == [("Low", True)]
+    assert [(x.subject, x.is_excused) for x in result.not_checked] == [("Low", True)]
 
 
 def test_a_difference_from_the_spec_comes_before_a_false_property(drive):

@@ -325,7 +325,10 @@ def test_what_was_not_tried_is_listed(lead):
         self.network.listen("Shop", 7001, self.serve)
 
     result = lead({"setup": setup}, faults="")
-    assert {x.subject for x in result.not_checked if not x.intended} == {"disconnect", "Shop:7001"}
+    assert {x.subject for x in result.not_checked if not x.is_excused} == {
+        "disconnect",
+        "Shop:7001",
+    }
     members = {"setup": lambda self: self.network.listen("shop.test", 7000, None)}
     members |= {"order": lambda self: asyncio.sleep(0), "skip": ["Count", "disconnect"]}
     members["restart"] = lambda self, process: None

@@ -180,4 +180,4 @@ def test_a_property_that_the_instance_drops_is_listed(
             pass
 
     result = spectrace.drive(Flip, steps=5, saved=False)
-    assert name in [entry.subject for entry in result.not_checked if not entry.intended]
+    assert name in [entry.subject for entry in result.not_checked if not entry.is_excused]

@@ -150,7 +150,7 @@ def test_they_can_be_skipped_on_purpose(make_sink, name):
 
     result = spectrace.drive(Hasty, saved=False, steps=50, strict=True)
     assert result.exit == 0 and not result.refused_count
-    assert [(x.subject, x.intended) for x in result.not_checked] == [("refused Item", True)]
+    assert [(x.subject, x.is_excused) for x in result.not_checked] == [("refused Item", True)]
 
 
 @pytest.mark.slow(drafts=True)

@@ -87,4 +87,4 @@ def test_a_call_that_outlasts_its_step_is_a_gap_unless_such_calls_also_end(may_e
     calls = Calls()
     calls.ended[ending], calls._unfinished[waiting], calls._lost["Put"] = 1, MIN_CALLS, 1
     calls._may_end_late = {"Put"} if may_end_late else set()
-    assert [entry.gap for entry in calls.list_unfinished()] == [not may_end_late]
+    assert [entry.is_gap for entry in calls.list_unfinished()] == [not may_end_late]

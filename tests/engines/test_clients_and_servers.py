@@ -169,4 +169,4 @@ def test_a_handler_that_no_close_reaches_asks_for_a_fault():
         "served := true", "served := true\n        if not served\n            close"
     )
     entries = check(text + "invariant I: failures < 3").not_checked
-    assert any(x.intended and "add `fault disconnect" in x.remedy for x in entries)
+    assert any(x.is_excused and "add `fault disconnect" in x.remedy for x in entries)

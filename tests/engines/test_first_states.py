@@ -93,7 +93,7 @@ def test_a_clock_changes_no_failure_of_recoverable(seeds, tmp_path):
             assert summarise(endless) == summarise(finite)
         else:
             assert endless.verdict == "unknown"
-            assert "Back" in [x.subject for x in endless.not_checked if not x.intended]
+            assert "Back" in [x.subject for x in endless.not_checked if not x.is_excused]
     assert verdicts["violated"] and verdicts["holds"]
 
 

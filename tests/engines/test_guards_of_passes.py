@@ -331,7 +331,7 @@ def test_a_fault_that_no_capacity_cuts_is_listed(bound):
     result = spectrace.check(text, engine="compiled")
     (entry,) = (x for x in result.not_checked if x.subject == "duplication")
     assert entry.reason == ("cannot happen within the bound" if bound else "never happens")
-    assert not entry.intended
+    assert not entry.is_excused
 
 
 def test_a_proof_says_that_the_instance_exceeds_its_capacity():

@@ -52,7 +52,7 @@ def check(text, instance=None, **sizes):
 
 
 def is_noticed(result):
-    named = {entry.subject for entry in result.not_checked if not entry.intended}
+    named = {entry.subject for entry in result.not_checked if not entry.is_excused}
     return result.property == "Wrong" or "Wrong" in named
 
 

@@ -189,7 +189,7 @@ def test_a_refinement_says_what_it_has_left_out(engine: str, tmp_path: Path) -> 
         (tmp_path / "climb.spec").write_text(CLIMB)
         (tmp_path / "ladder.spec").write_text(LADDER.format(fair=fair, height=height) + more)
         result = check(tmp_path / "ladder.spec", engine=engine)
-        subjects = {entry.subject for entry in result.not_checked if not entry.intended}
+        subjects = {entry.subject for entry in result.not_checked if not entry.is_excused}
         assert result.verdict is (Verdict.UNKNOWN if subjects else Verdict.HOLDS)
         return subjects
 

@@ -71,7 +71,7 @@ def test_a_pass_has_the_findings_of_both_searches(tmp_path: Path) -> None:
     result = spectrace.check(spec, reduce=True, witnesses=["Finished"])
     assert "checked: Safe, Stays, Full; Finished reachable; no deadlock" in str(result)
     assert [step.action for step in result.witness_traces["Finished"]] == ["Finish"]
-    assert all(entry.intended for entry in result.not_checked)
+    assert all(entry.is_excused for entry in result.not_checked)
 
 
 @pytest.mark.slow(drafts=True)

@@ -116,7 +116,9 @@ def test_a_reduced_search_says_that_it_skips_premises(tmp_path):
     path = tmp_path / "dial.spec"
     path.write_text(DIAL + "invariant Late: x == 6 implies broken\n")
     entries = spectrace.check(path, reduce=True).not_checked
-    assert [(x.subject, x.intended) for x in entries if x.kind == "property"] == [("vacuity", True)]
+    assert [(x.subject, x.is_excused) for x in entries if x.kind == "property"] == [
+        ("vacuity", True)
+    ]
 
 
 @pytest.mark.parametrize("deadlock", [False, True])
@@ -124,7 +126,7 @@ def test_a_check_without_properties(tmp_path, deadlock):
     path = tmp_path / "dial.spec"
     path.write_text(DIAL)
     entries = spectrace.check(path, deadlock=deadlock).not_checked
-    assert [x.subject for x in entries if not x.intended] == ([] if deadlock else ["property"])
+    assert [x.subject for x in entries if not x.is_excused] == ([] if deadlock else ["property"])
 
 
 MAIL = """protocol mail

@@ -152,7 +152,7 @@ def test_an_idle_state_stays_listed_unless_a_search_has_excluded_it(reply, monke
     instance = spectrace.bind(STUCK)
     assert idle_states.find_idle_states(instance, None).entries == [MAY_BE_IDLE]
     (entry,) = idle_states.find_idle_states(instance, None, is_known=True).entries
-    assert entry.is_gap and not entry.intended and "`terminal` is false" in entry.reason
+    assert entry.is_gap and not entry.is_excused and "`terminal` is false" in entry.reason
 
 
 def test_a_reduced_search_does_not_hide_the_deadlock():

@@ -54,7 +54,7 @@ def winning(method: Method | None, kinds=("safety", "verdict")):
 
 def observe(result) -> dict:
     assert str(result) and result.verbose()
-    failing = [x for x in result.not_checked if result.strict and not x.intended]
+    failing = [x for x in result.not_checked if result.strict and not x.is_excused]
     return {
         "verdict": result.verdict,
         "property": result.property,

@@ -140,7 +140,7 @@ def test_a_repeated_delivery_hides_no_deadlock_silently(seeds, tmp_path):
         proofs = [{"find_lemmas": True}, {"method": "bmc", "depth": 14}]
         results += [spectrace.prove(path, **proofs[seed // 2 % 2], **PROOF)]
         for result in results:
-            gaps = [x for x in result.not_checked if x.kind == "deadlock" and not x.intended]
+            gaps = [x for x in result.not_checked if x.kind == "deadlock" and not x.is_excused]
             if result.verdict == "holds" or result is not results[-1]:
                 is_reported = bool(gaps) or result.verdict == "deadlock"
                 assert is_reported == (avoided != [-1]), path.read_text()
@@ -205,7 +205,7 @@ def test_a_proof_lists_a_deadlock_that_no_lemma_can_exclude(tmp_path):
     path.write_text(text.replace("Asked: done implies exists", "Asked: true or exists"))
     proof = spectrace.prove(path)
     assert proof.verdict == "unknown" and "no deadlock" not in str(proof)
-    assert [x.kind for x in proof.not_checked if not x.intended] == ["deadlock"]
+    assert [x.kind for x in proof.not_checked if not x.is_excused] == ["deadlock"]
 
 
 @pytest.mark.slow

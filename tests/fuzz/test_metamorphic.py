@@ -37,7 +37,7 @@ USES = [
 
 
 def list_unintended(result) -> list[str]:
-    return [entry.subject for entry in result.not_checked if not entry.intended]
+    return [entry.subject for entry in result.not_checked if not entry.is_excused]
 
 
 @pytest.mark.mostly_slow(every=3)

@@ -33,7 +33,7 @@ def check(tmp_path):
 
 def list_gaps(result):
     assert result.provisional == "accept"
-    return [entry.subject for entry in result.not_checked if not entry.intended]
+    return [entry.subject for entry in result.not_checked if not entry.is_excused]
 
 
 def draw(rng):

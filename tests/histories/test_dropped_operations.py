@@ -37,7 +37,7 @@ def check(*lines, **options):
 
 
 def list_open(result):
-    return [entry.title for entry in result.not_checked if not entry.intended]
+    return [entry.title for entry in result.not_checked if not entry.is_excused]
 
 
 @pytest.mark.parametrize(

@@ -54,4 +54,4 @@ def test_only_what_extract_has_lost_is_listed(tmp_path: Path, more: str, listed:
     (tmp_path / "log").write_text("".join(f"{n} {x}\n" for n, x in enumerate(steps)) + more)
     spectrace.extract(tmp_path / "r.toml", tmp_path / "log", output=tmp_path / "h")
     result = linearizable(tmp_path / "h")
-    assert [entry.title for entry in result.not_checked if not entry.intended] == listed
+    assert [entry.title for entry in result.not_checked if not entry.is_excused] == listed

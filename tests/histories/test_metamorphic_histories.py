@@ -177,7 +177,7 @@ def test_an_object_leaves_its_properties_and_spare_arguments(tmp_path: Path) -> 
     header = {"header": "", "not_checked": ["property"]}
     (tmp_path / "history").write_text(f"{json.dumps(header)}\n{json.dumps(line)}")
     entries = spectrace.linearizable(tmp_path / "history", spec).not_checked
-    assert [(x.subject, x.intended) for x in entries] == [("Zero", True), ("args.times", False)]
+    assert [(x.subject, x.is_excused) for x in entries] == [("Zero", True), ("args.times", False)]
 
 
 def test_the_fields_around_a_history_and_an_unknown_status_are_listed(tmp_path: Path) -> None:

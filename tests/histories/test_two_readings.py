@@ -44,5 +44,5 @@ def test_the_verdict_of_two_readings(first, second, verdict, warnings):
 def test_a_reply_that_may_mean_null(first, second, verdict, monkeypatch):
     monkeypatch.setattr(api, "find_absent_replies", lambda _: {"404": "get 404"})
     results = [make_result(first), make_result(second)]
-    results[0].not_checked = [SimpleNamespace(subject="get 404", intended=False)]
+    results[0].not_checked = [SimpleNamespace(subject="get 404", is_excused=False)]
     assert api._judge_absent_replies(lambda _: results.pop(0), set()).provisional == verdict

@@ -82,7 +82,7 @@ def test_an_action_that_was_not_tried_in_every_way_is_listed(tmp_path):
     body = "require (b * 7919) % 1000003 == 12"
     spec = write(tmp_path, DRAWN, parameter="b: 0..top", body=body, invariant="true")
     (entry,) = spectrace.run(spec, duration=0.5, explore=0).not_checked
-    assert (entry.subject, entry.intended) == ("Go", False) and "drawn for `b`" in entry.reason
+    assert (entry.subject, entry.is_excused) == ("Go", False) and "drawn for `b`" in entry.reason
     assert "timer" in spectrace.run(spec, duration=0.01, explore=0).not_checked[0].reason
     assert spectrace.run(spec, duration=0.5, not_checked=["Go"], explore=0).not_checked[0].intended
 

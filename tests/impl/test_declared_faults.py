@@ -91,7 +91,7 @@ def test_a_record_beyond_the_budget_is_rejected(tmp_path, kind):
 )
 def test_a_fault_that_has_not_happened_is_listed(tmp_path, fault, flags, listed):
     run = spectrace.run(write_spec(tmp_path, fault), faults=flags, duration=3, explore=0)
-    assert [(entry.subject, entry.intended) for entry in run.not_checked] == listed
+    assert [(entry.subject, entry.is_excused) for entry in run.not_checked] == listed
 
 
 @pytest.mark.parametrize(

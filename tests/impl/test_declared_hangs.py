@@ -55,7 +55,7 @@ terminal: order == Done
 def test_a_goal_that_no_recovery_has_waited_for_is_a_remark(tmp_path):
     spec = write(tmp_path, f"{DOOR}liveness Shuts: opened leads_to not opened\nterminal: true\n")
     run = spectrace.run(spec, explore=0, duration=1, faults="crash")
-    assert "Shuts" in [x.subject for x in run.not_checked if not x.intended]
+    assert "Shuts" in [x.subject for x in run.not_checked if not x.is_excused]
     assert not run.gaps
 
 

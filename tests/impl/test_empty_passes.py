@@ -139,11 +139,11 @@ def write_desk(folder, **changes):
 @pytest.mark.slow(drafts=True)
 def test_what_never_happened_is_listed_unless_it_is_switched_off(tmp_path):
     result = spectrace.run(write_desk(tmp_path, leaves="served > visits"))
-    reasons = {x.subject: x.reason for x in result.not_checked if not x.intended}
+    reasons = {x.subject: x.reason for x in result.not_checked if not x.is_excused}
     assert reasons == {"Goal": "not reached", "Leave": "never enabled"}
     spec = write_desk(tmp_path, **SLIPS["goal beyond the bound"])
     spec.with_suffix(".run.toml").write_text("[sizes]\nvisits = 4\n")
-    reasons = {x.subject: x.reason for x in spectrace.run(spec).not_checked if not x.intended}
+    reasons = {x.subject: x.reason for x in spectrace.run(spec).not_checked if not x.is_excused}
     assert reasons == {"Goal": "reached only outside the instance"}
     result = spectrace.run(write_desk(tmp_path, leaves="visits > 5", goal="true"), strict=True)
     assert result.exit == 0, str(result)
@@ -175,7 +175,7 @@ def test_a_flaw_beyond_a_bound_is_no_pass_and_no_verdict(tmp_path):
 def test_no_doubt_beyond_a_bound_is_dropped(flaw, tmp_path):
     result = spectrace.run(write_desk(tmp_path, **flaw))
     assert (result.provisional, result.verdict) == ("nothing_found", "unknown")
-    assert [x.subject for x in result.not_checked if not x.intended] == ["beyond visits"]
+    assert [x.subject for x in result.not_checked if not x.is_excused] == ["beyond visits"]
 
 
 @pytest.mark.slow(drafts=True)

@@ -118,7 +118,7 @@ def test_the_leader_is_at_its_site(spec):
 def test_a_leader_that_has_left_its_site_is_listed():
     network = f'{SITES}[places]\nfar = "leader"\n[[crashes]]\nnode = "far"\nduring = "1s.."'
     result = spectrace.run("raft", nodes=3, network=network, duration=3, **TIMED)
-    assert "places.far" in [entry.subject for entry in result.not_checked if not entry.intended]
+    assert "places.far" in [entry.subject for entry in result.not_checked if not entry.is_excused]
 
 
 @pytest.mark.slow

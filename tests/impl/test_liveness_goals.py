@@ -229,7 +229,7 @@ def test_validate_takes_not_checked(tmp_path: Path) -> None:
     record.write_text("".join(record.read_text().splitlines(keepends=True)[:2]))
     spec.write_text(spec.read_text() + "invariant Ahead: read <= written\n")
     result = spectrace.validate(spec, record, strict=True)  # the Reader never starts
-    titles = [entry.title for entry in result.not_checked if not entry.intended]
+    titles = [entry.title for entry in result.not_checked if not entry.is_excused]
     assert result.exit == 20 and "property Ahead" in titles
     assert spectrace.validate(spec, record, strict=True, not_checked=titles).exit == 0
 

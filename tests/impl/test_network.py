@@ -118,7 +118,7 @@ def test_what_has_no_effect_is_listed():
         SPEC.format("set"), network=network, faults="delay=1", explore=0, **metrics
     )
     subjects = {"--faults delay", "the place of client2", "links[1]", "--final x", "--time-to y"}
-    assert subjects <= {entry.subject for entry in result.not_checked if not entry.intended}
+    assert subjects <= {entry.subject for entry in result.not_checked if not entry.is_excused}
     assert result.outcome.final == result.outcome.time_to == {}
 
 

@@ -439,7 +439,7 @@ def test_an_event_in_a_spoilt_line_is_found_or_listed(head, log, events, subject
     Path("app.log").write_text(log + "\n", encoding="utf-8")
     found = spectrace.extract("rules.toml", "app.log")
     assert len(found.events) == events
-    assert [x.subject for x in found.not_checked if not x.intended] == subjects
+    assert [x.subject for x in found.not_checked if not x.is_excused] == subjects
 
 
 def test_a_history_whose_last_row_is_cut_off_is_not_rejected():
@@ -665,7 +665,7 @@ def test_a_last_line_that_may_be_cut_off(rules, log, events, entries):
     Path("app.log").write_text(log)
     found = spectrace.extract("rules.toml", "app.log")
     assert len(found.events) == events
-    assert [(x.subject, x.is_gap) for x in found.not_checked if not x.intended] == entries
+    assert [(x.subject, x.is_gap) for x in found.not_checked if not x.is_excused] == entries
     Path("out.ndjson").write_text(found.text)
     extracted = Log("out.ndjson")
     assert len(list(extracted)) == events + 1

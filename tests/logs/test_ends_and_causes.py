@@ -135,7 +135,7 @@ def test_open_fields_of_a_handler_are_listed(tmp_path):
     def list_open(arguments):
         binding = parse_binding(f'[[event]]\ndo = "Press; on Ring({arguments})"')
         found = spectrace.validate(tmp_path / "bell.spec", log, binding)
-        return [x.subject for x in found.not_checked if not x.intended]
+        return [x.subject for x in found.not_checked if not x.is_excused]
 
     assert list_open("d = door") == ["on Ring.times"]
     assert list_open("d = door, n = missing") == []

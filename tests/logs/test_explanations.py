@@ -62,7 +62,7 @@ def files(tmp_path, monkeypatch):
 
 
 def list_open(result):
-    return [entry.title for entry in result.not_checked if not entry.intended]
+    return [entry.title for entry in result.not_checked if not entry.is_excused]
 
 
 @pytest.mark.parametrize(

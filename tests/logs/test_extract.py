@@ -110,7 +110,7 @@ def test_a_header_excuses_only_its_own_omissions(
     (tmp_path / "log").write_text("".join(json.dumps(x) + "\n" for x in headers))
     log = Log(str(tmp_path / "log"))
     assert not any("no_losses" in line.data for line in log)
-    assert [(x.subject, x.gap) for x in log.list_not_extracted()] == [(subject, is_gap)]
+    assert [(x.subject, x.is_gap) for x in log.list_not_extracted()] == [(subject, is_gap)]
 
 
 def test_the_command(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -213,7 +213,7 @@ def test_a_loss_is_listed_and_reaches_the_header(
     extract: Any, rules: str, logs: list[str], listed: list[str]
 ) -> None:
     result = extract(rules, *(log + "\n" for log in logs))
-    lost = [entry for entry in result.not_checked if not entry.intended]
+    lost = [entry for entry in result.not_checked if not entry.is_excused]
     assert [entry.title for entry in lost] == listed
     header = json.loads(result.text.splitlines()[0])
     assert list(header.get("not_extracted", {})) == [entry.subject for entry in lost]

@@ -16,7 +16,7 @@ def extract(tmp_path):
         for name, text in logs.items():
             (tmp_path / name).write_text(text)
         found = spectrace.extract(tmp_path / "rules.toml", [tmp_path / name for name in logs])
-        listed = [x.subject for x in found.not_checked if not x.intended]
+        listed = [x.subject for x in found.not_checked if not x.is_excused]
         return [(x["ev"], x["at"]) for x in found.events], listed
 
     return run

@@ -47,7 +47,7 @@ COMPARISONS = {
     "a line that need not have it": (
         COMPARED + UP + FLIP,
         [{"ev": "up", "n": 1}, {"ev": "flip"}],
-        "intended",
+        "note",
     ),
     "a line that could have it": (
         COMPARED + UP + FLIP,
@@ -62,7 +62,7 @@ def test_a_comparison_that_was_not_made(case):
     binding, lines, weight = COMPARISONS[case]
     result = validate(SPEC, binding, lines)
     (entry,) = (x for x in result.not_checked if x.kind == "comparison")
-    assert ("intended" if entry.intended else "gap" if entry.is_gap else "remark") == weight
+    assert entry.weight == weight
     expected = ("inconclusive", 20) if weight == "gap" else ("accept", 0)
     assert (result.verdict, result.exit) == expected
     assert ("explained" in result.report().headline.plain) == (weight != "gap")

@@ -20,7 +20,7 @@ def test_lines_without_a_rule_are_listed_as_intended(tmp_path: Path) -> None:
     (tmp_path / "rules.toml").write_text(RULES)
     (tmp_path / "log").write_text("1 flush\n2 idle\n")
     [entry] = spectrace.extract(tmp_path / "rules.toml", [tmp_path / "log"]).not_checked
-    assert (entry.title, entry.intended) == ("event unmatched", True)
+    assert (entry.title, entry.is_excused) == ("event unmatched", True)
 
 
 def test_a_watcher_without_any_step_says_so() -> None:

@@ -128,7 +128,7 @@ def test_requests_that_match_no_line_need_a_declaration(validate):
     binding = 'ignore = ["has(id)"]\n' + BINDING.replace("e == 'get'", "e == 'Get'")
     entries = validate("get 1, ok 1 a", binding).not_checked
     assert any(
-        x.title.startswith("rule ") and "get" in x.subject and not x.intended for x in entries
+        x.title.startswith("rule ") and "get" in x.subject and not x.is_excused for x in entries
     )
 
 

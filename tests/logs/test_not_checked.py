@@ -60,7 +60,7 @@ def validate(lines, binding="", spec="Lamp.tla", **options):
 
 
 def listed(result):
-    return [f"{x.kind}:{x.subject}" for x in result.not_checked if not x.intended]
+    return [f"{x.kind}:{x.subject}" for x in result.not_checked if not x.is_excused]
 
 
 def test_a_full_log_has_no_entry():
@@ -266,7 +266,7 @@ def test_a_property_of_a_hidden_ghost_is_listed():
 
 
 def list_open(result):
-    return [entry.title for entry in result.not_checked if not entry.intended]
+    return [entry.title for entry in result.not_checked if not entry.is_excused]
 
 
 def test_a_log_without_a_checked_event_does_not_pass_strictly():
@@ -322,7 +322,7 @@ def test_no_number_of_keys_hides_an_unread_field(limit, listed, value, monkeypat
     Path("log").write_text(json.dumps(line) + "\n")
     Path("binding.toml").write_text(SPEC_RULES + 'not_checked = ["field g*"]')
     result = spectrace.validate("lamps.spec", "log", strict=True)
-    subjects = [x.subject for x in result.not_checked if x.kind == "field" and not x.intended]
+    subjects = [x.subject for x in result.not_checked if x.kind == "field" and not x.is_excused]
     assert [x.removesuffix(".n") for x in subjects] == [listed] and result.exit == 20
 
 

@@ -56,7 +56,7 @@ def validate(lines, binding="", spec="Desk.tla", **options):
 
 
 def list_open(result):
-    return [entry.title for entry in result.not_checked if not entry.intended]
+    return [entry.title for entry in result.not_checked if not entry.is_excused]
 
 
 def rest(node, **fields):

@@ -84,7 +84,7 @@ def test_a_solved_log_is_audited_and_accounted_for():
         result = validate(lines, explain=True)
     assert result.result.is_solved and result.audit.complete
     assert result.explanation.labels[0].startswith("Arrive(g0, 7)")
-    assert [x.subject for x in result.not_checked if not x.intended][:1] == ["Arrive.r"]
+    assert [x.subject for x in result.not_checked if not x.is_excused][:1] == ["Arrive.r"]
 
 
 @pytest.mark.parametrize("is_wrong", [False, True])
@@ -140,7 +140,7 @@ def test_a_timeout_before_its_retry_needs_no_declaration(name):
     lost = [lines[0], {"ev": "timeout", "g": "a", "r": 10, "was": 0}]
     for log, is_intended in ((lines, True), (lines[::-1], False), (lost, False)):
         entries = [x for x in validate(log, name).not_checked if "never taken" in x.reason]
-        assert [x.intended for x in entries] == [is_intended]
+        assert [x.is_excused for x in entries] == [is_intended]
 
 
 @pytest.mark.parametrize(

@@ -58,7 +58,7 @@ def validate(spec, lines, head=NAMED, guard="1 < 2", **plans):
 
 def list_gaps(result):
     assert result.provisional == "accept"
-    return {entry.subject: entry for entry in result.not_checked if not entry.intended}
+    return {entry.subject: entry for entry in result.not_checked if not entry.is_excused}
 
 
 @pytest.mark.parametrize("count", [5, 30, 600])

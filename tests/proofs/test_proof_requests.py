@@ -266,4 +266,4 @@ instance two: Client = 2, fault stop(Client) <= 1
 """
     result = spectrace.prove(text, unbounded=True, jobs=1)
     assert result.proof.unencoded == ("Served",) and "only `check` covers Served" in str(result)
-    assert all(x.intended for x in result.not_checked if x.subject == "Served")
+    assert all(x.is_excused for x in result.not_checked if x.subject == "Served")

@@ -142,7 +142,7 @@ def test_instance_is_as_expected(name: str, instance: str) -> None:
     if expect.verdict == "holds":  # so it passes with --strict
         bound = spectrace.bind(name, instance)
         entries = SpecReport(bound, reduced).not_checked
-        assert [entry for entry in entries if not entry.intended] == []
+        assert [entry for entry in entries if not entry.is_excused] == []
     counts = actual_counts(plain, reduced)
     assert {key: counts[key] for key in expect.counts} == {
         key: c.number for key, c in expect.counts.items()

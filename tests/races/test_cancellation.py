@@ -314,7 +314,7 @@ def test_a_cancellation_that_is_swallowed_around_wait_for_is_not_intended():
         await asyncio.sleep(0)
 
     result = race(list, wait, rest, cancel=[wait], invariant=lambda _: True)
-    assert [x.intended for x in result.not_checked if x.subject == "cancel:wait"] == [False]
+    assert [x.is_excused for x in result.not_checked if x.subject == "cancel:wait"] == [False]
 
 
 def test_trio_is_refused():

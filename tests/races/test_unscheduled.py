@@ -83,9 +83,9 @@ def list_entries(result):
 def test_strict_needs_the_lines_to_be_switched_or_declared(drive):
     assert drive(strict=True).exit == 0
     few = {"strict": True, "schedules": 3}  # none of them traces accesses
-    assert "lines" in [x.subject for x in drive(**few).not_checked if not x.intended]
+    assert "lines" in [x.subject for x in drive(**few).not_checked if not x.is_excused]
     assert "lines" not in [
-        x.subject for x in drive(**few, not_checked=["lines"]).not_checked if not x.intended
+        x.subject for x in drive(**few, not_checked=["lines"]).not_checked if not x.is_excused
     ]
     assert drive(strict=True, switch_in=[__name__], Add=add_atomically).exit == 0
 

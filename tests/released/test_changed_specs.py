@@ -158,7 +158,7 @@ def test_a_search_saved_with_the_released_text_resumes(name, tmp_path):
     assert first.verdict == "unknown"
     result = spectrace.check(name, "one_log", resume=folder)
     assert any("an earlier release's text" in warning for warning in result.warnings)
-    assert "--resume" in [entry.subject for entry in result.not_checked if not entry.intended]
+    assert "--resume" in [entry.subject for entry in result.not_checked if not entry.is_excused]
     fresh = spectrace.check(name, "one_log")
     assert (result.verdict, result.distinct_states, result.transitions) == (
         "holds",

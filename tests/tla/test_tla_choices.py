@@ -45,7 +45,7 @@ def test_tlc_warns_of_a_choice(tmp_path):
 @pytest.mark.slow
 def test_a_proof_lists_a_choice(tmp_path):
     result = spectrace.prove(write(tmp_path, r"IF n \in Gen(2) THEN 5 ELSE 1", r"n \in 0..3"))
-    assert "Gen" in [entry.subject for entry in result.not_checked if not entry.intended]
+    assert "Gen" in [entry.subject for entry in result.not_checked if not entry.is_excused]
 
 
 @pytest.mark.parametrize("engine", ["python", pytest.param("compiled", marks=pytest.mark.slow)])

@@ -67,7 +67,7 @@ def test_the_entry_names_the_line_that_tells_values_apart(part, engine, tmp_path
 def test_a_check_without_the_audit_says_that_it_assumes_the_symmetry(tmp_path):
     file = write_model(tmp_path, ring=BROKEN["ring"])
     result = spectrace.check(file, engine="python", audit=False)
-    assert [(x.title, x.intended) for x in list_entries(result)] == [("audit SYMMETRY", True)]
+    assert [(x.title, x.is_excused) for x in list_entries(result)] == [("audit SYMMETRY", True)]
 
 
 @pytest.mark.verdict

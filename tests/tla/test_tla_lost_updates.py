@@ -127,7 +127,7 @@ def test_a_slip_can_be_declared(write):
     path = write(with_step(next(iter(SLIPS))), config)
     (entry,) = list_lost(spectrace.check(path, engine="python"))
     run = spectrace.tlc(["-messagesAsErrors", "2144", path])
-    assert entry.intended and run.exit == 0 and "non-existing" not in str(run)
+    assert entry.is_excused and run.exit == 0 and "non-existing" not in str(run)
 
 
 @pytest.mark.slow
@@ -353,7 +353,7 @@ def test_what_init_chooses_excuses_no_other_variable(write):
 def test_a_misspelt_field_in_a_property_is_a_slip(write):
     body = with_step(SOUND[0]) + "\nSteps == [][owner' = [owner EXCEPT !.di = 1]]_n"
     (entry,) = list_lost(spectrace.check(write(body, STEPS + "PROPERTY Steps"), engine="python"))
-    assert not entry.intended
+    assert not entry.is_excused
 
 
 READ = 'J!ndJsonDeserialize("FILE")'

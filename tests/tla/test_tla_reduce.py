@@ -345,7 +345,7 @@ def test_random_models_agree_with_the_unreduced_search(chunk, tmp_path, monkeypa
             file.with_suffix(".cfg").write_text(CONFIG + "SYMMETRY Swaps")
             declared = spectrace.check(file, reduce=True, engine="python", **switches)
             is_doubted = any(
-                x.subject == "SYMMETRY" and not x.intended for x in declared.not_checked
+                x.subject == "SYMMETRY" and not x.is_excused for x in declared.not_checked
             )
             assert is_doubted or (declared.verdict == "holds") == (result.verdict == "holds")
 
@@ -544,7 +544,7 @@ def test_only_a_proved_symmetry_is_extended(tmp_path):
     file = write_model(tmp_path, UNPROVED, "SYMMETRY Swaps")
     result = spectrace.check(file, reduce=True, engine="python")
     (entry,) = (entry for entry in result.not_checked if entry.subject == "SYMMETRY")
-    assert "SetToSeq(Busy)" in entry.reason and not (entry.intended or result.exhaustive)
+    assert "SetToSeq(Busy)" in entry.reason and not (entry.is_excused or result.exhaustive)
     assert not result.reduced and "Flag: the SYMMETRY at" in str(result)
     assert list_sets(compare(file, symmetry=False)) == ["Flag"]
 

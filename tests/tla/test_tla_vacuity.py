@@ -55,7 +55,7 @@ def list_entries(result):
     is_unfair = any("no behaviour" in entry.reason for entry in result.not_checked)
     assert result.verdict.value == ("unknown" if is_unfair else "holds")
     entries = [each for each in result.not_checked if each.kind not in ("states", "deadlock")]
-    return [f"({each.subject})" if each.intended else each.subject for each in entries]
+    return [f"({each.subject})" if each.is_excused else each.subject for each in entries]
 
 
 @pytest.mark.slow
@@ -157,7 +157,7 @@ def test_branches(check, relation, engine):
 def test_a_misspelt_mode_is_no_switch(check, mode):
     body = DIAL + r'CONSTANT Mode Next == Turn \/ (Mode = "fast" /\ Jump(1))'
     (entry,) = check(body, f"{CONSTANTS} Mode = {mode} {STEPS}").not_checked
-    assert entry.intended == (mode == '"slow"')
+    assert entry.is_excused == (mode == '"slow"')
 
 
 def test_a_relation_without_primes(check):
@@ -178,7 +178,7 @@ def test_a_branch_that_records_a_violation(check, claim, is_intended):
     Next == x' = 1 - x /\ IF x > 1 THEN safe' = FALSE ELSE UNCHANGED safe
     Claim == {claim}"""
     (entry,) = check(body, STEPS + "INVARIANT Claim").not_checked
-    assert entry.intended == is_intended
+    assert entry.is_excused == is_intended
 
 
 CLAIMS = {
@@ -275,7 +275,7 @@ def test_no_fair_behaviour_under_a_view(check, engine):
     body = rf"{DIAL}Spec == Init /\ [][Turn]_vars /\ WF_vars(Turn) /\ SF_vars(Jump(1))"
     config = CONSTANTS + "SPECIFICATION Spec PROPERTY Claim VIEW vars"
     result = check(f"{body} Claim == <>(y = 1)", config, engine)
-    (entry,) = (each for each in result.not_checked if not each.intended)
+    (entry,) = (each for each in result.not_checked if not each.is_excused)
     assert "no behaviour under the view is fair" in entry.reason
 
 
@@ -297,7 +297,7 @@ def test_a_jump_in_a_single_process_is_at_its_own_line(check):
 def test_a_switch_hides_only_the_strings_under_it(check):
     claim = r'Claim == (Off => ToString(x) # "one") /\ ToString(x) # "two"'
     result = check(f"{DIAL}Next == Turn {claim}", CONSTANTS + STEPS + "INVARIANT Claim")
-    (entry,) = (each for each in result.not_checked if not each.intended)
+    (entry,) = (each for each in result.not_checked if not each.is_excused)
     assert 'the string "two"' in entry.reason
 
 
@@ -552,4 +552,4 @@ def test_a_negation_is_judged_for_each_element(safe, is_switched_off, tmp_path):
     module.write_text(module_text(f"{body}\nInit == x = 0\nNext == x' = 1 - x \\/ Fail"))
     module.with_suffix(".cfg").write_text(f"CONSTANT Safe = {safe} INIT Init NEXT Next")
     (entry,) = spectrace.check(module, engine="python").not_checked
-    assert entry.intended == is_switched_off
+    assert entry.is_excused == is_switched_off

@@ -119,4 +119,4 @@ def test_a_misspelt_event_is_listed_and_no_field_declares_it(tmp_path: Path) -> 
     case = Case(0, tmp_path)
     case.events += [{"event": "tunr", "by": 1}, {"event": "turn", "by": 1, "field": 1, "x": 1}]
     entries = case.watch(not_checked=["field"]).not_checked
-    assert [x.subject for x in entries if not x.intended] == ["tunr", "x"]
+    assert [x.subject for x in entries if not x.is_excused] == ["tunr", "x"]

@@ -70,7 +70,7 @@ def make_tracer(watcher: spectrace.Watcher) -> Any:
 
 
 def list_gaps(result: Any) -> list[tuple[str, str]]:
-    return [(x.kind, x.subject) for x in result.not_checked if not x.intended]
+    return [(x.kind, x.subject) for x in result.not_checked if not x.is_excused]
 
 
 def test_an_empty_block_fails_and_names_the_level(orders: spectrace.Model) -> None:

@@ -68,7 +68,7 @@ def test_a_query_that_cvc5_does_not_confirm_is_listed(prove, monkeypatch):
     config = "CONSTANT N = 2 CHECK_DEADLOCK FALSE"
     result = prove(COUNTER, config, cvc5=True, strict=True, audit=True)
     assert (result.verdict, result.exit, result.data()["cvc5"]["confirmed"]) == ("holds", 20, [])
-    assert [x.subject for x in result.not_checked if not x.intended] == ["cvc5"]
+    assert [x.subject for x in result.not_checked if not x.is_excused] == ["cvc5"]
 
 
 @slow
@@ -222,7 +222,7 @@ def test_tlc_starts_from_a_state_that_enables_a_late_action(prove, gauge):
 def test_an_action_that_tlc_may_never_take_is_listed(prove, gauge):
     module = gauge.replace("FULL", "90000")
     result = prove(module, "CHECK_DEADLOCK FALSE", write=True, audit=False, strict=True)
-    (entry,) = (entry for entry in result.not_checked if not entry.intended)
+    (entry,) = (entry for entry in result.not_checked if not entry.is_excused)
     assert (result.verdict, result.exit, entry.subject) == ("holds", 20, "Tip")
     assert "TLC" in entry.reason
 

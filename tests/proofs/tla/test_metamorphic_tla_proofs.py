@@ -146,7 +146,7 @@ def is_noticed(folder: Path, seed: int, audit: bool | float = False) -> bool:
     assert spectrace.check(path, engine="python").exit not in (0, 20), (seed, item)
     result = drawn.prove(path, audit)
     is_for_check = item in ("Ends", "After", "deadlock")  # no proof covers these, so they pass
-    named = {entry.subject for entry in result.not_checked if is_for_check or not entry.intended}
+    named = {entry.subject for entry in result.not_checked if is_for_check or not entry.is_excused}
     return result.verdict != "holds" or drawn.subjects.get(item, item) in named
 
 

@@ -381,7 +381,7 @@ def test_the_audit_finds_a_weakened_invariant_that_is_true(prove, monkeypatch):
 
 
 def list_entries(result) -> list[str]:
-    return [f"{entry.kind}:{entry.subject}" for entry in result.not_checked if not entry.intended]
+    return [f"{entry.kind}:{entry.subject}" for entry in result.not_checked if not entry.is_excused]
 
 
 @slow

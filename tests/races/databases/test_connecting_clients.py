@@ -46,7 +46,7 @@ async def rest(_):
 
 
 def list_failing(result):
-    return [entry.subject for entry in result.not_checked if not entry.intended]
+    return [entry.subject for entry in result.not_checked if not entry.is_excused]
 
 
 @pytest.mark.parametrize("has_lock", [False, True])

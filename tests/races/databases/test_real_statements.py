@@ -118,7 +118,7 @@ def race_statements(connect, url, library, statements, autocommit=True):
 
 
 def list_steps(result):
-    subjects = {x.subject for x in result.not_checked if not x.intended}
+    subjects = {x.subject for x in result.not_checked if not x.is_excused}
     listed = {x for x in subjects if x.startswith(("routine:", "statements"))}
     assert not (listed and result.exhaustive), result
     return listed - {"routine:hold"}
