@@ -31,6 +31,7 @@ from spectrace.core.spec.instantiate.discard import DiscardRule
 from spectrace.core.spec.instantiate.ends import Ends
 from spectrace.core.spec.instantiate.network import NetworkBuilder
 from spectrace.core.spec.instantiate.quorums import narrow_quorum_choice
+from spectrace.core.spec.instantiate.refining import lower_refinements
 from spectrace.core.spec.instantiate.sizes import (
     check_assumptions,
     find_declaration,
@@ -40,7 +41,6 @@ from spectrace.core.spec.instantiate.sizes import (
 from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.core.spec.typed.connections import ONE_END
 from spectrace.core.spec.typed.instance import (
-    BoundRefinement,
     Instance,
     MessageType,
     Transition,
@@ -174,7 +174,8 @@ def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] |
     if not model.processes:
         raise NotRunnable(f"{model.name} has no process to run")
     decl = _local_declaration(model, name)
-    model = replace(model, capacities=UNLIMITED_CAPACITIES).carried(decl)
+    model = replace(lower_refinements(model, decl.name), capacities=UNLIMITED_CAPACITIES)
+    model = model.carried(decl)
     binder = LocalBinder(model, sizes_of(model, decl, overrides or {}))
     check_assumptions(binder)
     return LocalInstanceBuilder(binder, decl, bool(overrides)).instance()
@@ -317,7 +318,10 @@ class LocalInstanceBuilder(InstanceBuilder):
         omitted = list_readers_of_ended(whole) if self._is_tcp else []
         properties = tuple(x for x in whole.properties if x.name not in omitted)
         temporal = tuple(x for x in whole.temporal if x.name not in omitted)
-        self.model = replace(whole, properties=properties, temporal=temporal)
+        refinements = tuple(x for x in whole.refinements if x.name not in omitted)
+        self.model = replace(
+            whole, properties=properties, temporal=temporal, refinements=refinements
+        )
         instance = replace(super().instance(), model=whole)
         if isinstance(self.binder, LocalBinder) and self.binder.reads_in_flight:
             counter = hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")
@@ -354,9 +358,6 @@ class LocalInstanceBuilder(InstanceBuilder):
     def discards(self) -> list[DiscardRule]:
         # a node discards a message when it arrives: `discard` is the first `require` of the handler
         return []
-
-    def refinements(self, fair: bool) -> Iterator[BoundRefinement]:
-        return iter(())  # only an exploration checks them
 
     def more_actions(self) -> list[Transition]:
         processes = self.model.processes

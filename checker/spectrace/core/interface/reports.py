@@ -36,6 +36,7 @@ if TYPE_CHECKING:
         NO_DEADLOCK,
         list_omitted_properties,
         list_unbroken,
+        list_unevaluated,
         list_unwritten,
     )
     from spectrace.core.report.document import (

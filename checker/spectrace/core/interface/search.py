@@ -57,6 +57,7 @@ if TYPE_CHECKING:
         ignore_forgeries,
         start_in,
         widen,
+        with_lowered_refinements,
         with_unlimited_capacities,
     )
 else:

@@ -35,7 +35,9 @@ if TYPE_CHECKING:
     from spectrace.core.spec.instantiate.binder import Binder
     from spectrace.core.spec.instantiate.faults import FAULT_VARIABLES
     from spectrace.core.spec.instantiate.guards import guard_in_model
+    from spectrace.core.spec.instantiate.hiding import without_properties
     from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
+    from spectrace.core.spec.instantiate.refining import lower_refinements
     from spectrace.core.spec.instantiate.restart import restart_of
     from spectrace.core.spec.instantiate.sizes import find_declaration, sizes_of, used_sizes
     from spectrace.core.spec.instantiate.switches import find_disabled_actions
@@ -115,6 +117,7 @@ if TYPE_CHECKING:
         Fairness,
         FaultDecl,
         InstanceDecl,
+        LoweredRefinement,
         MessageDecl,
         Model,
         NetworkKind,
@@ -122,6 +125,7 @@ if TYPE_CHECKING:
         Property,
         Quorum,
         Receive,
+        RefinementDecl,
         Temporal,
         VarDecl,
     )

@@ -126,6 +126,8 @@ class Property(NamedTuple):
     holds: Callable[[State | None, State, int], bool]
     """Takes the state before, if any, the state, and its level."""
     origin: Any = None
+    is_refinement: bool = False
+    """Is it an invariant or a step property that stands for one?"""
 
     def is_required(self, is_initial: bool) -> bool:
         """Returns whether the property must hold in an initial state, or else after a step."""

@@ -164,7 +164,8 @@ def list_omitted_properties(
     if is_run:
         listed = {*safety, *behavioural, *reachable}
         places = {name: span for name, span in places.items() if name in listed}
-    entries = []
+    entries = list(list_unevaluated(instance, checked or ()))
+    entries += _leave_abstract_fairness(instance)
     for name, span in places.items():
         place = model.source.locate(span)
         entry = partial(
@@ -175,6 +176,8 @@ def list_omitted_properties(
             weight=Weight.GAP,
             cause=Cause.NOT_EVALUATED,
         )
+        if name in instance.unevaluated:
+            continue
         if gaps and name in gaps:
             entries.append(entry(*gaps[name]))
         elif name in (own if checked is None else checked) or name in elsewhere:
@@ -210,6 +213,29 @@ def list_omitted_properties(
         return entries
     entries = demand_check(entries)
     return entries if is_run or not all(x.is_excused for x in entries) else [*entries, NO_PROPERTY]
+
+
+def list_unevaluated(instance: Instance, skipped: Collection[str] = ()) -> Iterator[NotChecked]:
+    """Yields an entry for each refinement that a command cannot evaluate on its steps."""
+    for prop in instance.model.list_lowered():
+        if prop.name in instance.unevaluated and prop.name not in skipped:
+            reason, remedy = instance.unevaluated[prop.name], USE_CHECK
+            weight, cause = Weight.GAP, Cause.LIMIT
+            if prop.is_optional:
+                reason, remedy = ASKED_ELSEWHERE, "choose one of them with -i"
+                weight, cause = Weight.INTENDED, Cause.OTHER_INSTANCE
+            place = instance.model.place(prop)
+            yield NotChecked(Unchecked.PROPERTY, prop.name, reason, remedy, weight, cause, place)
+
+
+def _leave_abstract_fairness(instance: Instance) -> Iterator[NotChecked]:
+    """Steps show only the safety part of a refinement."""
+    lowered = {x.name for x in instance.properties}
+    for r in instance.model.refinements:
+        if r.name in lowered and any(action.fair for action in r.spec.actions):
+            yield leave_to_check(
+                Unchecked.PROPERTY, f"fairness of {r.name}", instance.model.place(r)
+            )
 
 
 def drop_named_states(entries: list[NotChecked]) -> list[NotChecked]:

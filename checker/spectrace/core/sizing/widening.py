@@ -266,6 +266,8 @@ def _has_open_sizes(instance: Instance) -> bool:
     """Does a variable, a record or an abstract spec leave out a size?"""
     if capacities_of(instance) or any(map(has_capacities, instance.records.values())):
         return True
+    if instance.model.list_lowered():
+        return True  # its abstract instance is not kept
     return any(_has_open_sizes(r.abstract) for r in instance.refinements)
 
 
@@ -310,6 +312,22 @@ def rebind(instance: Instance, capacities: Capacities) -> Instance:
     for part in ("expect", "scenarios", "unhidden"):
         kept[part] = getattr(instance, part)
     return replace(rebound, **kept)
+
+
+def with_lowered_refinements(instance: Instance, max_rounds: float, skips_cuts: bool) -> Instance:
+    """Returns the instance with its refinements as step properties (instantiate/refining.py)."""
+    if not instance.model.refinements:
+        return instance
+    from spectrace.core.spec.instantiate.refining import lower_refinements
+
+    model, whole = (
+        x and lower_refinements(x, instance.name, max_rounds, skips_cuts)
+        for x in (instance.model, instance.unhidden)
+    )
+    assert model
+    properties = instance.properties + model.properties[len(instance.model.properties) :]
+    pending = replace(instance, model=model, unhidden=whole, properties=properties)
+    return rebind(pending, model.capacities)
 
 
 def ignore_forgeries(instance: Instance) -> Instance:

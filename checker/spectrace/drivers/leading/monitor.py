@@ -306,8 +306,8 @@ class Monitor:
     def _explain_gap(self, prop: Property) -> str | None:
         if prop.name in self._skip:
             return "in `skip`"
-        if prop.kind in ("lemma", "refinement"):
-            return f"a {prop.kind} is about the steps of the spec"
+        if prop.kind == "lemma":
+            return "a lemma is about the steps of the spec"
         if prop.name in self._reached:
             return None
         if prop.name in self._doubted:

@@ -82,7 +82,8 @@ class SimulationRunner(Runner):
     def _add_counts(self) -> None:
         super()._add_counts()
         result = self.result
-        names = dict.fromkeys(prop.name for prop in self.graph.spec.machine.properties)
+        machine = self.graph.spec.machine
+        names = dict.fromkeys(prop.name for prop in (*machine.properties, *machine.refinements))
         result.properties = [name for name in names if name in self.player.monitor.tested]
         if (requests := self.graph.methods.requests) and requests.service.has_checked_history:
             result.properties.append(LINEARIZABLE)

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from math import inf
 from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.loading import LoadOptions, bind_within, find_tla_options
 from spectrace.core.interface.runtime import Limits
+from spectrace.core.interface.search import with_lowered_refinements
 from spectrace.core.interface.spec import DomainTooLarge, EvaluationError, Instance, NotLocal
 from spectrace.drivers.models.machine import DrivenModel
 from spectrace.drivers.models.observed import ObservedModel
@@ -39,7 +41,8 @@ def open_driven(
 
 def open_observed(spec: DrivenModel) -> ObservedModel:
     if isinstance(spec, DrivenSpec):
-        return ObservedSpec(spec, spec.instance)
+        # The monitor limits the work of a property itself, and the code need not keep to a bound.
+        return ObservedSpec(spec, with_lowered_refinements(spec.instance, inf, skips_cuts=False))
     from spectrace.drivers.models.observed_tla import ObservedTla  # slow to import
 
     return ObservedTla(spec)

@@ -132,7 +132,7 @@ class SpecFootprints(Footprints):
         ]
         # the variables that properties read
         self.observed = variables_in(rules.instance, (p.expr for p in properties))
-        self.observes_steps = any(p.kind == "step" for p in properties)
+        self.observes_steps = any(p.sees_stuttering for p in properties)
         self.of_kept_messages: dict[Any, set[Access]] = defaultdict(set)  # by node
         # A node that has kept a message may run its handlers during any event.
         for node, receiver, name in (x for x in refusals if isinstance(x, RefusedMessage)):

@@ -51,6 +51,7 @@ from spectrace.core.interface.spec import (
     Explainer,
     FaultDecl,
     Instance,
+    LoweredRefinement,
     NetworkKind,
     Rec,
     State,
@@ -248,7 +249,13 @@ class SpecReasons(Reasons):
     def _explain_property(self, n: RejectionNote) -> str:
         """Returns a further line with the false parts of a property, and their values."""
         with _if_quick():
-            reason = self.explainer.condition(*next(self._list_conditions(n)))
+            violation, before = n.what
+            prop = next(x for x in self.instance.properties if x.name == violation.property.name)
+            if isinstance(prop, LoweredRefinement):
+                before = before if violation.property.kind == "step" else None
+                reason = self.explainer.refinement(prop, before, n.state or {})
+            else:
+                reason = self.explainer.condition(*next(self._list_conditions(n)))
             claims = ", and ".join(leaf.claim for leaf in reason.leaves())
             return f"\n  {claims}, as {_format_values(reason)}".removesuffix(", as ")
         return ""
@@ -260,7 +267,8 @@ class SpecReasons(Reasons):
             yield n.what.comparison.expr.origin, self._read_names(), world
         elif n.kind == "property":
             violation, before = n.what
-            prop = next(x for x in self.instance.properties if x.name == violation.property.name)
+            named = (x for x in self.instance.properties if x.name == violation.property.name)
+            prop = next(x for x in named if x.kind == violation.property.kind)
             if prop.kind == "step":
                 world = EvaluationScope(self.instance, before or world.state, world.state)
             # The search has found a false case, which spares trying all.

@@ -134,7 +134,8 @@ def _find_enumerated(instance: Instance, options: WatchOptions) -> set[str]:
     listed: list[Any] = [x for x in model.actions if ir.base_name(x.name) in silent]
     listed += [s.type for x in model.actions for s in statements(x.body) if type(s) is ir.Choose]
     listed += [x for x in model.vars.values() if x.choice]
-    checked = [x for x in model.properties if x.name not in options.skip]
+    left_out = {*options.skip, *(x.name for x in model.refinements)}  # these may be too costly
+    checked = [x for x in model.properties if x.name not in left_out]
     whole = *model.actions, *checked, *model.vars.values(), *model.defs.values()
     listed += _list_range_ends(whole, dict(model.defs), False)
     return used_sizes(tuple(listed), dict(model.defs))

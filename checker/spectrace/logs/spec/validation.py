@@ -49,6 +49,7 @@ from spectrace.core.interface.spec import (
     assigned_variables,
     elem,
     ir,
+    lower_refinements,
     types,
     with_free_parameters,
 )
@@ -121,6 +122,7 @@ class SpecValidation(Validation):
         if binding.definitions or any(rule.where for rule in rules):
             key = "definitions" if binding.definitions else "where"
             raise binding.error(f"`{key}` is only for TLA+", key)
+        model = lower_refinements(model, instance or binding.instance, skips_cuts=False)
         self.instance = instance_for(
             model, binding, logs, self.reader, instance, self.has_variables_of_check
         )
@@ -133,7 +135,7 @@ class SpecValidation(Validation):
         self._other_instance += list_shrunk_sorts(model, self.instance, binding, self.chosen)
         self.sizes = self.instance.sizes, self.instance.names
         self.phrases = Phrases(self.instance.model)  # slow to create, so all searches share it
-        self._check_skipped([p.name for p in self.instance.properties])
+        self._check_skipped([p.name for p in self.instance.model.properties])
 
     def run(self, follow: bool = False) -> LogResult:
         """Validates the logs, and then the history of their requests.
@@ -493,7 +495,7 @@ class SpecValidation(Validation):
     def list_held(self) -> list[str]:
         """Returns the names of the properties that are checked after each step."""
         safety = [p.name for p in self.instance.properties if p.kind != "reachable"]
-        return [name for name in safety if name not in self.binding.skip]
+        return [name for name in dict.fromkeys(safety) if name not in self.binding.skip]
 
     def list_omissions(self, search: SpecSearch) -> Iterator[NotChecked]:
         instance = self.instance

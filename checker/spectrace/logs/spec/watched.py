@@ -36,6 +36,7 @@ from spectrace.core.interface.machine import (
     is_bool,
     name_of,
 )
+from spectrace.core.interface.reports import NotChecked, list_unevaluated
 from spectrace.core.interface.spec import (
     TRUE,
     Display,
@@ -48,6 +49,7 @@ from spectrace.core.interface.spec import (
     Value,
     find_declaration,
     ir,
+    lower_refinements,
     types,
     used_sizes,
     with_free_parameters,
@@ -89,10 +91,9 @@ def size_for_watching(
     """Chooses the instance of a watcher. With `per`, it sets the size of that sort in `sizes` to 1.
 
     The capacities and bounds that keep a search finite are removed, since running code need not
-    keep to them. So are temporal properties and refinements. Faults stay only if the instance is
-    named.
+    keep to them. So are temporal properties. Faults stay only if the instance is named.
     """
-    settings.check_skip(model.name, [prop.name for prop in model.properties])
+    settings.check_skip(model.name, [x.name for x in (*model.properties, *model.refinements)])
     declared = find_declaration(model, validate_instance_name(model, name))
     model = model.carried(declared)  # with the kind of network that this instance declares
     model.require_network(CompiledMachine.networks, "a watcher")
@@ -103,8 +104,12 @@ def size_for_watching(
         independence.check_independence(model, sort, settings.skip, faults)
         independence.check_sizes(model, sort, declared, sizes)
         model = independence.without_assumed_size(model, sort)
+        model = independence.lower_refinements_per_key(model, sort, name)
         sizes[sort] = 1
-    model = replace(without_capacity(model), temporal=(), refinements=())
+    model = lower_refinements(model, name, skips_cuts=False)
+    lowered = {prop.name for prop in model.properties}
+    refinements = tuple(x for x in model.refinements if x.name in lowered)
+    model = replace(without_capacity(model), temporal=(), refinements=refinements)
     model = replace(model, instances={declared.name: declared})
     return lift_bounds(model, declared.name, sizes, settings)
 
@@ -127,6 +132,7 @@ class WatchedSpec(WatchedModel):
     def __init__(self, sizing: Sizing, options: WatchOptions) -> None:
         self._sizing = sizing
         self._options = options
+        self.omitted: list[NotChecked] = []
         self.can_grow = bool(sizing.bounds)
         self.lifted = sizing.lifted
         self.instance = instance = sizing.bind()
@@ -195,6 +201,9 @@ class WatchedSpec(WatchedModel):
         sizing = self._sizing._replace(bounds={**self._sizing.bounds, **bounds})
         resized = WatchedSpec(sizing, self._options)
         resized._first = self._first
+        resized.omitted = self.omitted  # the one list that reports read
+        known = {x.subject for x in self.omitted}
+        self.omitted += [x for x in list_unevaluated(resized.instance) if x.subject not in known]
         return resized
 
     def is_member(self, value: Value, t: types.Type) -> bool:

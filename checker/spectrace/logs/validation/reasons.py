@@ -211,7 +211,8 @@ class Reasons(ABC):
         if error:
             return f"{who}{p.name}{case}: {error.describe()}"
         when = "initially" if before is None else "after it"
-        return f"{who}the {p.kind} {p.name} ({p.place}) is false {when}{case}"
+        kind = "refinement" if p.is_refinement else p.kind
+        return f"{who}the {kind} {p.name} ({p.place}) is false {when}{case}"
 
     def name_steps(self, e: LogEvent, kind: EventRule) -> str:
         """The title of a rule with the values of a line: `Lead(e = 2)` for `Lead(e = epoch)`."""

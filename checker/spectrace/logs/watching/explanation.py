@@ -126,4 +126,5 @@ class Explanation:
                 yield f"{prop.name}: {violation.error.describe()}"
             else:
                 kind = "step property" if prop.kind == "step" else prop.kind
+                kind = "refinement" if prop.is_refinement else kind
                 yield f"it violates the {kind} {prop.name} ({prop.place})"

@@ -171,9 +171,12 @@ def add_failing_step(instance: Instance, trace: Trace) -> Trace:
 
 def still_fails(instance: Instance, trace: Trace, name: str) -> bool:
     """Does a trace with added steps violate this property, or else end in an error or a hang?"""
-    if prop := next((x for x in instance.properties if x.name == name), None):
-        views = pairwise(trace.states) if prop.kind == "step" else zip(trace.states)
-        return any(evaluate_property(instance, prop, *states) is not True for states in views)
+    if named := [x for x in instance.properties if x.name == name]:  # a refinement may have two
+        return any(
+            evaluate_property(instance, prop, *states) is not True
+            for prop in named
+            for states in (pairwise(trace.states) if prop.kind == "step" else zip(trace.states))
+        )
     has_error = add_failing_step(instance, trace) is not trace
     return has_error or judge_end(instance, trace, name) is not None
 

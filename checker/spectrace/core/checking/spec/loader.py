@@ -32,6 +32,8 @@ if TYPE_CHECKING:
     from spectrace.core.models.outcomes import ScenarioOutcome
     from spectrace.core.models.presenter import Presenter
 
+MAX_ROUNDS = 1_000_000  # of the loops of a refinement in one step of a walk
+
 
 class SpecLoader(ModelLoader):
     def __init__(
@@ -85,7 +87,9 @@ class SpecLoader(ModelLoader):
         return model
 
     def load_for_walks(self, options: WalkOptions) -> SpecModel:
-        return SpecModel(self._bind())
+        from spectrace.core.sizing.widening import with_lowered_refinements
+
+        return SpecModel(with_lowered_refinements(self._bind(), MAX_ROUNDS, skips_cuts=True))
 
     def adopt_instance(self, meta: Mapping[str, Any]) -> None:
         import msgspec  # slow to import

@@ -16,6 +16,7 @@ from functools import partial
 
 from spectrace.core.base.deadline import enforce_limits, memory_limit
 from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.checking.options import shorten_limits
 from spectrace.core.checking.reference_walks import RandomWalks, WalkFailure, remove_cycles
 from spectrace.core.checking.simulation_result import Walks
@@ -28,7 +29,9 @@ from spectrace.core.models.spec.machine import SpecMachine
 from spectrace.core.report.names import TraceNamer
 from spectrace.core.sizing.exploring import reporting_unsupported
 from spectrace.core.sizing.widening import explore_with_widening, has_overflowed
+from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import LoweredRefinement
 
 Walked = tuple[SpecConclusion, Sequence[Trace]]
 Attempt = Callable[[Instance, WalkOptions, float | None], tuple[Instance, Result, Sequence[Trace]]]
@@ -90,7 +93,20 @@ def _note_idle_states(walked: Walked, options: WalkOptions, end: float | None) -
 
 def _conclude(instance: Instance, result: Result, traces: Sequence[Trace]) -> Walked:
     namer = TraceNamer(instance)
+    if result.property in (x.name for x in instance.model.refinements) and result.trace:
+        instance = _restore_refinements(instance)
     return SpecConclusion(result, instance), Walks(len(traces), lambda n: namer.trace(traces[n]))
+
+
+def _restore_refinements(instance: Instance) -> Instance:
+    """A violation is explained with the abstract instance, which walks do without."""
+    model = instance.model
+    properties = tuple(x for x in model.properties if not isinstance(x, LoweredRefinement))
+    instances = {name: replace(x, view=()) for name, x in model.instances.items()}
+    model = replace(model, properties=properties, instances=instances)
+    bound = bind(model, instance.name, instance.sizes)
+    kept = tuple(x for x in instance.properties if not isinstance(x, LoweredRefinement))
+    return replace(instance, model=model, properties=kept, refinements=bound.refinements)
 
 
 def _attempt_natively(

@@ -214,7 +214,8 @@ class SpecMachine(StateMachine):
                 return before is None or bool(self.evaluate(prop.expr, before, state))
             return bool(self.evaluate(prop.expr, state))
 
-        return Property(prop.kind, prop.name, self.instance.model.place(prop), holds, prop)
+        place, is_lowered = self.instance.model.place(prop), type(prop) is model.LoweredRefinement
+        return Property(prop.kind, prop.name, place, holds, prop, is_lowered)
 
     def _make_refinement(self, claim: BoundRefinement) -> Property:
         def map_state(state: State) -> State:

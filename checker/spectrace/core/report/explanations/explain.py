@@ -39,11 +39,13 @@ from spectrace.core.spec.semantics.interpreter import (
     Env,
     EvaluationError,
     EvaluationScope,
+    State,
     evaluate,
     is_huge_type,
 )
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import LoweredRefinement
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE
 from spectrace.core.spec.typed.traversal import free_names, parts, reads
 from spectrace.core.spec.typed.values import Value
@@ -107,6 +109,11 @@ class Explainer:
         if prop is None or prop.kind == "reachable":
             return None
         states = trace.states
+        if isinstance(prop, LoweredRefinement):
+            before = states[-2] if len(states) > 1 else None
+            return replace(
+                self._reason(name, False, prop), parts=[self.refinement(prop, before, states[-1])]
+            )
         if prop.kind == "step":
             world = EvaluationScope(self.instance, states[-2], states[-1])
         else:
@@ -114,6 +121,19 @@ class Explainer:
         reason = self._reason(name, False, prop)
         self._add_parts(reason, prop.expr, False, EvaluationContext({}, world))
         return reason
+
+    def refinement(self, prop: LoweredRefinement, before: State | None, after: State) -> Reason:
+        """Shows the abstract step or initial state that a refinement does not allow."""
+        values = []
+        for name, e in prop.mapping:
+            new = evaluate(e, {}, EvaluationScope(self.instance, after))
+            old = new if before is None else evaluate(e, {}, EvaluationScope(self.instance, before))
+            if before is None or old == new:
+                values.append((name, self.display.value(new, e.type)))
+            for change in self.display.compare(name, old, new, e.type):
+                values.append((change.path, f"{change.old} → {change.new}"))
+        what = "an initial state" if before is None else "a step"
+        return Reason(f"{prop.name} has such {what}", False, values=tuple(values))
 
     def condition(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Reason:
         """Why a condition is false, in a form whose leaves can be listed side by side.

@@ -64,6 +64,7 @@ from spectrace.core.spec.typed.instance import (
 from spectrace.core.spec.typed.model import (
     Expect,
     InstanceDecl,
+    LoweredRefinement,
     Model,
     NetworkKind,
     RefinementDecl,
@@ -190,6 +191,8 @@ class InstanceBuilder:
                 self.variables[name] = self._initial(var, model.vars[name])
         actions = [*(self.actions.action(a) for a in model.actions), *self.more_actions()]
         fair = any(a.fair and not a.is_implicit for a in actions)
+        lowered = {p.name: p for p in model.list_lowered()}
+        plain = (p for p in model.properties if p.name not in lowered)
         instance = Instance(
             model=model,
             name=self.decl.name,
@@ -199,13 +202,17 @@ class InstanceBuilder:
             messages=binder.messages,
             vars=self.variables,
             actions=forgeries.split(add_discards(actions, self.discards())),
-            properties=tuple(replace(p, expr=binder.expr(p.expr, {})) for p in model.properties),
+            properties=tuple(replace(p, expr=binder.expr(p.expr, {})) for p in plain),
             terminal=binder.expr(model.terminal, {}) if model.terminal else FALSE,
             bound=binder.expr(self.decl.bound, {}) if self.decl.bound else None,
             expect=self._expect(),
             records=self._records(),
             temporal=tuple(self._temporal(t) for t in model.temporal if self._is_checked(t.name)),
-            refinements=tuple(self.refinements(fair)),
+            refinements=tuple(
+                self._refinement(r, fair)
+                for r in model.refinements
+                if self._is_checked(r.name) and r.name not in lowered
+            ),
             scenarios=self._scenarios(),
             view=tuple(binder.expr(e, {}) for e in self.decl.view),
         )
@@ -217,6 +224,8 @@ class InstanceBuilder:
         instance = cut_at_capacities(add_cuts(instance, binder, self.decl))
         if self.recycler:
             instance = self.recycler.extend(instance)
+        for r in (x for x in model.refinements if x.name in lowered):
+            instance = self._add_lowered(instance, lowered[r.name], r)
         depths = {depth.name: int(depth) for depth in binder.unfolding.depths.values()}
         return replace(instance, depths=depths)
 
@@ -250,27 +259,34 @@ class InstanceBuilder:
         """Returns the rules by which useless messages are removed from the network."""
         return self.actions.discards()
 
-    def refinements(self, fair: bool) -> Iterator[BoundRefinement]:
-        """The refinements to check.
+    def _refinement(self, r: RefinementDecl, fair: bool) -> BoundRefinement:
+        """`fair`: this instance has a fair action; if not, the abstract fairness is dropped."""
+        abstract = self._abstract(r)
+        drops_fairness = not fair and any(a.fair for a in abstract.actions)
+        if drops_fairness:
+            abstract = replace(
+                abstract, actions=tuple(replace(a, fair=()) for a in abstract.actions)
+            )
+        # For each abstract variable, the mapping has its value in terms of this spec's state.
+        mapping = {}
+        for name, e in r.mapping.items():
+            value = self.binder.expr(e, {})
+            mapping[name] = fit(value, abstract.vars[name].type, f"`{name}` of {r.name}", e.span)
+        return BoundRefinement(r.name, abstract, mapping, drops_fairness, span=r.span)
 
-        `fair`: this instance has a fair action; if not, the abstract spec's fairness is dropped.
-        """
-        for r in self.model.refinements:
-            if self._is_checked(r.name):
-                abstract = self._abstract(r)
-                drops_fairness = not fair and any(a.fair for a in abstract.actions)
-                if drops_fairness:
-                    abstract = replace(
-                        abstract, actions=tuple(replace(a, fair=()) for a in abstract.actions)
-                    )
-                # For each abstract variable, the mapping has its value in terms of this spec's
-                # state.
-                mapping = {}
-                for name, e in r.mapping.items():
-                    value = self.binder.expr(e, {})
-                    target = f"`{name}` of {r.name}"
-                    mapping[name] = fit(value, abstract.vars[name].type, target, e.span)
-                yield BoundRefinement(r.name, abstract, mapping, drops_fairness, span=r.span)
+    def _add_lowered(
+        self, instance: Instance, prop: LoweredRefinement, r: RefinementDecl
+    ) -> Instance:
+        from spectrace.core.spec.instantiate.refining import bind_lowered  # `check` needs none
+
+        reason = prop.obstacle or "it ranges over too many values to evaluate it on each step"
+        try:
+            added = [] if prop.obstacle else bind_lowered(instance, prop, self._refinement(r, True))
+            if added := tuple(added):
+                return replace(instance, properties=(*instance.properties, *added))
+        except (BindError, TypeMismatch) as error:  # the sizes of a log or a cluster may be huge
+            reason = f"it cannot be evaluated on steps: {getattr(error, 'text', error)}"
+        return replace(instance, unevaluated=instance.unevaluated | {r.name: reason})
 
     def _abstract(self, r: RefinementDecl) -> Instance:
         """The abstract spec, bound with the sorts and parameters that the refinement gives it."""

@@ -285,15 +285,7 @@ class GuardBuilder(EnablingTranslator):
         return ir.Read(self.binder.vars[var], var)
 
     def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
-        if not path:
-            return fit(value, old.type)
-        at = path[0]
-        rest = path[1:]
-        if isinstance(at, str):
-            new = self.put(build("field", (old,), at), rest, value)
-            return fit(build("with_field", (old, new), at), old.type)
-        new = self.put(build("index", (old, at)), rest, value)
-        return fit(build("with_index", (old, at, new)), old.type)
+        return put_at(old, path, value)
 
     def now(self, e: ir.Expr, state: State) -> ir.Expr:
         def substitute(part: ir.Expr) -> ir.Expr:
@@ -324,6 +316,19 @@ class GuardBuilder(EnablingTranslator):
                     f"{what} in it changes what this condition reads"
                 )
                 raise BindError(message, x.span, "move the condition before that statement")
+
+
+def put_at(old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
+    """`old` with the part at `path` replaced by `value`, in an instance."""
+    if not path:
+        return fit(value, old.type)
+    at = path[0]
+    rest = path[1:]
+    if isinstance(at, str):
+        new = put_at(build("field", (old,), at), rest, value)
+        return fit(build("with_field", (old, new), at), old.type)
+    new = put_at(build("index", (old, at)), rest, value)
+    return fit(build("with_index", (old, at, new)), old.type)
 
 
 def _decides_conditions(loop: ir.Loop, rest: tuple[ir.Stmt, ...]) -> bool:

@@ -14,7 +14,7 @@ from __future__ import annotations
 from spectrace.core.spec.semantics.interpreter import EvaluationError, evaluate
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import elem, elem_type
-from spectrace.core.spec.typed.subtyping import max_elements
+from spectrace.core.spec.typed.subtyping import card_of, max_elements
 from spectrace.core.spec.typed.traversal import BINDERS, free_names, parts
 
 FOLD_LIMIT = 1 << 16  # the most steps that constant folding spends on one expression
@@ -101,3 +101,24 @@ def count_listed(e: ir.Expr) -> int:
         case ir.Mapping(type=types.MapOf(key)):
             own = types.card(key)
     return max([own, *map(count_listed, parts(e))])
+
+
+def count_rounds(e: ir.Expr) -> int:
+    """Counts the rounds of the loops in an evaluation. One over a part of the state counts once."""
+    match e:
+        case ir.Apply(op="member", args=(element, ir.Apply(op="all" | "range" | "span"))):
+            return count_rounds(element)
+        case ir.Apply(op="all"):
+            return card_of(e.attr)
+        case ir.Apply(op="range" | "span", args=(ir.Const(value=low), ir.Const(value=end))):
+            return max(0, end - low)
+        case ir.Apply(op="subsets", args=(whole,)):
+            return 1 << min(64, max_elements(whole.type))
+        case ir.Mapping(type=types.MapOf(key)) if e.name in free_names(e.body):
+            return card_of(key) * (1 + count_rounds(e.body))
+        case ir.Quant() | ir.Fold() | ir.SetOf() | ir.Reduce():
+            inner = sum(count_rounds(x) for x in parts(e) if x is not e.domain)
+            own = len(e.domain.value) if isinstance(e.domain, ir.Const) else count_rounds(e.domain)
+            is_listed = isinstance(e.domain, ir.Const | ir.Apply | ir.Fit) and own > 0
+            return own + (own if is_listed else 1) * inner
+    return sum(map(count_rounds, parts(e)))

@@ -270,6 +270,8 @@ class Instance:
     """For walks that count their work: the drawn choices of an action to try in a state."""
     guarantees: tuple[ir.Expr, ...] = ()
     """Invariants of the hidden variables, which hold by construction."""
+    unevaluated: dict[str, str] = field(default_factory=dict)
+    """The lowered refinements that are not among the properties, each with the reason."""
 
     def __repr__(self) -> str:
         sizes = ", ".join(f"{n} = {v}" for n, v in self.sizes.items())

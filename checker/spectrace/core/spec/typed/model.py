@@ -221,6 +221,25 @@ class Property(Node):
     may_skip_cuts: bool = False
     """Can a step overflow and be cut, so that it is skipped? See instantiate/cuts.py."""
 
+    @property
+    def sees_stuttering(self) -> bool:
+        """May a step violate it that changes nothing which it reads?"""
+        return self.kind == "step" and not isinstance(self, LoweredRefinement)
+
+
+@dataclass(frozen=True)
+class LoweredRefinement(Property):
+    """A step property or an invariant that stands for a refinement (instantiate/refining.py)."""
+
+    max_rounds: float = 0
+    skips_cuts: bool = False
+    is_optional: bool = False
+    """Does the spec ask for it only in instances that the user has not chosen?"""
+    obstacle: str = ""
+    """Why the command cannot evaluate it, whatever the sizes."""
+    mapping: tuple[tuple[str, Expr], ...] = ()
+    """In an instance, the value of each abstract variable."""
+
 
 @dataclass(frozen=True)
 class Temporal(Node):
@@ -558,7 +577,7 @@ class Model:
         closes = (s for kind, s in self._list_statements() if kind == server)
         numbers = (s.number for s in closes if isinstance(s, Close) and s.peer == client)
         may_evict = any(not (isinstance(n, Local) and n.name == CONNECTION) for n in numbers)
-        return has_handler or may_evict or any(prop.kind == "step" for prop in self.properties)
+        return has_handler or may_evict or any(prop.sees_stuttering for prop in self.properties)
 
     @cached_property
     def most_closes(self) -> int:
@@ -655,6 +674,9 @@ class Model:
         if self.network.capacity is not None:
             return True
         return any(message.cap is not None for message in self.messages.values())
+
+    def list_lowered(self) -> list[LoweredRefinement]:
+        return [prop for prop in self.properties if isinstance(prop, LoweredRefinement)]
 
     def locate_behavioural(self) -> dict[str, str]:
         """The temporal properties and the refinements, with their places."""

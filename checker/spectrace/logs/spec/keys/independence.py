@@ -39,14 +39,18 @@ from spectrace.core.interface.spec import (
     Action,
     FaultDecl,
     InstanceDecl,
+    LoweredRefinement,
     MessageDecl,
     Model,
     Property,
+    RefinementDecl,
     VarDecl,
     assigned_variables,
     ir,
+    lower_refinements,
     statements,
     types,
+    without_properties,
 )
 from spectrace.logs.spec.keys import key_types
 from spectrace.logs.spec.keys.dependence import (
@@ -92,6 +96,33 @@ def check_independence(
     for fault in faults:
         analysis.check_fault(fault)
     analysis.check_parameters()
+
+
+def lower_refinements_per_key(model: Model, sort: str, instance: str | None) -> Model:
+    """A refinement can be evaluated for each key if the mapping and the abstract spec allow it."""
+    model = lower_refinements(model, instance, skips_cuts=False)
+    reason = f"its mapping or its abstract spec relates one {sort} to another, which `per` hides"
+    shared = {r.name for r in model.refinements if not _is_sliced(model, r, sort)}
+    properties = (
+        replace(x, expr=TRUE, obstacle=reason)
+        if isinstance(x, LoweredRefinement) and x.name in shared
+        else x
+        for x in model.properties
+    )
+    return replace(model, properties=tuple(properties))
+
+
+def _is_sliced(model: Model, r: RefinementDecl, sort: str) -> bool:
+    keys = [name for name, t in r.sorts.items() if key_types.mentions_key(t, sort)]
+    if len(keys) != 1 or not key_types.is_key(r.sorts[keys[0]], sort):
+        return False
+    try:
+        check_independence(without_properties(r.spec), keys[0])
+        kinds = {Classifier(model, sort).classify(e, Scope()) for e in r.mapping.values()}
+    except SharedStateError, CouplingError:
+        return False
+    has_size = any(key_types.uses_size(e, sort) for e in r.params.values())
+    return kinds <= {SLICED, FREE} and not has_size
 
 
 def check_sort(model: Model, sort: str) -> None:

@@ -68,6 +68,7 @@ def validation_of_one_key(
     _check_sections(binding, sort)
     one_key = replace(binding, sizes={**binding.sizes, sort: [key]})
     model = independence.without_assumed_size(model, sort)
+    model = independence.lower_refinements_per_key(model, sort, instance or binding.instance)
     validation = SpecValidation(model, one_key, logs, instance)
     validation.outside = False  # messages in flight are kept in the states, not outside them
     bound = validation.instance  # it also has the faults that the binding declares

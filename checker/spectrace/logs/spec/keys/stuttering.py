@@ -28,7 +28,7 @@ class StutterCheck:
         self.properties = [
             prop
             for prop in machine.instance.properties
-            if prop.kind == "step" and prop.name not in skip
+            if prop.sees_stuttering and prop.name not in skip
         ]
 
     def check_first_states(self, initial: Iterable[State]) -> None:
