@@ -1,10 +1,12 @@
-"""No output replaces an input or a file that the user has written. The flags come from the commands."""
+"""An output replaces only an earlier one of its kind. The flags come from the commands."""
 
 from __future__ import annotations
 
+import gzip
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 from contextlib import nullcontext
@@ -17,16 +19,19 @@ from called import Command, environment
 
 import spectrace
 from spectrace.cli import COMMANDS, import_command
+from spectrace.core.authoring.export import FORMATS
 from spectrace.core.base import outputs
+from spectrace.core.base.output_kinds import OutputKind
 from spectrace.core.base.outputs import (
     INPUTS,
     OUTPUTS,
     check_output,
+    check_target,
     guard_input,
     guard_outputs,
     is_same_file,
-    is_source,
 )
+from spectrace.tlc_cli import trace_files
 
 SPEC = """protocol lamp
 single process Lamp
@@ -62,11 +67,16 @@ FILES = {
     "    @action\n    def Flip(self, *_): pass\n",
     "Data.tla": MODULE,
     "Data.cfg": "INIT Init NEXT Next INVARIANT Small\n",
+    "Printer.tla": "---- MODULE Printer ----\nEXTENDS TLC, Naturals\nCONSTANT c\nVARIABLE x\n"
+    'ASSUME Print("a", c) = c /\\ PrintT(c) /\\ PrintT({1}) /\\ PrintT([a |-> 1]) /\\ PrintT(c :> 1)\n'
+    "Init == x = 0\nNext == x' = 1 - x\n====",
+    "Printer.cfg": "INIT Init NEXT Next CONSTANT c = c1\n",
+    "plot.txt": '[[run]]\nspec = "lamp.spec"\nengine = "python"\n'
+    '[[plot]]\nx = "engine"\ny = "states"\n',
     "data.json": '{"n": 0}',
     "lamp.lemmas": "lemma Same: lit == lit\n",
     "binding.toml": 'event = [{ do = "Flip" }]\n',
 }
-SOURCES = ["lamp.spec", "lamp.lemmas", "Data.tla", "Data.cfg", "binding.toml", "driver.py"]
 # For each command with an output, arguments with which it writes all of them.
 ARGUMENTS = {
     "new": "--binding log.ndjson --spec lamp.txt",
@@ -90,7 +100,6 @@ ARGUMENTS = {
 OTHER_PATHS = {"save", "resume", "disk", "data", "write_tour", "library", "folder", "start"}
 FLAGS = [(name, flag) for name in COMMANDS for flag in import_command(name).command.flags.values()]
 WRITING = [(name, flag.spellings[0]) for name, flag in FLAGS if flag.parameter in OUTPUTS]
-each_output = pytest.mark.parametrize(("command", "flag"), WRITING)
 
 
 @pytest.fixture(autouse=True)
@@ -146,39 +155,210 @@ def test_an_input_is_never_replaced(cli: Command, command: str, flag: str) -> No
     assert_unchanged()
 
 
-@each_output
-def test_a_source_is_never_replaced(cli: Command, command: str, flag: str) -> None:
-    os.symlink("Data.tla", "link.out")
-    for name in [*SOURCES, "link.out"][(command == "fmt") :]:
-        outcome = cli(command, *ARGUMENTS[command].split(), flag, name)
-        assert outcome.code == 1 and "would replace" in outcome.err, name
-    assert_unchanged()
+def list_outputs() -> list[str]:
+    """A command line for each output and each of its formats. `@` stands for a folder."""
+    endings = {"sweep": "csv json parquet html", "compare": "csv", "run": "ndjson itf.json"}
+    endings |= {"extract": "ndjson gz", "--summary": "csv json parquet", "--store": "db"}
+    lines = [
+        f"{command} {ARGUMENTS[command]} {flag} @/out.{ending}"
+        for command, flag in WRITING
+        for ending in (endings.get(flag) or endings.get(command, "txt")).split()
+    ]
+    lines += [f"export lamp.txt --to {x} -o @/out" for x in FORMATS if x != "dot"]
+    lines += [f"show trace.json --as {x} -o @/out" for x in ("html", "mermaid", "plantuml")]
+    lines += [f"sweep plot.txt --jobs 1 -o @/out.{x}" for x in ("svg", "png", "pdf")]
+    lines += [f"tlc -dumpTrace {x} @/out Data" for x in trace_files.FORMATS]
+    return [
+        *lines,
+        "simulate lamp.txt --traces 2 -o @/out.json",
+        "simulate Data.tla -o @/out.json",
+        "drive lamp.txt --write-tour @",
+        "new --driver lamp.spec -o @/out.py",
+        "new Data.tla -o @/out.cfg",
+        "tlc -dump @/out Data",
+        "tlc -dump dot,snapshot @/out Data",
+        "tlc -simulate num=1,file=@/out -depth 2 Printer",
+        "tlc -userFile @/out Printer",
+    ]
 
 
-@pytest.mark.mostly_slow(every=8)
-@each_output
-def test_a_report_gets_a_folder_and_replaces_an_earlier_one(
-    cli: Command, command: str, flag: str
-) -> None:
-    output = Path("new", "folder", "report.json")
+# What users and their other tools write, as near to our own files as it comes
+FOREIGN = [
+    b"precious\n",
+    b"# Notes\n\nDo not lose these.\n",
+    b'{"ev":"Flip"}\n{"ev":"Flip"}\n',
+    b'{"i":1,"ev":"meta","nodes":["a"]}\n{"i":2,"ev":"Flip","node":"a"}\n',
+    gzip.compress(b'{"ev":"Flip"}\n'),
+    b'{\n  "name": "app",\n  "version": "1.0.0"\n}\n',
+    b'{"#meta":{"format":"ITF","format-description":"https://apalache-mc.org","source":"a.qnt",'
+    b'"status":"ok","description":"Created by Quint"},"vars":["x"],"states":[{"x":1}]}',
+    b'<?xml version="1.0" encoding="utf-8"?><testsuites name="pytest tests"><testsuite '
+    b'name="spectrace"/></testsuites>',
+    b'{\n "$schema": "sarif-2.1.0.json",\n "runs": [{"tool": {"driver": {"name": "ruff"}}}]}',
+    b"spec,verdict,seconds\nlamp,holds,1\n",
+    b"\x89PNG\r\n\x1a\n\0\0\0\x39tEXtSoftware\0Matplotlib version3.10.0",
+    b'<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<title>spectrace</title>',
+    b'<svg xmlns="http://www.w3.org/2000/svg"><text>spectrace</text></svg>',
+    b"sequenceDiagram\n    Alice->>Bob: hello\n",
+    b"digraph G { a -> b }\n",
+    b"SPECIFICATION Spec\nCONSTANTS\n    N = 3\n",
+    MODULE.encode(),
+    SPEC.encode("utf-16"),
+]
+
+
+def is_refused(outcome) -> bool:
+    texts = ("would replace", "cannot write", "cannot use")
+    return outcome.code != 0 and any(text in outcome.out + outcome.err for text in texts)
+
+
+@pytest.mark.mostly_slow(every=9)
+@pytest.mark.parametrize("line", list_outputs())
+def test_an_output_replaces_only_its_own_kind(cli: Command, line: str) -> None:
+    def run(folder: str):
+        return cli(*line.replace("@", folder).split())
+
+    first = run("new/folder")
+    assert first.code in (0, 12, 20), first.err
+    written = sorted(x for x in Path("new/folder").rglob("*") if x.is_file())
+    assert written and all(file.stat().st_size for file in written)
+    shutil.copytree("new/folder", "copy")  # as on another machine
+    for name in () if line.startswith("fmt") else ("lamp.txt", "lamp.spec"):
+        Path(name).write_text(SPEC.replace("false", "true"))
+    Path("log.ndjson").write_text(FILES["log.ndjson"] * 2)
+    assert run("copy").code == first.code
+    for file in Random(line).sample(written, min(2, len(written))):
+        ours = file.read_bytes()
+        # These have the signature of a sealed kind, so only the work can tell.
+        is_sealed = b"until you edit it" in ours
+        for foreign in Random(line).sample(FOREIGN, 4) if is_sealed else FOREIGN:
+            file.write_bytes(foreign)
+            assert is_refused(run("new/folder")) and file.read_bytes() == foreign, foreign
+        for edited in (b" 1" + ours, ours + b"more\n") if is_sealed else ():
+            file.write_bytes(edited)
+            assert is_refused(run("new/folder")) and file.read_bytes() == edited
+        file.write_bytes(ours)
+        if "--store" not in line:  # which a finished sweep only reads
+            file.chmod(0o444)
+            assert is_refused(run("new/folder"))
+            file.chmod(0o644)
+
+
+@pytest.mark.parametrize("kind", OutputKind)
+def test_no_kind_replaces_a_foreign_file(kind: OutputKind) -> None:
+    for foreign in FOREIGN:
+        Path("out").write_bytes(foreign)
+        with pytest.raises(spectrace.UsageError, match="would replace out, which is no"):
+            check_output(Path("out"), kind, b"new")
+    Path("out").write_text("\n")
+    check_output(Path("out"), kind)
+
+
+def test_a_report_does_not_replace_one_of_another_kind(cli: Command) -> None:
+    assert cli("extract", "extract.txt", "node.log", "-o", "out").code == 0
+    assert is_refused(cli("validate", *ARGUMENTS["validate"].split(), "-o", "out"))
+    assert cli("export", "lamp.txt", "--to", "dot", "-o", "graph").code == 0
+    assert is_refused(cli("show", "trace.json", "--as", "mermaid", "-o", "graph"))
+
+
+@pytest.mark.parametrize(
+    ("line", "name"),
+    [
+        ("check missing.spec --html notes", "notes"),
+        ("export missing.spec --to smt2 -o .", "001_deadlock.smt2"),
+        ("export missing.spec --to svg -o notes", "notes"),
+        ("simulate missing.spec --traces 3 -o walk.json", "walk-3.json"),
+        ("new --driver missing.spec -o notes", "notes"),
+        ("tlc -simulate num=1,file=walk Missing", "walk_0_7"),
+        ("tlc -dump dot,snapshot graph Data", "graph_snapshot.dot"),
+    ],
+)
+def test_the_refusal_comes_before_the_work(cli: Command, line: str, name: str) -> None:
+    for other in (name, "walk-0.json", "walk-2.txt"):
+        Path(other).write_text("my own notes\n")
+    outcome = cli(*line.split())
+    assert f"would replace {name}," in outcome.out + outcome.err
+
+
+def test_an_unreadable_file_is_not_replaced(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(outputs, "read_sample", Mock(side_effect=PermissionError(13, "no")))
+    with pytest.raises(spectrace.UsageError, match="cannot write node"):
+        check_output(Path("node.log"), OutputKind.PAGE)
+
+
+def test_a_read_only_report_stays() -> None:
+    Path("page.html").touch(0o444)
+    with pytest.raises(spectrace.UsageError, match="permission denied"):
+        check_output(Path("page.html"), OutputKind.PAGE)
+
+
+def test_a_seal_outlasts_other_line_ends_and_an_unsealed_text_replaces_itself() -> None:
+    module = Path("lamp.tla")
+    module.write_text(spectrace.export("lamp.spec", "tla").files["lamp.tla"])
+    spectrace.export("lamp.spec", "tla", output=".")
+    module.write_bytes(module.read_bytes().replace(b"\n", b"\r\n"))
+    spectrace.export("lamp.spec", "tla", output=".")
+    module.write_text(module.read_text().replace("Init ==", "Start =="))
+    with pytest.raises(spectrace.UsageError, match="no unedited TLA"):
+        spectrace.export("lamp.spec", "tla", output=".")
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "extract extract.txt node.log -o",
+        "export lamp.txt --to tla -o",
+        "simulate lamp.txt --traces 2 -o",
+        "tlc Printer -userFile",
+    ],
+)
+def test_a_descriptor_keeps_what_its_file_has(cli: Command, line: str) -> None:
+    with open("redirected", "a") as file:
+        print("earlier", file=file, flush=True)
+        assert cli(*line.split(), f"/dev/fd/{file.fileno()}").code == 0
+        assert cli(*line.split(), os.devnull).code == 0
+        print("later", file=file)
+    first, *written, last = Path("redirected").read_text().splitlines()
+    assert (first, last) == ("earlier", "later") and written
+
+
+def test_printed_values_replace_only_printed_values(cli: Command) -> None:
     for _ in range(2):
-        outcome = cli(command, *ARGUMENTS[command].split(), flag, str(output))
-        assert outcome.code in (0, 20), outcome.err
-        assert output.read_bytes() not in (b"", b"earlier")
-        if flag != "--store":
-            output.write_text("earlier")
-    assert_unchanged()
+        assert cli("tlc", "-userFile", "printed", "Printer").code == 0
+    for foreign in ("precious\n", '{"a":1}\n', "1,2\n"):
+        Path("printed").write_text(foreign)
+        assert is_refused(cli("tlc", "-userFile", "printed", "Printer"))
+
+
+@pytest.mark.parametrize(
+    ("call", "name", "old", "is_written"),
+    [
+        ('JsonSerialize("@", <<42>>)', "out.json", '{"a":[1,true]}', True),
+        ('JsonSerialize("@", <<42>>)', "package.json", '{\n  "name": "app"\n}', False),
+        ('CSVWrite("%1$s", <<42>>, "@")', "out.csv", "header\n", True),
+        ('CSVWrite("%1$s", <<42>>, "@")', "out.rows", "42\n43\n", True),
+        ('CSVWrite("%1$s", <<42>>, "@")', "conftest.py", "import os\n", False),
+    ],
+)
+def test_what_a_spec_may_change(cli: Command, call, name, old, is_written) -> None:
+    Path(name).write_text(old)
+    Path("Writer.cfg").write_text("INIT Init NEXT Next")
+    Path("Writer.tla").write_text(
+        "---- MODULE Writer ----\nEXTENDS Json, CSV\nVARIABLE x\nNext == x' = x\n"
+        f"Init == x = {call.replace('@', name)}\n===="
+    )
+    assert (cli("tlc", "Writer").code == 0) == is_written == (Path(name).read_text() != old)
 
 
 @pytest.mark.parametrize(
     ("line", "message"),
     [
-        ("check Data.tla --html data.json", "would replace the input data.json"),
+        ("check Data.tla --html data.json", "would replace data.json"),
         ("test lamp.spec --junit report --sarif ./report", "two outputs"),
         ("test lamp.spec --junit .", "cannot write ."),
         ("tlc -dumpTrace tla Data.tla Data", "would replace the input"),
-        ("tlc -dumpTrace json data.json Data", "would replace the input"),
-        ("tlc -userFile lamp.spec Data", "has not generated"),
+        ("tlc -dumpTrace json data.json Data", "would replace data.json"),
+        ("tlc -userFile lamp.spec Data", "would replace lamp.spec"),
         ("run lamp.spec --data d --record d/Lamp.db", "a file of the cluster"),
         ("run lamp.spec --data d --record d/cluster.json", "a file of the cluster"),
     ],
@@ -204,7 +384,7 @@ def test_a_trace_of_tlc_replaces_an_earlier_one(cli: Command, form: str) -> None
 @pytest.mark.parametrize("name", ["lamp.tla", "lamp.cfg"])
 def test_an_export_replaces_only_an_earlier_export(name: str) -> None:
     Path(name).write_text("\\* by hand\n")
-    with pytest.raises(spectrace.UsageError, match="has not generated"):
+    with pytest.raises(spectrace.UsageError, match="would replace"):
         spectrace.export("lamp.spec", "tla", output=".")
     assert [file.name for file in Path().glob("lamp.[tc][lf]?")] == [name]
     Path(name).unlink()
@@ -217,7 +397,7 @@ def test_an_export_replaces_only_an_earlier_export(name: str) -> None:
 def test_the_library_is_guarded_too() -> None:
     with pytest.raises(spectrace.UsageError, match="would replace the input"):
         spectrace.extract("extract.txt", ["node.log"], output=Path("node.log"))
-    with pytest.raises(spectrace.UsageError, match="has not generated"):
+    with pytest.raises(spectrace.UsageError, match="would replace"):
         spectrace.simulate("lamp.txt", traces=1).save("lamp.spec")
     assert_unchanged()
 
@@ -258,7 +438,7 @@ def test_where_a_spec_may_write_under_tlc(
     for folder in ("models", "work"):
         os.mkdir(folder)
     os.symlink("..", "work/up")
-    Path("notes.txt").write_text("mine")
+    Path("notes.txt").write_text("[1]")
     Path("models/Writer.cfg").write_text("INIT Init NEXT Next")
     Path("models/Writer.tla").write_text(
         "---- MODULE Writer ----\nEXTENDS Json\nVARIABLE x\nNext == x' = x\n"
@@ -274,9 +454,9 @@ def test_standard_output_may_take_several_reports_beside_a_file_of_its_name() ->
     with guard_outputs("check", {"spec": Path("-").resolve(), "junit": "-", "sarif": "-"}):
         pass
     with guard_outputs("check", {"spec": Path("-").resolve(), "html": "page.html"}):
-        check_output(Path("-"))
+        check_output(Path("-"), None)
         with pytest.raises(spectrace.UsageError, match="would replace the input"):
-            check_output(Path("-").resolve())
+            check_output(Path("-").resolve(), None)
 
 
 def test_an_input_that_is_missing_or_empty_is_not_blamed_on_an_output() -> None:
@@ -288,21 +468,9 @@ def test_a_file_that_was_looked_for_is_no_input() -> None:
     with guard_outputs("check", {"html": "page.html"}):
         guard_input(Path("page.html"))
         Path("page.html").write_text("a first version")
-        check_output(Path("page.html"))
+        check_target(Path("page.html"))
         with pytest.raises(spectrace.UsageError, match="would replace the input"):
             guard_input(Path("page.html"))
-
-
-def test_a_source_is_known_by_either_name_of_a_link() -> None:
-    os.symlink("lamp.txt", "link.spec")
-    os.symlink("lamp.spec", "link.txt")
-    names = ["link.spec", "link.txt", "lamp.txt", "missing.spec"]
-    assert [is_source(Path(name)) for name in names] == [True, True, False, False]
-
-
-def test_a_spec_is_a_source_beside_its_export() -> None:
-    spectrace.export("lamp.spec", "tla", output=".")
-    assert [is_source(Path(f"lamp.{x}")) for x in ("spec", "tla", "cfg")] == [True, False, False]
 
 
 def test_standard_input_is_the_file_that_it_was_redirected_from(monkeypatch) -> None:
@@ -314,7 +482,7 @@ def test_standard_input_is_the_file_that_it_was_redirected_from(monkeypatch) -> 
     ("parameter", "name", "is_tried"),
     [
         ("html", "new.html", True),
-        ("html", "node.log", True),
+        ("output", "node.log", True),
         ("html", ".", True),
         ("html", os.devnull, False),  # opening a pipe would end its reader's input
         ("store", "node.log", False),

@@ -28,7 +28,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.errors import StopCause, UsageError
-from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.files import OutputKind, check_output, spec_files
 from spectrace.core.interface.machine import Key, list_other_requests
 from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, format_count
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline
@@ -261,6 +261,7 @@ def write_files(
     spec: DrivenModel, folder: Path, options: DriveOptions, started: float
 ) -> WrittenTour:
     """Replaces the tour in a folder, and returns what it covers. Raises UsageError."""
+    earlier = _list_earlier_files(folder)
     result = WrittenTour("done", spec.title, "the tour", options.seed, spec.coverage, folder=folder)
     stopwatch = Stopwatch(result.seconds, started, options.time_limit)
     try:
@@ -273,14 +274,14 @@ def write_files(
             encoder = TourEncoder(spec, tour)
     except TimeLimitExceeded:
         raise UsageError(OUT_OF_TIME) from None
-    _clear_folder(folder)
+    _clear_folder(folder, earlier)
     written: set[tuple[Key, int]] = set()  # each transition, as its source and its label
     for path in tour.list_paths(options.depth):
         written.update(zip(list_keys(path), (number for number, _ in path[1])))
         result.behaviours += 1
         result.steps += len(path[1])
         result.files.append(folder / f"tour_{result.behaviours:06}.itf.json")
-        spec_files.write(result.files[-1], encoder.encode(path), verbatim=True)
+        spec_files.write(result.files[-1], encoder.encode(path), OutputKind.TOUR, verbatim=True)
         if stopwatch.has_run_out():
             result.provisional, result.stopped_by = "inconclusive", StopCause.TIME
             break
@@ -324,12 +325,19 @@ def _describe_omitted(spec: DrivenModel) -> str:
     return ", ".join(parts)
 
 
-def _clear_folder(folder: Path) -> None:
+def _list_earlier_files(folder: Path) -> list[Path]:
+    """The files of an earlier tour. Raises UsageError if another file has such a name."""
+    files = sorted(file for file in folder.glob("tour_*") if FILE_NAME.fullmatch(file.name))
+    for file in files:
+        check_output(file, OutputKind.TOUR)
+    return files
+
+
+def _clear_folder(folder: Path, earlier: list[Path]) -> None:
     """Removes the files of an earlier tour, which a test runner would replay, too."""
     try:
         folder.mkdir(parents=True, exist_ok=True)
-        for file in folder.iterdir():
-            if FILE_NAME.fullmatch(file.name):
-                file.unlink()
+        for file in earlier:
+            file.unlink()
     except OSError as error:
         raise UsageError(f"cannot write into {folder}: {error.strerror}") from None

@@ -27,7 +27,7 @@ from pathlib import Path
 from typing import Any, Unpack
 
 from spectrace.core.interface.errors import NoReplyError, UsageError, arguments
-from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.files import OutputKind, spec_files
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.interface.runtime import (
     TimeLimitExceeded,
@@ -217,7 +217,9 @@ def linearizable(
     if result.provisional == "accept":
         result.explanation = result.list_order() if explain else None
         if output is not None:
-            spec_files.write(Path(output), json_text(_encode_order(result)) + "\n")
+            spec_files.write(
+                Path(output), json_text(_encode_order(result)) + "\n", OutputKind.EXPLANATION
+            )
     elif output is not None:
         result.warnings.append(f"--output was not written, as only a pass has an order: {output}")
     return result

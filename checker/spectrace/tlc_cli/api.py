@@ -9,7 +9,6 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -17,13 +16,14 @@ from spectrace.core.base.arguments import validate_arguments
 from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.errors import Error, UsageError
-from spectrace.core.base.exits import Exit, StopCause, describe_error
+from spectrace.core.base.exits import Exit, StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.not_checked import NotChecked, list_blocking
 from spectrace.core.base.outputs import guard_outputs
 from spectrace.core.base.version import __version__
 from spectrace.tlc_cli.flags import Settings, parse_arguments
 from spectrace.tlc_cli.messages import Code, MessageWriter, format_duration, format_now
+from spectrace.tlc_cli.output_files import check_trace_files, open_user_file
 
 if TYPE_CHECKING:
     from spectrace.core.engines.results import Result
@@ -120,9 +120,10 @@ def tlc(
         files = {"spec": settings.module, "config": settings.config, "output": outputs}
         with (
             guard_outputs("tlc", files),
-            _open_user_file(settings.user_file) as print_line,
+            open_user_file(settings) as print_line,
             _open_class_path(settings),
         ):
+            check_trace_files(settings)
             _run(run, settings, writer, print_line or emit)
     except UsageError as error:
         text = "\n".join(filter(None, [error.text, error.hint, USAGE]))
@@ -133,20 +134,6 @@ def tlc(
     duration = format_duration(time.monotonic() - started, writer.tool)
     writer.write(Code.FINISHED, f"Finished in {duration} at ({format_now()})")
     return run
-
-
-@contextmanager
-def _open_user_file(path: Path | None) -> Iterator[Callable[[str], None] | None]:
-    if path is None:
-        yield None
-        return
-    try:
-        path.parent.mkdir(parents=True, exist_ok=True)
-        file = path.open("w", encoding="utf-8", errors="replace", buffering=1)
-    except OSError as error:
-        raise UsageError(f"-userFile {path}: {describe_error(error)}") from None
-    with file:
-        yield partial(print, file=file)
 
 
 @contextmanager

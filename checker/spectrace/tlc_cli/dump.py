@@ -28,6 +28,7 @@ from pathlib import Path
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import StopCause, describe_error
+from spectrace.core.base.output_kinds import OutputKind
 from spectrace.core.base.outputs import check_output
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.report.tla.check import TlaReport
@@ -56,7 +57,9 @@ def create_dump(dump: Dump, metadir: Path | None) -> Dump:
     """Creates the empty file, to find a wrong path before the search. Raises UsageError."""
     path = Path(str(dump.path).replace("${metadir}", str(metadir or "states")))
     try:
-        check_output(path)
+        check_output(path, OutputKind.TLC_STATES)
+        if "snapshot" in (dump.options or ()):
+            check_output(_name_snapshot(path), OutputKind.TLC_STATES)
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(b"")
     except OSError as error:
@@ -91,7 +94,11 @@ def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: Messag
     if limit.count is not None:
         writer.write_warning(f"{dump.path} has only the first states: its time was up.", True)
     if "snapshot" in (dump.options or ()):
-        shutil.copyfile(dump.path, dump.path.with_stem(f"{dump.path.stem}_snapshot"))
+        shutil.copyfile(dump.path, _name_snapshot(dump.path))
+
+
+def _name_snapshot(path: Path) -> Path:
+    return path.with_stem(f"{path.stem}_snapshot")
 
 
 class _TimeLimit:

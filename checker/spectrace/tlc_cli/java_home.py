@@ -66,7 +66,7 @@ def make_java_home(arguments: Sequence[str]) -> int:
     script = SCRIPT.format(version=shlex.quote(VERSION), python=shlex.quote(sys.executable))
     try:
         java.parent.mkdir(parents=True, exist_ok=True)
-        write(java, os.fsencode(SCRIPT_START + script))
+        write(java, os.fsencode(SCRIPT_START + script), rewrites=True)
         java.chmod(0o755)
     except OSError as error:
         raise UsageError(f"cannot make {java}: {describe_error(error)}") from None

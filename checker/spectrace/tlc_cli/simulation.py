@@ -11,6 +11,7 @@ from typing import Any, cast
 
 from spectrace.core.base.arguments import MAX_COUNT
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.output_kinds import OutputKind
 from spectrace.core.base.spec_files import write
 from spectrace.core.checking.options import loading_within
 from spectrace.core.checking.simulation import walk_model
@@ -164,4 +165,4 @@ class Walks:
             text = f"---------------- MODULE {name} -----------------\n"
             for index, (label, state) in enumerate(zip(labels, behaviour.states, strict=True), 1):
                 text += f"\\* {label}\nSTATE_{index} == \n{printer.format_state(state)}\n\n"
-            write(Path(name), f"{text}{'=' * 49}\n")
+            write(Path(name), f"{text}{'=' * 49}\n", OutputKind.TLC_TRACE)

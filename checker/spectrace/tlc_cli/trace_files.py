@@ -16,6 +16,7 @@ from itertools import chain
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import describe_error
+from spectrace.core.base.files import replace
 from spectrace.core.report.tla.display import TlaDisplay
 from spectrace.core.tla.language.formulas import UNNAMED_ACTION
 from spectrace.core.tla.replay import Behaviour
@@ -132,7 +133,7 @@ def write_trace_files(behaviour: Behaviour, printer: TracePrinter, writer: Messa
             path.parent.mkdir(parents=True, exist_ok=True)
             if isinstance(content, str):
                 content = escape_controls(content).encode()
-            path.write_bytes(content)
+            replace(path, content, sync=False)
         except (OSError, UsageError, EvaluationError) as error:
             reason = describe_error(error) if isinstance(error, OSError) else error.text
             writer.write_warning(f"The counterexample was not written to {path}: {reason}")

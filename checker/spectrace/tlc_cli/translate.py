@@ -15,6 +15,7 @@ from pathlib import Path
 
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.files import is_file
+from spectrace.core.base.output_kinds import OutputKind
 from spectrace.core.base.source import detect_encoding
 from spectrace.core.base.spec_files import load_bytes, write
 from spectrace.core.base.thread_stack import with_deep_stack
@@ -99,7 +100,7 @@ def _translate_file(path: Path, flags: Sequence[str], emit: Emit) -> None:
     emit("Parsing completed.\nTranslation completed.")
     _insert(module, gap, translation.text.removesuffix("\n").split("\n"))
     if "noold" not in switches:
-        write(path.with_suffix(".old"), module.original)
+        write(path.with_suffix(".old"), module.original, OutputKind.BACKUP)
     module.save(emit)
     if "nocfg" not in switches:
         _update_config(_TextFile(path.with_suffix(".cfg"), "-unixEOL" in flags), translation, emit)

@@ -17,8 +17,11 @@ import msgspec
 from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit, StopCause
+from spectrace.core.base.exits import Exit, StopCause, describe_error
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.files import is_stream
+from spectrace.core.base.output_kinds import FORMAT_KINDS, OutputKind
+from spectrace.core.base.outputs import check_output
 from spectrace.core.checking.api import check, explore
 from spectrace.core.checking.interface import make_report
 from spectrace.core.checking.loading import choose_loader
@@ -171,6 +174,12 @@ def export(
             f"-o {file}: two files are written, named as the module must be",
             "-o FOLDER, for example `-o .`",
         )
+    kind = FORMAT_KINDS[to]
+    if file and to == "smt2" and file.is_dir():  # only the work reveals the names
+        for path in sorted(file.glob("[0-9][0-9][0-9]_*.smt2")):
+            check_output(path, kind)
+    elif file:
+        check_output(file, kind)
     warnings: list[str] = []
     loading = LoadOptions(instance, sizes, **tla)
     if invariants and not (to == "smt2" and find_tla_options(spec, loading)):
@@ -196,9 +205,33 @@ def export(
         files = hooks.export_smt2(spec, instance, sizes, unbounded, seconds)
     else:
         files = export_tla(bind(spec, instance, sizes), warnings)
-    written = spec_files.write_all(files, file) if file else []
-    text = ("(reset)\n" if to == "smt2" else "\n").join(files.values())
+    written = _write_files(files, file, kind) if file else []
+    text = _join_files(files, kind)
     details = {"format": to, "written": written, "files": {} if file else dict(files)}
     return Exported(
         text, details, [] if file else None, files=files, written=written, warnings=warnings
     )
+
+
+def _write_files(files: Files, output: Path, kind: OutputKind) -> list[str]:
+    """Writes one file to `output`, or several files into the folder `output`.
+
+    Returns their paths. Raises UsageError.
+    """
+    if is_stream(output) or (len(files) == 1 and not output.is_dir()):
+        spec_files.write(output, _join_files(files, kind), kind)
+        return [str(output)]
+    try:
+        output.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        raise UsageError(f"cannot write into {output}: {describe_error(error)}") from None
+    kinds = {name: OutputKind.CONFIG if name.endswith(".cfg") else kind for name in files}
+    for name, text in files.items():  # all are written, or none
+        check_output(output / name, kinds[name], text.encode())
+    for name, text in files.items():
+        spec_files.write(output / name, text, kinds[name])
+    return [str(output / name) for name in files]
+
+
+def _join_files(files: Files, kind: OutputKind) -> str:
+    return ("(reset)\n" if kind is OutputKind.SMT else "\n").join(files.values())

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Unpack
 from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.command_result import to_lines
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.output_kinds import FORMAT_KINDS
 from spectrace.core.base.styled_text import Text
 from spectrace.core.checking.loading import choose_loader
 from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
@@ -108,7 +109,7 @@ def _draw(diagram: Diagram, form: str, file: Path | None) -> TextDocument:
 
     text = render_diagram(diagram, form)
     if file:
-        spec_files.write(file, text)
+        spec_files.write(file, text, FORMAT_KINDS[form])
     details = {
         "format": form,
         "written": [str(file)] if file else [],

@@ -16,6 +16,8 @@ from typing import TYPE_CHECKING, Unpack
 
 from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.output_kinds import OutputKind
+from spectrace.core.base.outputs import check_output
 from spectrace.core.base.spec_files import ENDINGS, is_named_spec
 from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.report.document import TextDocument, file_of
@@ -172,15 +174,15 @@ def _create_config(module: str | Path, file: Path | None, loading: LoadOptions) 
 
     if loading.config:
         raise UsageError("--config names a configuration that exists", "-o says where a draft goes")
-    if file and os.path.exists(file):
-        raise UsageError(f"{file} is there already", "-o names another file")
+    if file:
+        check_output(file, OutputKind.CONFIG_DRAFT)
     options = find_tla_options(module, loading)
     assert options
     text, problems = ConfigDraft(resolve_files(options)).write()
     data = {"file": str(file) if file else None, "text": text, "to_correct": problems}
     if file is None:
         return Created(text, data, None, file=None)
-    spec_files.write(file, text)
+    spec_files.write(file, text, OutputKind.CONFIG_DRAFT)
     command = join_words(["spectrace", "check", *replace(options, config=file).flags()])
     lines = [f"wrote {file}; read it, then `{command}`", *(f"to correct: {x}" for x in problems)]
     return Created(text, data, lines, file=file)
@@ -191,24 +193,26 @@ def _create_binding(
 ) -> Created:
     from spectrace.core.report.diagrams.text import escape_invisible
 
+    if file:
+        check_output(file, OutputKind.BINDING_DRAFT)
     guess = hooks.draft_binding(log, spec, loading, str(file or "binding.toml"))
     text = guess.text + "\n" + "".join(f"# {escape_invisible(line)}\n" for line in guess.lines())
     trial = {"verdict": guess.verdict, "summary": guess.summary, "to_edit": guess.to_edit}
     data = {"file": str(file) if file else None, "text": text, "trial": trial}
     if file is None:
         return Created(text, data, None, file=None)
-    spec_files.write(file, text)
+    spec_files.write(file, text, OutputKind.BINDING_DRAFT)
     return Created(text, data, [f"wrote {file}", *guess.lines()], file=file)
 
 
 def _create_driver(spec: str | Path, instance: str | None, file: Path | None) -> Created:
-    if file and os.path.exists(file):
-        raise UsageError(f"{file} is there already", "take another name, or remove it first")
+    if file:
+        check_output(file, OutputKind.DRIVER_DRAFT)
     text = hooks.write_outline(spec, instance, file.parent if file else Path())
     data = {"file": str(file) if file else None, "text": text}
     if file is None:
         return Created(text, data, None, file=None)
-    spec_files.write(file, text)
+    spec_files.write(file, text, OutputKind.DRIVER_DRAFT)
     return Created(text, data, [f"wrote {file}; fill it in, then `pytest {file}`"], file=file)
 
 

@@ -11,6 +11,7 @@ from __future__ import annotations
 import contextlib
 import errno
 import os
+import re
 import stat
 import sys
 from collections.abc import Iterable, Iterator
@@ -31,6 +32,7 @@ from spectrace.core.system.files import (
 # mount point.
 IN_PLACE = {errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.EXDEV}
 MISSING = {errno.ENOENT, errno.ENOTDIR, errno.ELOOP, errno.EINVAL}  # the last: `a?b` on Windows
+STANDARD_STREAMS = {"/dev/stdout": 1, "/dev/stderr": 2}
 
 
 def exists(path: str | os.PathLike[str]) -> bool:
@@ -68,6 +70,24 @@ def _read_mode(path: str | os.PathLike[str]) -> int:
         raise system_error(error) from None
 
 
+def find_descriptor(path: Path) -> int | None:
+    """The open descriptor that a path such as `/dev/stdout` names, whatever that leads to."""
+    numbered = re.fullmatch(r"/(?:dev|proc/self)/fd/([0-9]{1,9})", str(path))
+    return int(numbered[1]) if numbered else STANDARD_STREAMS.get(str(path))
+
+
+def is_stream(path: Path) -> bool:
+    """Is a path `-`, a descriptor, a pipe or a device? Writing to these replaces nothing."""
+    is_special = os.path.exists(path) and not os.path.isfile(path) and not os.path.isdir(path)
+    return str(path) == "-" or find_descriptor(path) is not None or is_special
+
+
+def require_writable(path: Path) -> None:
+    """Raises OSError for a read-only file, also if the user is root."""
+    if not (os.access(path, os.W_OK) and path.stat().st_mode & 0o222):
+        raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), str(path))
+
+
 def replace(path: Path, content: str | bytes, *, sync: bool = True) -> None:
     """Writes a file; `-` is standard output.
 
@@ -85,14 +105,13 @@ def open_replacement(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
         yield cast(BinaryIO, sys.stdout.buffer)
         sys.stdout.buffer.flush()
         return
-    target = Path(os.path.realpath(path))  # write through a symlink instead of replacing it
-    old = _status(Path(path))  # a pipe has no real path
-    if old is not None and not stat.S_ISREG(old.st_mode):  # /dev/stdout, a pipe
-        with open(path, "wb") as file:
+    if is_stream(path) or os.path.isdir(path):
+        with open_in_place(path) as file:
             yield file
         return
-    if old is not None and not os.access(target, os.W_OK):
-        raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), str(path))
+    target = Path(os.path.realpath(path))  # write through a symlink instead of replacing it
+    if (old := _status(path)) is not None:
+        require_writable(path)
     try:
         descriptor, temporary = _create_beside(target, 0o600 if old else 0o666)
     except OSError as error:
@@ -126,6 +145,14 @@ def open_replacement(path: Path, *, sync: bool = True) -> Iterator[BinaryIO]:
         raise
     if sync:
         sync_folder(target.parent)
+
+
+def open_in_place(path: Path) -> BinaryIO:
+    """Opens a file for writing. A descriptor keeps what it has written, if it leads to a file."""
+    if (descriptor := find_descriptor(path)) is None:
+        return open(path, "wb")
+    sys.stdout.flush()
+    return open(descriptor, "wb", closefd=False)
 
 
 def _overwrite(target: Path, source: IO[bytes]) -> None:

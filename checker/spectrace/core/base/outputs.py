@@ -1,12 +1,12 @@
 """The guard of all outputs, which keeps a command from replacing what its user has written.
 
-An output may replace an earlier report. It never replaces an input of the same command, nor a
-*source*: a spec, module, configuration, binding or program that spectrace has not generated.
+An output replaces only an empty file, or an earlier output of its kind (output_kinds.py). It never
+replaces an input of the same command, nor a read-only file.
 
 `guard_outputs` surrounds each command and each function of the library, and checks the named
-outputs before the work begins. An input that only the work reveals, such as a data file of a TLA+
-module, is checked when it is read. An output whose name only the work reveals, such as a file of an
-export, is checked by `spec_files.write`.
+outputs before the work begins. Where the kind or the name depends on other arguments, as for an
+export, the function calls `check_output` itself. `spec_files.write` checks again. An input that
+only the work reveals, such as a data file of a TLA+ module, is checked when it is read.
 """
 
 from __future__ import annotations
@@ -19,19 +19,24 @@ from contextvars import ContextVar
 from pathlib import Path
 
 from spectrace.core.base.exits import UsageError, describe_error
-from spectrace.core.base.files import open_replacement
-from spectrace.core.base.lazy import compile_on_use
+from spectrace.core.base.files import is_stream, open_replacement, require_writable
+from spectrace.core.base.output_kinds import OutputKind, read_sample
 
 # The parameters that name files. A test compares them with the flags of all commands.
 OUTPUTS = {"output", "html", "coverage_html", "junit", "sarif", "record", "summary", "store"}
 INPUTS = {"spec", "specs", "protocols", "config", "file", "network", "detector", "replay"}
 INPUTS |= {"traces", "logs", "history", "more", "object", "rules", "binding", "driver", "command"}
-SOURCES = (".spec", ".spectrace", ".lemmas", ".tla", ".cfg", ".toml", ".py")
-# The beginning of an exported module, or of a counterexample in one of TLC's formats.
-GENERATED = compile_on_use(
-    r".*\n(\\\* .*: written by spectrace"
-    r"|LOCAL INSTANCE TLC\n\n(CounterExample|Trace) == \n\t|EXTENDS .*\n\n_length == \d+\n\n_next)"
-)
+# The kind of an output, by its parameter, or for `output` by its command.
+KINDS = {
+    "html": OutputKind.PAGE,
+    "coverage_html": OutputKind.PAGE,
+    "junit": OutputKind.JUNIT,
+    "sarif": OutputKind.SARIF,
+    "record": OutputKind.RECORD,
+    "extract": OutputKind.EVENTS,
+    "validate": OutputKind.EXPLANATION,
+    "linearizable": OutputKind.EXPLANATION,
+}
 HINT = "name another file for the output"
 
 # The outputs of the running command, and its inputs so far.
@@ -54,10 +59,12 @@ def guard_outputs(command: str, arguments: Mapping[str, object]) -> Iterator[Non
         inputs.update(_select(arguments, INPUTS))
         for index, path in enumerate(outputs):
             _refuse_input(path, inputs)
-            if any(is_same_file(path, other) for other in outputs[:index]):
+            if not is_stream(path) and any(is_same_file(path, x) for x in outputs[:index]):
                 raise UsageError(f"two outputs would be written to {path}", HINT)
-            if command != "new":  # only its text tells whether a draft has been edited
-                check_output(path)
+        for name in arguments:
+            if kind := KINDS.get(command if name == "output" else name):
+                for path in _select(arguments, {name}):
+                    check_output(path, kind)
         # `export` may write into a folder, and `tlc` only warns of a file that it cannot write.
         # A finished sweep only reads its store.
         stores = list(filter(os.path.isfile, _select(arguments, {"store"})))
@@ -78,29 +85,51 @@ def guard_input(path: Path) -> None:
             _refuse_input(output, {path})
 
 
-def check_output(path: Path, content: bytes | None = None) -> None:
-    """Raises UsageError if writing a file would replace an input, or change a source."""
-    if str(path) == "-" or not os.path.isfile(path):
-        return
-    _refuse_input(path, _GUARDED.get(([], set()))[1])
-    if is_source(path) and path.read_bytes() != content:
-        text = f"the output would replace {path}, which spectrace has not generated"
-        raise UsageError(text, f"{HINT}, or remove this one first")
+def check_output(path: Path, kind: OutputKind | None, content: bytes | None = None) -> None:
+    """Raises UsageError unless an output may be written to a path.
+
+    kind: None for a text that has no mark of ours, such as a formatted spec.
+    content: the output without its seal, once that is known. It may always replace itself.
+    """
+    check_target(path)
+    try:
+        if is_stream(path) or not os.path.isfile(path) or _is_replaceable(path, kind, content):
+            return
+    except OSError as error:
+        raise UsageError(f"cannot write {path}: {describe_error(error)}") from None
+    if kind is None:
+        raise refuse_output(path, "has another text")
+    unedited = "unedited " if kind.comment else ""
+    raise refuse_output(path, f"is no {unedited}{kind.title} that spectrace has written")
 
 
-def is_source(path: Path) -> bool:
-    """Does a path lead to a source? An empty file is none, since nothing would be lost."""
-    target = Path(os.path.realpath(path))
-    is_named = path.suffix.lower() in SOURCES or target.suffix.lower() in SOURCES
-    return is_named and target.is_file() and target.stat().st_size > 0 and not is_generated(target)
+def check_target(path: Path) -> None:
+    """Raises UsageError if a path leads to an input of the running command, or a read-only file."""
+    if not is_stream(path) and os.path.isfile(path):
+        _refuse_input(path, _GUARDED.get(([], set()))[1])
+        try:
+            require_writable(path)
+        except OSError as error:
+            raise UsageError(f"cannot write {path}: {describe_error(error)}") from None
 
 
-def is_generated(path: Path) -> bool:
-    """Is this a module that spectrace has generated, or the configuration of one?"""
-    module = path.with_suffix(".tla") if path.suffix == ".cfg" else path
-    with suppress(OSError), module.open(encoding="utf-8", errors="replace") as file:
-        return GENERATED.match(file.read(2000)) is not None
-    return False
+def refuse_output(path: Path, reason: str) -> UsageError:
+    text = f"the output would replace {path}, which {reason}"
+    return UsageError(text, f"{HINT}, or remove this one first")
+
+
+def _is_replaceable(path: Path, kind: OutputKind | None, content: bytes | None) -> bool:
+    sample = read_sample(path)
+    if not sample.strip() or (kind and not kind.comment and kind.matches(sample)):
+        return True
+    if content is not None and path.stat().st_size == len(content) and path.read_bytes() == content:
+        return True
+    if not (kind and kind.comment):
+        return False
+    if kind.is_sealed(sample):
+        return kind.is_intact(path.read_bytes())
+    # What was redirected from standard output has no seal, so only the new text can decide.
+    return content is None and kind.matches(sample)
 
 
 def is_same_file(first: Path, second: Path) -> bool:
@@ -129,7 +158,7 @@ def _select(arguments: Mapping[str, object], names: set[str]) -> list[Path]:
 def _check_writable(path: Path) -> None:
     """Raises UsageError if a file cannot be written, so that a long run does not end with that."""
     try:
-        if os.path.isfile(path) or os.path.isdir(path) or not os.path.exists(path):  # not a pipe
+        if not is_stream(path):  # closing a pipe would end its reader's input
             with suppress(FileExistsError):  # opening gives the better reason
                 path.parent.mkdir(parents=True, exist_ok=True)
             with suppress(KeyError), open_replacement(path, sync=False):

@@ -29,9 +29,10 @@ from spectrace.core.base.errors import UsageError
 from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import describe_error, not_a_file, system_error
 from spectrace.core.base.fast_dataclass import dataclass, field
-from spectrace.core.base.files import exists, is_below, is_dir, is_file, replace
+from spectrace.core.base.files import exists, is_below, is_dir, is_file, is_stream, replace
 from spectrace.core.base.lazy import compile_on_use
-from spectrace.core.base.outputs import check_output, guard_input, is_generated
+from spectrace.core.base.output_kinds import OutputKind
+from spectrace.core.base.outputs import check_output, guard_input
 from spectrace.core.base.source import LEMMAS_ENDING, Source, decode_text
 from spectrace.core.system.shell import join_words
 
@@ -160,7 +161,10 @@ def has_own_config(module: Path) -> bool:
 def is_tla_model(path: Path) -> bool:
     """Is this a TLA+ module with a configuration, which was not exported from another spec?"""
     is_configured = path.suffix == ".tla" and (find_configs(path) or has_own_config(path))
-    return bool(is_configured) and not is_generated(path)
+    if not is_configured:
+        return False
+    text = peek(path)
+    return not (OutputKind.MODULE.matches(text) or OutputKind.TLC_TRACE.matches(text))
 
 
 def find(spec: str) -> Path:
@@ -482,9 +486,17 @@ def _decode_spec(data: bytes, name: str, may_be_empty: bool = False) -> str:
     return text
 
 
-def write(path: Path, text: str | bytes, *, verbatim: bool = False, rewrites: bool = False) -> None:
+def write(
+    path: Path,
+    text: str | bytes,
+    kind: OutputKind | None = None,
+    *,
+    verbatim: bool = False,
+    rewrites: bool = False,
+) -> None:
     """Writes a file, of text or of bytes. Raises UsageError.
 
+    kind: what it may replace; see `check_output`.
     verbatim: keep the control characters of a text, since it is the user's own.
     rewrites: it is the command's job to change this file, so the guard of outputs does not apply.
     """
@@ -492,29 +504,10 @@ def write(path: Path, text: str | bytes, *, verbatim: bool = False, rewrites: bo
         text = (text if verbatim else escape_controls(text)).encode()
     try:
         if not rewrites:
-            check_output(path, text)
+            check_output(path, kind, text)
         with suppress(FileExistsError):  # writing gives the better reason
             path.parent.mkdir(parents=True, exist_ok=True)
-        replace(path, text)
+        replace(path, kind.seal(text) if kind and not is_stream(path) else text)
     except OSError as error:
         name = "to standard output" if str(path) == "-" else path
         raise UsageError(f"cannot write {name}: {describe_error(error)}") from None
-
-
-def write_all(files: dict[str, str], output: Path) -> list[str]:
-    """Writes one file to `output`, or several files into the folder `output`.
-
-    Returns their paths. Raises UsageError.
-    """
-    if len(files) == 1 and not output.is_dir():
-        write(output, next(iter(files.values())))
-        return [str(output)]
-    try:
-        output.mkdir(parents=True, exist_ok=True)
-    except OSError as error:
-        raise UsageError(f"cannot write into {output}: {describe_error(error)}") from None
-    for name, text in files.items():  # all are written, or none
-        check_output(output / name, text.encode())
-    for name, text in files.items():
-        write(output / name, text)
-    return [str(output / name) for name in files]

@@ -16,7 +16,10 @@ import msgspec
 from spectrace.core.base import arguments
 from spectrace.core.base.command_result import JudgedResult, to_lines
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.files import is_stream
 from spectrace.core.base.not_checked import NotChecked
+from spectrace.core.base.output_kinds import OutputKind
+from spectrace.core.base.outputs import check_output
 from spectrace.core.base.spec_files import write
 from spectrace.core.base.stops import format_bugs
 from spectrace.core.base.styled_text import Text
@@ -220,12 +223,14 @@ class Simulation(JudgedResult):
         output = Path(output)
         trace = self.result.trace
         selected = [trace] if trace is not None else self.traces
-        is_single = len(selected) == 1 or str(output) == "-"
+        is_single = len(selected) == 1 or is_stream(output)
         files = [
             output if is_single else _add_number(output, n) for n in range(1, len(selected) + 1)
         ]
+        for file in files:  # all are written, or none
+            check_output(file, OutputKind.TRACE)
         for file, trace in zip(files, selected, strict=True):
-            write(file, self._format_itf(trace))
+            write(file, self._format_itf(trace), OutputKind.TRACE)
         return [str(f) for f in files]
 
     def _format_itf(self, trace: Trace) -> str:
@@ -235,6 +240,16 @@ class Simulation(JudgedResult):
             description += f": {result.verdict.value} {result.property or result.message}".rstrip()
         data = self.report.itf(trace, description)
         return msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
+
+
+def check_walk_files(output: Path, count: int | None) -> None:
+    """Raises UsageError if `save` may be refused for this many walks, or for None for any."""
+    check_output(output, OutputKind.TRACE)
+    for path in sorted(output.parent.glob("*-[0-9]*")) if count != 1 else ():
+        number = path.name.partition(".")[0].rpartition("-")[2]
+        is_wanted = number.isdecimal() and 0 < int(number) <= (count or int(number))
+        if is_wanted and path == _add_number(output, int(number)):
+            check_output(path, OutputKind.TRACE)
 
 
 def _add_number(path: Path, n: int) -> Path:

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.checking.simulation import simulate
+from spectrace.core.checking.simulation_result import check_walk_files
 from spectrace.core.checking.walk_options import parse_weights
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import SHARED, Flag, reword
@@ -49,6 +50,8 @@ def command(printer: Printer, output: Path | None = None, **keywords: Any) -> in
     Exit codes: those of check, where 0 means that no violation was found, which is not a proof.
     """
     aside = is_stdout(output, printer.json)
+    if output:
+        check_walk_files(output, keywords.get("traces"))
     with printer.relay_prints(aside) as on_print:
         result = simulate(**keywords, on_print=on_print)
     if output:

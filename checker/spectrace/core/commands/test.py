@@ -8,6 +8,7 @@ from typing import Any
 
 from spectrace.core.base import spec_files
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.output_kinds import OutputKind
 from spectrace.core.checking.test_results import format_case, test
 from spectrace.core.checking.testing import Case
 from spectrace.core.commands.deriving import derive_flags
@@ -64,9 +65,9 @@ def command(
     tests = test(**keywords, progress=progress, on_case=print_case)
     tests.total = process_seconds()
     if junit:
-        spec_files.write(junit, tests.junit())
+        spec_files.write(junit, tests.junit(), OutputKind.JUNIT)
     if sarif:
-        spec_files.write(sarif, tests.sarif())
+        spec_files.write(sarif, tests.sarif(), OutputKind.SARIF)
     if github or os.environ.get("GITHUB_ACTIONS") == "true":
         print_lines(tests.github().splitlines(), aside or json)
     if json:

@@ -34,6 +34,7 @@ from spectrace.core.base.deadline import (
 )
 from spectrace.core.base.errors import Error, SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.output_kinds import OutputKind
 from spectrace.core.base.spec_files import write
 from spectrace.core.base.thread_stack import deepen_methods
 from spectrace.core.engines import results
@@ -560,7 +561,7 @@ class Explorer:
     @arguments.validate_arguments
     def save(self, file: str | Path) -> None:
         """Writes the trace as an ITF file, from which `spectrace explore --from` resumes."""
-        write(Path(file), self.itf())
+        write(Path(file), self.itf(), OutputKind.TRACE)
 
     def itf(self) -> str:
         """The trace as the text of an ITF file."""

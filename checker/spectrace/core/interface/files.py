@@ -17,7 +17,7 @@ if TYPE_CHECKING:
         note_file,
         record_data,
     )
-    from spectrace.core.base.files import exists, is_file, open_replacement
+    from spectrace.core.base.files import exists, is_file, is_stream, open_replacement
     from spectrace.core.base.files import replace as replace_file
     from spectrace.core.base.nesting import (
         JSON_TOKEN,
@@ -26,6 +26,8 @@ if TYPE_CHECKING:
         NestingError,
         limit_json,
     )
+    from spectrace.core.base.output_kinds import OutputKind
+    from spectrace.core.base.outputs import check_output
     from spectrace.core.base.source import Source, Span, decode_text, line_name
     from spectrace.core.base.toml_file import TomlFile, read_toml
 else:

@@ -154,10 +154,11 @@ def is_stdout(output: Path | None, json: bool = False) -> bool:
 
 
 def write_output(output: Path | None, text: str, verbatim: bool = False) -> None:
-    """Writes a result to a file, or the same bytes to stdout. Raises UsageError and StdoutError.
+    """Writes a page to a file, or any text to stdout. Raises UsageError and StdoutError.
 
     verbatim: as for `spec_files.write`, unless the text goes to a terminal.
     """
+    from spectrace.core.base.output_kinds import OutputKind
     from spectrace.core.base.spec_files import write
 
     if output is None or is_stdout(output):
@@ -170,4 +171,4 @@ def write_output(output: Path | None, text: str, verbatim: bool = False) -> None
         except OSError as error:
             raise StdoutError(error) from None
     else:
-        write(output, text, verbatim=verbatim)
+        write(output, text, OutputKind.PAGE)

@@ -13,7 +13,7 @@ from pathlib import Path
 from spectrace.core.interface.errors import Error, Exit, UsageError
 from spectrace.experiments.sweeps.api import ProgressCallback
 from spectrace.experiments.sweeps.plan import SweepPlan
-from spectrace.experiments.sweeps.result import TABLE_FORMATS, Sweep, validate_output
+from spectrace.experiments.sweeps.result import Sweep, validate_output
 
 
 class SweepInterrupted(Error):
@@ -43,7 +43,7 @@ def run_and_save(
     for path in outputs:
         validate_output(path, plan)
     for path in summaries:
-        validate_output(path, plan, TABLE_FORMATS)
+        validate_output(path, plan, is_summary=True)
         if path.resolve() in map(Path.resolve, outputs):
             raise UsageError(f"-o and --summary both write to {path}")
     with ProgressBar(plan.title or title) as bar:

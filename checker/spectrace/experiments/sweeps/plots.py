@@ -55,6 +55,7 @@ DARKEST = 0.05
 LIGHTEST = 0.8
 CAVEAT_STYLE = {"textcoords": "offset points", "rotation": 90, "fontsize": 6.5}
 LOAD_STYLE = {"textcoords": "offset points", "ha": "right", "fontsize": 6.5}
+CREATOR = "spectrace with Matplotlib"  # by which a later sweep knows that it may replace a plot
 _STYLE_LOCK = threading.Lock()  # matplotlib has one style for all threads
 STYLE: Any = {
     "font.size": 9,
@@ -109,11 +110,12 @@ def draw(plot: Plot, cells: Sequence[Cell], ending: str) -> bytes:
         file = io.BytesIO()
         # Without a date, the same data give the same file.
         date = {"svg": {"Date": None}, "pdf": {"CreationDate": None}}.get(ending, {})
+        creator = {"Software" if ending == "png" else "Creator": CREATOR}
         canvas.savefig(
             file,
             format=ending,
             dpi=300,
-            metadata=date,
+            metadata=date | creator,
             bbox_inches="tight" if plot.kind == "grid" else None,
         )
     return file.getvalue()

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 import shutil
 import textwrap
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -19,7 +19,7 @@ from typing import Any
 import msgspec
 
 from spectrace.core.interface.errors import Exit, UsageError
-from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.files import OutputKind, check_output, is_stream, spec_files
 from spectrace.core.interface.reports import (
     JudgedResult,
     NotChecked,
@@ -30,7 +30,7 @@ from spectrace.core.interface.runtime import replace
 from spectrace.experiments.sweeps import table
 from spectrace.experiments.sweeps.cells import Cell, Samples, find_cells
 from spectrace.experiments.sweeps.kind import FAILED, Row
-from spectrace.experiments.sweeps.plan import SweepPlan
+from spectrace.experiments.sweeps.plan import Plot, SweepPlan
 
 MAX_LINES = 60  # of a table in the terminal
 MAX_REASONS = 5  # distinct failure messages shown
@@ -191,38 +191,46 @@ class Sweep(JudgedResult):
         if path.suffix in IMAGE_FORMATS:
             from spectrace.experiments.sweeps.plots import draw
 
-            several = len(self.plan.plots) > 1
-            files = {
-                path.with_stem(f"{path.stem}-{p.name}") if several else path: p
-                for p in self.plan.plots
-            }
+            files = _name_plots(path, self.plan)
             for file, plot in files.items():
-                spec_files.write(file, draw(plot, self._find_cells(), path.suffix[1:]))
+                spec_files.write(
+                    file, draw(plot, self._find_cells(), path.suffix[1:]), OutputKind.PLOT
+                )
             return [str(file) for file in files]
         match path.suffix:
             case ".html":
                 from spectrace.experiments.sweeps.page import render_page
 
-                spec_files.write(path, render_page(self.plan, self._repr_html_(), self.columns))
+                page = render_page(self.plan, self._repr_html_(), self.columns)
+                spec_files.write(path, page, OutputKind.SWEEP_PAGE)
             case _:
-                _write_table(path, self.columns, self.data())
+                _write_table(path, self.columns, self.data(), OutputKind.TABLE)
         return [str(path)]
 
     def save_summary(self, output: str | Path) -> list[str]:
         """Like `save`, for the `summary`: csv, json or parquet."""
-        path = validate_output(output, self.plan, TABLE_FORMATS)
+        path = validate_output(output, self.plan, is_summary=True)
         columns = table.summarise_cells(self._find_cells(), self.plan, self.biased)
-        _write_table(path, columns, table.to_rows(columns))
+        _write_table(path, columns, table.to_rows(columns), OutputKind.SUMMARY)
         return [str(path)]
 
 
-def _write_table(path: Path, columns: dict[str, list[Any]], as_json: object) -> None:
+def _name_plots(path: Path, plan: SweepPlan) -> dict[Path, Plot]:
+    several = len(plan.plots) > 1
+    return {path.with_stem(f"{path.stem}-{p.name}") if several else path: p for p in plan.plots}
+
+
+def _write_table(
+    path: Path, columns: dict[str, list[Any]], as_json: object, kind: OutputKind
+) -> None:
     if path.suffix == ".json":
-        spec_files.write(path, msgspec.json.format(msgspec.json.encode(as_json), indent=1) + b"\n")
+        spec_files.write(
+            path, msgspec.json.format(msgspec.json.encode(as_json), indent=1) + b"\n", kind
+        )
     elif path.suffix == ".parquet":
-        spec_files.write(path, table.to_parquet(columns))
+        spec_files.write(path, table.to_parquet(columns), kind)
     else:
-        spec_files.write(path, table.to_csv(columns))
+        spec_files.write(path, table.to_csv(columns), kind)
 
 
 def find_distinct_failures(failed: Iterable[Row]) -> list[Row]:
@@ -233,13 +241,14 @@ def find_distinct_failures(failed: Iterable[Row]) -> list[Row]:
     return list(by_message.values())[:MAX_REASONS]
 
 
-def validate_output(output: str | Path, plan: SweepPlan, formats: Sequence[str] = FORMATS) -> Path:
+def validate_output(output: str | Path, plan: SweepPlan, is_summary: bool = False) -> Path:
     """Checks that this output can be written for the plan, and returns its path.
 
     Raises UsageError.
     """
     path = Path(output)
-    if path.suffix not in formats and str(path) != "-":
+    formats = TABLE_FORMATS if is_summary else FORMATS
+    if path.suffix not in formats and not is_stream(path):
         raise UsageError(
             f"{output}: the file extension must name a known format", f"one of {', '.join(formats)}"
         )
@@ -252,4 +261,11 @@ def validate_output(output: str | Path, plan: SweepPlan, formats: Sequence[str] 
         from spectrace.experiments.sweeps.plots import check_installed
 
         check_installed()
+    if path.suffix in IMAGE_FORMATS:
+        for file in _name_plots(path, plan):
+            check_output(file, OutputKind.PLOT)
+    elif path.suffix == ".html":
+        check_output(path, OutputKind.SWEEP_PAGE)
+    else:
+        check_output(path, OutputKind.SUMMARY if is_summary else OutputKind.TABLE)
     return path

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.errors import Exit, arguments
-from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.files import OutputKind, spec_files
 from spectrace.core.interface.reports import (
     NotChecked,
     TextDocument,
@@ -75,9 +75,8 @@ def extract(
     content = encode_events([header, *events], "")
     if file:
         is_compressed = file.name.endswith(".gz")
-        spec_files.write(
-            file, encode_events([header, *events], file.name) if is_compressed else content
-        )
+        written = encode_events([header, *events], file.name) if is_compressed else content
+        spec_files.write(file, written, OutputKind.EVENTS)
     details = {
         "rules": str(rules),
         "logs": names,

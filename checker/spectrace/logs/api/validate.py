@@ -23,7 +23,7 @@ from typing import Unpack
 
 from spectrace.core.interface.commands import hooks
 from spectrace.core.interface.errors import UsageError, arguments
-from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.files import OutputKind, spec_files
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords, locating_errors
 from spectrace.core.interface.reports import DeclaredIn, format_count, mark_intended
 from spectrace.core.interface.runtime import (
@@ -184,7 +184,9 @@ def validate(
             entries = result.not_checked
             entries[:] = mark_intended(entries, not_checked, DeclaredIn.FLAG)
         if output is not None and result.explanation:
-            spec_files.write(Path(output), json_text(result.explanation.itf()) + "\n")
+            spec_files.write(
+                Path(output), json_text(result.explanation.itf()) + "\n", OutputKind.EXPLANATION
+            )
         result.total = perf_counter() - started
         return result
 

@@ -32,8 +32,8 @@ from functools import lru_cache
 from itertools import chain, count, islice
 from pathlib import Path
 
-from spectrace.core.interface.errors import BindError, SpecErrors, UsageError
-from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.errors import BindError, SpecErrors
+from spectrace.core.interface.files import OutputKind, check_output, spec_files
 from spectrace.core.interface.spec import Model, bind, initial_states
 from spectrace.core.interface.tla import (
     EnabledBranches,
@@ -73,7 +73,7 @@ def write_check(
     found: the text of each lemma that this run has stored, by name.
     has_lemmas: `Spec_lemmas.tla` exists, so the written module extends that instead of `Spec`.
 
-    A file without `MARK` is never replaced: that raises UsageError. Raises Unprintable if the text
+    Raises UsageError for a file that is edited or not ours, and Unprintable if the text
     for `Init`, `Next` or an invariant cannot be recovered.
     """
     writer = _CheckWriter(bridge, theorem)
@@ -81,13 +81,12 @@ def write_check(
     first = next(iter(files))
     # An earlier run may have written more configurations than this one.
     stale = [first.with_name(f"{first.stem}_{n}.cfg") for n in range(1, OTHER_SIZES + 1)]
-    for path in (*files, *stale):
-        if path.is_file() and MARK not in lemma_module.read_text(path, ""):
-            raise UsageError(f"--write would replace {path}, which it has not written", "rename it")
+    for path in dict.fromkeys([*files, *stale]):
+        check_output(path, OutputKind.PROOF_CHECK, files.get(path, "").encode())
     for path in stale:
         path.unlink(missing_ok=True)
     for path, text in files.items():
-        spec_files.write(path, text, verbatim=True, rewrites=True)
+        spec_files.write(path, text, OutputKind.PROOF_CHECK, verbatim=True)
     return list(files), writer.enabled
 
 

@@ -84,6 +84,8 @@ class Context:
         """Gives the states up to the current one."""
         self.counterexample: Value = Function(action=frozenset(), state=frozenset())
         """What a POSTCONDITION sees of a violation: the graph of its states and actions."""
+        self.written_files: set[Path] = set()
+        """What the spec has written, and so may change again."""
         self.exit_requested = False
         """Has the spec evaluated `TLCSet("exit", TRUE)`?"""
         self.intermediate_states = 0

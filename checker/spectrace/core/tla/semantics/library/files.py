@@ -17,9 +17,9 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.base.data_inputs import FILE, VARIABLE, VARIABLE_NAMES, locate_data, note_data
-from spectrace.core.base.files import exists, is_below
+from spectrace.core.base.files import exists, is_below, is_stream, require_writable
 from spectrace.core.base.nesting import NestingError, limit_json
-from spectrace.core.base.outputs import HINT, is_source
+from spectrace.core.base.outputs import HINT
 from spectrace.core.base.source import decode_text
 from spectrace.core.base.spec_files import note_inputs, note_output
 from spectrace.core.tla.semantics.builtins import ENVIRONMENT_ENTRY
@@ -48,6 +48,22 @@ from spectrace.core.tla.semantics.values import (
     boolean,
     is_function,
     make_function,
+)
+
+# A line as `JsonSerialize` writes it, and the files in which free text is expected
+COMPACT_JSON = re.compile(r'(?:"(?:[^"\\]|\\.)*+"|[-\d\[\]{}:,]|true|false)*+(?<![\[{:,])')
+PLAIN_DATA = (
+    "",
+    ".csv",
+    ".tsv",
+    ".txt",
+    ".log",
+    ".out",
+    ".dat",
+    ".dot",
+    ".svg",
+    ".ndjson",
+    ".json",
 )
 
 for _name in ("IOExec", "IOEnvExec", "IOExecTemplate", "IOEnvExecTemplate"):
@@ -102,16 +118,32 @@ def write_file(context: Context, path: Value, text: str, append: bool = False) -
         raise UnsupportedOperator(text, "--allow-writes lets it write there")
     if context.options.quiet:
         return TRUE
-    if is_source(file):
-        raise UnsupportedOperator(f"the spec wants to change {file}", HINT)
-    note_output(file)
     try:
+        if file not in context.written_files and not _may_change(file, text, append):
+            raise UnsupportedOperator(f"the spec wants to change {file}", f"{HINT}, or remove it")
+        context.written_files.add(file)
+        note_output(file)
         file.parent.mkdir(parents=True, exist_ok=True)
         with file.open("a" if append else "w", encoding="utf-8", errors="replace") as stream:
             stream.write(text)
     except OSError as error:
         raise EvaluationError(f"cannot write {file}: {(error.strerror or '').lower()}") from None
     return TRUE
+
+
+def _may_change(file: Path, text: str, append: bool) -> bool:
+    """May a file be from an earlier run of the spec? What a spec writes has no mark of ours."""
+    if is_stream(file) or not file.is_file():
+        return True
+    require_writable(file)
+    with file.open(encoding="utf-8", errors="replace") as lines:
+        old = next(filter(None, map(str.strip, lines)), "")
+    new = text.strip().partition("\n")[0].strip()
+    if old in ("", new):
+        return True
+    if COMPACT_JSON.fullmatch(new) and not append and new.startswith(("{", "[")):
+        return COMPACT_JSON.fullmatch(old) is not None
+    return Path(os.path.realpath(file)).suffix.lower() in PLAIN_DATA
 
 
 # Json
