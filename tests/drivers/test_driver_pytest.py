@@ -101,7 +101,8 @@ def test_the_outline_fits_its_spec_and_fails_until_it_is_filled_in(name):
 
 def test_the_outline_overwrites_nothing(tmp_path):
     file = spectrace.new(driver="two_phase_commit", output=tmp_path / "test_commit.py").file
-    with pytest.raises(spectrace.UsageError, match="is there already"):
+    file.write_text(file.read_text().replace("raise NotImplementedError", "pass"))
+    with pytest.raises(spectrace.UsageError, match="no unedited draft"):
         spectrace.new(driver="two_phase_commit", output=file)
 
 
