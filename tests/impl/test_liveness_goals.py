@@ -317,3 +317,12 @@ def test_a_recovery_takes_a_failover_only_without_a_leader(tmp_path: Path, leads
         == bool(spectrace.run(spec, duration=1, explore=0).progress.stalls)
         == leads
     )
+
+
+@pytest.mark.verdict
+def test_a_missed_goal_that_names_a_lifted_size_is_no_pass(tmp_path: Path) -> None:
+    spec = write_feed(tmp_path, "eventually read == top", 'sizes.top = "unbounded"')
+    run = spectrace.run(spec, duration=1, explore=0)
+    assert run.exit == 20
+    name, value = str(run).split("-D ")[-1].split()[0].split("=")
+    assert spectrace.run(spec, sizes={name: int(value)}, duration=1, explore=0).exit == 0

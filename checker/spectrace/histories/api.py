@@ -23,6 +23,7 @@ import shlex
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Any, Unpack
 
@@ -52,6 +53,7 @@ from spectrace.histories.objects.decided import DecidedKey
 from spectrace.histories.objects.dropped_replies import (
     ReplyMeanings,
     find_absent_replies,
+    has_redirected_value,
     list_dropped,
     name_result,
     says_empty,
@@ -60,6 +62,7 @@ from spectrace.histories.objects.histories import read_history
 from spectrace.histories.objects.initial_values import InitialValues, Json
 from spectrace.histories.objects.linearize import LinearizationResult, Subhistory
 from spectrace.histories.objects.operations import History
+from spectrace.histories.objects.properties import list_unevaluated, list_with_properties, recheck
 from spectrace.histories.objects.spec_object import SpecObject
 from spectrace.histories.objects.total_queue import TOTAL_QUEUE
 from spectrace.histories.result import MAX_STATES, HistoryResult, find_end
@@ -153,6 +156,8 @@ def linearizable(
                 reading, object, instance, whole, first_values, module, bound, decided
             )
             for obj, groups in objects:
+                if isinstance(obj, SpecObject) and obj.is_custom:
+                    obj.skip([*not_checked, *reading.intended])
                 decided.update(() if instance else decide_collections(obj, groups, first_values))
                 rest = {k: group for k, group in groups.items() if is_searched(decided.get(k))}
                 parts |= make_subhistories(obj, rest, first_values)
@@ -166,6 +171,7 @@ def linearizable(
                 for key in sorted(wrong, key=lambda x: find_end(x.anomaly))[:MAX_LOCATED]:
                     key.anomaly = key.find_first()
                 _search(parts, bound, results)
+                _search_with_properties(parts, bound, results)
         except KeyboardInterrupt:
             interrupted = True
 
@@ -173,6 +179,8 @@ def linearizable(
         # None tells the result that the time limit has ended the search.
         limit = None if deadline is not None and now >= deadline else max_states
         first_object, _ = objects[0]
+        if isinstance(first_object, SpecObject):
+            reading.omissions += list_unevaluated(first_object)
         result = HistoryResult(
             reading,
             first_object,
@@ -205,7 +213,7 @@ def linearizable(
             second = check(again)
         return _reconcile(result, second)
 
-    result = _judge_absent_replies(judge, set(map(str, null_reply)))
+    result = _judge_absent_replies(partial(_judge_redirects, judge), set(map(str, null_reply)))
     if result.provisional == "accept" and budget:
         try:
             result.audit = audit_history(result, budget, deadline)
@@ -247,6 +255,20 @@ def _find_own_results(result: HistoryResult) -> set[tuple[str, str]]:
         return set()
     dropped = {name_result(operation): operation for operation in list_dropped(result.history)}
     return {name for name in dropped if name and result.object.may_return(dropped[name])}
+
+
+def _judge_redirects(
+    judge: Callable[[ReplyMeanings], HistoryResult | IsolationResult], meanings: ReplyMeanings
+) -> HistoryResult | IsolationResult:
+    """A result that comes with a status such as 304 is a gap, unless it fits as a result."""
+    result = judge(meanings)
+    if result.provisional == "accept" and any(
+        map(has_redirected_value, list_dropped(result.history))
+    ):
+        with suppress(UsageError, NoReplyError):
+            second = judge(replace(meanings, has_redirects=True))
+            return second if second.provisional == "accept" else result
+    return result
 
 
 def _judge_absent_replies(
@@ -332,6 +354,23 @@ def _search(
             return
         undecided = [key for key in undecided if results[key].verdict == "inconclusive"]
         bound *= RETRY_FACTOR
+
+
+def _search_with_properties(
+    parts: dict[str, Subhistory], max_states: int, results: dict[str, LinearizationResult]
+) -> None:
+    """Keeps an acceptance only if some order also satisfies the properties of the object."""
+    if any(result.verdict != "accept" for result in results.values()):
+        return
+    accepted = {key: results[key] for key in list_with_properties(parts)}
+    results |= {key: LinearizationResult("inconclusive", 0) for key in accepted}  # if time runs out
+    failing = {}
+    for key, result in accepted.items():
+        if part := recheck(parts[key], result):
+            parts[key] = failing[key] = part
+        else:
+            results[key] = result
+    _search(failing, max_states, results)
 
 
 def _parse_uncertainty(uncertainty: float | str) -> float:

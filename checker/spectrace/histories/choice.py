@@ -23,7 +23,7 @@ unchecked is added to `history.omissions`, for the report.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator
 from itertools import chain
 from pathlib import Path
 
@@ -31,7 +31,7 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.loading import TlaOptions, load, locating_errors, model_of
 from spectrace.core.interface.machine import normalize
-from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, mark_intended
+from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, leave_to_check
 from spectrace.core.interface.spec import Model
 from spectrace.histories.distinct_values import decide_register, decide_transactions
 from spectrace.histories.objects import conventions, quick_search
@@ -211,8 +211,9 @@ def choose_objects(
         from spectrace.histories.tla import TlaObject
 
         obj = TlaObject(tla, operations, initial.values)
-        places = {prop.name: prop.place for prop in obj.machine.properties}
-        _omit_properties(history, {**places, **obj.machine.liveness}, obj.machine.intended)
+        liveness = obj.machine.liveness.items()
+        history.omissions += [leave_to_check(Unchecked.PROPERTY, *each) for each in liveness]
+        history.intended = [*history.intended, *obj.machine.intended]
         history.has_custom_object = True
         history.omissions += obj.unapplied
         return [(obj, {"": operations} if obj.has_keys else groups)]
@@ -236,10 +237,8 @@ def choose_objects(
         typed = _load_object(spec or OBJECTS[0], operations, instance, initial)
         if spec not in (None, *OBJECTS):
             typed.is_custom = history.has_custom_object = True
-            model = typed.model
-            places = {x.name: model.place(x) for x in model.properties if x.kind != "reachable"}
-            places |= model.locate_behavioural()
-            _omit_properties(history, places, typed.instance.intended)
+            history.omissions += typed.list_omitted()
+            history.intended = [*history.intended, *typed.instance.intended]
         return [(typed, groups)]
     # each key is an object of its own, perhaps of another kind
     by_object: dict[str, dict[str, list[ClientOperation]]] = {}
@@ -255,19 +254,6 @@ def choose_objects(
             conventions.read_absent_counters(history, own_operations, initial.values)
         objects.append((_load_object(name, own_operations, instance, initial), own_groups))
     return objects
-
-
-def _omit_properties(history: History, places: dict[str, str], intended: Sequence[str]) -> None:
-    """Reports the properties of the user's object, by name and place, as not checked."""
-    reason = "only the actions of the object are used"
-    remedy = "use `spectrace check`"
-    entries = (
-        NotChecked(
-            Unchecked.PROPERTY, x, reason, remedy, Weight.REMARK, Cause.NOT_EVALUATED, places[x]
-        )
-        for x in places
-    )
-    history.omissions += mark_intended(entries, intended)
 
 
 def _group_by_key(operations: list[ClientOperation]) -> dict[str, list[ClientOperation]]:

@@ -605,6 +605,9 @@ class HistoryResult(AccountedResult):
                 operation += f": {witness.because}"
             if self.anomaly and not witness.prefix:
                 operation += f": {self.anomaly.description} ({self.anomaly.name})"
+            if isinstance(self.object, SpecObject) and self.object.violated:
+                names = (f"{name} ({place})" for name, place in self.object.violated.items())
+                operation += f" without violating {' or '.join(names)}"
             return f"cannot linearize {operation}"
         if self.provisional == "accept" and self.names == TOTAL_QUEUE:
             return "no item is known to be lost or invented"

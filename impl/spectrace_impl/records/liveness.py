@@ -43,7 +43,6 @@ from spectrace_impl.records.conditions import Condition, Evaluator
 from spectrace_impl.records.follower import FREE_WORK, WORK_PER_STEP
 from spectrace_impl.records.incremental import Change, IncrementalCondition
 
-LIFTED = "which the settings change"
 STABLE = "eventually always"
 LASTING = ("always eventually", STABLE)  # no single state satisfies these
 KINDS = ("leads_to", "eventually", *LASTING)
@@ -117,6 +116,7 @@ class Obligations:
         self.use(instance)
         self.must_stay = any(goal.kind == STABLE for goal in self.goals)
         self.gaps: dict[str, str] = {}  # why a property was not judged
+        self.lifted: dict[str, str] = {}  # the size to blame for a missed one
         self.judged: set[str] = set()  # those that a recovery has found met, and could have missed
         self.stalled: set[str] = set()  # those that one has missed, with no obstacle to blame
         self.met: set[str] = set()  # those of which an obligation has ever been met
@@ -229,7 +229,8 @@ class Obligations:
                 nodes = walk_with_definitions(model, prop.then or prop.first)
                 named = (x for x in nodes if isinstance(x, ir.Param | ir.Size) or _is_type(x))
                 for size in sorted(used_sizes(tuple(named), {}).intersection(sizes)):
-                    return f"it depends on `{size}`, {LIFTED}"
+                    self.lifted[name] = size
+                    return f"it depends on `{size}`, which the settings change"
         return None
 
     def find_unjudged(self) -> dict[str, str]:
@@ -249,12 +250,8 @@ class Obligations:
                 yield replace(entry, reason=reason, remedy=USE_CHECK, weight=weight)
 
     def is_remark(self, name: str) -> bool:
-        """Is an unjudged goal no gap?
-
-        One for which nothing was left to wait has been evaluated, to little effect. One about a
-        bound claims nothing of a run without that bound.
-        """
-        return self.gaps.get(name, LIFTED).endswith(LIFTED)
+        """Is an unjudged goal no gap? So it is if nothing was left to wait for."""
+        return name not in self.gaps
 
 
 def _is_type(e: ir.Node) -> bool:

@@ -47,6 +47,7 @@ ERROR_WORDS = ("error", "failed", "failure", "exception")  # a client may say so
 NO_REPLY = re.compile(r"^(5\d\d|408)$|time[d\W_]*out|deadline|connect|unavailable", re.IGNORECASE)
 # A database's own timeouts, after which it has undone the update.
 ROLLED_BACK = re.compile(r"roll(ed)?.?back|lock|statement", re.IGNORECASE)
+REDIRECTS = "results with a status of 3xx compared"
 
 
 @dataclass(frozen=True)
@@ -57,6 +58,7 @@ class ReplyMeanings:
     # Replies that the user's object can return, each as an operation's name and a result in JSON.
     own_results: Collection[tuple[str, str]] = ()
     has_drains: bool = False  # a drain that fails as `exhausted` has found the queue empty
+    has_redirects: bool = False  # a read with a status such as 304 has returned its result
 
     def apply(self, history: History, spans: list[TimedOperation]) -> None:
         """Gives the operations with these replies the outcome "ok", and reports that in `history`.
@@ -64,7 +66,7 @@ class ReplyMeanings:
         A span has a `dropped_end`, the time of its reply, if a reply came and was dropped. That
         time becomes its end.
         """
-        if not (self.null_reply or self.own_results or self.has_drains):
+        if not (self.null_reply or self.own_results or self.has_drains or self.has_redirects):
             return
         used = set()
         for span in [span for span in spans if span.dropped_end is not None]:
@@ -76,6 +78,8 @@ class ReplyMeanings:
                 if not isinstance(operation.answer, list):
                     _return_null(operation)
                     operation.answer = []
+            elif self.has_redirects and has_redirected_value(operation):
+                history.guesses += [] if REDIRECTS in history.guesses else [REDIRECTS]
             elif name_result(operation) not in self.own_results:
                 continue
             span.set_status("ok")
@@ -179,9 +183,12 @@ def list_dropped_replies(history: History) -> Iterator[NotChecked]:
     The subject has the reply, as in `get 404`, so that a declaration covers no other one.
     """
     first: dict[str, tuple[ClientOperation, str]] = {}
+    valued = set()  # a read has returned a value, which may be stale
     for operation in list_dropped(history):
         if reply := _find_dropped_reply(operation, history.has_custom_object):
             first.setdefault(_name_reply(operation, reply), (operation, reply))
+            if has_redirected_value(operation):
+                valued.add(_name_reply(operation, reply))
     reason = "this reply was read as an unknown or failed outcome, and not as a result"
     for subject, (operation, reply) in first.items():
         remedy = "if it is one, log `status` ok and its `result`"
@@ -194,7 +201,7 @@ def list_dropped_replies(history: History) -> Iterator[NotChecked]:
             subject,
             reason,
             remedy,
-            Weight.REMARK,
+            Weight.GAP if subject in valued else Weight.REMARK,
             Cause.ASSUMED,
             results.place_of(operation),
         )
@@ -274,6 +281,16 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
     if any(fields.parse_bool(x) is False for x in (*statuses, data.get("ok"), operation.changed)):
         said.append("not ok")
     return str(said[0]) if said else None
+
+
+def has_redirected_value(operation: ClientOperation) -> bool:
+    """A status such as 304 is no error, so a result that comes with it is what the client used."""
+    if operation.done is None:
+        return False
+    statuses = map(str, map(_read_reply(operation).get, fields.OUTCOMES))
+    has_result = operation.explicit and operation.answer not in (None, MISSING, "")
+    is_read = is_query(operation) and (has_result or _has_value(operation))
+    return is_read and any(re.fullmatch(r"3\d\d", status) for status in statuses)
 
 
 def _has_value(operation: ClientOperation) -> bool:

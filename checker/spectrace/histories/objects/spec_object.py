@@ -13,8 +13,9 @@ subclasses are in ../spec/objects.py for `.spec` files, and in ../tla.py for TLA
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Iterable, Iterator
-from typing import Any
+from collections.abc import Iterable, Iterator, Sequence
+from copy import copy
+from typing import Any, Self
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import (
@@ -25,7 +26,9 @@ from spectrace.core.interface.machine import (
     TooManyOpenValues,
     UnreadableValue,
     Value,
+    Violation,
 )
+from spectrace.core.interface.reports import find_declared
 from spectrace.histories.objects.json_values import (
     value_text,
 )
@@ -41,6 +44,7 @@ class SpecObject(CallReader):
     initial: list[int]
     container: type[Queue] | None = None  # what prunes the search, for a shipped one
     has_keys = False  # its operations take the key as an argument
+    has_properties = False  # it has no step that violates one (properties.py)
 
     def __init__(
         self,
@@ -57,6 +61,10 @@ class SpecObject(CallReader):
         # known[class][state]: the states after the operation
         self.known: list[dict[int, tuple[int, ...]]] = []
         self.without_result: set[str] = set()  # actions with a step that skips `choose result`
+        self.violated: dict[str, str] = {}  # the places of properties that have ruled out a step
+        self.unevaluated: dict[str, str] = {}  # why a property had no value in some state
+        self.places = {x.name: x.place for x in machine.properties if x.kind != "reachable"}
+        self._excluded: set[int] = set()  # the initial states that violate a property
 
     @abstractmethod
     def value(self, v: Value) -> str:
@@ -75,18 +83,58 @@ class SpecObject(CallReader):
         return self.classes[key]
 
     def reads_only(self, c: int) -> bool:
-        return self.changes_nothing(self.calls[c][0])
+        # A property may read a ghost, or the variable for results, which a read sets.
+        return not self.has_properties and self.changes_nothing(self.calls[c][0])
 
     def hides(self, c: int, before: int) -> bool:
         """Is `before` unobservable right before `c`?
 
         Yes, if both overwrite everything and read nothing.
         """
-        return self._overwrites(self.calls[c][0]) and self._overwrites(self.calls[before][0])
+        return self._ignores_state(c) and self._ignores_state(before)
+
+    def _ignores_state(self, c: int) -> bool:
+        return not self.has_properties and self._overwrites(self.calls[c][0])
 
     def _overwrites(self, action: Action) -> bool:
         """Does an action set every variable and read none?"""
         return False
+
+    # ── properties ──
+
+    def skip(self, declarations: Sequence[str]) -> None:
+        """Leaves out the properties that the user has declared as not checked."""
+        self.unevaluated |= dict.fromkeys(
+            find_declared(self.places, declarations), "it is declared"
+        )
+        kept = self.places.keys() - self.unevaluated.keys()
+        self.machine.properties = [x for x in self.machine.properties if x.name in kept]
+
+    def with_properties(self) -> Self:
+        """A copy for one key, which tells all states apart and evaluates the properties."""
+        checked = copy(self)
+        checked.has_properties = True
+        checked.numbers, checked.states, checked.violated, checked._excluded = {}, [], {}, set()
+        checked.classes, checked.calls, checked.known = {}, [], []
+        return checked
+
+    def admit(self, initial: list[State]) -> list[int]:
+        """Numbers the initial states that satisfy the properties; or else all, without steps."""
+        if allowed := [self._number(s) for s in initial if self._allows(None, s)]:
+            return allowed
+        self._excluded = set(map(self._number, initial))
+        return sorted(self._excluded)
+
+    def _allows(self, before: State | None, after: State) -> bool:
+        violation = self._find_violation(before, after)
+        if violation and violation.error:
+            self.unevaluated.setdefault(violation.property.name, violation.error.describe())
+        elif violation:
+            self.violated[violation.property.name] = violation.property.place
+        return not violation or bool(violation.error)
+
+    def _find_violation(self, before: State | None, after: State) -> Violation | None:
+        return self.machine.find_violation(before, after)
 
     # ── states ──
 
@@ -130,7 +178,7 @@ class SpecObject(CallReader):
         )
 
     def _number(self, s: State) -> int:
-        key = tuple(s[n] for n in self.shown)
+        key = tuple(s[n] for n in (self.machine.variables if self.has_properties else self.shown))
         if key not in self.numbers:
             self.numbers[key] = len(self.states)
             self.states.append(s)
@@ -143,7 +191,7 @@ class SpecObject(CallReader):
         """
         table = self.known[c]
         if s not in table:
-            if table and self._overwrites(self.calls[c][0]):  # the old state does not matter
+            if table and self._ignores_state(c):
                 table[s] = next(iter(table.values()))
             else:
                 table[s] = tuple(dict.fromkeys(self._outcomes(s, c)))
@@ -151,6 +199,8 @@ class SpecObject(CallReader):
 
     def _outcomes(self, s: int, c: int) -> Iterator[int]:
         action, given = self.calls[c]
+        if s in self._excluded:
+            return
         try:
             steps = list(self._take_steps(self.states[s], action, given))
         except TooManyOpenValues as error:
@@ -168,7 +218,10 @@ class SpecObject(CallReader):
                 hint = None if fault.is_limit else "an object must handle every call"
                 raise UsageError(f"{self.name}: {text}", hint)
             assert step.state is not None
-            yield self._number_or_other(step.state)
+            if not self.has_properties:
+                yield self._number_or_other(step.state)
+            elif self._allows(self.states[s], step.state):
+                yield self._number(step.state)
 
     def _take_steps(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
         return self.machine.steps(state, action, given)

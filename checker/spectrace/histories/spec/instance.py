@@ -33,6 +33,7 @@ from spectrace.core.interface.spec import (
     Value,
     bind,
     ir,
+    lower_refinements,
     sizes_of,
     types,
 )
@@ -223,6 +224,7 @@ class HistoryInstance:
             if key not in model.sorts and (name or model.params[key].default is None)
         }
         decl = replace(base, sizes=sizes, names=names, bound=None, expect=None)
+        model = lower_refinements(model, name, skips_cuts=False)
         unlimited = replace(model, instances={decl.name: decl}, capacities=UNLIMITED_CAPACITIES)
         return bind(unlimited, decl.name, {sort: len(names[sort]) for sort in names})
 

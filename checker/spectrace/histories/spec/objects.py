@@ -25,14 +25,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property
-from typing import Any
+from typing import Any, Self
 
 import msgspec
 
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import Action, Step, UnreadableValue
+from spectrace.core.interface.machine import Action, Step, UnreadableValue, Violation
+from spectrace.core.interface.reports import NotChecked, list_omitted_properties
 from spectrace.core.interface.spec import (
     Model,
     SpecMachine,
@@ -208,6 +210,36 @@ class TypedObject(SpecObject):
     @cached_property
     def _reference(self) -> SpecMachine:
         return SpecMachine(self.instance)
+
+    # ── properties ──
+
+    def list_omitted(self) -> list[NotChecked]:
+        safety = [x.name for x in self.instance.properties if x.kind != "reachable"]
+        whole = replace(self.instance, unhidden=self.model)
+        return list_omitted_properties(whole, safety, is_run=True)
+
+    def with_properties(self) -> Self:
+        self._checked  # noqa: B018  all copies share it
+        checked = super().with_properties()
+        checked.single_value, checked.other = None, -1
+        return checked
+
+    def _find_violation(self, before: State | None, after: State) -> Violation | None:
+        violation = self._checked.find_violation(before, after)
+        for name, fault in self._checked.checker.overflowed.items():
+            self.unevaluated.setdefault(name, fault.text)
+        return violation
+
+    @cached_property
+    def _checked(self) -> CompiledMachine:
+        """A machine without the properties that cannot be compiled."""
+        for prop in (x for x in self.instance.properties if x.name not in self.unevaluated):
+            try:
+                alone = replace(self.instance, actions=(), properties=(prop,))
+                CompiledMachine(alone).find_violation(None, next(start_states(alone)))
+            except UsageError:
+                self.unevaluated[prop.name] = "it ranges over too many values"
+        return CompiledMachine(self.instance, skip=list(self.unevaluated))
 
     # ── states ──
 

@@ -15,6 +15,7 @@ from spectrace.core.interface.errors import BindError, Exit
 from spectrace.core.interface.reports import (
     Cause,
     DeclaredIn,
+    Fix,
     JudgedResult,
     NotChecked,
     Text,
@@ -576,6 +577,15 @@ def find_other_sizes(cluster: Simulator, given: dict[str, Value]) -> Departure |
     )
 
 
+def _offer_size(entry: NotChecked, lifted: dict[str, str], local: Instance) -> NotChecked:
+    """A goal that names a lifted size can be judged with that of the instance."""
+    if size := lifted.get(entry.subject):
+        with suppress(BindError):  # the instance may leave it to the settings
+            value = sizes_of(local.model, find_declaration(local.model, local.name), {})[size]
+            return replace(entry, fix=Fix("add to the command", (f"-D {size}={value}",)))
+    return entry
+
+
 def result_of(
     plan: ClusterPlan,
     outcome: RunOutcome,
@@ -644,6 +654,8 @@ def result_of(
     sought = {x.name for x in local.properties if x.kind == "reachable"}  # phases.py lists these
     omissions = [x for x in omissions if x.subject not in sought]
     omissions = [replace(x, weight=Weight.REMARK) if x.subject in remarks else x for x in omissions]
+    if shadow and shadow.obligations:
+        omissions = [_offer_size(x, shadow.obligations.lifted, local) for x in omissions]
     omissions = mark_intended(
         omissions, intended if shadow else [x.title for x in omissions], DeclaredIn.FLAG
     )
