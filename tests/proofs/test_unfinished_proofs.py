@@ -23,7 +23,7 @@ from spectrace.proofs.tcp import lower_tcp
 @pytest.fixture(autouse=True)
 def only_samples(monkeypatch):
     """Nothing is compiled, and only counted work ends a sample."""
-    monkeypatch.setattr(walks, "_walk", lambda *_: None)
+    monkeypatch.setattr(walks, "walk", lambda *_: None)
     monkeypatch.setattr(shares, "LOWERED_GLANCE", 600)
     for name in "FIRST_LOWERED", "FIRST_SAMPLES", "ARTEFACT", "LOWERED_SAMPLE":
         monkeypatch.setattr(shares, name, shares.Share(seconds=600))

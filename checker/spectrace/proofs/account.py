@@ -51,7 +51,7 @@ FORGED = "no lemma can say which messages are forged, unless their handlers have
 MAY_FILL = "the proof does not show that it suffices"
 FULL_NETWORK = leave_to_check(Unchecked.CONFIGURATION, "network", reason=MAY_FILL)
 IMPOSSIBLE = "cannot happen where the lemmas and invariants hold"
-HANG_OPEN = "a limit ended the search for a hang"
+CUT_SHORT = "a limit ended the search for a counterexample"
 
 
 def list_assumed(instance: Instance, deadlock: bool) -> list[str]:
@@ -128,10 +128,6 @@ def describe_recursion(model: Model) -> list[str]:
 
 def describe_deadlock(reason: str) -> NotChecked:
     """Returns the entry for a proof that cannot exclude deadlocks, although the user wants that."""
-    if reason in (TOO_LARGE, FORGED):
-        return replace(
-            NO_DEADLOCK, reason=reason, remedy=USE_CHECK, weight=Weight.GAP, cause=Cause.LIMIT
-        )
     return leave_to_check(Unchecked.DEADLOCK, NO_DEADLOCK.subject, reason=reason)
 
 
@@ -156,24 +152,29 @@ def note_failure(entries: Iterable[NotChecked], failure: SpecReport | None) -> I
         yield entry
 
 
-def note_open_hangs(entries: Iterable[NotChecked], instance: Instance) -> Iterator[NotChecked]:
-    """Says in the entries for temporal properties that the walks were cut short."""
-    names = {x.name for x in instance.temporal}
-    for entry in entries:
-        if entry.kind is Unchecked.PROPERTY and entry.subject in names:
-            entry = replace(
-                entry, reason=HANG_OPEN, remedy=f"raise it, or {USE_CHECK}", weight=Weight.GAP
-            )
-        yield entry
+def note_cut_short(entries: Iterable[NotChecked], subjects: Collection[str]) -> list[NotChecked]:
+    """Makes gaps of the unproved properties or deadlocks whose search a limit has ended."""
+    remedy = f"raise it, or {USE_CHECK}"
+    return [
+        replace(
+            x, reason=CUT_SHORT, remedy=remedy, weight=Weight.GAP, cause=Cause.LIMIT, declare_as=()
+        )
+        if x.cause is Cause.NEEDS_CHECK and x.subject in subjects
+        else x
+        for x in entries
+    ]
 
 
 def list_audit_gaps(audit: ProofAudit | None) -> Iterator[NotChecked]:
     if audit and not audit.states:
-        reason = "not audited: no state fits the budget"
-        yield NotChecked(Unchecked.AUDIT, "audit", reason, RAISE_AUDIT, Weight.REMARK, Cause.LIMIT)
+        yield describe_unaudited("states", "not audited: no state fits the budget")
     if audit and audit.encoding and audit.encoding.is_empty:
-        reason = "encoding not audited: no step fits"
-        yield NotChecked(Unchecked.AUDIT, "audit", reason, RAISE_AUDIT, Weight.REMARK, Cause.LIMIT)
+        yield describe_unaudited("encoding", "encoding not audited: no step fits")
+
+
+def describe_unaudited(part: str, reason: str, remedy: str = RAISE_AUDIT) -> NotChecked:
+    entry = NotChecked(Unchecked.AUDIT, "audit", reason, remedy, Weight.REMARK, Cause.LIMIT)
+    return replace(entry, declare_as=(f"audit of the {part}",))
 
 
 def describe_ignored(warning: str) -> NotChecked:

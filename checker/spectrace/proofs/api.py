@@ -42,7 +42,7 @@ from spectrace.core.interface.loading import (
     model_of,
     with_faults,
 )
-from spectrace.core.interface.reports import describe_needed_sizes
+from spectrace.core.interface.reports import NO_DEADLOCK, describe_needed_sizes
 from spectrace.core.interface.runtime import (
     Budget,
     Limits,
@@ -184,11 +184,14 @@ def prove(
     with interrupting_solvers(), using_z3(options.end), _restart_names():
         if module:
             from spectrace.proofs.tla.api import open_request, prove_module
+            from spectrace.proofs.tla.first_states import search_unproved
 
             names = [invariants] if isinstance(invariants, str) else invariants
             with enforce_deadline(options.end):
                 request = open_request(module, names, replace(options, instance=None, sizes={}))
             result = prove_module(replace(request, progress=progress), prover, budget)
+            if budget and result.has_claim:
+                search_unproved(request.opened, result)
         else:
             result = prover(options, progress)
             if cvc5 and isinstance(result, Inductive) and result.is_proved:
@@ -662,8 +665,7 @@ def _audit(
 ) -> ProofAudit | None:
     """Audits the claim of a result, if it makes one. Raises AuditError."""
     from spectrace.core.interface.search import add_reproducer, instance_flags
-    from spectrace.proofs.audit import audit_claim, find_unclaimed_failure
-    from spectrace.proofs.walks import find_hang
+    from spectrace.proofs.audit import audit_claim
 
     options = result.options
     if isinstance(result, Bounded):
@@ -674,20 +676,8 @@ def _audit(
         return None
     try:
         audit = audit_claim(claim, budget, options.end, options.max_memory)
-        deadlock = options.deadlock and requested.may_deadlock
-        is_wanted = result.is_general and (deadlock or requested.model.limited)
-        is_wanted |= deadlock and requested.marks_forgeries
-        if is_wanted and not has_large_start(requested):
-            settings = replace(settings_of(options), deadlock=deadlock)
-            if failure := find_unclaimed_failure(claim, budget, settings):
-                result.add_failure(failure)
-        if isinstance(result, Inductive) and result.provisional is Verdict.HOLDS:
-            proof = result.proof
-            if requested.temporal and not (proof.instance_failure or has_large_start(requested)):
-                try:
-                    proof.instance_failure = find_hang(requested, settings_of(options))
-                except TimeLimitExceeded, MemoryLimitExceeded:
-                    proof.is_hang_open = True
+        if not has_large_start(requested):
+            _search_unproved(result, claim, budget)
         return audit
     except AuditError as error:
         flags = [*instance_flags(requested, options.sizes, faults), *options.flags()]
@@ -695,6 +685,31 @@ def _audit(
             flags += ["--audit", budget_text]
         add_reproducer(error, ["prove", *flags])
         raise
+
+
+def _search_unproved(result: Inductive | Bounded, claim: Claim, budget: Budget) -> None:
+    """Looks in the given instance for the failures that the solver was not asked about."""
+    from spectrace.proofs.audit import SECONDS_PER_QUERY
+    from spectrace.proofs.first_states import find_unclaimed_failure
+    from spectrace.proofs.walks import find_hang
+
+    options, instance = result.options, claim.instance
+    deadlock = options.deadlock and instance.may_deadlock and not result.covers_deadlocks
+    if deadlock or instance.refinements or (result.is_general and instance.model.limited):
+        units = budget.units(claim.queries * SECONDS_PER_QUERY)
+        settings = replace(settings_of(options), deadlock=deadlock)
+        try:
+            if failure := find_unclaimed_failure(claim, units, settings):
+                result.add_failure(failure)
+        except TimeLimitExceeded, MemoryLimitExceeded:
+            result.cut_short.update([NO_DEADLOCK.subject, *(x.name for x in instance.refinements)])
+    if isinstance(result, Inductive) and result.provisional is Verdict.HOLDS:
+        proof = result.proof
+        if instance.temporal and not proof.instance_failure:
+            try:
+                proof.instance_failure = find_hang(instance, settings_of(options))
+            except TimeLimitExceeded, MemoryLimitExceeded:
+                result.cut_short.update(x.name for x in instance.temporal)
 
 
 def _claim_of_bmc(bounded: Bounded, requested: Instance) -> Claim | None:

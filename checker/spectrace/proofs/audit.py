@@ -38,11 +38,7 @@ from spectrace.core.interface.search import (
     AuditSummary,
     ReferenceSearch,
     Refuted,
-    Result,
-    Verdict,
     deadline,
-    find_errors,
-    is_deadlock,
     make_audited,
     report_refutation,
     with_unlimited_capacities,
@@ -53,13 +49,11 @@ from spectrace.core.interface.spec import (
     Model,
     NoInitialValue,
     SpecMachine,
-    SpecReport,
     ir,
-    present_instance,
 )
 from spectrace.proofs.encoding_audit import EncodingAudit, EncodingAuditor
 from spectrace.proofs.loading import load_without_lemmas
-from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.proof import Proof
 from spectrace.proofs.sizes import LEVELS, Sizes, open_sizes, small_instances
 from spectrace.proofs.smt.plan import STEP_BOUND
 from spectrace.proofs.smt.unbounded.consistency import Excluded
@@ -213,6 +207,14 @@ class ClaimSearch(ReferenceSearch):
         super().__init__(model, meter, claim.max_depth)
         self.instance = instance
         self.walks = 0
+        self.cost = 0.0, 0
+        """The work that the breadth-first search has done, and the states that it has expanded."""
+
+    def list_successors(self, path: Path) -> list[Path]:
+        spent = self.meter.spent
+        successors = super().list_successors(path)
+        self.cost = self.cost[0] + self.meter.spent - spent, self.cost[1] + 1
+        return successors
 
     def run(self) -> None:
         """Ends when the instance is explored or the budget is spent. Raises Refuted."""
@@ -271,31 +273,6 @@ def _plan_without_lemmas(claim: Claim, units: float) -> Iterator[ClaimSearch]:
     if given.model.source.lemmas:
         plain = bind(load_without_lemmas(given.model), given.name, given.sizes)
         yield from _plan_searches(replace(claim, instance=plain), units)
-
-
-def find_unclaimed_failure(claim: Claim, budget: Budget, settings: Settings) -> SpecReport | None:
-    """Searches the given instance for what the encoding for any size does not know.
-
-    That is a deadlock, or a full network.
-    """
-    instance = replace(with_unlimited_capacities(claim.instance), refinements=())
-    units = budget.units(claim.queries * SECONDS_PER_QUERY)
-    exact = replace(claim, deadlock=settings.deadlock, any_size=False, ignores_capacities=False)
-    search = ClaimSearch(instance, exact, units)
-    with suppress(TimeLimitExceeded, MemoryLimitExceeded):
-        try:
-            with enforce_limits(deadline(units, settings.end), memory_limit(settings.memory)):
-                search.run()
-        except Refuted as refuted:
-            assert isinstance(refuted.trace, Path)
-            trace = present_instance(instance).make_trace(refuted.trace)
-            result = Result(Verdict.DEADLOCK, trace=trace, is_from_walk=search.walks > 0)
-            if errors := find_errors(instance, refuted.trace.state):
-                result = result.with_error(errors[0], trace)
-            elif not is_deadlock(instance, refuted.trace.state):
-                raise report_refutation(search.machine, refuted, "the proof") from None
-            return SpecReport(instance, result, settings.deadlock).explain()
-    return None
 
 
 def _claimed_model(claim: Claim) -> Model:

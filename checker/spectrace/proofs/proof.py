@@ -120,8 +120,6 @@ class Proof:
     """In a proof for any size, the expressions that are not proved free of evaluation errors."""
     instance_failure: SpecReport | None = None
     """A hang, a deadlock or a full network of the instance, which the proof says nothing about."""
-    is_hang_open: bool = False
-    """Whether a limit ended the search for a hang."""
     idle_states: list[NotChecked] = field(default_factory=list, kw_only=True)
     """What the proof of "no deadlock" leaves open, as old messages keep a handler enabled."""
     assumed: list[str] = field(default_factory=list)

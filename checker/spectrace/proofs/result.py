@@ -73,6 +73,11 @@ class ProofResult(JudgedResult):
         """The faults that were seen only in steps that the bound or a capacity cuts."""
         return []
 
+    @cached_property
+    def cut_short(self) -> set[str]:
+        """The unproved properties, or "deadlock", whose search a limit has ended."""
+        return set()
+
     @property
     def internal_errors(self) -> dict[str, str]:
         """The internal errors of the audit and of the search, as in the result of `check`."""
@@ -84,6 +89,7 @@ class ProofResult(JudgedResult):
         entries = [*ignored, *self._list_omissions(), *account.list_audit_gaps(self.audit)]
         listed = {entry.title for entry in entries}
         entries += [entry for entry in self.cut_faults if entry.title not in listed]
+        entries = account.note_cut_short(entries, self.cut_short)
         return mark_intended(entries, self._instance.intended, self._instance.declared_in)
 
     @property
@@ -151,6 +157,10 @@ class Bounded(ProofResult):
     @property
     def provisional(self) -> Verdict:  # type: ignore[override]
         return self.report.result.verdict
+
+    @property
+    def covers_deadlocks(self) -> bool:
+        return self.options.deadlock and not self.is_general
 
     @property
     def _shown(self) -> SpecReport:
@@ -229,6 +239,7 @@ class Inductive(ProofResult):
     """With `cvc5`, which queries of a finished proof that solver has confirmed."""
 
     is_general = property(attrgetter("proof.is_general"))
+    covers_deadlocks = property(attrgetter("proof.plan.deadlock"))
 
     @property
     def internal_errors(self) -> dict[str, str]:
@@ -252,13 +263,11 @@ class Inductive(ProofResult):
         if self._hang:  # it is the verdict
             title = account.describe_hang(self._hang).title
             return (entry for entry in self._list_unproved() if entry.title != title)
-        if self.proof.is_hang_open:
-            return account.note_open_hangs(self._list_unproved(), self._instance)
         return account.note_failure(self._list_unproved(), self.proof.instance_failure)
 
     @property
     def _hang(self) -> SpecReport | None:
-        """A deadlock or a violation of liveness that was found beside the proof."""
+        """A deadlock, or a false liveness property or refinement, found beside the proof."""
         failure = self.proof.instance_failure
         return None if not failure or failure.result.error_kind else failure
 
@@ -296,7 +305,8 @@ class Inductive(ProofResult):
 
     def add_failure(self, failure: SpecReport) -> None:
         """Takes a failure of the instance that the audit has met, outside of what was claimed."""
-        if self.options.unbounded:  # its verdict is about the properties alone
+        # The verdict of the proof itself is about the properties that the solver was asked about.
+        if self.options.unbounded or failure.result.verdict is Verdict.VIOLATED:
             self.proof.instance_failure = failure
         else:
             self.proof.counterexample = failure

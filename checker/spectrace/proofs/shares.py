@@ -45,6 +45,7 @@ SMALLEST = Share(1 / 4, 4.0)  # instances with at most two of everything
 EARLY_LOOK = Share(1 / 4, 2.0)  # the configured size, and again larger ones
 LOOK_SINCE_LAST = 0.15  # or this fraction of the time since the last look, if that is more
 WALKS = Share(1 / 4, 30.0)  # work ends them, but a huge instance may take longer to compile
+FIRST_STATES = Share(seconds=60.0)  # likewise for the search after a proof
 
 # Explaining a failure
 MINIMAL_STATE = Share(1 / 2, 10.0)  # minimising uses all of its time, and the replay needs some too

@@ -43,7 +43,7 @@ MIN_MEMORY = 200 << 20  # bytes; compiling takes about a quarter of that
 def find_violation(instance: Instance, settings: Settings) -> SpecReport | None:
     """Returns a violation, an evaluation error or a deadlock. Raises KeyboardInterrupt."""
     with suppress(TimeLimitExceeded, MemoryLimitExceeded):
-        return _walk(replace(instance, temporal=(), refinements=()), settings, WORK)
+        return walk(replace(instance, temporal=(), refinements=()), settings, WORK)
     return None
 
 
@@ -63,14 +63,15 @@ def find_hang(instance: Instance, settings: Settings) -> SpecReport | None:
     if not temporal:
         return None
     live = replace(instance, temporal=temporal, refinements=())
-    report = _walk(live, settings, HANG_WORK)
+    report = walk(live, settings, HANG_WORK)
     is_hang = report and (
         report.result.property in wanted or report.result.verdict is Verdict.DEADLOCK
     )
     return report if is_hang else None
 
 
-def _walk(instance: Instance, settings: Settings, work: int) -> SpecReport | None:
+def walk(instance: Instance, settings: Settings, work: int) -> SpecReport | None:
+    """Returns the first failure. Raises TimeLimitExceeded, MemoryLimitExceeded."""
     from spectrace.core.interface.search import CountedSwarm
 
     with suppress(BindError, UnsupportedError):

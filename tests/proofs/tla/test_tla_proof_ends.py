@@ -24,7 +24,7 @@ STILL = "VARIABLE x\nInit == x = 0\nNext == x' = x\nSafe == x = 0"
 
 @pytest.fixture(autouse=True)
 def no_walks(monkeypatch):
-    monkeypatch.setattr(walks, "_walk", lambda *_: None)
+    monkeypatch.setattr(walks, "walk", lambda *_: None)
 
 
 def write_queue(claim):

@@ -59,7 +59,9 @@ def test_the_maximum_of_an_empty_set_does_not_disable_an_action(prove):
 def test_the_middle_state_of_a_composition_is_not_confused_with_the_first(prove):
     module = r"VARIABLE x Init == x = 0 A == x' = x + 1 C == CHOOSE k \in {x} : TRUE"
     step = r"C = 0 /\ (A \cdot (x' = C))"
-    result = prove(f"{module} Next == {step} Safe == [][x' = 1]_x", claim="PROPERTY Safe")
+    result = prove(
+        f"{module} Next == {step} Safe == [][x' = 1]_x", "CHECK_DEADLOCK FALSE", "PROPERTY Safe"
+    )
     assert result.verdict == "holds"
     result = prove(f"{module} Next == {step} Safe == x = 0", method="bmc", unbounded=False)
     assert result.verdict == "violated"

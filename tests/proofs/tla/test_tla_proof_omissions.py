@@ -14,7 +14,7 @@ VARIABLE x
 Init == x = 0
 Next == x' = 1 - x
 Safe == x \in 0..1
-Moves == <>(x = 1)
+Moves == <>(x = 0)
 """
 
 

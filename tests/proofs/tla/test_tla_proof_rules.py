@@ -340,7 +340,8 @@ def test_a_counterexample_must_satisfy_an_unused_assumption(prove):
 
 def test_properties_are_proved_or_listed(prove):
     module = COUNTER + r"Grows == [][x' > x]_x Ends == [](x >= 0) /\ <>(x < 0)"
-    result = prove(module, claim="PROPERTY Grows Ends")
+    assert prove(module, claim="PROPERTY Grows Ends").exit == 13
+    result = prove(module, claim="PROPERTY Grows Ends", audit=False)
     assert (result.provisional, result.verdict) == ("holds", "unknown")
     assert (result.theorem.properties, result.theorem.left_out) == (["Grows"], ["Ends"])
     with pytest.raises(UnsupportedError, match="nothing to prove"):
@@ -415,18 +416,18 @@ def test_an_assumption_is_stated_as_it_is_written(prove):
     assert theorem.assumptions == ["Above(N, 1) (M.tla:4)", "Above(9, N) (M.tla:4)"]
 
 
-@pytest.mark.parametrize(("size", "verdict"), [(3, "holds"), (1, "violated")])
-def test_the_assumption_of_an_instance_is_used_or_listed(prove, tmp_path, size, verdict):
+def test_the_assumption_of_an_instance_is_used_or_fails(prove, tmp_path):
     (tmp_path / "Box.tla").write_text(
         "---- MODULE Box ----\nEXTENDS Naturals CONSTANT Size ASSUME Size > 2\n===="
     )
     module = state(
         "x > 1", "N", r"CONSTANT N ASSUME N \in Nat B == INSTANCE Box WITH Size <- N + 1"
     )
-    result = prove(module, f"CONSTANT N = {size}", deadlock=False, audit=False)
-    is_stated = "Size > 2 (Box.tla:2, in the instance B)" in result.theorem.assumptions
-    assert (result.verdict, is_stated) == (verdict, size == 3)
-    assert list_entries(result) == ["assumption:Box!ASSUME"] * (size == 1)
+    result = prove(module, "CONSTANT N = 3", deadlock=False, audit=False)
+    assert "Size > 2 (Box.tla:2, in the instance B)" in result.theorem.assumptions
+    assert (result.verdict, list_entries(result)) == ("holds", [])
+    with pytest.raises(AssumptionFails):
+        prove(module, "CONSTANT N = 1", deadlock=False, audit=False)
 
 
 def test_a_value_on_the_command_line_keeps_the_override_of_a_namesake(prove, tmp_path):

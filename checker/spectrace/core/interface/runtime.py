@@ -23,6 +23,7 @@ if TYPE_CHECKING:
         limit_loading,
         memory_limit,
         raise_deferred_stop,
+        raise_if_stopped,
         seconds_left,
         suspend_limits,
     )
@@ -34,7 +35,7 @@ if TYPE_CHECKING:
     from spectrace.core.base.thread_stack import with_deep_stack
     from spectrace.core.base.threads import start_thread
     from spectrace.core.base.workers import NoResult, can_fork, run_in_workers
-    from spectrace.core.checking.auditing.budget import Budget, parse_budget
+    from spectrace.core.checking.auditing.budget import Budget, count_affordable, parse_budget
     from spectrace.core.checking.auditing.disagreement import report_bug
 
     # What differs between operating systems

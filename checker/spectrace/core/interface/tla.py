@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
+    from spectrace.core.checking.tla.first_states import find_early_failure
+
     # A module as a `StateMachine`, and its plain values
     from spectrace.core.models.tla.machine import TlaMachine
     from spectrace.core.models.tla.named import (

@@ -155,9 +155,7 @@ def list_audit_gaps(
         where = f" {' or '.join(missing)}" if audit.states else ""
         reason = f"the translation was not compared with the TLA+ evaluator{where}"
         remedy = f"it must be able to list initial states; {shared.RAISE_AUDIT}"
-        yield NotChecked(
-            Unchecked.AUDIT, "audit", reason, remedy, Weight.REMARK, Cause.NOT_EVALUATED
-        )
+        yield shared.describe_unaudited("translation", reason, remedy)
     if not audit.states:
         return
     reached = {name for name in audit.actions if encoded is None or name in encoded}

@@ -126,6 +126,17 @@ class TlaProof(JudgedResult):
         return self.translated.lemma_search if isinstance(self.translated, Inductive) else None
 
     @property
+    def covers_deadlocks(self) -> bool:
+        return bool(self.translated.covers_deadlocks)
+
+    @property
+    def has_claim(self) -> bool:
+        """Has the prover found nothing wrong, at all or up to its depth?"""
+        if self.counterexample or self.verdict_exit in (Exit.BUG, Exit.INTERRUPTED):
+            return False
+        return self.provisional is Verdict.HOLDS or isinstance(self.translated, Bounded)
+
+    @property
     def not_checked(self) -> list[NotChecked]:
         has_claim = self.theorem.properties or not self.translated.is_general
         entries = self.omissions if has_claim else demand_check(self.omissions)
@@ -200,6 +211,8 @@ class TlaProof(JudgedResult):
         if report := self.counterexample:
             steps = format_count(len(self.trace or ()), "step")
             where = f"counterexample: {steps}" if self.trace else "in an initial state"
+            if self.trace is not None and self.trace.loop is not None:
+                return report.format_claim()
             sizes = report.format_sizes() if options.unbounded else ""
             failure = text.name_failure(report.result, False)
             return f"{failure} ({where}){f', at {sizes}' if sizes else ''}"
@@ -290,7 +303,8 @@ class TlaProof(JudgedResult):
         repeated = {entry.warning for entry in self.omissions}
         lines += text.format_warnings(x for x in self.warnings if x not in repeated)
         if report := self.counterexample:
-            return lines + paragraph(report.behaviour()) + report.why() + report.format_footer()
+            lines += paragraph(report.behaviour()) + report.why()
+            return lines + self._format_search() * bool(self.found_lemmas) + report.format_footer()
         if self.missing_assumptions:
             lines += paragraph([Text("if this is meant, add it to the module:", text.BOLD)])
             lines += paragraph([Text(f"ASSUME {formula}") for formula in self.missing_assumptions])

@@ -18,6 +18,7 @@ from spectrace.core.system.clocks import perf_counter
 DEFAULT_SECONDS = 0.05
 DEFAULT_SHARE = 0.05  # of the audited search or proof, if that is more than DEFAULT_SECONDS
 UNITS_PER_SECOND = 1_000_000  # what the reference interpreter does on an ordinary machine
+NATIVE_UNITS = 200_000_000  # up to a second in machine code
 FINISHING_FACTOR = 2  # the budget is stretched by this much if that completes a comparison
 
 # A single operator can be very slow, such as one that lists all subsets. The clock ends such an
@@ -82,6 +83,12 @@ def _parse_text(text: str) -> Budget | None:
         raise arguments.InvalidArgumentError(
             f"--audit {text}: it takes a time such as 10s, `full` or `off`"
         ) from None
+
+
+def count_affordable(units: float, states: int, max_states: int | None) -> int:
+    """The states of a brief search in machine code, if the interpreter took `units` for these."""
+    affordable = int(NATIVE_UNITS * states / max(units, 1))
+    return min(affordable, max_states or affordable)
 
 
 def deadline(units: float, end: float | None) -> float | None:

@@ -1,0 +1,84 @@
+"""Looks for a failure among the first states of a TLA+ model, and on a few walks.
+
+`prove` does that for the properties that it cannot prove. Counted work ends each search: that of
+the reference evaluator tells what a state costs, and so how many machine code may search.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from copy import copy
+
+from spectrace.core.base.deadline import enforce_limits, memory_limit, raise_if_stopped
+from spectrace.core.base.exits import StopCause
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.limits import Limits
+from spectrace.core.base.meter import Meter
+from spectrace.core.checking.auditing.budget import count_affordable
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.checking.tla.model import TlaModel
+from spectrace.core.checking.walk_options import WalkOptions
+from spectrace.core.engines.python import tla as reference
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.tla.semantics.model import Model
+
+REFERENCE_UNITS = 200_000
+LASSO_FACTOR = 10  # by which a state costs more in a search for lassos
+WALK_DEPTH = 100
+
+
+def find_early_failure(
+    opened: OpenModel, model: Model, limits: Limits, end: float
+) -> Result | None:
+    """Searches `model`, which is that of `opened` with fewer claims.
+
+    Returns None if the evaluator fails or cannot expand a state, since a proof takes more.
+    Raises TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt and the errors of `check`.
+    """
+    result = None
+    for conclusion in _search(opened, model, limits, end):
+        if conclusion.failure:
+            is_error = conclusion.failure.error is not None
+            return None if is_error else _open(opened, model).report(conclusion, SearchOptions())
+        raise_if_stopped(conclusion.result.stopped_by)
+        result = conclusion.result
+    return result
+
+
+def _open(opened: OpenModel, model: Model) -> TlaModel:
+    opened = copy(opened)
+    opened.evaluator = opened.evaluator.copy(quiet=True)
+    opened.model = opened.evaluator.model = model
+    return TlaModel(opened, {})
+
+
+def _search(opened: OpenModel, model: Model, limits: Limits, end: float) -> Iterator[TlaConclusion]:
+    safety = replace(model, temporal_properties=())
+    evaluator = _open(opened, safety).opened.evaluator
+    with enforce_limits(end, memory_limit(limits.max_memory)), Meter(REFERENCE_UNITS).running():
+        found = reference.search(evaluator, reference.TlaSearchOptions(max_depth=limits.max_depth))
+    raise_if_stopped(found.stopped_by)
+    is_large = found.stopped_by == StopCause.WORK
+    expanded = found.distinct - evaluator.statistics.queue - is_large  # the last is unfinished
+    if is_large and expanded < 1:
+        return
+
+    def choose_options(cost: int) -> SearchOptions:
+        if not is_large:
+            return SearchOptions(replace(limits, max_states=found.distinct + 1), engine="python")
+        states = count_affordable(cost * REFERENCE_UNITS, expanded, limits.max_states)
+        return SearchOptions(replace(limits, max_states=states), engine="compiled")
+
+    if found.outcome == "complete":
+        yield TlaConclusion(Result(Verdict.HOLDS))
+    elif not is_large or model.safety_properties or model.check_deadlock:
+        yield _open(opened, safety).search(choose_options(1), end)
+    if model.temporal_properties:
+        lasso = _open(opened, model).find_lasso(choose_options(LASSO_FACTOR), end)
+        yield from filter(None, [lasso])
+    if is_large:
+        depth = min(WALK_DEPTH, 2 * expanded, limits.max_depth or WALK_DEPTH)
+        walks = WalkOptions(0, 2 * expanded // depth, depth, model.check_deadlock, limits)
+        yield _open(opened, model).walk_with_reference(replace(walks, swarm=False), end)[0]

@@ -1,0 +1,112 @@
+"""Searches the first states of an instance for the failures that its proof says nothing about.
+
+Those are steps that a refinement forbids, and with the encoding for any size also deadlocks and a
+full network. The reference interpreter searches first, which ends small instances. Its counted work
+also tells what a state costs, and so how many of them machine code may search. Walks go deeper.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+
+from spectrace.core.interface.errors import BindError, UnsupportedError
+from spectrace.core.interface.machine import ModelError, Path
+from spectrace.core.interface.runtime import (
+    Limits,
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    count_affordable,
+    enforce_limits,
+    memory_limit,
+    raise_if_stopped,
+    seconds_left,
+)
+from spectrace.core.interface.search import (
+    LocatedError,
+    Refuted,
+    Result,
+    Verdict,
+    deadline,
+    explore,
+    find_errors,
+    is_deadlock,
+    report_refutation,
+    with_unlimited_capacities,
+)
+from spectrace.core.interface.spec import Instance, SpecReport, ir, present_instance
+from spectrace.proofs import shares, walks
+from spectrace.proofs.audit import Claim, ClaimSearch
+from spectrace.proofs.proof import Settings
+
+
+def find_unclaimed_failure(claim: Claim, units: float, settings: Settings) -> SpecReport | None:
+    """Returns a failure of the given instance, after a search with `units` in the interpreter.
+
+    Raises TimeLimitExceeded, MemoryLimitExceeded, AuditError.
+    """
+    instance = with_unlimited_capacities(claim.instance)
+    exact = replace(claim, deadlock=settings.deadlock, any_size=False, ignores_capacities=False)
+    search = ClaimSearch(instance, exact, units)
+    try:
+        with (
+            suppress(TimeLimitExceeded, MemoryLimitExceeded),
+            enforce_limits(deadline(units, settings.end), memory_limit(settings.memory)),
+        ):
+            search.run()
+    except Refuted as refuted:
+        return SpecReport(instance, _to_result(search, refuted), settings.deadlock).explain()
+    is_done = search.complete and not instance.refines_fairly
+    # The module behind a translation gets a search of its own.
+    if is_done or settings.is_translated or not (settings.deadlock or instance.refinements):
+        return None
+    bare = replace(claim.instance, properties=(), temporal=(), scenarios=(), expect=None)
+    states = count_affordable(*search.cost, settings.max_states)
+    if states and (result := _explore(bare, states, claim.max_depth, settings)):
+        if _is_unclaimed(result):
+            assert result.reporter
+            report = result.reporter(result)
+            assert isinstance(report, SpecReport)
+            return report.explain()
+        if result.stopped_by is None and result.verdict is Verdict.HOLDS:
+            return None
+    report = None if claim.max_depth is not None else walks.walk(bare, settings, walks.HANG_WORK)
+    return report if report and _is_unclaimed(report.result) else None
+
+
+def _is_unclaimed(result: Result) -> bool:
+    """The proof has excluded all errors but this one, except at the limits of machine code."""
+    is_full = result.error_kind is ir.ErrorKind.NETWORK_FULL
+    return is_full or result.verdict in (Verdict.DEADLOCK, Verdict.VIOLATED)
+
+
+def _explore(
+    instance: Instance, states: int, depth: int | None, settings: Settings
+) -> Result | None:
+    """Returns None if machine code cannot represent the instance."""
+    with suppress(BindError, UnsupportedError):
+        seconds = seconds_left(shares.FIRST_STATES.end_before(settings.end))
+        limits = Limits(
+            max_states=states, max_depth=depth, time_limit=seconds, max_memory=settings.memory
+        )
+        result = explore(instance, limits, deadlock=settings.deadlock, audit=False)
+        raise_if_stopped(result.stopped_by)
+        return result
+    return None
+
+
+def _to_result(search: ClaimSearch, refuted: Refuted) -> Result:
+    """Raises AuditError for a failure that the proof has excluded."""
+    instance, path, cause = search.instance, refuted.trace, refuted.cause
+    assert isinstance(path, Path)
+    trace = present_instance(instance).make_trace(path)
+    result = Result(Verdict.DEADLOCK, trace=trace, is_from_walk=search.walks > 0)
+    if isinstance(cause, str) and any(x.name == cause for x in instance.refinements):
+        return result.with_(verdict=Verdict.VIOLATED, property=cause)
+    if errors := find_errors(instance, path.state):
+        return result.with_error(errors[0], trace)
+    if isinstance(cause, ModelError) and instance.refinements:
+        return result.with_error(LocatedError(cause.message, cause.where, cause.cause.kind), trace)
+    if not is_deadlock(instance, path.state):
+        raise report_refutation(search.machine, refuted, "the proof") from None
+    return result
