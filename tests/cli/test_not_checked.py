@@ -10,6 +10,7 @@ import pytest
 from called import Command
 
 import spectrace
+from spectrace.core.base.errors import AssumptionFails
 from spectrace.core.base.not_checked import (
     Cause,
     NotChecked,
@@ -110,7 +111,7 @@ def test_a_configuration(config: str, body: str, entries: list) -> None:
 
 @pytest.mark.parametrize(
     ("fairness", "bound", "properties", "code"),
-    [("WF_x(Tick)", 2, ["Live"], 20), ("WF_x(Tick)", 3, [], 0), ("TRUE", 2, ["Live"], 0)],
+    [("WF_x(Tick)", 2, ["Live"], 20), ("WF_x(Tick)", 3, [], 0), ("TRUE", 2, ["Live"], 20)],
 )
 def test_a_temporal_property_within_a_constraint(
     fairness: str, bound: int, properties: list[str], code: int
@@ -145,7 +146,12 @@ def test_an_assumption_counts_once_for_each_instance(body: str, is_listed: bool)
     Path("M.tla").write_text(f"---- MODULE M ----\nEXTENDS Sized\n{body}\n====")
     Path("M.cfg").write_text("CONSTANT N = 1")
     entries = [("assumption", "Sized!Positive", False)] if is_listed else []
-    assert summarise(spectrace.check("M.tla")) == entries
+    assert summarise(spectrace.tlc(["M"])) == entries
+    if "N <- 0" in body:
+        with pytest.raises(AssumptionFails):
+            spectrace.check("M.tla")
+    else:
+        assert summarise(spectrace.check("M.tla")) == entries
 
 
 def test_a_value_from_the_command_line_that_nothing_reads() -> None:

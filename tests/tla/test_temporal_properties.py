@@ -115,7 +115,7 @@ def test_a_constraint_can_make_a_property_vacuous(tmp_path, engine):
 @pytest.mark.parametrize(
     ("claim", "exit_code", "caveat"),
     [
-        ("[]<>(x = 0)", 0, "one state for each value of the VIEW"),
+        ("[]<>(x = 0)", 20, "one state for each value of the VIEW"),
         ("<>[](x = 0)", 13, "a state with the same VIEW"),
         ("<>[][laps' = laps]_vars", 13, "a state with the same VIEW"),
     ],

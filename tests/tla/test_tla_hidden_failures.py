@@ -100,7 +100,7 @@ def test_the_search_without_a_symmetry_keeps_the_gaps_of_the_first(monkeypatch):
     causes = (Cause.SYMMETRY, Cause.ASSUMED)
     gaps = [NotChecked(Unchecked.STATES, "SYMMETRY", "", "", Weight.GAP, x) for x in causes]
     first = Mock(result=Result(Verdict.HOLDS, omissions=gaps))
-    merged_states.search_without_symmetry(Mock(), first, SearchOptions(), None)
+    merged_states.search_without_symmetry(Mock(), 2, first, SearchOptions(), None)
     assert [x.is_gap for x in first.result.omissions] == [False, True]
 
 

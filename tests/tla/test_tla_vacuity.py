@@ -378,7 +378,6 @@ def test_an_elsif_that_is_never_reached_names_the_condition_before_it(check):
     [
         ("I == INSTANCE Outer WITH M <- Many", None),
         ("I(k) == INSTANCE Inner WITH N <- 1", None),
-        ("I == INSTANCE Inner WITH N <- 1 J == INSTANCE Outer WITH M <- 1", "is false"),
         ("I(k) == INSTANCE Inner WITH N <- k", "not evaluated"),
         ("I == INSTANCE Inner WITH N <- Print(1, 1)", "not evaluated"),
     ],

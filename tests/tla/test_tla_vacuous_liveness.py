@@ -45,7 +45,8 @@ def test_a_vacuous_property_is_still_said_to_be_narrowed_by_the_constraint(tmp_p
     (tmp_path / "Test.cfg").write_text("SPECIFICATION Wander CONSTRAINT Small PROPERTY Settles")
     result = spectrace.check(tmp_path / "Test.tla", engine="python")
     reasons = " ".join(x.reason for x in result.not_checked)
-    assert result.exit == 0 and "vacuously" in reasons and "never leave the constraints" in reasons
+    assert result.exit == 20
+    assert "vacuously" in reasons and "never leave the constraints" in reasons
 
 
 def test_a_false_constant_condition_does_not_hide_a_violation(tmp_path):

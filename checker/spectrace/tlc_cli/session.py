@@ -112,6 +112,7 @@ class Session(TlaLoader):
                 writes_below=() if settings.writes_anywhere else (Path(), module.parent),
                 pluscal=settings.pluscal,
                 tlc_actions=True,
+                assumes_instances=False,
                 on_print=self._print,
                 invariants=tuple(settings.invariants),
                 postconditions=tuple(settings.postconditions),
@@ -290,7 +291,7 @@ class Session(TlaLoader):
             entry = NotChecked(
                 Unchecked.STATES, "states", reason, "let it finish", Weight.GAP, Cause.LIMIT
             )
-            self._omissions.append(entry)
+            self._omissions.append(replace(entry, declare_as=(f"states {reason}",)))
         if cause in (*PLANNED_STOPS, StopCause.INTERRUPT):
             self.writer.write(Code.GENERAL, text)
             return INTERRUPTED if cause == StopCause.INTERRUPT else Status.SUCCESS

@@ -201,7 +201,13 @@ class NotChecked:
 
         A final `*` stands for any text.
         """
-        names = (self.kind.value, self.subject, f"{self.kind}:{self.subject}", self.title)
+        names: tuple[str, ...] = (
+            self.kind.value,
+            self.subject,
+            f"{self.kind}:{self.subject}",
+            self.title,
+        )
+        names += self.declare_as or ()
         if declaration.endswith("*"):
             return any(name.startswith(declaration[:-1]) for name in names[1:])
         # A declaration of the field `a` also covers its parts, such as `a.b` and `a[0]`.

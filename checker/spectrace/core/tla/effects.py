@@ -19,6 +19,7 @@ reported as not checked. An operator that is not listed here always remains.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import suppress
 from functools import cached_property
 
 from spectrace.core.base.fast_dataclass import replace
@@ -26,6 +27,8 @@ from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.operands import as_number
+from spectrace.core.tla.semantics.sets import cardinality
 from spectrace.core.tla.semantics.terms import (
     FALSE,
     LITERALS,
@@ -35,6 +38,7 @@ from spectrace.core.tla.semantics.terms import (
     Level,
     Term,
     make,
+    new_bound,
     walk,
     with_operands,
 )
@@ -92,6 +96,10 @@ def writes_file(effect: Term) -> bool:
 def list_effects(roots: Iterable[Term | None]) -> list[Term]:
     terms = walk(root for root in roots if root and root.has_effects)
     return [term for term in terms if term.kind is Kind.EFFECT]
+
+
+def _list_draws(roots: Iterable[Term]) -> list[Term]:
+    return [term for term in list_effects(roots) if name_effect(term) in DRAWS]
 
 
 def list_terms(*formulas: Formula | None) -> list[Term]:
@@ -173,6 +181,36 @@ class EffectRule:
             action_properties=(),
             check_deadlock=False,
         )
+
+    @cached_property
+    def plain_safety(self) -> Model:
+        """Like `plain`, but with the properties that a search checks in place of temporal ones."""
+        model = self._model
+        return replace(
+            self.plain,
+            temporal_properties=(),
+            invariants=self._erase_all(*model.invariants),
+            initial_properties=self._erase_all(*model.initial_properties),
+            action_properties=self._erase_all(*model.action_properties),
+            check_deadlock=model.check_deadlock,
+        )
+
+    def list_deciding_draws(self) -> list[Term]:
+        """The random operators that a state or a verdict may depend on, also in a constant.
+
+        A draw that is erased cannot matter, unless it may be stored and then read again.
+        """
+        model = self._model
+        constant = list_terms(*model.assumptions, *model.postconditions, model.symmetry)
+        roots = [*model.list_searched_terms(), *constant, *model.constant_draws]
+        if not (draws := _list_draws(roots)):
+            return []
+        erased = list(map(self._erase, roots))
+        readers = (*_FILE_READERS, *_JSON_READERS) * any(map(writes_file, list_effects(roots)))
+        others = map(self._erase, list_terms(*model.fairness, *model.properties, model.periodic))
+        calls = (x for x in walk([*erased, *others]) if x.kind in (Kind.EFFECT, Kind.BUILTIN))
+        is_read = any(uses_register(x) or x.data in readers for x in calls)
+        return draws if is_read else _list_draws(erased)
 
     def _list_remaining(self, *roots: Term | None) -> list[Term]:
         """Lists the effects in these terms, and their reads of JSON if the model writes files."""
@@ -302,9 +340,28 @@ class EffectRule:
             return _as_value(effect.operands[1])
         if effect.data == "TLCExt!AssertEq":
             return _as_value(make(Kind.EQUAL, *effect.operands, location=effect.location))
+        if name_effect(effect) in DRAWS:
+            return self._find_only_outcome(effect) or effect
         if self._is_constant(effect):
             return make(Kind.BUILTIN, *effect.operands, data=effect.data, location=effect.location)
         return effect
+
+    def _find_only_outcome(self, draw: Term) -> Term | None:
+        """The value of a draw from a set of one element, or of none or all of a constant set."""
+        collection = draw.operands[-1]
+        is_element = name_effect(draw) == "RandomElement"
+        if is_element and collection.kind is Kind.SET and len(collection.operands) == 1:
+            return _as_value(collection.operands[0])
+        if any(x.free or x.has_effects for x in draw.operands):
+            return None
+        with suppress(EvaluationError):
+            size = cardinality(self._evaluator.evaluate(collection))
+            if is_element and size == 1:
+                return make(Kind.CHOOSE, collection, TRUE, data=new_bound("element"))
+            if name_effect(draw) == "RandomSubset":
+                count = as_number(self._evaluator.evaluate(draw.operands[0]))
+                return collection if count >= size else make(Kind.SET) if count <= 0 else None
+        return None
 
     def _is_constant(self, effect: Term) -> bool:
         """Does the effect read a file, a setting or a register that the search leaves alone?"""

@@ -22,6 +22,7 @@ from spectrace.core.base.errors import BindError, Disagreement
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.not_checked import Unchecked, leave_to_check
+from spectrace.core.base.temporal.formulas import And, Formula
 from spectrace.core.base.temporal.tableau import FormulaTooLarge
 from spectrace.core.checking.early_liveness import GRACE_SECONDS, OVERRUN, TimeShare, shorten_end
 from spectrace.core.checking.tla.conclusion import TlaConclusion
@@ -35,7 +36,9 @@ from spectrace.core.report.units import format_count
 from spectrace.core.tla.replay import Behaviour, ReplayError
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
+from spectrace.core.tla.semantics.model import Formula as Property
 from spectrace.core.tla.semantics.values import State
+from spectrace.core.tla.vacuity.fairness import is_safety, list_doubtful_fairness
 
 BATCH_STATES = 5_000  # of the walks that are joined into one graph
 LEAST_SECONDS = 3.0  # that the checks of walks may take in all, however short these are
@@ -84,19 +87,34 @@ class PartialCheck(TemporalCheck):
 
         # With None in place of a finished search, the graph's builder explores the states itself.
         def search() -> TemporalOutcome:
+            claims = self._fairness, self._properties
             if may_compile:
                 from spectrace.core.engines.native.tla.heap import NotCompilable
 
                 with suppress(NotCompilable):
-                    return self._find_lasso(self._build_native_graph(None))
-            return self._find_lasso(self._build_reference_graph(None))
+                    return self._find_lasso(self._build_native_graph(None), *claims)
+            return self._find_lasso(self._build_reference_graph(None), *claims)
 
         return self._conclude(search) if self.is_possible and self.rule.has_fixed_graph else None
 
     def search_walks(self, walks: Sequence[Behaviour]) -> TlaConclusion | None:
         """Returns a lasso that takes only steps of these walks, if there is one."""
         graph = ReferenceGraph(_join_walks([walk.states for walk in walks]), self.translator)
-        return self._conclude(lambda: self._find_lasso(graph))
+        found = self._conclude(lambda: self._find_lasso(graph, self._fairness, self._properties))
+        return found or self._conclude(lambda: self._find_bad_start(graph))
+
+    def _find_bad_start(self, graph: ModelGraph) -> TemporalOutcome:
+        """Checks properties such as `[](P => []Q)` without the fairness, which needs a cycle.
+
+        If every finite behaviour has a fair continuation, that cannot undo their violation. TLC,
+        for which errors are reported, does not look for these.
+        """
+        properties = [x for x in self._properties if is_safety(x[0].term)]
+        is_open = self.model.fairness and properties and not self._reports_errors
+        if not is_open or list_doubtful_fairness(self.model):
+            return TemporalOutcome()
+        failure = self._find_lasso(graph, And(()), properties).failure
+        return TemporalOutcome(failure and replace(failure, ignores_fairness=True))
 
     def _conclude(self, search: Callable[[], TemporalOutcome]) -> TlaConclusion | None:
         """Runs a search, and returns its failure as a conclusion; None if it has none to report.
@@ -118,15 +136,17 @@ class PartialCheck(TemporalCheck):
         failure = outcome.failure
         return failure is not None and (self._reports_errors or failure.kind == "temporal_property")
 
-    def _find_lasso(self, built: ModelGraph) -> TemporalOutcome:
+    def _find_lasso(
+        self, built: ModelGraph, fairness: Formula, properties: list[tuple[Property, Formula]]
+    ) -> TemporalOutcome:
         """Returns the first failure of a property that is to be reported, or an empty outcome."""
         graph = PartialGraph(built, self.translator)
-        finder = FormulaSearch(graph, self._fairness)
-        for each, formula in self._properties:
+        finder = FormulaSearch(graph, fairness)
+        for each, formula in properties:
             self.current = each
             try:
                 with suppress(FormulaTooLarge, EvaluationError), self._within_limits():
-                    outcome = self._check(graph, finder, self._fairness, formula)
+                    outcome = self._check(graph, finder, fairness, formula)
                     if outcome and self._is_reported(outcome):
                         return outcome
             except ReplayError as error:

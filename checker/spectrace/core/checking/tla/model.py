@@ -25,7 +25,7 @@ from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Progress
-from spectrace.core.base.not_checked import Cause, Weight
+from spectrace.core.base.not_checked import Cause, Fix, Weight
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.core.checking.options import SearchOptions
@@ -36,10 +36,12 @@ from spectrace.core.models.loading.tla import OpenModel, reject_unsupported
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.report.tla.account import UNTESTED_SYMMETRY
 from spectrace.core.report.tla.check import TlaReport
+from spectrace.core.system.shell import join_words
 from spectrace.core.tla.effects import EffectRule
 from spectrace.core.tla.replay import Inspector, ReplayError, is_level, silence
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.symmetry import Canonicalizer
 from spectrace.core.tla.semantics.terms import Term, walk
 from spectrace.core.tla.semantics.values import State
 
@@ -139,6 +141,8 @@ class TlaModel(CheckedModel[TlaConclusion]):
         from spectrace.core.checking.tla import merged_states
 
         result = conclusion.result
+        if self.opened.model.symmetry and options.audit and not self._inspector.is_repeatable():
+            merged_states.audit_plain_symmetry(self._pristine, conclusion, options.audit, end)
         if not result.hidden and any(
             x.cause is Cause.SYMMETRY and x.is_gap for x in result.omissions
         ):
@@ -147,7 +151,8 @@ class TlaModel(CheckedModel[TlaConclusion]):
             plain.model = plain.evaluator.model = replace(
                 self.opened.model, symmetry=None, swaps=(), temporal_properties=()
             )
-            merged_states.search_without_symmetry(plain, conclusion, options, end)
+            orbit = 1 + len(Canonicalizer(self._pristine).permutations)
+            merged_states.search_without_symmetry(plain, orbit, conclusion, options, end)
         if conclusion.holds:
             merged_states.adopt_hidden(self._inspector, conclusion, options, end)
 
@@ -214,7 +219,13 @@ class TlaModel(CheckedModel[TlaConclusion]):
         result = conclusion.result.with_(
             reporter=reporter, warnings=warnings, printed=self.opened.printed
         )
-        result.omissions = [*model.omissions, *result.omissions]
+        command = ["spectrace", "check", *self.opened.options.flags(), "--no-symmetry"]
+        fix = Fix("run", (join_words(command),))
+        found = (
+            replace(x, fix=fix) if x.cause is Cause.SYMMETRY and x.is_gap else x
+            for x in result.omissions
+        )
+        result.omissions = [*model.omissions, *found]
         failure = conclusion.failure
         if failure is None:
             if self.has_liveness:

@@ -33,6 +33,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.phases import phase
+from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.paging import repeat_with_paging
 from spectrace.core.checking.tla.conclusion import TlaConclusion
@@ -41,12 +42,15 @@ from spectrace.core.checking.tla.vacuity import check_vacuity
 from spectrace.core.engines.python import tla as reference
 from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
-from spectrace.core.report.tla.account import format_never_enabled, list_narrowed_properties
+from spectrace.core.report.tla.account import (
+    format_never_enabled,
+    list_narrowed_properties,
+    tests_only_assumptions,
+)
 from spectrace.core.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.memory import memory_in_use
 from spectrace.core.tla.effects import (
-    DRAWS,
     QUEUE,
     EffectRule,
     list_effects,
@@ -64,6 +68,17 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.tla.run import TlaExploration
 
 ONLY_DRAWN = "only the values that were drawn are checked"
+NOTHING_EXPLORED = "there is no initial state within the constraints, so nothing was explored"
+NO_INITIAL_STATE = NotChecked(
+    Unchecked.STATES,
+    "states",
+    NOTHING_EXPLORED,
+    "weaken them, or correct the initial predicate",
+    Weight.GAP,
+    Cause.BOUND,
+    warning=NOTHING_EXPLORED,
+    declare_as=("no initial state",),
+)
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
 TRIAL_TERMS = 8_000  # a model with more terms takes longer to compile, and gets a longer trial
 TRIAL_STATES = 5  # the first states are slow, as the evaluator prepares each term at its first use
@@ -324,26 +339,13 @@ class ModelSearch:
             # A trace spec that stops itself may still reject its log by a temporal property.
             expanded = found.keep_expanded()
             check_liveness(self.evaluator, expanded, conclusion, self.options, self.end)
-        if conclusion.holds and self.model.symmetry:
+        budget = self.options.audit
+        if conclusion.holds and self.model.symmetry and budget and self.inspector.is_repeatable():
             with conclusion.catch_limits():
-                conclusion.result.omit(*self._audit_symmetry(found))
+                conclusion.result.omit(*audit_symmetry(self.inspector, found, budget, self.end))
         conclusion.result.seconds = {"explore": perf_counter() - started}
         conclusion.result.cpu_seconds = time.process_time() - cpu_started
         return conclusion
-
-    def _audit_symmetry(self, found: reference.TlaSearchResult) -> list[NotChecked]:
-        """Tests on the found states whether the declared SYMMETRY holds, within the audit's budget.
-
-        Returns the entries for the result's list of what was not checked.
-        """
-        from spectrace.core.checking.tla.audit_symmetry import SymmetryAudit
-
-        if not (self.options.audit and self.inspector.is_repeatable()):
-            return []
-        states = list(zip(found.states, found.list_levels()))
-        Random(0).shuffle(states)  # the budget may not reach all, and the first are the poorest
-        audit = SymmetryAudit(self.inspector, Meter(self.options.audit.units()))
-        return audit.run(states, self.end)
 
     def _record(self, conclusion: TlaConclusion, found: reference.TlaSearchResult) -> None:
         """Copies the counts of a reference search, and its failure if any, into the conclusion."""
@@ -380,6 +382,20 @@ class ModelSearch:
             return sum(not inspector.allows_state(state, 1) for state in inspector.list_initial())
 
 
+def audit_symmetry(
+    inspector: Inspector, found: reference.TlaSearchResult, budget: Budget, end: float | None
+) -> list[NotChecked]:
+    """Tests on the found states whether the declared SYMMETRY holds, within the audit's budget.
+
+    Returns the entries for the result's list of what was not checked.
+    """
+    from spectrace.core.checking.tla.audit_symmetry import SymmetryAudit
+
+    states = list(zip(found.states, found.list_levels()))
+    Random(0).shuffle(states)  # the budget may not reach all, and the first are the poorest
+    return SymmetryAudit(inspector, Meter(budget.units())).run(states, end)
+
+
 def complete_search(
     evaluator: Evaluator, conclusion: TlaConclusion, limits: Limits, end: float | None
 ) -> None:
@@ -401,13 +417,8 @@ def complete_search(
     if conclusion.failure is None:
         result.omit(*draws)
     if is_whole and not result.distinct_states:
-        reason = "there is no initial state within the constraints, so nothing was explored"
-        remedy = "weaken them, or correct the initial predicate"
-        result.omit(
-            NotChecked(
-                Unchecked.STATES, "states", reason, remedy, Weight.GAP, Cause.BOUND, warning=reason
-            )
-        )
+        if result.excluded or not tests_only_assumptions(model):
+            result.omit(NO_INITIAL_STATE)
     elif is_whole and (warning := format_never_enabled(result)):
         result.warnings.append(warning)
     has_passed = conclusion.failure is None and result.stopped_by in (None, StopCause.EXIT)
@@ -430,25 +441,18 @@ def complete_search(
 
 
 def _list_draws(model: Model) -> list[NotChecked]:
-    """An entry for each random operator, also in a constant or an assumption."""
-    constant = list_terms(*model.assumptions, *model.postconditions, model.symmetry)
+    """An entry for each random operator of a definition, unless its draws decide nothing."""
     entries: dict[str, NotChecked] = {}
-    for term in list_effects([*model.list_searched_terms(), *constant, *model.constant_draws]):
-        if (name := name_effect(term)) in DRAWS:
-            place = term.location.place if term.location else model.sources[0].name
-            warning = f"`{name}` at {place}: {ONLY_DRAWN}"
-            remedy = "choose with `\\E` to check them all"
-            entry = NotChecked(
-                Unchecked.STATES,
-                name,
-                ONLY_DRAWN,
-                remedy,
-                Weight.GAP,
-                Cause.ASSUMED,
-                place,
-                warning=warning,
-            )
-            entries.setdefault(name, entry)
+    remedy = "choose with `\\E` to check them all"
+    for term in EffectRule(model).list_deciding_draws():
+        name, location = name_effect(term), term.location
+        place = location.place if location else model.sources[0].name
+        entry = NotChecked(
+            Unchecked.STATES, name, ONLY_DRAWN, remedy, Weight.GAP, Cause.ASSUMED, place
+        )
+        title = f"{entry.title} in {(location and location.definition) or 'ASSUME'}"
+        warning = f"`{name}` at {place}: {ONLY_DRAWN}"
+        entries.setdefault(title, replace(entry, warning=warning, declare_as=(title,)))
     return list(entries.values())
 
 

@@ -98,6 +98,8 @@ class OpenModel:
                 _check_assumption(self.model, self.evaluator, assumption)
             elif not holds:
                 raise _describe_false(self.model, self.evaluator, assumption, Meter(REASON_WORK))
+        if self.module.false_assumption and self.options.assumes_instances:
+            raise _describe_false(self.model, self.evaluator, self.module.false_assumption)
 
     def check_constant_conditions(self) -> None:
         """Raises BindError for a condition that is false whatever the state.

@@ -78,6 +78,8 @@ class TlaOptions:
     """What is checked of a module with an algorithm; by default its translation, if it has one."""
     tlc_actions: bool = False
     """Divide the next-state relation into the actions that TLC names and counts."""
+    assumes_instances: bool = True
+    """Is an ASSUME that is false in an instance a failure? TLC does not evaluate those."""
     text: str | None = None
     """The module, if it has come on standard input. `module` is then only its name."""
 

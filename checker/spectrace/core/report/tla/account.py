@@ -11,7 +11,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from contextlib import suppress
-from functools import partial
 from itertools import starmap
 
 from spectrace.core.base.fast_dataclass import replace
@@ -36,7 +35,8 @@ from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.lost_updates import Update
 from spectrace.core.tla.semantics.model import Action, Formula, Model
-from spectrace.core.tla.semantics.terms import Kind, walk
+from spectrace.core.tla.semantics.terms import FALSE, Kind, Term, conjuncts, walk
+from spectrace.core.tla.vacuity.fairness import is_safety
 
 ASSERTIONS = ("TLC!Assert", "TLCExt!AssertEq", "TLCExt!AssertError")
 UNTESTED_SYMMETRY = NotChecked(
@@ -187,30 +187,36 @@ def list_cut_states(model: Model, result: Result) -> Iterator[NotChecked]:
 
 
 def list_narrowed_properties(model: Model, result: Result) -> Iterator[NotChecked]:
-    """Yields entries for the temporal properties that a constraint or a VIEW has weakened.
+    """Yields a gap for each temporal property whose violation a constraint or a VIEW may hide.
 
-    A constraint is meant to bound a search, not to leave it without fair behaviours. So its entry
-    is intended only if the spec has no fairness conditions.
+    Its declaration names that limit, so it does not switch the property off in other commands.
     """
+    is_cut = result.cut or result.excluded
     for formula in model.temporal_properties:
-        entry = partial(NotChecked, Unchecked.PROPERTY, formula.name, place=formula.location.place)
-        if result.cut or result.excluded:
+        # Without fairness, every path within the constraints is the start of a checked behaviour.
+        if is_cut and (model.fairness or not is_safety(formula.term)):
             reason = "checked only on fair behaviours that never leave the constraints, if any"
-            remedy = "bound the actions with guards"
-            warning = f"Temporal properties were {reason}."
-            yield entry(
-                reason,
-                remedy,
-                weight=Weight.REMARK if model.fairness else Weight.INTENDED,
-                cause=Cause.BOUND,
-                warning=warning,
-            )
-        if result.viewed:
+            limit = f"beyond {' and '.join(x.name for x in model.bounds)}"
+            yield _narrow(formula, reason, "bound the actions with guards", Cause.BOUND, limit)
+        if model.view and not _shows_all(model.view.term, model):
             reason = "checked on one state for each value of the VIEW, which can hide a violation"
-            warning = f"Temporal properties were {reason}."
-            yield entry(
-                reason, "remove the VIEW", weight=Weight.INTENDED, cause=Cause.VIEW, warning=warning
-            )
+            limit = f"behind {model.view.name}"
+            yield _narrow(formula, reason, "remove the VIEW", Cause.VIEW, limit)
+
+
+def _narrow(formula: Formula, reason: str, remedy: str, cause: Cause, limit: str) -> NotChecked:
+    name, place = formula.name, formula.location.place
+    entry = NotChecked(Unchecked.PROPERTY, name, reason, remedy, Weight.GAP, cause, place)
+    warning = f"Temporal properties were {reason}."
+    return replace(entry, warning=warning, declare_as=(f"{entry.title} {limit}",))
+
+
+def _shows_all(view: Term, model: Model) -> bool:
+    """Is a view like `vars`, a tuple or record that has every variable, and so merges nothing?"""
+    parts = [view]
+    for part in parts:
+        parts += part.operands if part.kind in (Kind.TUPLE, Kind.RECORD) else ()
+    return {x.data for x in parts if x.kind is Kind.VARIABLE} == set(model.variables)
 
 
 def format_never_enabled(result: Result) -> str:
@@ -253,3 +259,14 @@ def checks_nothing(model: Model) -> bool:
     if model.properties or model.check_deadlock:
         return False
     return not any(term.data in ASSERTIONS for term in walk(model.list_searched_terms()))
+
+
+def tests_only_assumptions(model: Model) -> bool:
+    r"""Has a model assumptions, and is it written so as to claim nothing about behaviours?
+
+    For "no behavior spec", the Toolbox writes `FALSE /\ x = 0` as the initial predicate.
+    """
+    assert model.init
+    is_meant = FALSE in conjuncts(model.init)  # else it may be a mistake, which hides a deadlock
+    claimed = replace(model, check_deadlock=model.check_deadlock and not is_meant)
+    return bool(model.assumptions) and checks_nothing(claimed)

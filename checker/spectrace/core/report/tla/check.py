@@ -253,13 +253,20 @@ class TlaReport(SearchReport):
             return "the assumptions; the configuration names no behaviour"
         if result.cut or result.excluded:
             return f"in {self.format_states()} within the constraint {self.bound}"
+        if self._has_only_assumptions:
+            return "the assumptions; there is no initial state"
         if result.viewed or not result.exhaustive:
             return f"in {self.format_states()}, not exhaustive"
         return f"all {self.format_states('reachable state')}, exhaustive"
 
+    @property
+    def _has_only_assumptions(self) -> bool:
+        is_empty = self.result.exhaustive and not self.result.distinct_states
+        return self.model.init is None or (is_empty and account.tests_only_assumptions(self.model))
+
     def format_checked(self, verbose: bool) -> str:
         model = self.model
-        if model.init is None:
+        if self._has_only_assumptions:
             return text.format_count(len(model.assumptions), "assumption")
         gaps = {entry.subject for entry in self.gaps}
         names = list(dict.fromkeys(x.name for x in model.properties if x.name not in gaps))
@@ -416,6 +423,8 @@ class TlaReport(SearchReport):
         if self.fairness:
             reasons = [Text(f"    {reason}") for reason in self.fairness]
             return [*lines, Text("This behaviour is fair:"), *reasons]
+        if self.failure and self.failure.ignores_fairness:
+            return [*lines, Text("No further step can undo that, so fairness does not matter.")]
         if self.model.fairness:
             return [*lines, Text("No fairness condition excludes this behaviour.")]
         return [*lines, Text("The spec has no fairness conditions, so it may stop in any state.")]

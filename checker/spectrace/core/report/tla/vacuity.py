@@ -401,6 +401,7 @@ def describe_unfair(formula: Formula, is_whole: bool, has_fair: bool, model: Mod
         Weight.REMARK if has_fair else Weight.GAP,
         Cause.VACUOUS,
         formula.location.place,
+        declare_as=None if has_fair else (f"property {formula.name} without fair behaviours",),
     )
 
 

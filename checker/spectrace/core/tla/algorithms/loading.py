@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator
 
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
+from spectrace.core.base.not_checked import Cause, Fix, NotChecked, Unchecked, Weight
 from spectrace.core.base.source import Source
 from spectrace.core.tla.language.load import LoadedSpec
 from spectrace.core.tla.language.modules import read_module
@@ -22,6 +22,7 @@ from spectrace.core.tla.language.syntax import Module
 from spectrace.core.tla.semantics.model import Algorithm, Model
 
 CHOICES = "choose with `--pluscal algorithm` or `--pluscal translation`"
+CHECK_ALGORITHM = Fix("add to the command", ("--pluscal algorithm",))
 
 
 def load_with_algorithms(load: Callable[..., LoadedSpec], choice: str | None) -> LoadedSpec:
@@ -113,6 +114,7 @@ class AlgorithmReader:
                     Cause.ASSUMED,
                     line,
                     warning=text,
+                    declare_as=(f"algorithm meaning: {reason}",),
                 )
             warning = ""
             if not each.is_checked:
@@ -138,6 +140,8 @@ class AlgorithmReader:
                 place,
                 warning=warning,
                 codes=codes,
+                fix=None if each.is_checked else CHECK_ALGORITHM,
+                declare_as=(f"algorithm with {each.added_fairness}",) if each.is_checked else None,
             )
 
     def read(self, source: Source, start: int) -> Module:

@@ -33,7 +33,7 @@ from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.files import exists, is_dir
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
+from spectrace.core.base.not_checked import Cause, Fix, NotChecked, Unchecked, Weight
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import find_configs, note_inputs, probe_input
 from spectrace.core.base.thread_stack import with_deep_stack
@@ -84,7 +84,7 @@ from spectrace.core.tla.semantics.terms import (
 PathName = str | os.PathLike[str]
 # Matches before each definition of Library.tla.
 _LIBRARY_PART = re.compile(r"^(?=(?:RECURSIVE )?\w+(?:\(| ==))", re.MULTILINE)
-ASSUMPTION_UNITS = 50_000  # of work, for an assumption that TLC does not evaluate
+ASSUMPTION_UNITS = 500_000  # of work, for an assumption that TLC does not evaluate
 _DEFAULT_VALUE = "defaultInitValue"  # of a PlusCal variable without an initial value
 
 
@@ -297,6 +297,8 @@ class LoadedSpec:
         self._expander = Expander(values, collect_overrides(config, root, loader), fold)
         self._view = StateView.of_step(self._variables)
         self._closer = FunctionCloser()
+        self.false_assumption: Formula | None = None
+        """An ASSUME that `list_omissions` has found to be false in an instance."""
         self.model = self._build_model()
 
     @property
@@ -571,7 +573,12 @@ class LoadedSpec:
             term = self._finish(expander.expand_root(reference))
             if not (term.free or term.has_effects):
                 with Meter(ASSUMPTION_UNITS).running():
-                    return evaluator.holds(term)
+                    holds = evaluator.holds(term)
+                if not holds:
+                    definition = syntax.original_of(symbol)
+                    assert isinstance(definition, syntax.Definition)
+                    self.false_assumption = Formula(definition.name, term, definition.body.location)
+                return holds
         return None
 
     def _read_specification(self) -> formulas.Specification:
@@ -607,6 +614,7 @@ class LoadedSpec:
                     Weight.REMARK,
                     Cause.ASSUMED,
                     location.place,
+                    declare_as=(f"subscript without {' and '.join(omitted)}",),
                 )
                 self._loader.omit(replace(entry, warning=f"{location}: {reason}", codes=(2140,)))
         return spec
@@ -638,9 +646,10 @@ class LoadedSpec:
         It records an omission for a plain state predicate, which is probably meant as an invariant.
         """
         properties = formulas.Properties()
+        invariants = [word.text for word in self._config.names("INVARIANT")]
         for formula in self._expand_section("PROPERTY", Level.TEMPORAL):
             formulas.split_property(formula, properties)
-            if formula.term.level is Level.STATE:
+            if formula.term.level is Level.STATE and formula.name not in invariants:
                 reason = "has no temporal operator, so it is checked in the initial states only"
                 remedy = "did you mean INVARIANT?"
                 warning = f"{formula.location}: the PROPERTY {formula.name} {reason}; {remedy}"
@@ -654,7 +663,8 @@ class LoadedSpec:
                     Cause.UNSUPPORTED,
                     place,
                 )
-                self._loader.omit(replace(entry, warning=warning, codes=(2255,)))
+                fix = Fix("add to the configuration", (f"INVARIANT {formula.name}",))
+                self._loader.omit(replace(entry, warning=warning, codes=(2255,), fix=fix))
         return properties
 
     def _read_conditions(self) -> tuple[tuple[Formula, ...], ...]:

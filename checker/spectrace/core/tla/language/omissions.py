@@ -64,7 +64,7 @@ def decide_assumptions(
 ) -> Iterator[NotChecked]:
     """The entries, without the assumptions that `decide` finds true in every instance.
 
-    A false one does not end the check, so that the verdict stays that of TLC.
+    A false one ends every command but `tlc`, whose verdict stays that of TLC.
     """
     views = list(_list_instantiated(root))
     for entry in entries:

@@ -81,6 +81,19 @@ def list_doubtful_fairness(model: Model) -> list[Formula]:
     return [each for each in model.fairness if not is_about_next(each.term, {})]
 
 
+def is_safety(term: Term, is_negated: bool = False) -> bool:
+    """Does a formula promise nothing, by its form, so that a finite path shows each violation?"""
+    if term.level is not Level.TEMPORAL:
+        return True
+    negated = 1 if term.kind in (Kind.NOT, Kind.IMPLIES) else 0  # the first operands
+    always = Kind.EVENTUALLY if is_negated else Kind.ALWAYS
+    kinds = (always, Kind.NOT, Kind.IMPLIES, Kind.AND, Kind.OR, Kind.FORALL, Kind.EXISTS)
+    return term.kind in kinds and all(
+        is_safety(operand, is_negated != (position < negated))
+        for position, operand in enumerate(term.operands)
+    )
+
+
 def drop_goal(formula: formulas.Formula) -> formulas.Formula:
     """Replaces the goal of a property by FALSE: `P ~> Q` gives `P ~> FALSE`, and `<>Q` FALSE.
 
