@@ -8,6 +8,8 @@ from __future__ import annotations
 import gzip
 import json
 import re
+from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +26,7 @@ from spectrace_impl.records.result import RecordAnswer
 
 TRACES = Path(__file__).parents[2] / "traces"
 INSTANCES = {"hasty": "hasty"}
+SKIPS = {"other_snapshot.ndjson.gz": ["CommitsWhatMatches"]}  # the real flaw comes before its own
 MAX_DISTANCE = 3  # lines from the fault at which a rejection may come
 
 
@@ -37,13 +40,14 @@ def header(path: Path) -> dict[str, Any]:
     return dict(json.loads(text.split(b"\n")[0]))
 
 
-def answer(path: Path) -> CommandResult | RecordAnswer:
+def answer(path: Path, skip: Sequence[str] = ()) -> CommandResult | RecordAnswer:
     shown = str(path.relative_to(TRACES.parent))
     if is_record(Log(shown)):
         return validate(path.parents[1].name, [shown], None, None)
     file = Path(find_binding(path.parents[1].name, [shown]))
     # relative, as long lines of a report are cut
     binding = load_binding(file.resolve().relative_to(TRACES.parent))
+    binding = replace(binding, skip=[*skip, *SKIPS.get(path.name, ())])
     return validate(
         spectrace.load(binding.spec or path.parents[1].name),
         [shown],
@@ -81,6 +85,17 @@ def test_rejected(path: Path, snapshot: Any) -> None:
     report = re.sub(r", (\d+ min )?[\d.]+ s$", "", report, flags=re.M)
     # edits of a spec shift its line numbers
     assert re.sub(r": line \d+: ", ": line N: ", report) == snapshot
+
+
+def test_no_shipped_binding_skips_a_property() -> None:
+    assert not [x for x in TRACES.glob("*/*.toml") if re.search(r"(?m)^skip\b", x.read_text())]
+
+
+@pytest.mark.slow
+def test_a_user_may_skip_a_known_flaw() -> None:
+    result = answer(TRACES / "pysyncobj/rejected/compacted.ndjson.gz", ["CommitsWhatMatches"])
+    result.strict = True
+    assert result.exit == 0, result
 
 
 @pytest.mark.slow

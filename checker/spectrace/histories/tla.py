@@ -49,9 +49,7 @@ from spectrace.core.interface.tla import (
     Function,
     Kind,
     OpenPattern,
-    Term,
     present_module,
-    walk,
 )
 from spectrace.histories.objects import results
 from spectrace.histories.objects.fields import (
@@ -65,6 +63,7 @@ from spectrace.histories.objects.operations import ClientOperation
 from spectrace.histories.objects.spec_calls import Call
 from spectrace.histories.objects.spec_object import SpecObject
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.tla.nodes import find_variables
 
 # For each role, the names by which it is recognised in a module.
 ROLES = {
@@ -114,7 +113,7 @@ class TlaObject(SpecObject):
         # `shown`, the variables that tell states apart.
         self._variable = next((name for name in ROLES["result"] if name in machine.variables), "")
         self._result = machine.compile(self._variable or "TRUE")
-        is_read = self._variable in _find_variables(
+        is_read = self._variable in find_variables(
             filter(None, [machine.model.next]), Kind.VARIABLE
         )
         self.shown = [name for name in machine.variables if name != self._variable or is_read]
@@ -144,7 +143,7 @@ class TlaObject(SpecObject):
         `{"result": "res", "key": "k"}`. The key is no parameter of the adapted action; `read_call`
         adds it. If the history has no keys, `k` stays an ordinary parameter. All types are None.
         """
-        writes = _find_variables([route.formula for route in action.origin], Kind.NEXT)
+        writes = find_variables([route.formula for route in action.origin], Kind.NEXT)
         names = {}
         for role, spellings in ROLES.items():
             # `types` also has the names that `\E` binds. Only a result may be one of those.
@@ -324,16 +323,3 @@ class TlaObject(SpecObject):
 
     def value(self, v: Value) -> str:
         return self._presenter.format_value(v)
-
-
-def _find_variables(formulas: Iterable[Term], kind: Kind) -> set[str]:
-    """Returns the variables that occur other than in `x' = x`.
-
-    kind: `Kind.NEXT` for primed occurrences, `Kind.VARIABLE` for unprimed ones.
-    """
-    names = set()
-    for term in walk(formulas):
-        # In `x' = x`, both operands have the same `Variable` as their `data`.
-        if term.kind is not Kind.EQUAL or term.operands[0].data is not term.operands[1].data:
-            names |= {operand.data.name for operand in term.operands if operand.kind is kind}
-    return names

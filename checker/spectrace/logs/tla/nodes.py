@@ -15,7 +15,7 @@ arguments and the `\E` around and inside it (`binders`, which maps a bound name 
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import chain
 from typing import Any
 
@@ -139,3 +139,16 @@ def _list_sets(machine: NamedTlaMachine, actions: list[Action], name: str) -> se
     terms = {term for action in actions for term in list_ranges(action, name)}
     values = (machine.evaluator.read_argument(term, {}) for term in terms)
     return {value for value in values if type(value) is frozenset}
+
+
+def find_variables(formulas: Iterable[Term], kind: Kind) -> set[str]:
+    """Returns the variables that occur other than in `x' = x`.
+
+    kind: `Kind.NEXT` for primed occurrences, `Kind.VARIABLE` for unprimed ones.
+    """
+    names = set()
+    for term in walk(formulas):
+        # In `x' = x`, both operands have the same `Variable` as their `data`.
+        if term.kind is not Kind.EQUAL or term.operands[0].data is not term.operands[1].data:
+            names |= {operand.data.name for operand in term.operands if operand.kind is kind}
+    return names

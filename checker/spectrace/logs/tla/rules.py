@@ -253,6 +253,15 @@ class DefaultRules(TlaRules):
         logged = {x.field for kind in self.kinds if kind.title == rule.title for x in kind.after}
         return sorted(logged - {x.field for x in rule.after})
 
+    def list_sources(self, call: ActionCall, name: str) -> list[str]:
+        is_node = self._find_argument(call.action.name, None) == name
+        return [name, NODE] if is_node else [name]
+
+    def may_be_argument(self, call: ActionCall, name: str, logged: Any, is_logged: bool) -> bool:
+        """No field is required here, so a value must be in a set from which it is taken."""
+        is_scalar = type(logged) in (str, int, bool)
+        return is_scalar and bool(select_arguments(self.machine, call.action, name, logged))
+
     def _find_other_rule(self, e: LogEvent) -> EventRule:
         """Returns the rule for a line, and makes it if the line is the first of its form.
 

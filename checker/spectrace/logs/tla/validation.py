@@ -30,6 +30,7 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.loading import OpenModel, TlaOptions
 from spectrace.core.interface.machine import (
     Coverage,
+    Expression,
     ModelError,
     State,
     TooManyOpenValues,
@@ -38,6 +39,7 @@ from spectrace.core.interface.machine import (
 )
 from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.interface.tla import (
+    Kind,
     NamedTlaMachine,
     TlaPresenter,
     boolean,
@@ -49,8 +51,10 @@ from spectrace.core.interface.tla import (
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log
+from spectrace.logs.tla.accesses import list_variables
 from spectrace.logs.tla.footprints import TlaAnalysis
 from spectrace.logs.tla.layering import flatten_state, layer_states
+from spectrace.logs.tla.nodes import find_variables
 from spectrace.logs.tla.readings import ENTRY, WHOLE
 from spectrace.logs.tla.reference import TlaReference
 from spectrace.logs.tla.rules import DefaultRules, TlaExpressionReader, TlaPlanParser, TlaRules
@@ -60,7 +64,7 @@ from spectrace.logs.tla.whole_sets import list_shrunk_sets
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.explanation import Explanation
 from spectrace.logs.validation.results import LogResult, StopPoint
-from spectrace.logs.validation.rules import DecodedEvent
+from spectrace.logs.validation.rules import DecodedEvent, EventRule, calls_in
 from spectrace.logs.validation.sizes import UsedInstance, find_sizes, list_derived_sizes
 from spectrace.logs.validation.validate import Validation
 
@@ -326,6 +330,11 @@ class TlaValidation(Validation):
         # In `covered`, bit n stands for action n.
         counts = {1 << n: taken.get(a.name, 0) for n, a in enumerate(self.machine.actions)}
         return self.presenter.make_coverage({bit: n for bit, n in counts.items() if bit & covered})
+
+    def may_write(self, rule: EventRule, expression: Expression) -> bool:
+        routes = (route for call in calls_in(rule.plans) for route in call.action.origin)
+        written = find_variables((route.formula for route in routes), Kind.NEXT)
+        return not written.isdisjoint(list_variables([expression.origin.term]))
 
     def list_guesses(self, search: TlaSearch) -> list[str]:
         """Says how each field was read that could have had another reading."""

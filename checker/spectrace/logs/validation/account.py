@@ -34,6 +34,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 from itertools import takewhile
 from pathlib import Path
 
@@ -55,8 +56,15 @@ from spectrace.logs.events.expression_errors import find_misspelt_fields
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.files import otlp
 from spectrace.logs.files.following import FollowedLog
+from spectrace.logs.validation.renamed import RenamedFields, find_similar
 from spectrace.logs.validation.results import LogResult
-from spectrace.logs.validation.rules import BindingRules, EventRule, StateComparison, list_keys
+from spectrace.logs.validation.rules import (
+    BindingRules,
+    EventRule,
+    StateComparison,
+    calls_in,
+    list_keys,
+)
 from spectrace.logs.validation.survey import JudgedValues
 
 NO_EVENT = "none at all"
@@ -69,14 +77,17 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
     if result.verdict == "accept":
         result.close_account()
     entries = [*_list_lines(result), *result.validation.list_omissions(result.search)]
+    declared = [*result.binding.not_checked, *result.validation.instance.intended]
     # A log of whole states (ITF) is compared as it is, so it has no fields or rules to account for.
     if not result.validation.compares_states:
-        entries += _list_fields(result)
+        entries += (fields := list(_list_fields(result)))
         if result.verdict == "accept":  # otherwise the rest of the log may have used them
-            entries += _list_unused_arguments(result)
-            entries += [*_list_arguments(result), *_list_rules(result), *_list_clock(result)]
+            unread = {x.subject for x in mark_intended(fields, declared) if not x.is_excused}
+            values = [x for x in _list_own_values(result) if not x.is_read and x.path in unread]
+            renamed = RenamedFields(result, values)
+            entries += [*_list_unused_arguments(result), *_list_arguments(result, renamed)]
+            entries += [*_list_rules(result, renamed), *_list_clock(result)]
             entries += [*_list_steps(result), *result.validation.list_doubts(result.search)]
-    declared = [*result.binding.not_checked, *result.validation.instance.intended]
     where = DeclaredIn.BINDING
     if not result.binding.text:  # an ITF file or a TLA+ model needs no binding
         where = getattr(result.validation.instance, "declared_in", DeclaredIn.CONFIGURATION)
@@ -98,16 +109,17 @@ def _may_lose_lines(rules: BindingRules, unused: EventRule) -> bool:
     They are an error, unless another condition takes them. `ev == 'pay'` does not take those meant
     for `ev == 'refnud'`, but `ev != 'pay'` does, and so may `level == 'debug'` in `ignore`.
     """
-    fields = rules.reader.list_fields(unused.rule.when)
     used = [
         kind.rule.when for kind in rules.kinds if kind.seen and kind.rule in rules.binding.event
     ]
-    for text in (*rules.ignored, *used):
-        is_general = all(map(_is_negative, _list_conjuncts(text).values()))
-        is_related = text in rules.ignores_events or fields & rules.reader.list_fields(text)
-        if is_general or (is_related and not _are_exclusive(text, unused.rule.when)):
-            return True
-    return False
+    return any(_may_take_lines(rules, text, unused) for text in (*rules.ignored, *used))
+
+
+def _may_take_lines(rules: BindingRules, text: str, unused: EventRule) -> bool:
+    fields = rules.reader.list_fields(unused.rule.when)
+    is_general = all(map(_is_negative, _list_conjuncts(text).values()))
+    is_related = text in rules.ignores_events or fields & rules.reader.list_fields(text)
+    return is_general or bool(is_related and not _are_exclusive(text, unused.rule.when))
 
 
 def _are_exclusive(one: str, other: str) -> bool:
@@ -230,7 +242,10 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
         if result.verdict == "accept" and len(logs) > 1 and (is_ignored or not log.at):
             reason = "all lines of this log are ignored" if log.at else "this log has no lines"
             remedy = "give the whole log of each node"
-            yield NotChecked(Unchecked.EVENT, log.name, reason, remedy, Weight.GAP, Cause.UNUSED)
+            # An empty file has nothing to read, and files that follow one another are one log.
+            is_gap = log.at and result.binding.order.by != "file"
+            weight = Weight.GAP if is_gap else Weight.REMARK
+            yield NotChecked(Unchecked.EVENT, log.name, reason, remedy, weight, Cause.UNUSED)
         if log.truncated_line:
             place = f"{log.name}:{log.truncated_line}"
             reason = "this last line is cut off, and left out"
@@ -391,10 +406,11 @@ def _list_clock(result: LogResult) -> Iterator[NotChecked]:
         )
 
 
-def _list_arguments(result: LogResult) -> list[NotChecked]:
+def _list_arguments(result: LogResult, renamed: RenamedFields) -> list[NotChecked]:
     """Returns the parameters of steps that some line left open."""
     rules = result.rules
     account = Account()
+    entries = []
     for (call, *given), event in rules.given.items():
         # A suffix after "#" only makes the name of an action unique.
         step = call.action.name.partition("#")[0]
@@ -423,7 +439,15 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
             # The binding can leave a parameter open on purpose, by giving it the field `missing`.
             # An argument is a triple (type, getter, text in the binding).
             is_intended = name in call.args and call.args[name][2] == "missing"
-            account.supply(replace(entry, weight=Weight.INTENDED) if is_intended else entry)
+            if is_intended:
+                entry = replace(entry, weight=Weight.INTENDED)
+            elif texts := rules.list_sources(call, name):
+                for rule in (x for x in rules.kinds if call in calls_in(x.plans)):
+                    may_be = partial(rules.may_be_argument, call, name)
+                    entry = renamed.mark(entry, texts[0], renamed.find(rule, texts, may_be))
+            entries.append(entry)
+    for entry in sorted(entries, key=lambda x: not x.is_gap):
+        account.supply(entry)
     return account.list_unused()
 
 
@@ -508,7 +532,7 @@ def _list_steps(result: LogResult) -> Iterator[NotChecked]:
             )
 
 
-def _list_rules(result: LogResult) -> Iterator[NotChecked]:
+def _list_rules(result: LogResult, renamed: RenamedFields) -> Iterator[NotChecked]:
     """Yields the rules and comparisons that no line used, and the rules that check nothing."""
     binding = result.binding
     has_receipts = any(decoded.received for decoded, _, _ in result.survey.samples)
@@ -533,6 +557,8 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
             )
         )
 
+    for entry in _list_renamed_comparisons(result, renamed):
+        account.supply(entry)
     for kind in result.rules.kinds:
         # A rule that is not in `binding.event` is the implicit one for received messages.
         if not kind.seen and kind is result.rules.end:
@@ -598,8 +624,33 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
     for decoded, _, _ in result.survey.samples:
         compares = decoded.before or decoded.after or decoded.calls
         if not (any(decoded.kind.plans) or compares or decoded.sets):
-            account.supply(_describe_idle_event(result, decoded.kind.title, decoded.event.place))
+            account.supply(_describe_idle_event(result, decoded.kind, decoded.event.place))
     yield from account.list_unused()
+
+
+def _list_renamed_comparisons(result: LogResult, renamed: RenamedFields) -> Iterator[NotChecked]:
+    """Yields the comparisons whose field the lines of a rule have under another name."""
+    kinds = [kind for kind in result.rules.kinds if kind.seen]
+    every = [x for kind in kinds for x in (*kind.before, *kind.after)]
+    for kind in kinds:
+        own = [x for x in (*kind.before, *kind.after) if x.field and not x.as_before]
+        # In the default format, a rule compares only the variables that its lines have.
+        for x in own if result.binding.event else every:
+            stand_ins = renamed.find(kind, [x.field])
+            is_shared = _is_general(result, x) or not result.binding.event
+            if is_shared and not (any(kind.plans) and result.validation.may_write(kind, x.expr)):
+                stand_ins = find_similar(x.field, stand_ins)
+            subject = f"{x.text} = {x.field}"
+            if any(y.seen and (y.text, y.field) == (x.text, x.field) for y in every):
+                subject += f" of {kind.short_title}"
+            elif len(stand_ins) > 1:  # it is listed as never compared
+                continue
+            if stand_ins:
+                place = f"{result.binding.file}:{kind.rule.at}" if kind.rule.at else None
+                entry = NotChecked(
+                    Unchecked.COMPARISON, subject, "", "", Weight.GAP, Cause.NOT_COMPARED, place
+                )
+                yield renamed.mark(entry, x.field, stand_ins)
 
 
 def _find_shadowing_rule(rules: BindingRules, rule: EventRule) -> EventRule | None:
@@ -645,18 +696,25 @@ def _lacks(result: LogResult, kind: EventRule, comparison: StateComparison) -> b
     return applies and all(x is not comparison for d in lines for x, _ in (*d.before, *d.after))
 
 
-def _describe_idle_event(result: LogResult, title: str, place: str) -> NotChecked:
+def _describe_idle_event(result: LogResult, rule: EventRule, place: str) -> NotChecked:
+    """A rule without steps and comparisons is a way to skip noise, unless it may hide steps."""
     reason = "its rule has no steps to `do`, and nothing is compared"
     warning = ""
-    if not any(k.before or k.after or k.sets or any(k.plans) for k in result.rules.kinds if k.seen):
+    kinds = result.rules.kinds
+    if not any(k.before or k.after or k.sets or any(k.plans) for k in kinds if k.seen):
         reason = warning = f"nothing was checked against the spec: {reason}"
-    remedy = "give it steps, or `ignore` such lines"
+    has_checked = any(
+        any(k.plans) or any(x.seen for x in k.before + k.after) for k in kinds if k.seen
+    )
+    unused = (k for k in kinds if not k.seen and k.rule in result.binding.event and any(k.plans))
+    may_hide = any(_may_take_lines(result.rules, rule.rule.when, k) for k in unused)
+    is_noise = has_checked and not (rule.rule.before or rule.rule.after or may_hide)
     return NotChecked(
         Unchecked.EVENT,
-        title,
+        rule.title,
         reason,
-        remedy,
-        Weight.GAP,
+        "give it steps, or `ignore` such lines",
+        Weight.REMARK if is_noise else Weight.GAP,
         Cause.NOTHING_STATED,
         place,
         warning=warning,

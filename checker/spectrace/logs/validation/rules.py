@@ -37,7 +37,7 @@ from functools import cached_property, partial
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import Action, Expression, Type, Value
+from spectrace.core.interface.machine import Action, Expression, Type, UnreadableValue, Value
 from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight, truncate
 from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.events.binding import (
@@ -585,6 +585,19 @@ class BindingRules:
     def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
         """Records which arguments a step was given, so that the open ones can be reported."""
         self.given.setdefault((call, *arguments), e)
+
+    def list_sources(self, call: ActionCall, name: str) -> list[str]:
+        """The expressions over a line that would give an argument, if the binding has any."""
+        if name in call.args:
+            return [] if call.indexed else [call.args[name][2]]
+        return [self.phrase_reader.names[name].text] if name in call.named else []
+
+    def may_be_argument(self, call: ActionCall, name: str, logged: Any, is_logged: bool) -> bool:
+        """Could a value be that of an argument? Sizes from a field that `is_logged` may lack it."""
+        t = call.args[name][0] if name in call.args else self.phrase_reader.names[name].type
+        with suppress(UnreadableValue):
+            return is_logged or self.decoder.read(t, logged) is not None
+        return False
 
     def is_logged(self, decoded: DecodedEvent, call: ActionCall, name: str, i: int = 0) -> bool:
         """Does an event have a value for an argument in round i, whether valid or not?"""

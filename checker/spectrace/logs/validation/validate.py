@@ -248,6 +248,10 @@ class Validation(ABC):
         """May the steps of a rule change the value of an expression?"""
         return True
 
+    def may_write(self, rule: EventRule, expression: Expression) -> bool:
+        """Like `may_change`, but it need only hold for what the steps plainly assign."""
+        return self.may_change(rule, expression)
+
     def list_costly(self) -> list[str]:
         """The features that may have kept the search from a verdict, each with a remedy."""
         return [self.growth] if self.growth else []
