@@ -219,5 +219,11 @@ class Pieces:
             reason = ", and ".join(texts)
             weight = Weight.GAP if gap else Weight.REMARK
             yield NotChecked(
-                Unchecked.EVENT, subject, reason, REMEDIES[subject], weight, Cause.LOST
+                Unchecked.EVENT,
+                subject,
+                reason,
+                REMEDIES[subject],
+                weight,
+                Cause.LOST,
+                seen=reason if gap else "",
             )

@@ -27,6 +27,7 @@ from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.base.lazy import compile_on_use
 
 MAX_SUBJECTS = 8  # that one line of text names without --verbose
+MAX_SEEN = 60  # characters by which a declaration names its occurrences
 MAX_NAMES_WIDTH = 300  # likewise, their characters; a log can have keys of any length
 NEEDS_CHECK = "needs an exhaustive search"
 PLURALS = {"property": "properties", "switch": "switches"}
@@ -164,6 +165,8 @@ class NotChecked:
     """The numbers of the warnings that TLC or SANY gives for the same cause."""
     covered_by: str | None = field(default=None, repr=False, compare=False)
     """The bare kind or wildcard that has made it intended, if no declaration names it."""
+    seen: str = field(default="", repr=False, compare=False, kw_only=True)
+    """The occurrences, if later ones would have the same title. A printed declaration has both."""
     declare_as: tuple[str, ...] | None = field(default=None, repr=False, compare=False)
     """The declarations to offer in place of its title.
 
@@ -180,6 +183,11 @@ class NotChecked:
     def title(self) -> str:
         """The entry's kind and subject, as a declaration names them."""
         return self.subject if self.subject == self.kind else f"{self.kind} {self.subject}"
+
+    @property
+    def declaration(self) -> str:
+        """The narrowest one that covers the entry."""
+        return narrow_title(self.title, self.seen) if self.seen else self.title
 
     @property
     def is_gap(self) -> bool:
@@ -219,7 +227,7 @@ class NotChecked:
             if whole.matches(declaration):
                 return True
         plural = f"{_pluralise(self.kind)} {self.subject}"  # as a printed list begins
-        return declaration in (*names, plural, PLAIN_TITLES.get(self.title))
+        return declaration in (*names, plural, PLAIN_TITLES.get(self.title), self.declaration)
 
     def data(self) -> dict[str, Any]:
         """The entry as JSON."""
@@ -229,6 +237,15 @@ class NotChecked:
         values = {key: getattr(self, key) for key in keys}
         values |= {"gap": self.is_gap, "weight": self.weight.value, "cause": self.cause.value}
         return {"kind": self.kind.value, **values}
+
+
+def narrow_title(title: str, seen: str) -> str:
+    """A declaration for these occurrences only. A checksum stands for what it cannot spell out."""
+    from zlib import crc32
+
+    shown = " ".join(re.sub(r"[^\w.,:/()=-]", " ", seen).split())[:MAX_SEEN]
+    checksum = "" if shown == seen else f" #{crc32(seen.encode(errors='replace')):08x}"
+    return f"{title} [{shown}{checksum}]"
 
 
 def list_blocking(entries: Iterable[NotChecked], strict: bool = False) -> list[NotChecked]:
@@ -487,7 +504,7 @@ def format_declarations(blocking: Iterable[NotChecked], owner: str = "") -> list
         lines += [f"  {line}" for fix in pasted for line in fix.lines]
     for where, group in places.items():
         titles = list(
-            dict.fromkeys(x for entry in group for x in entry.declare_as or [entry.title])
+            dict.fromkeys(x for entry in group for x in entry.declare_as or [entry.declaration])
         )
         code = f"{'' if all(entry.is_gap for entry in group) else '--strict: '}exit code 20"
         if where is None:

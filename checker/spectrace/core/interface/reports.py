@@ -29,6 +29,7 @@ if TYPE_CHECKING:
         format_not_checked,
         leave_to_check,
         mark_intended,
+        narrow_title,
     )
     from spectrace.core.base.styled_text import Text
     from spectrace.core.report import text

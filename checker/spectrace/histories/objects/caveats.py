@@ -158,8 +158,9 @@ def list_unread_updates(history: History, needs_drain: bool) -> Iterator[NotChec
         # That no item is lost is a part of what the object states, and only a drain can show it.
         gap = needs_drain or is_drained
         weight = Weight.NOTE if is_intended else Weight.GAP if gap else Weight.REMARK
+        seen = f"{len(unread)} (first: {place})" if gap else ""
         yield NotChecked(
-            Unchecked.EVENT, "unobserved", reason, remedy, weight, Cause.VACUOUS, place
+            Unchecked.EVENT, "unobserved", reason, remedy, weight, Cause.VACUOUS, place, seen=seen
         )
 
 

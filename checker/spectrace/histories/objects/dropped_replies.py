@@ -28,6 +28,7 @@ from __future__ import annotations
 
 import re
 import shlex
+from collections import Counter
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import Any
@@ -183,12 +184,12 @@ def list_dropped_replies(history: History) -> Iterator[NotChecked]:
     The subject has the reply, as in `get 404`, so that a declaration covers no other one.
     """
     first: dict[str, tuple[ClientOperation, str]] = {}
-    valued = set()  # a read has returned a value, which may be stale
+    valued = Counter[str]()  # the reads that have returned a value, which may be stale
     for operation in list_dropped(history):
         if reply := _find_dropped_reply(operation, history.has_custom_object):
             first.setdefault(_name_reply(operation, reply), (operation, reply))
             if has_redirected_value(operation):
-                valued.add(_name_reply(operation, reply))
+                valued[_name_reply(operation, reply)] += 1
     reason = "this reply was read as an unknown or failed outcome, and not as a result"
     for subject, (operation, reply) in first.items():
         remedy = "if it is one, log `status` ok and its `result`"
@@ -204,6 +205,7 @@ def list_dropped_replies(history: History) -> Iterator[NotChecked]:
             Weight.GAP if subject in valued else Weight.REMARK,
             Cause.ASSUMED,
             results.place_of(operation),
+            seen=f"{valued[subject]} (first: {operation.at.place})" if subject in valued else "",
         )
 
 

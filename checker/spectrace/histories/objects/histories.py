@@ -270,9 +270,17 @@ def _ignore(history: History, lines: list[LogLine]) -> None:
     if not _is_record(history) and (line := next(others, None)):
         remedy = "give it a kind or its times"
         reason = "lines that belong to no operation"
+        seen = f"{1 + sum(1 for _ in others)} (first: {line.place})"
         history.omissions.append(
             NotChecked(
-                Unchecked.EVENT, "other", reason, remedy, Weight.GAP, Cause.UNREADABLE, line.place
+                Unchecked.EVENT,
+                "other",
+                reason,
+                remedy,
+                Weight.GAP,
+                Cause.UNREADABLE,
+                line.place,
+                seen=seen,
             )
         )
 

@@ -24,6 +24,7 @@ from __future__ import annotations
 import ast
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import cached_property, lru_cache, reduce
 from types import CodeType
 from typing import Any
@@ -251,6 +252,7 @@ class FieldCompiler:
         self.texts = set(self.defined.values())  # all expressions that were compiled
         # `skipped` has the comparisons that were left out, by the text of the expression.
         self.skipped: dict[str, NotChecked] = {}
+        self._skipped_lines: dict[str, set[int]] = {}
         # The fields that are null where they are absent: `extract` sets this to the groups of its
         # regular expressions, which are null if they take no part in a match.
         self.optional: set[str] = set()
@@ -424,6 +426,11 @@ class FieldCompiler:
                 place,
                 warning=warning,
             )
+        if self.logs:  # a search may read a line several times
+            lines = self._skipped_lines.setdefault(subject, set())
+            lines.add(hash(repr(fields)))
+            entry = self.skipped[subject]
+            self.skipped[subject] = replace(entry, seen=f"{len(lines)} (first: {entry.place})")
 
     def list_fields(self, text: str) -> set[str]:
         """The names of the fields and their parts that an expression reads."""

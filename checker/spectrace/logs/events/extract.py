@@ -338,6 +338,7 @@ class _LogReader:
         self.time = 0.0  # of the last event
         self.samples: dict[str, list[tuple[int, str]]] = {}  # each file's first lines
         self.was_read = True  # a rule has read the record before, which may be in another file
+        self.has_other_lines = False  # that no rule matches
         self.open_line = 0  # the number of a last line without a line end
 
     def read(self) -> list[ExtractedEvent]:
@@ -356,7 +357,7 @@ class _LogReader:
         if events and events[-1].time > FIRST_DATE:  # the next program may count in another unit
             self.rules.times.forget_unit()
         if not events:
-            self.report.empty_logs.append(self.file.name)
+            self.report.empty_logs[self.file.name] = self.has_other_lines
         for subject, problem in list_doubts(self.files):
             self.report.note(subject, problem, self.file.name)
         return events
@@ -417,10 +418,7 @@ class _LogReader:
         if record.groups is not None and self.groups.loss:
             self.report.note(*self.groups.loss, place)
         if objects is None:
-            self.report.unreadable.add(place, record.lines)
-            self.report.has_unread_event = self.report.has_unread_event or self.rules.may_be_event(
-                record.text
-            )
+            self.report.note_unreadable(place, record.text, record.lines)
         is_used = is_read = False
         for number, groups in enumerate(objects or (), 1):
             if objects and len(objects) > 1:
@@ -463,6 +461,7 @@ class _LogReader:
                 record.text, objects[0] if objects else {}, place, self.was_read
             )
         self.was_read = is_read
+        self.has_other_lines |= not is_used
         if is_used:
             return
         # No rule applies. Report it if one would, after a small change of the line.

@@ -8,8 +8,9 @@ A rule makes events if it has a `give`, and only stores values for later lines i
 
 from __future__ import annotations
 
+import re
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from spectrace.core.interface.reports import (
@@ -20,11 +21,12 @@ from spectrace.core.interface.reports import (
     Weight,
     format_count,
     mark_intended,
+    narrow_title,
 )
 from spectrace.logs.events.extract_rules import ExtractionRules
 from spectrace.logs.events.loss_notices import DROPPED, LossNotices
 from spectrace.logs.events.tally import Tally
-from spectrace.logs.files.lines import is_remark
+from spectrace.logs.files.lines import MAY_LOSE, NO_EVENTS, is_remark
 
 REMEDIES = {
     "midnight": "log the dates",
@@ -34,6 +36,7 @@ REMEDIES = {
     "sorted": "set `sort` in the rules",
 }
 REMEDIES |= dict.fromkeys(("zeros", "null", "joined", "truncated", "dropped"), "correct the log")
+MAX_SUSPECTS = 20  # further ones are offered for declaration once these are declared
 CUT_OFF = "last lines that are cut off, and match no rule"
 
 
@@ -51,9 +54,10 @@ class ExtractionReport:
     unreadable: Tally = field(default_factory=Tally)  # lines that do not have the format
     unmatched: Tally = field(default_factory=Tally)  # lines or objects to which no rule applies
     problems: dict[tuple[str, str], Tally] = field(default_factory=dict)  # by subject and text
-    empty_logs: list[str] = field(default_factory=list)
+    empty_logs: dict[str, bool] = field(default_factory=dict)  # has it lines that no rule matches?
     open_lines: Tally = field(default_factory=Tally)  # last ones without an end, which match a rule
-    has_unread_event: bool = False  # may one of the `unreadable` lines be an event?
+    # The `unreadable` lines that may be events: their declaration → the first, and a rule for it.
+    suspects: dict[str, str] = field(default_factory=dict)
     notices: LossNotices = field(default_factory=LossNotices)
 
     def clear(self) -> None:
@@ -66,6 +70,15 @@ class ExtractionReport:
         else:
             self.note("truncated", CUT_OFF, place)
 
+    def note_unreadable(self, place: str, text: str, lines: int) -> None:
+        """Lines that differ only in their numbers are declared as one."""
+        self.unreadable.add(place, lines)
+        if len(self.suspects) < MAX_SUSPECTS and (rule := self.rules.find_possible_rule(text)):
+            declaration = narrow_title("event unreadable", re.sub(r"\d+", "N", text.strip()))
+            if declaration not in self.rules.not_checked:
+                where = self.rules.place_of(rule)
+                self.suspects.setdefault(declaration, f"{place} might be an event of {where}")
+
     def note(self, subject: str, problem: str, place: str) -> None:
         """Counts a problem. `subject` is the name by which `not_checked` can declare it."""
         self.problems.setdefault((subject, problem), Tally()).add(place)
@@ -76,19 +89,22 @@ class ExtractionReport:
     def list_not_checked(self) -> list[NotChecked]:
         """Lists what may have kept events, or parts of them, out of the result."""
         remedy = "correct the rules"
-        warnings = [(name, f"{name} has no events") for name in self.empty_logs]
-        warnings += [(x, f"{problem}: {tally}") for (x, problem), tally in self.problems.items()]
+        logs = self.empty_logs.items()
+        warnings = [(name, f"{name} has no events", "", is_loss) for name, is_loss in logs]
+        for (x, problem), tally in self.problems.items():
+            warnings.append((x, f"{problem}: {tally}", str(tally), _is_loss(x, problem)))
         entries = [
             NotChecked(
                 Unchecked.EVENT,
                 x,
                 text,
                 REMEDIES.get(DROPPED if x.startswith(DROPPED) else x, remedy),
-                Weight.GAP if _is_loss(x, text) else Weight.REMARK,
+                Weight.GAP if is_loss else Weight.REMARK,
                 Cause.LOST,
                 warning=text,
+                seen=seen if is_loss else NO_EVENTS if x in MAY_LOSE else "",
             )
-            for x, text in warnings
+            for x, text, seen, is_loss in warnings
         ]
         for index, rule in enumerate(self.rules.events):
             place = self.rules.place_of(rule)
@@ -134,10 +150,25 @@ class ExtractionReport:
                     )
         if self.unreadable.count:
             reason = f"not in the format of a line: {self.unreadable}"
-            weight = Weight.GAP if self.has_unread_event else Weight.REMARK
-            entries.append(
-                NotChecked(Unchecked.EVENT, "unreadable", reason, remedy, weight, Cause.UNREADABLE)
+            entry = NotChecked(
+                Unchecked.EVENT,
+                "unreadable",
+                reason,
+                remedy,
+                Weight.REMARK,
+                Cause.UNREADABLE,
+                seen=NO_EVENTS,
             )
+            if self.suspects:
+                entry = replace(
+                    entry,
+                    reason=", and ".join([reason, *self.suspects.values()][:4]),
+                    remedy="add its format to `line`",
+                    weight=Weight.GAP,
+                    declare_as=(*self.suspects, entry.declaration),
+                    seen="",
+                )
+            entries.append(entry)
         if self.open_lines.count:
             reason = f"last lines without a line end, which may be cut off: {self.open_lines}"
             entries.append(

@@ -127,12 +127,15 @@ class ExtractionRules:
     def has_time_key(self) -> bool:
         return "time" in self.source.data()
 
-    def may_be_event(self, text: str) -> bool:
-        """Could a rule use this line if it had the right format? That of a traceback has not."""
+    def find_possible_rule(self, text: str) -> ExtractionRule | None:
+        """One that could use this line if it had the right format. That of a traceback has not."""
         used = [rule for rule in self.events if rule.give or rule.learn]
         if all(rule.match for rule in used):
-            return any(_search_anywhere(p, text) for rule in used for _, p in rule.match)
-        return not (self.json or self.logfmt) or bool(self.csv or {*text} & {*"{}="})
+            return next(
+                (x for x in used if any(_search_anywhere(p, text) for _, p in x.match)), None
+            )
+        may_fit = not (self.json or self.logfmt) or bool(self.csv or {*text} & {*"{}="})
+        return next(rule for rule in used if not rule.match) if may_fit else None
 
     @cached_property
     def is_ascii(self) -> bool:

@@ -73,6 +73,8 @@ PREFIX = "prefix"  # the field for the text before the JSON of a line
 NOT_EXTRACTED = "not_extracted"  # the field in which `extract` says what it has left out
 NO_LOSSES = "no_losses"  # and that with the subjects for which it has lost no event
 REMARKS = ("autumn", "earlier", "midnight", "order", "own at", "pair", "sorted")
+MAY_LOSE = ("unreadable", "truncated")  # subjects that are a loss for only some lines
+NO_EVENTS = "no events"  # narrows their declaration to the other lines
 ADDED_FIELDS = frozenset(["i", "ts", "at"])  # by `extract`
 GIVEN = "given"  # the field of its header that lists those of them which its rules give instead
 TIED_LOGS = "tied_logs"  # and the one with the files of each log, if two logs share a time
@@ -183,8 +185,13 @@ class Log(metaclass=_LogType):
         remedy = "correct its rules"
         for subject, reason in self.not_extracted.items():
             text, gap = f"in `extract`, {reason}", subject in self._losses
+            seen = (
+                str(reason).split(": ", 1)[-1] if gap else NO_EVENTS if subject in MAY_LOSE else ""
+            )
             weight = Weight.GAP if gap else Weight.REMARK
-            yield NotChecked(Unchecked.EVENT, subject, text, remedy, weight, Cause.LOST, self.name)
+            yield NotChecked(
+                Unchecked.EVENT, subject, text, remedy, weight, Cause.LOST, self.name, seen=seen
+            )
 
     def _locate(self, name: str) -> Path:
         """The file with the content. A pipe is copied, as it can be read only once."""

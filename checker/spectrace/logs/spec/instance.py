@@ -20,7 +20,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import BindError, suggest_name
 from spectrace.core.interface.machine import name_of
-from spectrace.core.interface.reports import Cause, NotChecked, Unchecked, Weight
+from spectrace.core.interface.reports import Cause, Fix, NotChecked, Unchecked, Weight
 from spectrace.core.interface.reports import text as report_text
 from spectrace.core.interface.spec import (
     UNLIMITED_CAPACITIES,
@@ -121,10 +121,11 @@ def compare_with_first(model: Model, used: Instance, binding: Binding) -> Iterat
         reason = f"`-i {first.name}` would use {'; '.join(differences)}"
         remedy = "choose an instance, or give parameters with -D"
         subject = f"instance {first.name}"
+        fix = Fix("add to the command", (f"-i {first.name}",))
         is_harmless = not any(differences.values())
         weight = Weight.NOTE if is_harmless else Weight.GAP
         yield NotChecked(
-            Unchecked.CONFIGURATION, subject, reason, remedy, weight, Cause.OTHER_INSTANCE
+            Unchecked.CONFIGURATION, subject, reason, remedy, weight, Cause.OTHER_INSTANCE, fix=fix
         )
 
 

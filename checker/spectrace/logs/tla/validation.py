@@ -353,6 +353,7 @@ class TlaValidation(Validation):
                 remedy,
                 Weight.GAP,
                 Cause.NOT_EVALUATED,
+                seen=str(search.error),
                 warning=reason,
             )
 

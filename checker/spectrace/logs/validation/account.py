@@ -268,6 +268,7 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
                 weight=Weight.GAP if cause == "zeros" else Weight.REMARK,
                 cause=Cause.UNREADABLE,
                 warning=warning,
+                seen=warning if cause == "zeros" else "",
             )
         yield from log.list_not_extracted()
         # `gaps` counts what the spans and records of an OpenTelemetry log lack.
@@ -280,7 +281,14 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
             subject = re.split("[,;]", cause)[0]
             remedy = "correct how the log is written"
             yield NotChecked(
-                Unchecked.EVENT, subject, warning, remedy, Weight.GAP, Cause.LOST, warning=warning
+                Unchecked.EVENT,
+                subject,
+                warning,
+                remedy,
+                Weight.GAP,
+                Cause.LOST,
+                warning=warning,
+                seen=warning,
             )
     for warning in (*result.look_alikes, *result.validation.list_name_warnings()):
         remedy = "write each name in one way"
@@ -635,7 +643,7 @@ def _list_renamed_comparisons(result: LogResult, renamed: RenamedFields) -> Iter
     for kind in kinds:
         own = [x for x in (*kind.before, *kind.after) if x.field and not x.as_before]
         # In the default format, a rule compares only the variables that its lines have.
-        for x in own if result.binding.event else every:
+        for x in own if result.binding.event else [y for y in every if y.field]:
             stand_ins = renamed.find(kind, [x.field])
             is_shared = _is_general(result, x) or not result.binding.event
             if is_shared and not (any(kind.plans) and result.validation.may_write(kind, x.expr)):

@@ -298,7 +298,7 @@ class BindingRules:
                 raise self.binding.error(what, comparison.text)
         if r.where and not r.do:
             raise self.binding.error("`where` needs steps to `do`", r.where, "or write `require`")
-        plans = [self.planner.plan(text, r.args, r.at, r.where) for text in _as_list(r.do)]
+        plans = [self.planner.plan(text, r.args, r.at, r.where) for text in _as_list(r.do or "")]
         sets = [self._setting(lhs, rhs) for lhs, rhs in r.set.items()]
         # The last two are `is_initial` and `acts`: a rule with `set` describes the initial state.
         rule = EventRule(

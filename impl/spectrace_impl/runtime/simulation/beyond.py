@@ -16,6 +16,7 @@ from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.reports import (
     Cause,
     DeclaredIn,
+    Fix,
     NotChecked,
     Unchecked,
     Weight,
@@ -46,7 +47,8 @@ def look_beyond(
     remedy = f"repeat the command with that -D, or accept it with --not-checked '{subject}'"
     is_gap = bool(larger and larger.exit)
     weight = Weight.GAP if is_gap else Weight.REMARK
-    entry = NotChecked(Unchecked.STATES, subject, reason, remedy, weight, Cause.BOUND)
+    fix = Fix("add to the command", (result.format_raised(),)) if is_gap else None
+    entry = NotChecked(Unchecked.STATES, subject, reason, remedy, weight, Cause.BOUND, fix=fix)
     patterns = [*declared, *result.plan.nodes.instance.intended]
     (entry,) = mark_intended([entry], patterns, DeclaredIn.FLAG)
     is_shown = larger and larger.provisional != "nothing_found" and not entry.is_excused
