@@ -93,7 +93,8 @@ def size_for_watching(
     The capacities and bounds that keep a search finite are removed, since running code need not
     keep to them. So are temporal properties. Faults stay only if the instance is named.
     """
-    settings.check_skip(model.name, [x.name for x in (*model.properties, *model.refinements)])
+    names = [x.name for x in model.properties] + [x.name for x in model.refinements]
+    settings.check_skip(model.name, names)
     declared = find_declaration(model, validate_instance_name(model, name))
     model = model.carried(declared)  # with the kind of network that this instance declares
     model.require_network(CompiledMachine.networks, "a watcher")

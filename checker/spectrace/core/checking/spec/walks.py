@@ -93,7 +93,7 @@ def _note_idle_states(walked: Walked, options: WalkOptions, end: float | None) -
 
 def _conclude(instance: Instance, result: Result, traces: Sequence[Trace]) -> Walked:
     namer = TraceNamer(instance)
-    if result.property in (x.name for x in instance.model.refinements) and result.trace:
+    if result.property in [x.name for x in instance.model.refinements] and result.trace:
         instance = _restore_refinements(instance)
     return SpecConclusion(result, instance), Walks(len(traces), lambda n: namer.trace(traces[n]))
 

@@ -41,7 +41,7 @@ Ending = Callable[[State], ir.Expr]
 
 
 def conjoin(conditions: Iterable[ir.Expr]) -> ir.Expr:
-    return reduce(lambda rest, x: x if rest is TRUE else both(x, rest), [*conditions][::-1], TRUE)
+    return reduce(lambda rest, x: both(x, rest), [*conditions][::-1] or [TRUE])
 
 
 def compare(one: State, other: State, names: Iterable[str]) -> ir.Expr:

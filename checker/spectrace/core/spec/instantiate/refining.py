@@ -67,12 +67,7 @@ def bind_lowered(
 ) -> Iterator[LoweredRefinement]:
     """Yields the properties that say that the instance refines the abstract one; none if costly."""
     mapping = claim.mapping
-    before: State
-    after: State
-    before, after = (
-        {name: ir.Local(e.type, fresh_name("abstract")) for name, e in mapping.items()}
-        for _ in range(2)
-    )
+    before, after = _name_all(mapping), _name_all(mapping)
     step = _relocate(AbstractSteps(claim.abstract, before, after).translate(), claim.span)
     step = _bind_all(before, mapping, _bind_all(after, _prime_all(mapping), step))
     nodes = walk_with_definitions(instance.model, *mapping.values())
@@ -122,6 +117,10 @@ def _is_initial(variables: Iterable[Var], state: State) -> ir.Expr:
             test = build(op, (value, read_in(state, var.init)))
         conditions.append(test)
     return conjoin(conditions)
+
+
+def _name_all(values: State) -> State:
+    return {name: ir.Local(e.type, fresh_name("abstract")) for name, e in values.items()}
 
 
 def _bind_all(names: State, values: State, body: ir.Expr) -> ir.Expr:
