@@ -250,7 +250,7 @@ instance two_stop: Acceptor = 3, Replica = 1, Command = 1, slots = 1, proposers 
 
 # All replicas execute the same commands in the same order.
 instance one_log: Acceptor = 2, Replica = 2, Command = 2, slots = 1, asks = false
-    asks replicated_log
+    asks replicated_log, not_checked "property replicated_log [on steps]"
     expect holds
     states 846 by "TLC"
 

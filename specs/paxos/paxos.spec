@@ -157,7 +157,7 @@ instance two_stop: Acceptor = 3, Value = 1, proposers = 1, fault stop(Acceptor) 
 
 # Once a value is chosen, no other is.
 instance one_choice: Acceptor = 3, Value = 2
-    asks consensus
+    asks consensus, not_checked "property consensus [on steps]"
     expect holds
     states 14784 by "TLC"
 

@@ -492,7 +492,7 @@ instance no_new_entry: Server = 2, Value = 1, max_term = 2, max_log = 1, jointly
 
 # All replicas execute the same commands in the same order.
 instance one_log: Server = 2, Value = 2, max_term = 2, max_log = 2
-    asks replicated_log
+    asks replicated_log, not_checked "property replicated_log [on steps]"
     expect holds
     states 595 by "TLC"
 

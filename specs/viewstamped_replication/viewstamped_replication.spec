@@ -303,7 +303,7 @@ instance primary_stops: replicas = 3, Op = 1, max_view = 0, max_ops = 1, fault s
 
 # All replicas execute the same commands in the same order. What it forgets in a view change it would execute again.
 instance one_log: replicas = 3, Op = 1, max_view = 1, max_ops = 1, advances = true
-    asks replicated_log
+    asks replicated_log, not_checked "property replicated_log [on steps]"
     not_checked "Recover", not_checked "on Recovery", not_checked "on RecoveryResponse"
     expect holds
     states 7115 by "TLC"

@@ -444,7 +444,7 @@ instance interrupted: Server = 2, Value = 1, max_epoch = 1, fair Server
 
 # All replicas execute the same commands in the same order.
 instance one_log: Server = 2, Value = 2
-    asks replicated_log
+    asks replicated_log, not_checked "property replicated_log [on steps]"
     not_checked "Log"
     expect holds
     states 1519 by "TLC"

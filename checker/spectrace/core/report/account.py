@@ -219,13 +219,17 @@ def list_unevaluated(instance: Instance, skipped: Collection[str] = ()) -> Itera
     """Yields an entry for each refinement that a command cannot evaluate on its steps."""
     for prop in instance.model.list_lowered():
         if prop.name in instance.unevaluated and prop.name not in skipped:
-            reason, remedy = instance.unevaluated[prop.name], USE_CHECK
+            reason, remedy = (
+                instance.unevaluated[prop.name],
+                f"choose smaller sizes, or {USE_CHECK}",
+            )
             weight, cause = Weight.GAP, Cause.LIMIT
             if prop.is_optional:
                 reason, remedy = ASKED_ELSEWHERE, "choose one of them with -i"
                 weight, cause = Weight.INTENDED, Cause.OTHER_INSTANCE
             place = instance.model.place(prop)
-            yield NotChecked(Unchecked.PROPERTY, prop.name, reason, remedy, weight, cause, place)
+            entry = NotChecked(Unchecked.PROPERTY, prop.name, reason, remedy, weight, cause, place)
+            yield replace(entry, seen="on steps")  # its declaration must not excuse `check`
 
 
 def _leave_abstract_fairness(instance: Instance) -> Iterator[NotChecked]:
