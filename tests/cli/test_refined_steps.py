@@ -229,3 +229,24 @@ def test_code_that_leads(stroke, code):
 
     result = spectrace.drive(Pump, code_leads=True, saved=False, steps=20)
     assert result.exit == code, str(result)
+
+
+@pytest.mark.parametrize(
+    ("guard", "code"),
+    [
+        ("level in range(0, top + level)", 0),
+        ("forall x, y in range(0, top). x * y != level - 9", 20),
+        ("exists s in subsets({x + level for x in 0..20}). len(s) == level", 20),
+    ],
+)
+def test_the_cost_of_a_guard(guard, code):
+    write(GAUGE.replace("    level += 1", f"    require {guard}\n    level += 1"))
+    assert push("sound", "[sizes]\ntop = 100000\n" + PUSH).exit == code
+
+
+@pytest.mark.parametrize(("count", "code"), [(1, 0), (2, 12)])
+def test_a_mapping_that_reads_messages(count, code):
+    text = PUMP.replace("single process", "message Done\nsingle process")
+    text = text.replace("        filled += stroke", "        send Done\n    on Done\n        pass")
+    write(text.replace("level = filled", f"level = {count} if sent Done else 0"))
+    assert spectrace.simulate("pump.spec", engine="python", traces=1).exit == code

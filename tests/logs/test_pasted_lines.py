@@ -125,6 +125,18 @@ def test_a_field_that_every_line_has_renamed():
     assert (result.exit, [x.fix for x in result.gaps]) == (20, [None])
 
 
+def test_a_renamed_argument_of_a_call_and_a_renamed_list():
+    binding = BINDING.replace('do = "Return"', 'do = "Return(book = book)"')
+    assert validate([LENT, BACK | {"title": "emma"}], binding).exit == 20
+    binding = BINDING.replace('count = "count"', 'lent = "lent"')
+    lines = [
+        {"ev": "Lend", "book": "emma", "lent": ["emma"]},
+        {"ev": "Lend", "book": "ulysses", "out": ["emma"]},
+    ]
+    result = validate(lines, binding)
+    assert (result.exit, validate(lines, binding + find_fix(result)).exit) == (20, 14)
+
+
 def test_one_of_several_fields_must_be_chosen_or_declared():
     lines = [LENT, BACK | {"book": "emma", "left": 0, "fee": 2}]
     result = validate(lines)

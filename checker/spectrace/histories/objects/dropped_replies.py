@@ -287,9 +287,8 @@ def _find_dropped_reply(operation: ClientOperation, is_custom: bool) -> str | No
 
 def has_redirected_value(operation: ClientOperation) -> bool:
     """A status such as 304 is no error, so a result that comes with it is what the client used."""
-    if operation.done is None:
-        return False
-    statuses = map(str, map(_read_reply(operation).get, fields.OUTCOMES))
+    reply = _read_reply(operation) if operation.done else {}
+    statuses = map(str, map(reply.get, fields.OUTCOMES))
     has_result = operation.explicit and operation.answer not in (None, MISSING, "")
     is_read = is_query(operation) and (has_result or _has_value(operation))
     return is_read and any(re.fullmatch(r"3\d\d", status) for status in statuses)

@@ -226,8 +226,7 @@ class TypedObject(SpecObject):
 
     def _find_violation(self, before: State | None, after: State) -> Violation | None:
         violation = self._checked.find_violation(before, after)
-        for name, fault in self._checked.checker.overflowed.items():
-            self.unevaluated.setdefault(name, fault.text)
+        self.unevaluated |= {x: why.text for x, why in self._checked.checker.overflowed.items()}
         return violation
 
     @cached_property

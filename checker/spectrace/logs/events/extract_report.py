@@ -160,12 +160,14 @@ class ExtractionReport:
                 seen=NO_EVENTS,
             )
             if self.suspects:
+                # Any one of `declare_as` would excuse the entry, so none may be declared yet.
+                rest = {entry.declaration}.difference(self.rules.not_checked)
                 entry = replace(
                     entry,
                     reason=", and ".join([reason, *self.suspects.values()][:4]),
                     remedy="add its format to `line`",
                     weight=Weight.GAP,
-                    declare_as=(*self.suspects, entry.declaration),
+                    declare_as=(*self.suspects, *rest),
                     seen="",
                 )
             entries.append(entry)
