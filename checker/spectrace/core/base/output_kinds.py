@@ -14,8 +14,6 @@ from contextlib import suppress
 from enum import Enum
 from pathlib import Path
 
-from spectrace.core.base.source import MARKS
-
 SAMPLE_BYTES = 1 << 18  # at each end of a file; PDF and Parquet describe themselves at the end
 
 _STRING = r'"(?:[^"\\]|\\.)*+"'
@@ -129,5 +127,5 @@ def read_sample(path: Path) -> str:
         data += file.read()
     with suppress(zlib.error):
         data = zlib.decompressobj(16 + zlib.MAX_WBITS).decompress(data, SAMPLE_BYTES) or data
-    encoding = next((name for mark, name in MARKS.items() if data.startswith(mark)), "latin-1")
+    encoding = "utf-16" if data.startswith((b"\xff\xfe", b"\xfe\xff")) else "latin-1"
     return data.decode(encoding, "replace").replace("\r\n", "\n")
