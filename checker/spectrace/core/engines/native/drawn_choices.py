@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.engines.native.codegen.drawing import HOOK, find_huge_choices
+from spectrace.core.engines.native.codegen.drawing import GIVEN_UP, HOOK, find_huge_choices
 from spectrace.core.engines.native.jit.compiled import MachineCode
 from spectrace.core.engines.native.searching.worker import Rows
 from spectrace.core.engines.native.traces import pack_row
@@ -54,6 +54,10 @@ class DrawnChoices:
         self.are_huge = any(self.choices.values())
         # For the id of a walk's rows and for each row, the ranks of the values of each draw.
         self._walks: dict[int, dict[bytes, list[list[int]]]] = {}
+
+    def count_given_up(self) -> int:
+        """How often an action of this code has stopped looking for a value that enables it."""
+        return sum(ctypes.c_uint64.from_address(x + 8 * GIVEN_UP).value for x in self.code.halts)
 
     @contextmanager
     def recording(self, rows: Rows) -> Iterator[None]:

@@ -33,7 +33,9 @@ from spectrace.core.base.deadline import (
     memory_limit,
 )
 from spectrace.core.base.exits import StopCause
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.engines.fault_pauses import BUDGETED_FAULTS
+from spectrace.core.engines.native.codegen.drawing import TRIES
 from spectrace.core.engines.native.codegen.property_bits import (
     has_shared_bits,
     predicate_bits,
@@ -78,6 +80,14 @@ SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexa
 
 LISTED_BYTES = 1 << 28  # memory limit for listing the initial states
 NEVER = 1 << 62  # steps to a predicate that was not reached
+CUT_WALKS = NotChecked(
+    Unchecked.STATES,
+    "cut walks",
+    f"walks have ended early, and an action has given up after {TRIES:,} values of its choices",
+    "choose from a smaller set, or in several steps",
+    Weight.GAP,
+    Cause.LIMIT,
+)
 
 
 class WalkingExploration(Exploration):
@@ -202,6 +212,7 @@ class NativeWalker(WalkingExploration):
                 WitnessWatcher(self, word)
                 for word in split_into_words(predicates_without_bit(self.program))
             ]
+        given_up = self.draws.count_given_up()
         result.stopped_by, status = self._run_walks(loop, watchers, number, end)
         self._add_statistics(result, loop, watchers)
         walk = int(loop.q[k.WALK])
@@ -210,6 +221,8 @@ class NativeWalker(WalkingExploration):
             event = SearchEvent(EVENTS[status], int(loop.q[k.WHICH]), walk, depth)
             self.failing_rows = self.list_rows(walk)
             result = self.shorten(self.report(result, event, self._cut_detours(self.failing_rows)))
+        elif self.draws.count_given_up() > given_up and result.transitions < walk * self.depth:
+            result.omit(CUT_WALKS)
         # The current walk counts if it has begun.
         return result, walk + (depth >= 0)
 

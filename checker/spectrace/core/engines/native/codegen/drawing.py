@@ -28,6 +28,7 @@ from spectrace.core.spec.typed.traversal import free_names, statements
 MAX_LISTED = 1024  # an action with more combinations of choices draws them
 MAX_REPLAYED = 1 << 16  # and with more than this, it reports its draws (../drawn_choices.py)
 HOOK = 1  # the word after the halt flag has the address of the function that gets them, or 0
+GIVEN_UP = 2  # and the next word counts the times that an action has given up
 MAX_TRIED = 1 << 26  # an action with more combinations gives up after TRIES of them
 TRIES = 1 << 16
 ENOUGH_SUCCESSORS = 8
@@ -100,6 +101,8 @@ def draw_each(
     start = fn.mix(seed)  # 0 stays 0, so without a seed the order is ascending
     fn.store(start, "%event", SEED)
     stride = fn.or_(fn.lshr(start, 32), 1)
+    if period > 1 << 32:  # a shorter stride would hardly change the upper bits of a rank
+        stride = fn.or_(fn.mix(start), 1)
     enough = fn.select(fn.is_zero(seed), -1, fn.add(fn.load(count), ENOUGH_SUCCESSORS))
     with fn.loop(period) as (i, more, done):
         fn.continue_if(fn.icmp("ult", fn.load(count), enough), done)
@@ -109,6 +112,7 @@ def draw_each(
             fn.increment(report.ranks, len(report.choices))
             with fn.only_if(fn.icmp("ult", TRIES, fn.load(report.ranks, len(report.choices)))):
                 fn.increment("%event", CUT)
+                fn.increment("@halt", GIVEN_UP)
                 fn.jump(done)
         fn.continue_if(fn.icmp("ult", rank, types.card(t)), more)
         if tries:

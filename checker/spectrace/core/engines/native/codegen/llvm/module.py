@@ -59,7 +59,7 @@ class ModuleBuilder:
         for text, name in self.constants.items():
             parts.append(f"{name} = internal constant {text}, align 8")
         if self.polls_halt:
-            words = "global [2 x i64]"  # the flag, and the HOOK of ../drawing.py
+            words = "global [3 x i64]"  # the flag, and HOOK and GIVEN_UP of ../drawing.py
             halt = f"{words} zeroinitializer" if self.defines_halt else f"external {words}"
             parts.append(f"@halt = {halt}, align 8")
         parts += [fn.text() for fn in (*self.helpers.values(), *self.filters.values())]
