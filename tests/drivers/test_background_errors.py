@@ -228,7 +228,23 @@ def test_a_thread_that_exits(drive_shelf, monkeypatch, code, verdict):
     assert drive_shelf(members, shrink=False).verdict == verdict
 
 
-def test_an_unrelated_thread_is_not_blamed(drive_shelf, monkeypatch):
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    ("end", "verdict"),
+    [(fail, "reject"), (lambda: run_thread(fail), "reject"), (sys.exit, "accept")],
+    ids=["itself", "its child", "exit"],
+)
+def test_a_thread_that_is_older_than_setup(drive_shelf, monkeypatch, end, verdict):
+    monkeypatch.setattr(threading, "excepthook", id)
+    go = threading.Event()
+    thread = threading.Thread(target=lambda: go.wait() and end())
+    thread.start()
+    result = drive_shelf(when_full(lambda driver: go.set() or thread.join()))
+    assert (result.verdict, result.exit) == (verdict, 0 if verdict == "accept" else 14)
+    assert verdict == "accept" or "LookupError: in the background" in str(result)
+
+
+def test_the_jobs_and_garbage_of_an_unrelated_thread_are_not_blamed(drive_shelf, monkeypatch):
     seen = []
     monkeypatch.setattr(threading, "excepthook", seen.append)
     monkeypatch.setattr(sys, "unraisablehook", seen.append)
@@ -236,17 +252,15 @@ def test_an_unrelated_thread_is_not_blamed(drive_shelf, monkeypatch):
 
     def unrelated():
         go.wait()
-        run_thread(fail)
         in_job(None)
         Finalized()
-        fail()
 
     thread = threading.Thread(target=unrelated)
     thread.start()
     in_cycle(None)  # garbage from before the run
     result = drive_shelf({"after_put": lambda self, i: go.set() or thread.join()})
     gc.collect()
-    assert (result.verdict, result.warnings, len(seen)) == ("accept", [], 4)
+    assert (result.verdict, result.warnings, len(seen)) == ("accept", [], 2)
 
 
 def test_a_finalizer_of_unknown_origin_is_a_warning(drive_shelf, monkeypatch):

@@ -476,3 +476,18 @@ instance five: Node = 5, fault crash(Node) <= 1
 
     result = spectrace.drive(Poll, code_leads=True, steps=400, depth=40, seed=seed, saved=False)
     assert sum(hits) > result.events["crash"] / 5
+
+
+@pytest.mark.slow
+def test_a_step_property_that_is_false_across_an_overlap_is_no_pass(lead):
+    async def setup(self):
+        self.made = self.got = 0
+        self.spawn(asyncio.Event().wait())
+
+    async def deliver(self, to, message):
+        await asyncio.sleep(0)
+        self.got = min(self.got + 1, self.made)
+
+    text = RELAY.replace("got' >= got", "got' <= got + 1")
+    result = lead({"setup": setup, "deliver": on("*")(deliver)}, text=text, steps=600, seed=1)
+    assert result.exit == 20 and "steps that overlap" in list_gaps(result)["Grows"], result

@@ -9,6 +9,7 @@ But a test must answer only for its own errors, and name the *behaviour* that ha
 sequence of steps on fresh objects of the code. So each behaviour has a `Scope`, which a
 thread-local variable points to. A thread inherits the scope of the code that has started it, and
 everything else belongs to the thread in which it happens. `Background` has the scopes of one run.
+A thread that no run has started may still work for the code, so its exception fails every run.
 
 Two cases are less clear:
 
@@ -39,7 +40,7 @@ from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, wait
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
-from inspect import signature
+from inspect import signature, unwrap
 from multiprocessing.pool import ApplyResult
 from subprocess import Popen
 from time import sleep
@@ -53,6 +54,7 @@ from spectrace.drivers.errors import DriverError, Malfunction, describe_exceptio
 
 GRACE_SECONDS = 1.0  # for the threads and jobs that steps have left running
 IDLE_SECONDS = 0.1  # for those of `setup`, which mostly wait for work
+OLDER_SECONDS = 0.01  # for threads that the run has not started, which may never end
 OWN_MARK = "_is_of_driver"  # an attribute of the threads that a run has started
 NEVER_AWAITED = "was never awaited"
 # The modules whose futures stand for jobs; the second has `run_coroutine_threadsafe`.
@@ -83,6 +85,7 @@ class Background:
         self.is_in_code = is_in_code
         self.thread = threading.current_thread()
         self.is_over = False
+        self.latest: Scope | None = None
         self.follows_threads = True
         """False if a scheduler runs the threads and jobs, and sees their exceptions."""
         self.failed: list[Scope] = []
@@ -113,7 +116,7 @@ class Background:
         """Makes this thread belong to a new behaviour."""
         if self.running:
             self._forget_finished()
-        scope = _local.scope = Scope(self, list_allowed)
+        scope = self.latest = _local.scope = Scope(self, list_allowed)
         return scope
 
     def wait(self, only: Scope | None = None) -> None:
@@ -136,6 +139,8 @@ class Background:
                 _wait_for(work, max(0, began + seconds - perf_counter()))
             if perf_counter() > began + GRACE_SECONDS:
                 break
+        if only is None and not self.is_alone():
+            sleep(OLDER_SECONDS)
         self._forget_finished()
         gc.collect()
         for job in list(only.failed_jobs if only else self.failed_jobs.values()):
@@ -295,7 +300,7 @@ def _only_prints(hook: Any) -> bool:
     Such a hook is skipped for a recorded error, as it would repeat the report for each try at
     shrinking.
     """
-    hook = getattr(hook, "__wrapped__", hook)
+    hook = unwrap(hook)
     module = getattr(getattr(hook, "func", hook), "__module__", None)
     return str(module).partition(".")[0] in PRINTING_HOOKS
 
@@ -319,6 +324,16 @@ def _run_in_scope(scope: Scope, run: Callable[[], object], get_hook: Callable[[]
         # failure, and the hook would just print it.
         if not (scope.add(error) and _only_prints(get_hook())):
             raise
+
+
+def _handle_thread_error(hook: Callable[[Any], object], report: Any) -> None:
+    """Wraps `threading.excepthook`, for the threads that belong to no run."""
+    error = report.exc_value
+    is_clean_exit = isinstance(error, SystemExit) and error.code in (None, 0)
+    if not is_clean_exit and find_scope() is None:
+        for scope in filter(None, [run.latest for run in list(_runs)]):
+            scope.add(error)
+    hook(report)
 
 
 def _start_raw_thread(start: Callable[..., int], function: Any, args: Any, *kwargs: Any) -> int:
@@ -601,6 +616,7 @@ def _install_hooks() -> Iterator[None]:
         _raising_never_awaited(),
         _leave_shielded_errors(),
         wrapping(threading.Thread, "start", _start_thread),
+        wrapping(threading, "excepthook", _handle_thread_error),
         wrapping(_thread, "start_new_thread", _start_raw_thread),
         wrapping(ApplyResult, "__init__", _create_pool_result),
         wrapping(Future, "__init__", _create_future),

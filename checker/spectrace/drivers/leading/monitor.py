@@ -149,7 +149,7 @@ class Monitor:
     def check(self, is_one_step: bool = True) -> None:
         """Raises PropertyViolation if the last state, or the step to it, violates a property.
 
-        is_one_step: if not, a false `step` property proves nothing, and is only listed.
+        is_one_step: if not, a false `step` property proves nothing, and is a gap.
         """
         state = self.state
         before = self.states[-2] if len(self.states) > 1 else None
