@@ -169,6 +169,23 @@ def test_only_allowed_folders_are_read(case: str, private: Path) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("named", [[], ["MY_COLOUR"]])
+def test_only_named_variables_are_read(named: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
+    from spectrace.editors.mcp.server import create_server
+
+    monkeypatch.setenv("MY_COLOUR", "mauve")
+    server = create_server(variables=named)
+    module = "---- MODULE Env ----\nEXTENDS IOUtils\nVARIABLE x\nInit == x = IOEnv\n"
+    module += "Next == x' = x\nNever == x # x\n===="
+    given = {"spec": module, "config": "INIT Init NEXT Next INVARIANT Never"}
+    found = asyncio.run(server.call_tool("check", given))
+    question = {"trace": found.structured_content["trace"], "expression": "IOEnv"}
+    for answer in (found, asyncio.run(server.call_tool("evaluate", question))):
+        assert ("mauve" in answer.content[0].text) == bool(named)
+        assert "PATH" not in answer.content[0].text
+
+
+@pytest.mark.slow
 def test_an_expression_reads_only_allowed_folders(private: Path) -> None:
     call = make_caller()
     found = call("check", {"spec": READER.format("own.json"), "config": READER_CONFIG})

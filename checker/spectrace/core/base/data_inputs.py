@@ -22,9 +22,18 @@ from spectrace.core.base.spec_files import shipped_folder
 FILE = "the file "
 VARIABLE = "the environment variable "
 VARIABLE_NAMES = "the set of environment variables"
+# `mcp` sets this for its commands and their workers: what a spec may see, as `NAME=NAME=…`
+VISIBLE_VARIABLE = "_SPECTRACE_VISIBLE"
 
 _recordings: list[dict[str, str]] = []
 _folders: list[Path] = []  # of the enclosing `record_data` blocks
+
+
+def read_environment() -> Mapping[str, str]:
+    """The environment variables that a spec may see."""
+    if (names := os.environ.get(VISIBLE_VARIABLE)) is None:
+        return os.environ
+    return {name: os.environ[name] for name in names.split("=") if name in os.environ}
 
 
 def note_data(hashes: dict[str, str], name: str) -> None:
@@ -83,7 +92,7 @@ def _hash_data(name: str, folder: str | Path | None = None) -> str:
             if path.is_file():
                 return hashlib.sha256(path.read_bytes()).hexdigest()
         return "unreadable" if os.path.exists(path) else "missing"
-    variables = dict(os.environ)
+    variables = read_environment()
     value = variables.get(name.removeprefix(VARIABLE))
     text = ascii(sorted(variables) if name == VARIABLE_NAMES else value)
     return hashlib.sha256(text.encode()).hexdigest()

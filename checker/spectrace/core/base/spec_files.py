@@ -80,6 +80,8 @@ def note_inputs(*paths: Path) -> None:
 
 def require_readable(path: str | Path, folders: Sequence[str]) -> None:
     """Raises UsageError if there are `folders`, and a path is in none of them."""
+    if folders and is_below(path, ["/proc"]):  # it shows the environment of each process
+        raise UsageError(f"the server does not read {path}")
     if folders and not is_below(path, folders):
         hint = "its user can allow a folder by starting it with `spectrace mcp --folder FOLDER`"
         raise UsageError(f"{path} is outside the folders that the server may read", hint)

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from spectrace.core.base.cache import count_writes
     from spectrace.core.base.data_inputs import (
         FILE,
+        VISIBLE_VARIABLE,
         find_changed_data,
         locate_data,
         note_file,

@@ -11,11 +11,14 @@ from spectrace.core.interface.errors import UsageError, suggest_install
 FLAGS = [
     Flag("--time-limit TIME", "Time limit for each tool call."),
     Flag("--folder FOLDER", "Also let the tools read below this folder.", kind=list[Path]),
+    Flag("--env NAME", "Let a module read this environment variable with IOEnv.", kind=list[str]),
 ]
 
 
 @derive_flags(flags=FLAGS)
-def command(time_limit: str = "60s", folder: list[Path] | None = None) -> int:
+def command(
+    time_limit: str = "60s", folder: list[Path] | None = None, env: list[str] | None = None
+) -> int:
     """Run a Model Context Protocol server for language models on stdin and stdout.
 
     The tools are parse, check, explain, simulate, scenario, prove, weaken, validate, evaluate,
@@ -25,6 +28,8 @@ def command(time_limit: str = "60s", folder: list[Path] | None = None) -> int:
     for path in folder or ():
         if not path.is_dir():
             raise UsageError(f"--folder {path}: no such folder")
+    if any("=" in name for name in env or ()):
+        raise UsageError("--env takes a name", "set its value in the environment of the server")
     try:
         from spectrace.editors.mcp.server import create_server
     except ImportError as error:
@@ -34,5 +39,5 @@ def command(time_limit: str = "60s", folder: list[Path] | None = None) -> int:
             "`spectrace mcp` needs the package mcp", suggest_install("mcp>=2")
         ) from None
     with TemporaryDirectory(prefix="spectrace-") as temporary:
-        create_server(time_limit, Path(temporary), folder or ()).run()
+        create_server(time_limit, Path(temporary), folder or (), env or ()).run()
     return 0

@@ -24,7 +24,7 @@ from typing import Any, cast
 import anyio
 
 from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
-from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.files import VISIBLE_VARIABLE, spec_files
 from spectrace.core.interface.reports import fit_to_page
 from spectrace.core.interface.runtime import ProcessTree, python_command
 from spectrace.editors.mcp.inputs import Inputs
@@ -67,15 +67,23 @@ class Runner:
     folder: where the temporary folder for their texts and counterexamples is made.
     seconds: the time limit of each call.
     readable: the folders that calls may read, besides the working folder and what is shipped.
+    variables: the environment variables that a module may read.
     """
 
-    def __init__(self, folder: Path | None, seconds: float, readable: Sequence[Path] = ()) -> None:
+    def __init__(
+        self,
+        folder: Path | None,
+        seconds: float,
+        readable: Sequence[Path] = (),
+        variables: Sequence[str] = (),
+    ) -> None:
         shipped = (spec_files.HERE / name for name in ("specs", "traces"))
         libraries = filter(None, os.environ.get("TLA_PATH", "").split(os.pathsep))
         self._readable = [os.path.abspath(str(x)) for x in (".", *shipped, *libraries, *readable)]
         self._temporary = TemporaryDirectory(dir=folder, ignore_cleanup_errors=True)
         self._folder = Path(self._temporary.name).resolve()
         self._seconds = seconds
+        self._variables = variables
         self._calls = 0
         self._traces: dict[str, Inputs] = {}
 
@@ -148,6 +156,7 @@ class Runner:
     ) -> tuple[int, str, str]:
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
         environment = os.environ | {spec_files.READABLE_VARIABLE: "\n".join(inputs.readable)}
+        environment[VISIBLE_VARIABLE] = "=".join(self._variables) or "="  # Windows drops ""
         # With `is_guarded`, the command also ends if this server is killed.
         process = ProcessTree(program, is_guarded=True, env=environment, **pipes)
         try:

@@ -60,13 +60,17 @@ def shorten_trace(lines: list[str]) -> list[str]:
 
 
 def create_server(
-    time_limit: str = "60s", folder: Path | None = None, readable: Sequence[Path] = ()
+    time_limit: str = "60s",
+    folder: Path | None = None,
+    readable: Sequence[Path] = (),
+    variables: Sequence[str] = (),
 ) -> MCPServer[Any]:
     """Returns a server with all tools.
 
     time_limit: applies to each call.
     folder: where temporary files go.
     readable: the folders that calls may read, besides the working folder and what is shipped.
+    variables: the environment variables that a module may read.
     """
     server = StrictServer(
         "spectrace",
@@ -74,7 +78,7 @@ def create_server(
         version=__version__,
         log_level="WARNING",
     )
-    runner = Runner(folder, parse_duration(time_limit), readable)
+    runner = Runner(folder, parse_duration(time_limit), readable, variables)
     limit = ["--time-limit", time_limit]
     brief = [*limit, "--brief"]
 

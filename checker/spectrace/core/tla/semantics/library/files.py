@@ -16,7 +16,14 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.data_inputs import FILE, VARIABLE, VARIABLE_NAMES, locate_data, note_data
+from spectrace.core.base.data_inputs import (
+    FILE,
+    VARIABLE,
+    VARIABLE_NAMES,
+    locate_data,
+    note_data,
+    read_environment,
+)
 from spectrace.core.base.files import exists, is_below, is_stream, require_writable
 from spectrace.core.base.nesting import NestingError, limit_json
 from spectrace.core.base.outputs import HINT
@@ -337,7 +344,7 @@ def deserialize(context: Context, path: Value, options: Value) -> Value:
 
 @define("IOUtils!IOEnv")
 def environment(context: Context) -> Value:
-    variables = _read_variables(context, sorted(os.environ))
+    variables = _read_variables(context, sorted(read_environment()))
     note_data(context.model.data_hashes, VARIABLE_NAMES)
     return variables
 
@@ -352,12 +359,13 @@ def environment_entry(context: Context, name: Value) -> Value:
 
 
 def _read_variables(context: Context, names: list[str]) -> Value:
+    visible = read_environment()
     variables = {}
     for name in names:
         note_data(context.model.data_hashes, VARIABLE + name)
-        if name in os.environ:
+        if name in visible:
             context.note_string(name)
-            variables[name] = context.note_string(os.environ[name])
+            variables[name] = context.note_string(visible[name])
     return make_function(variables)
 
 
