@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import codecs
 from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 
+import spectrace
 from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.source import Source, decode_text
 from spectrace.core.spec.language.format import format_text
@@ -95,3 +97,35 @@ def test_an_unknown_character_is_described(sign: str, said: str) -> None:
         load_model(Source("p.spec", f"protocol p\nvar x: 0..3 = 0\nassume 1 {sign} 2\n"))
     (d,) = raised.value.diagnostics
     assert (d.code, d.span.line, d.span.column) == ("E102", 3, 10) and said in d.render()
+
+
+BREAKS = ["\r", "\x0b", "\x0c", "\x85", "\u2028", "\u2029"]
+COUNTER = {
+    "c.spec": "protocol c\nvar x: 0..2 = 0\naction Up\n    require x < 2  # up@\n    x += 1\n"
+    "invariant Small: x < 2\ninstance one:\n",
+    "C.tla": "---- MODULE C ----\nEXTENDS Naturals\nVARIABLE x\nInit == x = 0\n"
+    "Next == x' = (x + 1) % 3 \\* up@\nSmall == x < 2\n====\n",
+    "C.cfg": "INIT Init NEXT Next\n\\* up@\nINVARIANT Small\n",
+}
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize("name", COUNTER)
+def test_a_comment_hides_no_code(name: str, tmp_path: Path) -> None:
+    def check(end: str) -> int:
+        for file, text in COUNTER.items():
+            (tmp_path / file).write_bytes(text.replace("@", end * (file == name)).encode())
+        return spectrace.check(tmp_path / name.replace(".cfg", ".tla"), engine="python").exit
+
+    code = {"c.spec": "    require x < 1", "C.tla": " /\\ x < 1", "C.cfg": "CHECK_DEADLOCK FALSE"}
+    check("\n" + code[name])  # so that the cache has this reading
+    for char in BREAKS:
+        with pytest.raises(SpecErrors, match="unusual line end"):
+            check(char + code[name])
+    assert check("\r") == check("\x0c") == 12
+
+
+def test_a_page_break_is_no_line() -> None:
+    with pytest.raises(SpecErrors) as raised:
+        load_model(Source("p.spec", "protocol p\n\x0c\nvar x: bool = nope\n"))
+    assert raised.value.diagnostics[0].span.line == 3

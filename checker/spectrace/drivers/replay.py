@@ -147,7 +147,7 @@ def _find_trace(spec: DrivenModel, source: Any) -> Trace:
 def _follow_scenario(spec: DrivenModel, steps: str | Sequence[str]) -> Trace:
     from spectrace.core.interface.search import join_steps
 
-    lines = map(str.strip, join_steps(steps).splitlines())
+    lines = map(str.strip, join_steps(steps).split("\n"))
     text = "\n".join(line for line in lines if not line.startswith("scenario "))
     outcome = spec.presenter.follow(text, Limits())
     if outcome.status != "possible" or outcome.trace is None:

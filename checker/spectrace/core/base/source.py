@@ -9,11 +9,17 @@ spec, has the extra invariants of its proof, and is numbered like a last importe
 from __future__ import annotations
 
 import codecs
+import re
 from functools import cached_property
 from pathlib import PurePath
 
 from spectrace.core.base.fast_dataclass import dataclass, field
 
+UNUSUAL_BREAKS = "\r\x0b\x0c\x85\u2028\u2029"
+HIDDEN_CODE = (
+    "this comment has an unusual line end, and text after it",
+    "replace that character by a newline if the text is code, or else by a space",
+)
 MARKS = {
     codecs.BOM_UTF8: "utf-8-sig",
     codecs.BOM_UTF32_LE: "utf-32",  # it begins with BOM_UTF16_LE, so it is tried first
@@ -21,6 +27,25 @@ MARKS = {
     codecs.BOM_UTF16_LE: "utf-16",
     codecs.BOM_UTF16_BE: "utf-16",
 }
+
+
+def find_unusual_break(text: str) -> int | None:
+    """Returns the offset of the first character other than a newline that may end a line."""
+    return min((text.index(char) for char in UNUSUAL_BREAKS if char in text), default=None)
+
+
+def find_hiding_break(text: str, comment: str, string: str) -> int | None:
+    """Returns the offset of the first unusual line end in a comment that has code after it.
+
+    Some viewers break the line there and others do not, so readers would disagree on what is code.
+    comment, string: patterns for the mark of a comment up to the end of its line, and for a string.
+    """
+    if find_unusual_break(text) is None or "\n" not in text.strip():
+        return None
+    rest = rf"[^\n{UNUSUAL_BREAKS}]*+"
+    hiding = rf"(?P<hiding>[{UNUSUAL_BREAKS}])[^\S\n]*+(?!{comment})\S"
+    matches = re.finditer(f"{string}|{comment}{rest}(?:{hiding})?", text)
+    return next((match.start("hiding") for match in matches if match["hiding"]), None)
 
 
 def decode_text(data: bytes, errors: str = "strict") -> str:
@@ -99,6 +124,12 @@ class Source:
     def lines(self) -> list[str]:
         """The lines as the parser counts them."""
         return self.text.split("\n")
+
+    def span_at(self, offset: int) -> Span:
+        """The span of the character at an offset."""
+        line = self.text.count("\n", 0, offset) + 1
+        column = offset - self.text.rfind("\n", 0, offset)
+        return Span(line, column, line, column + 1)
 
     def line(self, number: int) -> str:
         """The text of a line (from 1), without its end; empty past the end."""

@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from spectrace.core.base.source import Span
-from spectrace.core.spec.language.parsing.pasted import LINE_ENDS, PASTED, replacement
+from spectrace.core.spec.language.parsing.pasted import LINE_ENDS, PASTED, end_lines, replacement
 
 EDITOR_LINE_ENDS = re.compile(r"\r\n?|\n")  # the ends of lines for an editor
 TAB_WIDTH = 4
@@ -103,7 +103,8 @@ class PositionConverter:
         if is_verbatim:
             self._replace((m.start(), m.end(), "\n") for m in re.finditer("\r\n?", text))
         elif not text.isascii() or re.search(r"[\r\x0b\x0c\t]", text):
-            self._replace((m.start(), m.end(), "\n") for m in re.finditer(LINE_ENDS, text))
+            end_line = end_lines(text)
+            self._replace((m.start(), m.end(), end_line(m)) for m in re.finditer(LINE_ENDS, text))
             self._replace(
                 (m.start(), m.end(), replacement(m)) for m in re.finditer(PASTED, self.read)
             )

@@ -20,7 +20,7 @@ from functools import lru_cache, partial
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.source import LINES_PER_MODULE, Source, Span
+from spectrace.core.base.source import LINES_PER_MODULE, Source, Span, find_unusual_break
 from spectrace.core.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, Capacity, OpenSize
 from spectrace.core.spec.typed.depth import READ_DEPTH, limit_call_depth
 from spectrace.core.spec.typed.model import Model
@@ -41,9 +41,10 @@ def find_code(text: str) -> dict[int, str]:
     matches = ((number, CODE.match(line)) for number, line in lines.items())
     code = {n: kept for n, match in matches if match and (kept := match[0].rstrip(" "))}
     # In two cases comments and blank lines decide whether a text is valid, so all lines count. A
-    # tab is an error even in a comment. Indented code at the start is an error unless it is in the
-    # very first line.
-    return lines if "\t" in text or next(iter(code.values()), "").startswith(" ") else code
+    # tab or an unusual line end is an error even in a comment. Indented code at the start is an
+    # error unless it is in the very first line.
+    is_refused = "\t" in text or find_unusual_break(text) is not None
+    return lines if is_refused or next(iter(code.values()), "").startswith(" ") else code
 
 
 def move_capacities(

@@ -21,7 +21,7 @@ from pathlib import Path
 
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.lazy import compile_on_use
-from spectrace.core.base.source import Source, Span, decode_text
+from spectrace.core.base.source import HIDDEN_CODE, Source, Span, decode_text, find_hiding_break
 from spectrace.core.base.spec_files import load_bytes
 from spectrace.core.tla.language import errors
 from spectrace.core.tla.semantics.terms import Location, Term, number
@@ -57,7 +57,7 @@ _MOST_DIGITS = 1000  # Python refuses to convert many more
 
 
 def read_source(path: Path) -> Source:
-    """The text of a file. Raises UsageError."""
+    """The text of a file. Raises UsageError and SpecErrors."""
     data = load_bytes(path)
     try:
         text = decode_text(data)
@@ -68,6 +68,10 @@ def read_source(path: Path) -> Source:
         name = str(path.relative_to(Path.cwd()))
     except ValueError, OSError:
         name = str(path)
+    if (offset := find_hiding_break(text, r"\\\*", STRING)) is not None:
+        source = Source(name, text)
+        message, hint = HIDDEN_CODE
+        raise errors.error(errors.SYNTAX, message, Location(source, source.span_at(offset)), hint)
     return make_source(name, text)
 
 
