@@ -56,6 +56,24 @@ def wide_reports(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(autouse=True)
+def results_are_not_tested_for_truth(monkeypatch: pytest.MonkeyPatch) -> None:
+    """In the product, `if result` would take a violation for the lack of a result."""
+    from spectrace.core.base.command_result import CommandResult
+
+    is_pass = CommandResult.__bool__
+
+    def refuse_product(result: CommandResult) -> bool:
+        caller = sys._getframe(1)
+        is_product = caller.f_globals.get("__name__", "").startswith(
+            ("spectrace.", "spectrace_impl.")
+        )
+        assert not is_product or caller.f_code.co_name == "__bool__", "compare it with None"
+        return is_pass(result)
+
+    monkeypatch.setattr(CommandResult, "__bool__", refuse_product)
+
+
+@pytest.fixture(autouse=True)
 def audits_ignore_the_clock(monkeypatch: pytest.MonkeyPatch) -> None:
     """Only its counted work ends an audit, so it covers the same states on a busy machine."""
     monkeypatch.setattr("spectrace.core.checking.auditing.budget.OVERRUN_SECONDS", 60.0)

@@ -341,7 +341,8 @@ def _run_and_refute(
 ) -> Inductive | Bounded | EprReport:
     from spectrace.proofs.violation import confirm_violation
 
-    result = _refute_lemmas(options, instance) or _run_method(options, instance, progress)
+    if (result := _refute_lemmas(options, instance)) is None:
+        result = _run_method(options, instance, progress)
     if isinstance(result, Inductive):
         result.proof.withdraw_overflow()
     if isinstance(result, Inductive) and result.proof.verdict is not Verdict.HOLDS:

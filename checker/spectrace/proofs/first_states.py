@@ -62,7 +62,7 @@ def find_unclaimed_failure(claim: Claim, units: float, settings: Settings) -> Sp
         return None
     bare = replace(claim.instance, properties=(), temporal=(), scenarios=(), expect=None)
     states = count_affordable(*search.cost, settings.max_states)
-    if states and (result := _explore(bare, states, claim.max_depth, settings)):
+    if states and (result := _explore(bare, states, claim.max_depth, settings)) is not None:
         if _is_unclaimed(result):
             assert result.reporter
             report = result.reporter(result)
@@ -71,7 +71,7 @@ def find_unclaimed_failure(claim: Claim, units: float, settings: Settings) -> Sp
         if result.stopped_by is None and result.verdict is Verdict.HOLDS:
             return None
     report = None if claim.max_depth is not None else walks.walk(bare, settings, walks.HANG_WORK)
-    return report if report and _is_unclaimed(report.result) else None
+    return report if report is not None and _is_unclaimed(report.result) else None
 
 
 def _is_unclaimed(result: Result) -> bool:

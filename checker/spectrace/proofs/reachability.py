@@ -59,11 +59,11 @@ def examine_counterexample(proof: Proof, settings: Settings | None = None) -> No
     )
     if (
         proof.small_instance
-        and counterexample
+        and counterexample is not None
         and counterexample.error_kind is ir.ErrorKind.NETWORK_FULL
     ):
         counterexample = None  # proofs for any size ignore full networks
-    if counterexample:
+    if counterexample is not None:
         proof.counterexample = _explain(proof, counterexample)
     proof.reachability = reachability
 

@@ -593,10 +593,10 @@ def to_json(
     result = counterexample.result if counterexample else None
     first_refuted = next((answer.query.target for answer in proof.status("refuted")), None)
     data = {
-        "verdict": (result or proof).verdict.value,
-        "property": result.property if result else first_refuted,
-        "message": result.message if result else proof.vacuous,
-        "place": result.place if result else None,
+        "verdict": (proof if result is None else result).verdict.value,
+        "property": result.property if result is not None else first_refuted,
+        "message": result.message if result is not None else proof.vacuous,
+        "place": result.place if result is not None else None,
         "k": proof.settings.k,
         "jobs": proof.settings.jobs,
         "timeout": proof.settings.timeout,

@@ -16,7 +16,7 @@ from spectrace.core.base.arguments import validate_arguments
 from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.errors import Error, UsageError
-from spectrace.core.base.exits import Exit, StopCause
+from spectrace.core.base.exits import VERDICTS, Exit, StopCause
 from spectrace.core.base.fast_dataclass import dataclass, field
 from spectrace.core.base.not_checked import NotChecked, list_blocking
 from spectrace.core.base.outputs import guard_outputs
@@ -55,8 +55,12 @@ class TlcResult(CommandResult):
     @property
     def blocking(self) -> list[NotChecked]:
         """TLC has the same gaps and exits with 0, unless it can check a property that we cannot."""
-        is_undecided = self.result and self.result.stopped_by == StopCause.EFFECTS
+        is_undecided = self.result is not None and self.result.stopped_by == StopCause.EFFECTS
         return super().blocking if self.strict or is_undecided else []
+
+    def __bool__(self) -> bool:
+        """Unlike TLC's exit code, this is false for a violation under `-continue`, and a gap."""
+        return super().__bool__() and VERDICTS.get(self.verdict, Exit.OK) == Exit.OK
 
     def lines(self) -> list[str]:
         return [line for text in self.output for line in text.split("\n")]

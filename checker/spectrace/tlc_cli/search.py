@@ -149,7 +149,8 @@ class Search:
             self.writer.write_warning(f"No checkpoints are made: {error.text}")
             self.options = replace(self.options, save=None)
             return self._search(model)
-        self.session.result = self.session.result or result  # it keeps that of the first search
+        if self.session.result is None:  # it keeps that of the first search
+            self.session.result = result
         report = cast(TlaReport, make_report(result))
         if not (report.failure and is_initial(report.failure, report.model)):
             self._write_initial()

@@ -301,7 +301,7 @@ class Session(TlaLoader):
     def list_omissions(self) -> list[NotChecked]:
         """Returns what was not checked, with the entries marked that the configuration intends."""
         model = self.opened.model if self.opened else None
-        entries = self.result.not_checked if self.result else []
+        entries = self.result.not_checked if self.result is not None else []
         if model and self._has_checked_postconditions:
             # The result of a simulation lists the postconditions as unchecked, but this session has
             # evaluated them afterwards.

@@ -157,6 +157,10 @@ class CommandResult:
 
         return embed_page(self.html()) if self.pictured() else f"<pre>{escape(str(self))}</pre>"
 
+    def __bool__(self) -> bool:
+        """Is the exit code 0? So `assert spectrace.check(…)` fails unless it is a pass."""
+        return self.exit == Exit.OK
+
     def __str__(self) -> str:
         return printable("\n".join(self.lines()))
 

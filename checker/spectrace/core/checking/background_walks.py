@@ -262,7 +262,9 @@ class BackgroundWalks:
         result.exhaustive = False
         result.audit = None
         result.message = ""
-        is_open = self.discovery.is_hang and cause and not (self._is_safe or result.safety)
+        is_open = (
+            self.discovery.is_hang and cause and not (self._is_safe or result.safety is not None)
+        )
         searches_again = self.options.every and cause is not StopCause.INTERRUPT
         result.advice = UNDECIDED if is_open and not searches_again else ""
         return self.discovery

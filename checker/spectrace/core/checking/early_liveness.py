@@ -171,7 +171,7 @@ class EarlyLiveness[C: Conclusion]:
                 self._check_rest(result.distinct_states, result.engine == "python", cause in LIMITS)
         if not self.found:
             return conclusion
-        others = "other temporal properties" if result.safety else "other properties"
+        others = "other temporal properties" if result.safety is not None else "other properties"
         remarks = [f"found before the search was complete, so {others} may be violated too"]
         if result.saved_in:
             remarks.append(result.message)

@@ -51,6 +51,10 @@ class SearchReport(JudgedResult, ABC):
     walked = False
     """Is the result that of random walks?"""
 
+    def __bool__(self) -> bool:
+        """No library function returns a report. As a `counterexample`, it is true if it exists."""
+        return True
+
     # ── what a language supplies ──
 
     @property
@@ -173,7 +177,7 @@ class SearchReport(JudgedResult, ABC):
         has_ended = result.stopped_by in (None, StopCause.BOUND, StopCause.VIEW, StopCause.EFFECTS)
         if has_ended or self.walked or result.verdict is not Verdict.UNKNOWN:
             return []
-        holding = result.safety.holding if result.safety else ()
+        holding = result.safety.holding if result.safety is not None else ()
         return [name for name in self.list_postponed() if name not in holding]
 
     def describe_progress(self) -> str:

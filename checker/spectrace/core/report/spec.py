@@ -230,12 +230,12 @@ class SpecReport(SearchReport):
         instance = self.instance
         result = self.result
         is_bounded = verdicts.is_left_open_by_bound(instance, result)
-        safety = result.safety or (result if is_bounded else None)
-        if safety and (verbose or result.verdict is not Verdict.HOLDS):
+        safety = result if result.safety is None and is_bounded else result.safety
+        if safety is not None and (verbose or result.verdict is not Verdict.HOLDS):
             yield verdicts.describe_safety(instance, safety, self.deadlock)
         if is_bounded:
             yield "liveness has no violation within the bound, but behaviours continue beyond it"
-        elif safety and result.verdict is Verdict.UNKNOWN:
+        elif safety is not None and result.verdict is Verdict.UNKNOWN:
             if safety.holding:
                 yield f"liveness holds for {verdicts.join_properties([*safety.holding], verbose)}"
             if not self.list_undecided():
@@ -434,7 +434,7 @@ class SpecReport(SearchReport):
             "witness": encoder.trace(witness),
             "reason": self.reason_data(),
             "crosscheck": self.cross.data(encoder) if self.cross else None,
-            "safety": self._safety_data(result.safety) if result.safety else None,
+            "safety": self._safety_data(result.safety) if result.safety is not None else None,
         }
 
     def _safety_data(self, safety: Result) -> dict[str, Any]:

@@ -145,7 +145,7 @@ class MutantRunner:
         if temporal or instance.refinements:
             with suppress(TimeLimitExceeded, MemoryLimitExceeded):
                 _, found = search_first_states(replace(instance, temporal=temporal), self._limits())
-                return [failure_name(found)] if found else []
+                return [failure_name(found)] if found is not None else []
         return []
 
     def run(self, change: SpecMutant) -> MutantOutcome:

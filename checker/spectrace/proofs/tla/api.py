@@ -779,7 +779,7 @@ def _prove_with_guesses(attempt: Attempt, prover: Prover) -> tuple[Attempt, TlaP
             raise
         return attempt, first
     # The first attempt may have used most of the time.
-    if first and _is_silent(second) and not (first.doubt or _is_silent(first)):
+    if first is not None and _is_silent(second) and not (first.doubt or _is_silent(first)):
         return attempt, first
     return wider, second
 
@@ -830,7 +830,11 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
             return prove_module(replace(request, limits_choices=True), prover, budget)
         raise _refuse(request, error) from None
     except EncodingTimeout:
-        if first and request.options.unbounded and (refuted := first.refute_unencoded()):
+        if (
+            first
+            and request.options.unbounded
+            and (refuted := first.refute_unencoded()) is not None
+        ):
             return refuted
         raise
     translated = result.translated

@@ -49,13 +49,13 @@ def search_unproved(opened: OpenModel, result: TlaProof) -> None:
         result.omissions = account.note_cut_short(result.omissions, subjects)
     except KeyboardInterrupt:
         result.translated.mark_interrupted()
-    if found and found.reporter:
+    if found is not None and found.reporter:
         report = found.reporter(found)
         assert isinstance(report, TlaReport)
         result.counterexample = report
         failed = found.property or NO_DEADLOCK.subject
         result.omissions = [x for x in result.omissions if x.subject != failed]
-    elif found:
+    elif found is not None:
         # As for the refinement of a `.spec`, a proof can do no more.
         result.omissions = [
             leave_to_check(x.kind, x.subject, x.place)

@@ -45,13 +45,13 @@ def look_beyond(
         return result
     subject = f"beyond {' and '.join(bounds)}"
     remedy = f"repeat the command with that -D, or accept it with --not-checked '{subject}'"
-    is_gap = bool(larger and larger.exit)
+    is_gap = larger is not None and larger.exit != 0
     weight = Weight.GAP if is_gap else Weight.REMARK
     fix = Fix("add to the command", (result.format_raised(),)) if is_gap else None
     entry = NotChecked(Unchecked.STATES, subject, reason, remedy, weight, Cause.BOUND, fix=fix)
     patterns = [*declared, *result.plan.nodes.instance.intended]
     (entry,) = mark_intended([entry], patterns, DeclaredIn.FLAG)
-    is_shown = larger and larger.provisional != "nothing_found" and not entry.is_excused
+    is_shown = larger is not None and larger.provisional != "nothing_found" and not entry.is_excused
     return replace(
         result, beyond=larger if is_shown else None, omissions=[*result.omissions, entry]
     )

@@ -371,13 +371,13 @@ class Explorer:
             hang = None
             if is_hang:  # with added steps, a lasso may no longer close, and still hang
                 hang = result if trace is walked else judge_end(instance, trace, name)
-                hang = hang or (result if walked.loop is not None else None)
-            if exact.outcome.has_failed or hang:
+                hang = result if hang is None and walked.loop is not None else hang
+            if exact.outcome.has_failed or hang is not None:
                 real = self._replay_at_own_sizes(instance, trace, exact)
                 if real and real.outcome.has_failed:
                     return self._player.add_clients(instance, trace, real)
                 reason = "the sizes of the settings rule it out"
-                if real and hang:
+                if real and hang is not None:
                     reason = self.hangs.judge(instance, hang, trace, exact, real)
             elif trace is walked:  # such as an error in `terminal`, which no node evaluates
                 reason = f"the checker has a counterexample ({name}) that nodes do not show"

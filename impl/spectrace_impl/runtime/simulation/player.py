@@ -156,7 +156,7 @@ class Player:
         _, is_claimed, suspect = claim.rpartition("violated ")
         if is_claimed or ": deadlock" in claim:
             outcome.exploration.claimed = suspect if is_claimed else DEADLOCK
-        if hang := judge_end(instance, trace, suspect):
+        if (hang := judge_end(instance, trace, suspect)) is not None:
             outcome.exploration.hang = SpecReport(instance, hang).explain()
             outcome.exploration.hang_lasts = True
         elif is_claimed and suspect not in (x.name for x in instance.properties):

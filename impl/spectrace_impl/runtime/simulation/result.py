@@ -190,13 +190,13 @@ class Run(JudgedResult):
             )
         if hang := self._get_hang():
             lines += self._format_failure()
-        if beyond := self.beyond:
+        if (beyond := self.beyond) is not None:
             verdict = beyond._format_verdict(beyond.count_steps())
             lines += [Text(), Text.assemble(f"with {self.format_raised()}, ", *verdict.parts)]
             lines += self._describe_other_record()
             lines += [*(f"  {caveat}" for caveat in beyond.caveats), *beyond._format_failure()]
         if self.provisional == "nothing_found":
-            lines += [Text()] if hang or beyond else []
+            lines += [Text()] if hang or beyond is not None else []
             entries = [x for x in self.not_checked if verbose or self._is_shown(x, is_pass)]
             lines += [f"  {x}" for x in format_not_checked(entries, self.blocking, verbose)]
         if self.recorded and not is_pass:
@@ -411,8 +411,12 @@ class Run(JudgedResult):
                 verdict, detail = str(self.message), ""
             case "nothing_found":
                 scope = f" in {self._describe_evidence(seconds)} (not a proof)"
-                scope += f", but a failure with {self.format_raised()}" if self.beyond else ""
-                if self.gaps and not (self.beyond or self.replayed):
+                scope += (
+                    f", but a failure with {self.format_raised()}"
+                    if self.beyond is not None
+                    else ""
+                )
+                if self.gaps and not (self.beyond is not None or self.replayed):
                     return Text.assemble(("unknown:", report.DOUBT), f" {self.describe_gaps()}")
                 return Text.assemble(("no violation", report.DOUBT), scope)
             case "violated":
@@ -493,7 +497,7 @@ class Run(JudgedResult):
                 "dismissed": outcome.exploration.dismissed,
             },
             "raised": self.raised,
-            "beyond": self.beyond and self.beyond.data(),
+            "beyond": None if self.beyond is None else self.beyond.data(),
             "within_instance": self._is_allowed(),
             "departure": self.departure and self.departure._asdict(),
             "lost_write": outcome.lost_write,

@@ -229,7 +229,7 @@ def _search_beyond(
     if claims.temporal and options.engine != "python":  # a search that stops leaves them unchecked
         limits = shorten_limits(_limit_states(options, LASSO_STATES).limits, end)
         try:
-            if lasso := search_first_states(claims, limits, options.symmetry)[1]:
+            if (lasso := search_first_states(claims, limits, options.symmetry)[1]) is not None:
                 return lasso
         except STOPS as stop:
             return mark_unfinished(within, name_stop(stop))

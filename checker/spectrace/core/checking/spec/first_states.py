@@ -51,7 +51,7 @@ def search_first_states(
             if result.stopped_by not in (*PARTIAL, StopCause.BOUND) or result.error_kind:
                 return result
             stopped = result if result.stopped_by is StopCause.STATES else stopped
-        return stopped or result
+        return result if stopped is None else stopped
 
     instance, result = widening.explore_with_widening(instance, limits, attempt)
     raise_if_stopped(result.stopped_by)

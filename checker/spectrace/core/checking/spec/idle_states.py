@@ -82,7 +82,8 @@ def find_idle_states(
         bare = replace(instance, properties=(), temporal=(), refinements=(), scenarios=())
         bare = replace(bare, model=replace(bare.model, is_idle_stuck=True))
         strict = rebind(bare, instance.model.capacities)
-        result = _search_briefly(strict) or _search(strict, limits, end)
+        if (result := _search_briefly(strict)) is None:
+            result = _search(strict, limits, end)
         if result.verdict is Verdict.DEADLOCK and not instance.model.terminal:
             return IdleStates([IDLE])
         if result.verdict is Verdict.DEADLOCK:

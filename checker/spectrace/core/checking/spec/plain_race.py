@@ -97,9 +97,9 @@ class PlainRace(Race):
             raise KeyboardInterrupt
         if is_final(result):  # or they get another try, with the memory of the search
             verdict.completed = result
-        result = verdict.completed or verdict.result
+        result = verdict.result if verdict.completed is None else verdict.completed
         claim = verdicts.with_verdict(result, verdicts.format_claim(self.instance, result)).plain
-        if not verdict.completed:
+        if verdict.completed is None:
             claim += "; the scenarios are still to check"
         method = DESCRIPTIONS[name_method(result)]
         remark = f"That is the verdict of a {method}. The plain search goes on, for its counts."

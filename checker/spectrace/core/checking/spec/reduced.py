@@ -137,7 +137,7 @@ def _join_results(safety: Result, second: Result) -> Result:
     is_sampled = second.audit and not (safety.audit and safety.audit.complete)
     phases = safety.seconds | second.seconds
     return second.with_(
-        safety=second.safety or safety,
+        safety=safety if second.safety is None else second.safety,
         distinct_states=counted.distinct_states,
         transitions=counted.transitions,
         depth=counted.depth,

@@ -117,7 +117,7 @@ def _is_same(instance: Instance, options: SearchOptions, result: Result) -> bool
     if not result.reduced:
         return True
     if result.verdict is not Verdict.HOLDS:
-        return bool(result.safety) or not _may_liveness_fail(instance)
+        return result.safety is not None or not _may_liveness_fail(instance)
     is_incomplete = SKIPPED_VACUITY in result.omissions or has_doubts(instance, result)
     may_hide_deadlock = options.deadlock and instance.may_idle and instance.model.terminal
     if may_hide_deadlock and not excludes_idle_states(with_unlimited_capacities(instance)):

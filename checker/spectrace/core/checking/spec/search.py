@@ -407,7 +407,7 @@ class NativeSearch:
                     exploration.close()
         except STOPS as stop:
             # before the search began, as in the analysis for `reduce`, or while its memory is freed
-            if result and isinstance(stop, KeyboardInterrupt):
+            if result is not None and isinstance(stop, KeyboardInterrupt):
                 return _interrupt(result)
             return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=name_stop(stop))
 

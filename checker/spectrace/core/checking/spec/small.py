@@ -64,7 +64,7 @@ def search_small(
         return None
     with suppress(Exception):  # the native search or its audit will report any error
         search = _SmallSearch(with_unlimited_capacities(instance), options)
-        if result := search.decide():
+        if (result := search.decide()) is not None:
             # `every` goes on with the instance, and the native engine needs finite capacities.
             return SpecConclusion(result, instance, shown=search.instance, end=end)
     if get_cache_key(instance):

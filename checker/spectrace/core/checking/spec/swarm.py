@@ -149,7 +149,7 @@ class InstanceSwarm:
             path = hunt.search(space, lambda: self._is_spent() or self._is_look_due())
             self._record(space)
             if path is None:
-                if not hunt.stopped_by and (hang := self._find_hang(space)):
+                if not hunt.stopped_by and (hang := self._find_hang(space)) is not None:
                     return hang
                 if hunt.is_paused and not (hunt.stopped_by or self._is_spent()):
                     continue
@@ -411,7 +411,8 @@ def find_hang(walker: NativeWalker, count: int, result: Result, end: float | Non
     walks = map(walker.list_rows, range(min(count, LOOK_WALKS)))
     paths = (rows for rows in walks for _ in range(TAILS))
     hangs = HangSearch(walker, WalkSettings(walker.seed, walker.depth, walker.weights), end)
-    return hangs.look(paths, LOOK_EDGES, result) or result
+    hang = hangs.look(paths, LOOK_EDGES, result)
+    return result if hang is None else hang
 
 
 def minimise(walker: NativeWalker, result: Result, end: float | None) -> Result:

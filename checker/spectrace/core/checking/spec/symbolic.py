@@ -137,7 +137,8 @@ class SymbolicCheck:
                 result = self._decide()
         except STOPS as stop:
             result = Result(Verdict.UNKNOWN, engine="symbolic", exhaustive=False)
-            result = mark_unfinished(self._safety or result, name_stop(stop))
+            result = result if self._safety is None else self._safety
+            result = mark_unfinished(result, name_stop(stop))
             result.peak_memory_bytes = self.result.peak_memory_bytes
             if self._has_failed:
                 warning = "the diagram has a failure, whose trace was not found yet"

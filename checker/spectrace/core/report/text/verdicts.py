@@ -346,7 +346,8 @@ def format_witnesses(result: Result) -> Lines:
     """When each `reachable` property was first reached; nothing if the check failed."""
     if result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN):
         return []
-    reached = "reached" if (result.safety or result).macro_steps else "first reached"
+    searched = result if result.safety is None else result.safety
+    reached = "reached" if searched.macro_steps else "first reached"
     return [
         Text(f"  {name} {reached} after {format_count(depth, 'step')}")
         for name, depth in result.witnesses.items()

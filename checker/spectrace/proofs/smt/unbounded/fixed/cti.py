@@ -126,7 +126,7 @@ def find_large_cti(unrolling: Unrolling, queries: Sequence[Query]) -> tuple[Quer
                 suppress(WorkLimitExceeded, TooLarge, EvaluationError),
                 Meter(REPLAY_UNITS).running(),
             ):
-                if result := _replay(unrolling, start, query, read):
+                if (result := _replay(unrolling, start, query, read)) is not None:
                     return query, result
     return None
 
@@ -156,7 +156,7 @@ def _replay(unrolling: Unrolling, start: SmallState, query: Query, read: Reader)
     replay = Replay(unrolling.encoding, decoder, is_initial=False)
     for name, fields in start.list_messages(decoder):
         replay.add_message(name, fields)
-    if replay.find_violation():  # so the state does not satisfy the hypothesis
+    if replay.find_violation() is not None:  # so the state does not satisfy the hypothesis
         return None
     index, path, _ = next(x for x in _list_paths(unrolling, query) if z3.is_true(read(x[2])))
     error = replay.take(index, path.env, read)

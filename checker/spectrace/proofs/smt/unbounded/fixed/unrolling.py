@@ -282,7 +282,7 @@ class Unrolling:
                 result = self._decode(model, n) if is_symbolic else self._replay(model, n)
         except WorkLimitExceeded, TooLarge:
             return Result(Verdict.UNKNOWN, message="the solver's longer one is too large to replay")
-        return result or Result(Verdict.UNKNOWN, message=NO_REPLAY)
+        return Result(Verdict.UNKNOWN, message=NO_REPLAY) if result is None else result
 
     def _check_start(self) -> Result | None:
         """Returns the result if no behaviour begins, so that no depth could fail."""
@@ -343,11 +343,11 @@ class Unrolling:
         read = partial(self.read, model)
         replay = Replay(self.encoding, Decoder(self.theory, partial(read, 0)))
         for k in range(n + 1):
-            if result := replay.find_violation():
+            if (result := replay.find_violation()) is not None:
                 return result
             for i, path, is_taken in self.paths if k < n else self.failing:
                 if z3.is_true(read(k, is_taken)) and (
-                    error := replay.take(i, path.env, partial(read, k))
+                    (error := replay.take(i, path.env, partial(read, k))) is not None
                 ):
                     return error
         return None
@@ -378,7 +378,7 @@ def check_fixed(
             unrolling = Unrolling(instance, end)
             encoded = perf_counter()
             for n in range(depth + 1):
-                if found := unrolling.check_level(n):
+                if (found := unrolling.check_level(n)) is not None:
                     result = found
                     break
                 checked = n
