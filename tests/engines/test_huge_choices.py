@@ -46,4 +46,4 @@ def test_steps_that_a_later_one_overwrites_are_left_out():
 def test_a_guard_that_hardly_any_value_passes_is_no_deadlock():
     text = "protocol pin\nvar ok: bool = false\naction Try(n: 0..999999999999)\n    require n == 7\n    ok := true\n"
     walks = spectrace.simulate(text, seed=1, traces=3)
-    assert walks.verdict == "nothing_found" and "never taken" in str(walks)
+    assert walks.verdict == "unknown" and [gap.subject for gap in walks.gaps] == ["cut walks"]
