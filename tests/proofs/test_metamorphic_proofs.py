@@ -92,7 +92,7 @@ def prove(path: Path, mode: dict[str, Any], **options: Any) -> Any:
 
 def list_named(result):
     """The gaps, and what the report leaves to `check` by name."""
-    return {x.subject for x in result.not_checked if not x.is_excused or x._out_of_scope}
+    return {x.subject for x in result.not_checked if not x.is_excused or x.cause == "needs_check"}
 
 
 @pytest.mark.slow(drafts=True)

@@ -88,6 +88,24 @@ def test_a_proof_judges_a_refinement_like_check(seed):
     assert len(result.trace or ()) == len(expected.trace or ())
 
 
+def test_walks_find_a_wrong_step_beyond_the_first_states():
+    result = prove(write_dial(200, 150), unbounded=True, max_states=1, audit=1e-4)
+    assert result.exit == 12 and "dial has no step like step 151" in str(result)
+
+
+@pytest.mark.parametrize(
+    ("states", "costs", "depth"),
+    [
+        (list(range(40)), [9] * 40, None),
+        (list(range(40)), list(range(40)), 160),
+        (["x" * n for n in range(40)], [9] * 40, 160),
+    ],
+    ids=["counter", "range", "collection"],
+)
+def test_states_that_grow_are_searched_less_deeply(states, costs, depth):
+    assert budget.limit_first_states(spectrace.Limits(), states, costs, 40).max_depth == depth
+
+
 def test_a_mapping_without_a_value_is_an_error():
     assert prove(write_dial(5, 5, "n // (2 - n) * (2 - n)")).exit == 75
 

@@ -207,13 +207,14 @@ class ClaimSearch(ReferenceSearch):
         super().__init__(model, meter, claim.max_depth)
         self.instance = instance
         self.walks = 0
-        self.cost = 0.0, 0
-        """The work that the breadth-first search has done, and the states that it has expanded."""
+        self.expanded: list[object] = []  # the states of the breadth-first search
+        self.costs: list[float] = []  # the work for the steps of each
 
     def list_successors(self, path: Path) -> list[Path]:
         spent = self.meter.spent
         successors = super().list_successors(path)
-        self.cost = self.cost[0] + self.meter.spent - spent, self.cost[1] + 1
+        self.costs.append(self.meter.spent - spent)
+        self.expanded.append(path.state)
         return successors
 
     def run(self) -> None:

@@ -16,8 +16,8 @@ from spectrace.core.interface.runtime import (
     Limits,
     MemoryLimitExceeded,
     TimeLimitExceeded,
-    count_affordable,
     enforce_limits,
+    limit_first_states,
     memory_limit,
     raise_if_stopped,
     seconds_left,
@@ -32,12 +32,15 @@ from spectrace.core.interface.search import (
     find_errors,
     is_deadlock,
     report_refutation,
+    with_lowered_refinements,
     with_unlimited_capacities,
 )
 from spectrace.core.interface.spec import Instance, SpecReport, ir, present_instance
 from spectrace.proofs import shares, walks
 from spectrace.proofs.audit import Claim, ClaimSearch
 from spectrace.proofs.proof import Settings
+
+MAX_ROUNDS = 10_000  # of the loops of a refinement in one step of a walk
 
 
 def find_unclaimed_failure(claim: Claim, units: float, settings: Settings) -> SpecReport | None:
@@ -61,8 +64,7 @@ def find_unclaimed_failure(claim: Claim, units: float, settings: Settings) -> Sp
     if is_done or settings.is_translated or not (settings.deadlock or instance.refinements):
         return None
     bare = replace(claim.instance, properties=(), temporal=(), scenarios=(), expect=None)
-    states = count_affordable(*search.cost, settings.max_states)
-    if states and (result := _explore(bare, states, claim.max_depth, settings)) is not None:
+    if search.expanded and (result := _explore(bare, search, settings)) is not None:
         if _is_unclaimed(result):
             assert result.reporter
             report = result.reporter(result)
@@ -70,7 +72,10 @@ def find_unclaimed_failure(claim: Claim, units: float, settings: Settings) -> Sp
             return report.explain()
         if result.stopped_by is None and result.verdict is Verdict.HOLDS:
             return None
-    report = None if claim.max_depth is not None else walks.walk(bare, settings, walks.HANG_WORK)
+    if claim.max_depth is not None:
+        return None
+    lowered = with_lowered_refinements(bare, MAX_ROUNDS, skips_cuts=True)
+    report = walks.walk(lowered, settings, walks.HANG_WORK)
     return report if report is not None and _is_unclaimed(report.result) else None
 
 
@@ -80,15 +85,12 @@ def _is_unclaimed(result: Result) -> bool:
     return is_full or result.verdict in (Verdict.DEADLOCK, Verdict.VIOLATED)
 
 
-def _explore(
-    instance: Instance, states: int, depth: int | None, settings: Settings
-) -> Result | None:
-    """Returns None if machine code cannot represent the instance."""
+def _explore(instance: Instance, search: ClaimSearch, settings: Settings) -> Result | None:
+    """Goes beyond the interpreter's search. None if machine code cannot represent the instance."""
     with suppress(BindError, UnsupportedError):
         seconds = seconds_left(shares.FIRST_STATES.end_before(settings.end))
-        limits = Limits(
-            max_states=states, max_depth=depth, time_limit=seconds, max_memory=settings.memory
-        )
+        limits = Limits(settings.max_states, search.max_depth, settings.memory, seconds)
+        limits = limit_first_states(limits, search.expanded, search.costs, search.depth)
         result = explore(instance, limits, deadlock=settings.deadlock, audit=False)
         raise_if_stopped(result.stopped_by)
         return result

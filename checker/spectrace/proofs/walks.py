@@ -72,7 +72,7 @@ def find_hang(instance: Instance, settings: Settings) -> SpecReport | None:
 
 def walk(instance: Instance, settings: Settings, work: int) -> SpecReport | None:
     """Returns the first failure. Raises TimeLimitExceeded, MemoryLimitExceeded."""
-    from spectrace.core.interface.search import CountedSwarm
+    from spectrace.core.interface.search import CountedSwarm, restore_refinements
 
     with suppress(BindError, UnsupportedError):
         end = shares.WALKS.end_before(settings.end)
@@ -80,7 +80,8 @@ def walk(instance: Instance, settings: Settings, work: int) -> SpecReport | None
         swarm = CountedSwarm(instance, 0, work, settings.deadlock, end)
         result = swarm.run()
         if result.trace is not None:
-            return SpecReport(swarm.instance, result, settings.deadlock).explain()
+            shown = restore_refinements(swarm.instance, result)
+            return SpecReport(shown, result, settings.deadlock).explain()
         if result.stopped_by:
             raise TimeLimitExceeded
     return None

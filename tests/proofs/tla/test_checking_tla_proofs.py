@@ -136,7 +136,7 @@ def test_tlc_catches_a_wrong_rule_of_the_translation(prove, monkeypatch):
     module = r"""CONSTANT N VARIABLE x Init == x = 0
         Next == x > 0 /\ x' = x - N Safe == x >= 0"""
     monkeypatch.setitem(values.ARITHMETIC, "-", "+")
-    result = prove(module, "CONSTANT N = 2", write=True)
+    result = prove(module, "CONSTANT N = 2 CHECK_DEADLOCK FALSE", write=True)
     assert result.verdict == "holds"
     assert "Invariant Inductive is violated" in run_tlc(result)[0]
 

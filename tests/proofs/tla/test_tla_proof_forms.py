@@ -76,7 +76,7 @@ def test_a_domain_with_a_gap_needs_no_lemma(prove):
         Next == \E p \in 1..N : pc[N + 5] = pc[p] /\ pc' = [pc EXCEPT ![p] = "b"]
         Safe == pc[N + 5] # "b"
         """
-    assert prove(module, "CONSTANT N = 2").verdict == "holds"
+    assert prove(module, "CONSTANT N = 2 CHECK_DEADLOCK FALSE").verdict == "holds"
 
 
 @pytest.mark.slow

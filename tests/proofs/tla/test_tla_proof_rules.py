@@ -387,7 +387,7 @@ def list_entries(result) -> list[str]:
 
 @slow
 def test_strict_passes_once_the_configuration_lists_every_entry(prove):
-    module = COUNTER + r"Safe == x \in Nat Few == 0..9 Ends == <>(x > 1) After == TRUE"
+    module = COUNTER + r"Safe == x \in Nat Few == 0..9 Ends == <>(x < 1) After == TRUE"
     config = "CONSTANT Nat <- Few PROPERTY Ends POSTCONDITION After VIEW Zero CONSTRAINT Small"
     result = prove(module, config, strict=True, audit=True)
     assert "only `check` covers Ends, After and deadlocks" in str(result)

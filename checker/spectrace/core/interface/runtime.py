@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from spectrace.core.base.thread_stack import with_deep_stack
     from spectrace.core.base.threads import start_thread
     from spectrace.core.base.workers import NoResult, can_fork, run_in_workers
-    from spectrace.core.checking.auditing.budget import Budget, count_affordable, parse_budget
+    from spectrace.core.checking.auditing.budget import Budget, limit_first_states, parse_budget
     from spectrace.core.checking.auditing.disagreement import report_bug
 
     # What differs between operating systems

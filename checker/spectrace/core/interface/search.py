@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from spectrace.core.checking.spec.cut_faults import list_cut_faults
     from spectrace.core.checking.spec.idle_states import find_idle_states
     from spectrace.core.checking.spec.swarm import CountedSwarm
+    from spectrace.core.checking.spec.walks import restore_refinements
     from spectrace.core.checking.testing import expects_failure
     from spectrace.core.checking.walk_options import PLAIN_DEPTH
     from spectrace.core.checking.whole_logs import can_edit_logs, may_need_whole_logs

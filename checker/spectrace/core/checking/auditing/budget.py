@@ -8,10 +8,12 @@ covers the same states in every run and on every machine. The clock is only a ba
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.limits import Limits
 from spectrace.core.spec.language import settings
 from spectrace.core.system.clocks import perf_counter
 
@@ -19,6 +21,9 @@ DEFAULT_SECONDS = 0.05
 DEFAULT_SHARE = 0.05  # of the audited search or proof, if that is more than DEFAULT_SECONDS
 UNITS_PER_SECOND = 1_000_000  # what the reference interpreter does on an ordinary machine
 NATIVE_UNITS = 200_000_000  # up to a second in machine code
+GROWTH_CHARACTERS = 8  # more than the further digits of some counters
+GROWTH_FACTOR = 1.5
+MIN_GROWING_DEPTH = 100
 FINISHING_FACTOR = 2  # the budget is stretched by this much if that completes a comparison
 
 # A single operator can be very slow, such as one that lists all subsets. The clock ends such an
@@ -85,10 +90,22 @@ def _parse_text(text: str) -> Budget | None:
         ) from None
 
 
-def count_affordable(units: float, states: int, max_states: int | None) -> int:
-    """The states of a brief search in machine code, if the interpreter took `units` for these."""
-    affordable = int(NATIVE_UNITS * states / max(units, 1))
-    return min(affordable, max_states or affordable)
+def limit_first_states(
+    limits: Limits, states: Sequence[object], costs: Sequence[float], depth: int
+) -> Limits:
+    """Narrows limits to those of a brief search in machine code.
+
+    costs: the interpreter's work for the steps of each of the first `states`, down to `depth`.
+    """
+    count = max(1, int(NATIVE_UNITS * len(costs) / max(sum(costs), 1)))
+    limits = replace(limits, max_states=min(count, limits.max_states or count))
+    # If a collection or a range grows with each step, far deeper states would cost far more.
+    half = len(costs) // 2
+    is_growing = len(repr(states[len(costs) - 1])) > len(repr(states[half])) + GROWTH_CHARACTERS
+    is_growing |= sum(costs[len(costs) - half :]) > GROWTH_FACTOR * sum(costs[:half])
+    if is_growing and limits.max_depth is None:
+        return replace(limits, max_depth=max(MIN_GROWING_DEPTH, 4 * depth))
+    return limits
 
 
 def deadline(units: float, end: float | None) -> float | None:

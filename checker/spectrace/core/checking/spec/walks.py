@@ -93,14 +93,15 @@ def _note_idle_states(walked: Walked, options: WalkOptions, end: float | None) -
 
 def _conclude(instance: Instance, result: Result, traces: Sequence[Trace]) -> Walked:
     namer = TraceNamer(instance)
-    if result.property in [x.name for x in instance.model.refinements] and result.trace:
-        instance = _restore_refinements(instance)
+    instance = restore_refinements(instance, result)
     return SpecConclusion(result, instance), Walks(len(traces), lambda n: namer.trace(traces[n]))
 
 
-def _restore_refinements(instance: Instance) -> Instance:
+def restore_refinements(instance: Instance, result: Result) -> Instance:
     """A violation is explained with the abstract instance, which walks do without."""
     model = instance.model
+    if not (result.property in [x.name for x in model.refinements] and result.trace):
+        return instance
     properties = tuple(x for x in model.properties if not isinstance(x, LoweredRefinement))
     instances = {name: replace(x, view=()) for name, x in model.instances.items()}
     model = replace(model, properties=properties, instances=instances)

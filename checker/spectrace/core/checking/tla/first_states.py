@@ -6,6 +6,7 @@ the reference evaluator tells what a state costs, and so how many machine code m
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from copy import copy
 
@@ -14,7 +15,7 @@ from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.meter import Meter
-from spectrace.core.checking.auditing.budget import count_affordable
+from spectrace.core.checking.auditing.budget import limit_first_states
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.model import TlaModel
@@ -22,11 +23,26 @@ from spectrace.core.checking.walk_options import WalkOptions
 from spectrace.core.engines.python import tla as reference
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.tla.semantics.context import Statistics
 from spectrace.core.tla.semantics.model import Model
 
 REFERENCE_UNITS = 200_000
+REFERENCE_DEPTH = 100  # since the units of an operator do not grow with its operands
 LASSO_FACTOR = 10  # by which a state costs more in a search for lassos
 WALK_DEPTH = 100
+
+
+class StateMeter(Meter):
+    """Also counts the work for each state, by its position in the search from 1."""
+
+    def __init__(self, statistics: Statistics) -> None:
+        super().__init__(REFERENCE_UNITS)
+        self.costs = Counter[int]()
+        self._statistics = statistics
+
+    def spend(self, units: int) -> None:
+        self.costs[self._statistics.distinct - self._statistics.queue] += units
+        super().spend(units)
 
 
 def find_early_failure(
@@ -57,19 +73,22 @@ def _open(opened: OpenModel, model: Model) -> TlaModel:
 def _search(opened: OpenModel, model: Model, limits: Limits, end: float) -> Iterator[TlaConclusion]:
     safety = replace(model, temporal_properties=())
     evaluator = _open(opened, safety).opened.evaluator
-    with enforce_limits(end, memory_limit(limits.max_memory)), Meter(REFERENCE_UNITS).running():
-        found = reference.search(evaluator, reference.TlaSearchOptions(max_depth=limits.max_depth))
+    max_depth = REFERENCE_DEPTH if limits.max_depth is None else limits.max_depth
+    meter = StateMeter(evaluator.statistics)
+    with enforce_limits(end, memory_limit(limits.max_memory)), meter.running():
+        found = reference.search(evaluator, reference.TlaSearchOptions(max_depth=max_depth))
     raise_if_stopped(found.stopped_by)
-    is_large = found.stopped_by == StopCause.WORK
-    expanded = found.distinct - evaluator.statistics.queue - is_large  # the last is unfinished
+    is_large = found.stopped_by in (StopCause.WORK, StopCause.DEPTH)
+    expanded = found.distinct - evaluator.statistics.queue - is_large  # the last may be unfinished
     if is_large and expanded < 1:
         return
 
     def choose_options(cost: int) -> SearchOptions:
         if not is_large:
             return SearchOptions(replace(limits, max_states=found.distinct + 1), engine="python")
-        states = count_affordable(cost * REFERENCE_UNITS, expanded, limits.max_states)
-        return SearchOptions(replace(limits, max_states=states), engine="compiled")
+        costs = [cost * meter.costs[number] for number in range(1, expanded + 1)]
+        brief = limit_first_states(limits, found.states, costs, found.depth)
+        return SearchOptions(brief, engine="compiled")
 
     if found.outcome == "complete":
         yield TlaConclusion(Result(Verdict.HOLDS))
