@@ -131,7 +131,7 @@ def test_a_renamed_argument_of_a_call_and_a_renamed_list():
     binding = BINDING.replace('count = "count"', 'lent = "lent"')
     lines = [
         {"ev": "Lend", "book": "emma", "lent": ["emma"]},
-        {"ev": "Lend", "book": "ulysses", "out": ["emma"]},
+        {"ev": "Return", "book": "emma", "out": ["emma"]},
     ]
     result = validate(lines, binding)
     assert (result.exit, validate(lines, binding + find_fix(result)).exit) == (20, 14)
