@@ -65,51 +65,31 @@ STATEMENTS = [
     ("q -= [1]", "q == [2]"),
     ("q.append(3)", "q == [1, 2, 1, 3]"),
     ("q.extend(q.copy())", "len(q) == 6"),
-    ("q.append(q.pop(0))", "q == [2, 1, 1]"),
-    ("q.pop()", "q == [1, 2]"),
-    ("q.remove(1)", "q == [2, 1]"),
-    ("del q[1]", "q == [1, 1]"),
-    ("s.add(q.pop(1))", "s == {1, 2} and q == [1, 1]"),
-    ("first = q.popleft()\nn = first + len(q)", "n == 3"),
-    ("q.clear()\ns.clear()\nm.clear()", "q == [] and s == {} and m[red] == none"),
-    ("s.update({2, 3})\ns.discard(2)\ns.remove(1)", "s == {3}"),
     ("s |= {2}\ns &= {2, 3}", "s == {2}"),
     ("s |= set(q)", "s == {1, 2}"),
     ("q[0] = q[1] = 3", "q == [3, 3, 1]"),
     ("s = s.union(set(q))", "s == {1, 2}"),
     ("s = set(x + 1 for x in q)\nq = list()", "s == {2, 3} and q == []"),
     ("if s.issubset({1}) and s <= {1, 2}: n = 1", "n == 1"),
-    ("del m[red]", "m[red] == none"),
     ("q = {}\ns = []\ns += 2", "q == [] and s == {2}"),
     ("m = dict()", "m[red] == none"),
     ("n = m[red]?.n", "n == 2"),
     ("n = m[light]?.n", "n == none"),
     ("n = m[red].n", "n == 2"),
-    ("n = m.get(light, Vote(3)).n", "n == 3"),
-    ("n = t.get(red)[0]", "n == 1"),
-    ("n = m.pop(red).n", "n == 2 and m[red] == none"),
-    ("n = m.pop(amber, Vote(1)).n", "n == 1"),
-    ("n = len(m.keys()) + len(m)", "n == 2"),
-    ("n = sum(v.n for k, v in m.items())", "n == 2"),
-    ("n = sum(v.n for v in m.values())", "n == 2"),
-    ("n = sum(a for a, ok in t.values() if ok)", "n == 3"),
-    ("let ones = {c: 1 for c in Light}\nn = sum(ones.values()) + max(ones.values())", "n == 4"),
-    ("n = sum([1 for c in subsets(s)]) + len([c for c in subsets(s)])", "n == 4"),
-    ("q = [x for x in s]", "q == [1]"),
-    ("if q and m and len(s) and red in m\n    n += 1", "n == 1"),
     ("if not q or m[red] is None:\n    n = 1\nelse:\n    n = 2", "n == 2"),
     ("n = 1 if m[light] is not None else None", "n == none"),
-    ("n = 2 * (n or 0) + 1", "n == 1"),
     ("a, b = True, False\nn, light = (1 if a and not b else 2), Light.red", "n == 1"),
     ("if 0 < q[0] < q[1] <= 2 and not 0 < q[1] < 2\n    n := 1", "n == 1"),
     ("if forall x in s: x == 1\n    n := 1", "n == 1"),
-    ("x = random.choice([1, 2])\ny = randint(2, 3)\nrequire x == y\nn = x", "n == 2"),
     ("q = list(range(2))\nn = q.count(1)", "n == 1"),
     ("n = max((x for x in q if x > 2), default=3) + min(q, default=0)", "n == 4"),
     ("n = sum(x in (1, 3) for x in q)", "n == 2"),
     ("let p = {(a, b): a + b for a in 0..1 for b in 0..1}\nn := p[1, 1]", "n == 2"),
     ("choose x from s\nn := x", "n == 1"),
-    ("while (q)\n  q.pop()\n  n += 1", "n == 3"),
+    ("s.update({2, 3})\ns.discard(2)", "s == {1, 3}"),
+    ("first = q[0]\ns.add(0)\nn = first + len(q)", "n == 4"),
+    ("n = sum([1 for c in subsets(s)])", "n == 2"),
+    ("if q and len(s)\n    n += 1", "n == 1"),
 ]
 
 
@@ -121,31 +101,16 @@ def test_one_round_of_hints_corrects_statements(wrong, claim):
 @pytest.mark.parametrize(
     ("wrong", "right"),
     [
-        ("const N = 2", "param N: int = 2"),
-        ("N = 2", "param N: int = 2"),
+        ("const N = 2", "def N = 2"),
+        ("N = 2", "def N = 2"),
         ("var d = False", "var d: bool = false"),
         ("enum Mode: a, b", "enum Mode = a, b"),
         ("var d: list[tuple[int, Set[Light]]] = []", "var d: seq[(int, set[Light])] = []"),
         ("var d: Optional[Light] = None", "var d: Light? = none"),
         ("var d: Light | None = None", "var d: Light? = none"),
-        ("var d: dict[Light, int] = {}", "var d: map Light -> int? = {k: none for k in Light}"),
-        ("var d: map Light -> int = {}", "var d: map Light -> int? = {k: none for k in Light}"),
-        (
-            "var d: map int -> int? = {k: none for k in 1..2}",
-            "var d: map 1..2 -> int? = {k: none for k in 1..2}",
-        ),
-        (
-            "var d: dict[int, int] = {k: 0 for k in range(3)}",
-            "var d: map 0..3 - 1 -> int = {k: 0 for k in 0..3 - 1}",
-        ),
-        ("var d: dict[int, bool] = {}", "var d: map 0..7 -> bool? = {k: none for k in 0..7}"),
         (
             "var d: dict[Light, list[int]] = {c: [] for c in Light}",
             "var d: map Light -> seq[int] = {c: [] for c in Light}",
-        ),
-        (
-            "var d: dict[Light, int] = defaultdict(int)",
-            "var d: map Light -> int = {x1: 0 for x1 in Light}",
         ),
         ("def f() -> bool:\n    return done", "def f()\n    = done"),
         ("var sent: int = 0\ndef f() = sent + 1", "var sent_: int = 0\ndef f() = sent_ + 1"),
@@ -167,7 +132,7 @@ process Node
         if ok and term > self.term:  # only later ones
             self.term = term
             self.seen[p].append(term)
-invariant Low: all(p.term < 2 and not seen[p].get(p)[1:] for p in Node)
+invariant Low: all(p.term < 2 and not seen[p][p][1:] for p in Node)
 """
 
 
@@ -184,19 +149,54 @@ def test_one_round_of_hints_corrects_a_process():
     ]
 
 
-@pytest.mark.parametrize(("limit", "verdict"), [(20, "holds"), (21, "spec_fault")])
-def test_while_becomes_a_loop_that_is_never_cut_short(limit, verdict):
-    assert check(correct(write(f"while n < {limit}\n    n += 1", f"n == {limit}"))) == verdict
+@pytest.mark.verdict
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        "s.remove(2)",  # Python raises an error for what is missing
+        "del m[amber]",
+        "q.pop()",
+        "n := q.pop(0 if done else 2)",
+        "let x = random.choice(q)",
+        "n := len(m.keys())",  # none is a value, and no absent key
+        "n := len(m)",
+        "require all(v != none for v in m.values())",
+        "require amber in m",
+        "require n",  # 0 is false too
+        "n := len([a for a in s for b in Light])",
+        "q := [x for x in s]",
+        "n := 3 / 2",
+        "while done\n    pass",
+        "match m[red]\n    case Vote(0)\n        pass",
+        "row = q\nq[0] := 2\nn := row[0]",
+    ],
+)
+def test_no_correction_changes_the_meaning(wrong):
+    errors = [d for d in list_errors(write(wrong)) if not getattr(d, "is_guess", False)]
+    assert errors and {proposed_replacement(d) for d in errors} <= {None, ":="}
+
+
+@pytest.mark.parametrize("kind", ["dict[int, bool]", "dict[Light, int]", "map Light -> int"])
+def test_a_dictionary_gets_no_invented_type(kind):
+    assert not any(map(proposed_replacement, list_errors(f"{write('pass')}var d: {kind} = {{}}\n")))
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize("keys", ["keys(log)", "slots"])
+def test_no_test_for_a_key_of_a_map_with_optional_values_is_accepted(keys):
+    text = "var log: map 0..3 -> bool? = {k: none for k in 0..3}\ndef slots = keys(log)\n"
+    (error,) = list_errors(f"{text}invariant Full: forall k in range(2). k + 1 in {keys}\n")
+    assert "whose value is none" in error.message
 
 
 def test_hidden_errors_are_reported_at_the_lines_of_the_user():
-    text = write("while q\n    let x = q[0]\n    x := 1\n    n = missing")
-    first = text.splitlines().index("    while q") + 1
+    text = write("q[0] = q[1] = 3\nlet x = q[0]\nx := 1\nn = missing")
+    first = text.splitlines().index("    q[0] = q[1] = 3") + 1
     assert [(d.span.line - first, d.message) for d in list_errors(text)] == [
-        (0, "a step has no `while`, since it must end"),
+        (0, "`=` does not assign"),
         (2, f"`x` is the name of line {first + 1}, not a variable"),
-        (3, "`=` does not assign"),
         (3, "unknown name `missing`"),
+        (3, "`=` does not assign"),
     ]
 
 
@@ -230,19 +230,6 @@ def test_a_large_text_keeps_its_first_errors(limit, monkeypatch):
 def test_editors_get_the_same_hints():
     (problem,) = Document("habits.spec", write("n = None")).problems
     assert problem.hint == "write `n := none`"
-
-
-def test_match_becomes_if():
-    cases = ["red", "amber | green if q == []", "amber", "_"]
-    wrong = "".join(f"    case {case}\n        n := {i}\n" for i, case in enumerate(cases))
-    heads = read_hint(write(f"match light\n{wrong}"))
-    right = "".join(f"{head}\n    n := {i}\n" for i, head in enumerate(heads))
-    assert heads[-1] == "else" and check(write(right, "n == 2")) == "holds"
-
-
-def test_a_case_with_fields_tests_the_kind_of_record():
-    wrong = "match m[red]\n    case Vote(0)\n        pass\n    case Vote(k)\n        pass\nn := 1"
-    assert read_hint(write(wrong)) == ["if m[red] == Vote(0)", "elif m[red] in Vote"]
 
 
 def test_no_copy_is_suggested_of_a_variable_whose_first_value_is_chosen():

@@ -73,7 +73,8 @@ def test_a_generated_label_is_not_the_name_of_a_step(steps, labels):
         ("{w} subset keys(lease)", "forall k in {w}. lease[k] != none"),
         ("i in keys(used)", "`map Slot -> bool?`"),
         ("(w, i) in keys(pairs)", "`pairs[(w, i)] != none`"),
-        ("forall v in lease. v == w", "{k for k in Worker if lease[k] != none}"),
+        ("forall v in lease. v == w", "also those whose value is none"),
+        ("owner in keys(lease)", "compare the map's value"),
     ],
 )
 def test_a_map_is_no_dictionary(test, hint):
@@ -87,7 +88,6 @@ def test_a_map_is_no_dictionary(test, hint):
     "test",
     [
         "j in keys(used)",
-        "owner in keys(lease)",
         "(w, j) in keys(pairs)",
         "low in keys(used)",
         "{j} subset keys(used)",

@@ -13,7 +13,10 @@ from spectrace.core.spec.language.hints import did_you_mean, with_fix, write_ins
 SYNONYMS = {
     **dict.fromkeys(["when", "guard", "await", "precondition"], did_you_mean("require")),
     "assert": "an `invariant` checks a condition; `require` only lets a step wait for one",
-    **dict.fromkeys(["const", "constant", "constants", "parameter"], did_you_mean("param")),
+    **dict.fromkeys(
+        ["const", "constant", "constants", "parameter"],
+        "`def` names a value; `param` declares one that instances set",
+    ),
     **dict.fromkeys(["variable", "variables", "vars", "state"], did_you_mean("var")),
     **dict.fromkeys(["struct", "class", "datatype"], did_you_mean("record")),
     **dict.fromkeys(["property", "safety", "always", "theorem"], did_you_mean("invariant")),
@@ -204,7 +207,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "write the next item on its own line",
     ),
     (r"\bsent\b.*\bfrom\s+\S+\s+$", r"to\b", "`to` comes before `from`", "`sent M to b from a`"),
-    (r"", r"/", "`/` is not an operator", write_instead("//", " for integer division")),
+    (r"", r"/", "`/` is not an operator", "there are only integers, and `//` rounds down"),
     (r"(\*)$", r"\*", "`**` is not an operator", "there are no powers"),
     (
         r"(?:^\s*choose|\bfor)\s+\w+\s*$",

@@ -47,6 +47,7 @@ from spectrace.core.spec.typed.types import (
 )
 
 EMPTY: dict[type, str] = {Option: "none", Seq: "[]", Set: "{}", Int: "0"}  # false in Python
+ABSENT_KEYS = "a map has every key, also those whose value is none; `keys` lists them all"
 BAG_OPERATORS = ("count", "bag_add", "bag_remove")  # their second argument is an element
 
 
@@ -79,10 +80,11 @@ class TypeChecker(ABC):
         """Returns `value`, the IR of `e`, if it is a bool. Otherwise reports an error."""
         if not isinstance(value.type, Bool | Unknown):
             hint = None
-            present = self.describe_present(self.text(e), value.type)
-            empty = "{}" if present else EMPTY.get(type(value.type))
-            if empty and not isinstance(e, s.Number):
-                comparison = f"{present or self.text(e)} != {empty}"
+            t = value.type
+            if isinstance(t, Option) and isinstance(t.elem, Bool | Int | Seq | Set | BagOf | MapOf):
+                hint = "compare it; Python takes both none and an empty value, 0 or false as false"
+            elif type(t) in EMPTY and not isinstance(e, s.Number):
+                comparison = f"{self.text(e)} != {EMPTY[type(t)]}"
                 hint = with_fix(f"compare it: `{comparison}`", comparison)
             return self.reject(
                 "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint
@@ -184,13 +186,6 @@ class TypeChecker(ABC):
             name += "_"
         return name
 
-    def describe_present(self, table: str, t: Type) -> str | None:
-        """The text for the keys of a map that have a value, if its values are optional."""
-        if not (isinstance(t, MapOf) and isinstance(t.val, Option)):
-            return None
-        k = self.find_unused("k")
-        return f"{{{k} for {k} in {describe(t.key)} if {table}[{k}] != none}}"
-
     def declare(self, name: s.Ident, t: Type, what: str) -> ir.Local:
         """Declares a bound name until the caller restores `scope.locals`, and returns its IR.
 
@@ -254,8 +249,8 @@ class TypeChecker(ABC):
             Int: with_fix(f"the numbers below it are `range(0, {text})`", f"range(0, {text})"),
             MapOf: with_fix(f"its keys are `keys({text})`", f"keys({text})"),
         }
-        if present := self.describe_present(text, value.type):
-            hints[MapOf] = with_fix(f"its keys with a value are `{present}`", present)
+        if has_optional_values(value.type):
+            hints[MapOf] = ABSENT_KEYS
         return self.reject(
             "E306",
             f"`{self.text(e)}` is {value_of_type(value.type)}",
@@ -309,8 +304,8 @@ class TypeChecker(ABC):
                 actual = value_of_type(arg_types[position])
                 if _accepts_unwrapped(op, attr, arg_types, position):
                     hint = unwrap_hint(self.text(at))
-                elif present := self.describe_present(self.text(at), arg_types[position]):
-                    hint = with_fix(f"its keys with a value are `{present}`", present)
+                elif has_optional_values(arg_types[position]):
+                    hint = ABSENT_KEYS
                 elif isinstance(at, s.Sent) and (at.to or at.sender):
                     hint = "in `sent`, an address with an operator needs brackets: `to (p + 1)`"
             if actual:
@@ -319,6 +314,11 @@ class TypeChecker(ABC):
                 message = f"{label or op}: {mismatch.expected}"
             return self.reject("E302", message, at.span, mismatch.expected, hint)
         return ir.Apply(t, op, tuple(args), attr, span=e.span)
+
+
+def has_optional_values(t: Type) -> bool:
+    """Is it a map that may be taken for a dictionary, with none for an absent key?"""
+    return isinstance(t, MapOf) and isinstance(t.val, Option)
 
 
 def _accepts_unwrapped(op: str, attr: Any, arg_types: tuple[Type, ...], position: int) -> bool:

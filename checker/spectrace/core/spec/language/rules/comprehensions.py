@@ -25,7 +25,6 @@ from contextlib import contextmanager
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.hints import with_fix
 from spectrace.core.spec.language.names import Report
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.connections import name_connection
@@ -135,7 +134,7 @@ def _collect_sequence(
     """`[body for …]`"""
     g, *rest = generators
     with _generator_scope(checker, g) as loop:
-        check_ordered(checker, loop, g.domain, "a set is `{… for …}`")
+        check_ordered(checker, loop, g.domain, "a set is `{… for …}`, and `sum(1 for …)` counts")
         where = _check_filter(checker, g)
         if rest:
             inner = _collect_sequence(checker, rest, body, at)
@@ -149,8 +148,7 @@ def check_ordered(checker: TypeChecker, loop: ComprehensionLoop, items: s.Expr, 
     """Reports a loop over a set. `hint` is for elements that have no order."""
     if not loop.ordered:
         if is_ordered(element(loop.domain.type)):
-            ordered = f"sorted({checker.text(items)})"
-            hint = with_fix(f"in ascending order it is `{ordered}`", ordered)
+            hint = "`sorted` gives ascending order; `choose` tries every order"
         expected = "a sequence, or a range of numbers"
         checker.report.error("E306", "a set has no order", items.span, expected, hint)
 

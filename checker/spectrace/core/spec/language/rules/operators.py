@@ -16,7 +16,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.hints import with_fix, write_instead
-from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.checker import TypeChecker, has_optional_values
 from spectrace.core.spec.language.rules.coercion import retype_empty
 from spectrace.core.spec.language.rules.options import as_written
 from spectrace.core.spec.language.scope import element
@@ -203,15 +203,25 @@ def _check_membership(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
 
 
 def _reject_trivial_test(
-    checker: TypeChecker, e: s.Binary, t: types.Type, keys: ir.Expr
+    checker: TypeChecker, e: s.Binary, t: types.Type, keys: ir.Expr | None
 ) -> ir.Expr | None:
-    """Rejects a test whether values of the type t are in `keys(m)`, if all of them are."""
+    """Rejects a test whether values of the type t are in `keys(m)`, if all of them are.
+
+    With optional values it is always rejected, since it reads like a test for an absent key.
+    """
     match e.right, keys:
         case s.Call(args=[table]), ir.Apply(op="keys", args=(ir.Expr(type=types.MapOf() as m),)):
             if _is_always_key(t, m.key):
                 truth = "false" if e.op == "not in" else "true"
                 text = f"this is always {truth}: a map has a value for every key"
                 return _reject_key_test(checker, e, text, table, m)
+    if isinstance(keys, ir.Call):
+        keys = {d.key: d.body for d in checker.names.all_defs()}.get(keys.name)
+    match keys:
+        case ir.Apply(op="keys", args=(operand,)) if has_optional_values(operand.type):
+            text = "`keys` also has the keys whose value is none"
+            hint = "if `none` stands for a missing key, compare the map's value with it"
+            return checker.reject("E306", text, e.span, "a test of the value", hint)
     return None
 
 
@@ -233,7 +243,7 @@ def _reject_key_test(
     if e.op == "subset":
         k = checker.find_unused("k")
         test = f"(forall {k} in {key}. {name}[{k}] != none)"
-    hint: str = write_instead(test)
+    hint = f"if `none` stands for a missing key, write `{test}`"
     if not isinstance(t.val, types.Option):
         optional = describe(types.MapOf(t.key, types.Option(t.val)))
         hint = f"declare it as `{optional}`, with `none` for a missing key, and write `{test}`"
