@@ -2,15 +2,19 @@
 
 from pathlib import Path
 from random import Random
+from unittest.mock import Mock
 
 import pytest
 from tla_text import module_text
 
 import spectrace
+from spectrace.core.base.errors import AuditError
 from spectrace.core.checking.auditing import budget
 from spectrace.core.checking.tla import first_states as tla_states
 from spectrace.core.interface.runtime import TimeLimitExceeded
-from spectrace.proofs import first_states, walks
+from spectrace.proofs import account, first_states, walks
+from spectrace.proofs.audit import Claim
+from spectrace.proofs.proof import Settings
 from spectrace.proofs.tla import first_states as tla_proofs
 
 pytestmark = pytest.mark.verdict
@@ -108,6 +112,31 @@ def test_states_that_grow_are_searched_less_deeply(states, costs, depth):
 
 def test_a_mapping_without_a_value_is_an_error():
     assert prove(write_dial(5, 5, "n // (2 - n) * (2 - n)")).exit == 75
+
+
+def search(spec, units, **limits):
+    claim = Claim(spectrace.bind(spec), 1, **limits)
+    return first_states.find_unclaimed_failure(claim, units, Settings())
+
+
+def test_the_search_meets_an_error_that_the_solver_has_not_been_asked_about():
+    assert search(write_dial(5, 5, "n + 0 // (2 - n)"), 10_000).exit == 75
+
+
+def test_the_search_refutes_a_wrong_proof():
+    with pytest.raises(AuditError):
+        search(TICKETS % -1 + "invariant Low: next < 2", 10_000)
+
+
+def test_no_walks_follow_a_complete_search_or_a_bounded_one(monkeypatch):
+    monkeypatch.setattr(walks, "walk", None)
+    assert search(TICKETS % 90 + "terminal: next == 90", 200) is None
+    assert search(TICKETS % 90, 200, max_depth=80) is None
+
+
+def test_the_declaration_of_a_skipped_audit_names_its_part():
+    entries = account.list_audit_gaps(Mock(states=0, encoding=Mock(is_empty=True)))
+    assert [x.declare_as for x in entries] == [("audit of the states",), ("audit of the encoding",)]
 
 
 CLOCK = r"""VARIABLE x

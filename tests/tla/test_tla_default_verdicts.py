@@ -214,3 +214,23 @@ def test_walks_refute_what_their_steps_show(check, claim, fairness, exit_code):
     check(f"{body}\nClaim == {claim}", "SPECIFICATION Spec PROPERTY Claim", max_states=1)
     result = spectrace.simulate("Test.tla", engine="python", traces=2, depth=5, seed=0)
     assert result.exit == exit_code and "No fairness condition" not in str(result)
+
+
+def test_the_declaration_of_a_changed_meaning_names_that_change(check):
+    body = """(* --algorithm a { variables x = 0;
+        macro Go(target) { goto target }
+        { first: Go(last); target: x := 1; last: skip } } *)"""
+    pasted = find_pasted(check(body, "SPECIFICATION Spec"))
+    assert "`target`" in pasted and check(body, f"SPECIFICATION Spec\n{pasted}").exit == 0
+
+
+def test_a_stale_translation_is_offered_the_flag_for_its_algorithm(check):
+    check("(* --algorithm a { variables x = 0; { s: x := 1; assert x = 1 } } *)", "")
+    spectrace.tlc(["--translate", "Test"])
+    Path("Test.tla").write_text(Path("Test.tla").read_text().replace("x := 1", "x := 2"))
+    Path("Test.cfg").write_text("SPECIFICATION Spec")
+    result = spectrace.tlc(["-strict", "Test"])
+    assert result.exit == 20 and "--pluscal algorithm" in map(str.strip, result.lines())
+    assert spectrace.tlc(["--pluscal", "algorithm", "Test"]).exit not in (0, 20)
+    exit_code, output = run_tlc()
+    assert exit_code == 0 and "stale" in output

@@ -341,7 +341,8 @@ def _run_and_refute(
 ) -> Inductive | Bounded | EprReport:
     from spectrace.proofs.violation import confirm_violation
 
-    if (result := _refute_lemmas(options, instance)) is None:
+    result: Inductive | Bounded | EprReport | None = _refute_lemmas(options, instance)
+    if result is None:
         result = _run_method(options, instance, progress)
     if isinstance(result, Inductive):
         result.proof.withdraw_overflow()

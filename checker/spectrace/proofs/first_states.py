@@ -70,13 +70,13 @@ def find_unclaimed_failure(claim: Claim, units: float, settings: Settings) -> Sp
             report = result.reporter(result)
             assert isinstance(report, SpecReport)
             return report.explain()
-        if result.stopped_by is None and result.verdict is Verdict.HOLDS:
+        if result.stopped_by is None:
             return None
     if claim.max_depth is not None:
         return None
     lowered = with_lowered_refinements(bare, MAX_ROUNDS, skips_cuts=True)
-    report = walks.walk(lowered, settings, walks.HANG_WORK)
-    return report if report is not None and _is_unclaimed(report.result) else None
+    walked = walks.walk(lowered, settings, walks.HANG_WORK)
+    return walked if walked is not None and _is_unclaimed(walked.result) else None
 
 
 def _is_unclaimed(result: Result) -> bool:
