@@ -217,6 +217,8 @@ def test_code_that_leads(stroke, code):
         .replace(8 * " ", 4 * " ")
     )
 
+    Path("pump.spec").write_text(Path("pump.spec").read_text() + "lemma Low: filled <= top\n")
+
     class Pump(Driver, spec="pump.spec"):
         filled = 0
 
@@ -250,3 +252,24 @@ def test_a_mapping_that_reads_messages(count, code):
     text = text.replace("        filled += stroke", "        send Done\n    on Done\n        pass")
     write(text.replace("level = filled", f"level = {count} if sent Done else 0"))
     assert spectrace.simulate("pump.spec", engine="python", traces=1).exit == code
+
+
+def test_a_mapping_that_asks_what_is_enabled():
+    text = PUMP.replace("filled += stroke", "filled += stroke\n        require filled < 3")
+    write(text.replace("level = filled", "level = 0 if enabled Push else 1"))
+    assert push("sound").exit == 0
+
+
+def test_an_abstract_record():
+    text = """protocol gauge
+param top: int
+record Dial(level: 0..top)
+var dial: Dial = Dial(0)
+action Rise
+    dial.level += 1
+    require dial.level < top
+"""
+    write(text)
+    write(PUMP.replace("level = filled", "dial = Dial(filled)"))
+    assert push("sound").exit == 0
+    assert "Dial(0) → Dial(2)" in str(push("hasty"))

@@ -137,6 +137,11 @@ def test_a_renamed_argument_of_a_call_and_a_renamed_list():
     assert (result.exit, validate(lines, binding + find_fix(result)).exit) == (20, 14)
 
 
+def test_an_argument_that_is_left_open_on_purpose():
+    binding = BINDING.replace('do = "Return"', 'do = "Return(book = missing)"')
+    assert validate([LENT, BACK | {"title": "emma", "count": 0}], binding).exit == 0
+
+
 def test_one_of_several_fields_must_be_chosen_or_declared():
     lines = [LENT, BACK | {"book": "emma", "left": 0, "fee": 2}]
     result = validate(lines)

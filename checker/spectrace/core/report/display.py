@@ -562,20 +562,24 @@ class Display:
         """The innermost locations that differ between two states."""
         changes: list[StateChange] = []
         for var in self.visible:
-            changes += self.compare(var.name, old[var.name], new[var.name], var.type)
+            changes += self._changes(var.name, old[var.name], new[var.name], var.type)
         return changes
 
-    def compare(self, path: str, old: Value, new: Value, t: Type) -> Iterator[StateChange]:
+    def compare(self, name: str, old: Value, new: Value, t: Type) -> Iterator[StateChange]:
+        """Likewise for two values that are no variable of the instance."""
+        return self._changes(name, old, new, t)
+
+    def _changes(self, path: str, old: Value, new: Value, t: Type) -> Iterator[StateChange]:
         if old == new:
             return
         if isinstance(t, MapOf):
             keys = dict.fromkeys((*old, *new)) if isinstance(old, Sparse) else old
             for key in keys:
                 entry = f"{path}[{self.value(key, t.key)}]"
-                yield from self.compare(entry, old[key], new[key], t.val)
+                yield from self._changes(entry, old[key], new[key], t.val)
         elif isinstance(t, Record) and len(t.fields) > 1:
             for i, (name, field_type) in enumerate(t.fields):
-                yield from self.compare(f"{path}.{name}", old.values[i], new.values[i], field_type)
+                yield from self._changes(f"{path}.{name}", old.values[i], new.values[i], field_type)
         else:
             old_text = self.value(old, t)
             new_text = self.value(new, t)
