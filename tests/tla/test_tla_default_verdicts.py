@@ -9,6 +9,7 @@ from tla_text import module_text
 import spectrace
 from spectrace.core.base.errors import AssumptionFails
 from spectrace.core.checking.tla import merged_states
+from spectrace.tlc_cli.translate import run_translator
 
 pytestmark = pytest.mark.verdict
 PLAIN = "INIT Init NEXT Next"
@@ -226,7 +227,7 @@ def test_the_declaration_of_a_changed_meaning_names_that_change(check):
 
 def test_a_stale_translation_is_offered_the_flag_for_its_algorithm(check):
     check("(* --algorithm a { variables x = 0; { s: x := 1; assert x = 1 } } *)", "")
-    spectrace.tlc(["--translate", "Test"])
+    assert run_translator(["Test.tla"]) == 0
     Path("Test.tla").write_text(Path("Test.tla").read_text().replace("x := 1", "x := 2"))
     Path("Test.cfg").write_text("SPECIFICATION Spec")
     result = spectrace.tlc(["-strict", "Test"])
