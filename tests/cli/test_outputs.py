@@ -32,6 +32,7 @@ from spectrace.core.base.outputs import (
     is_same_file,
 )
 from spectrace.tlc_cli import trace_files
+from spectrace_impl.runtime.membership import renew_secret, write_secret
 
 SPEC = """protocol lamp
 single process Lamp
@@ -278,6 +279,16 @@ def test_the_refusal_comes_before_the_work(cli: Command, line: str, name: str) -
         Path(other).write_text("my own notes\n")
     outcome = cli(*line.split())
     assert f"would replace {name}," in outcome.out + outcome.err
+
+
+def test_a_cluster_renews_only_a_secret_of_its_own() -> None:
+    write_secret(Path())
+    first = Path("secret").read_text()
+    renew_secret(Path())
+    assert Path("secret").read_text() != first
+    Path("secret").write_text("my password\n")
+    renew_secret(Path())
+    assert Path("secret").read_text() == "my password\n"
 
 
 def test_an_unreadable_file_is_not_replaced(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -60,7 +60,7 @@ from spectrace_impl.runtime.folder import (
     read_config,
     require_config,
 )
-from spectrace_impl.runtime.membership import is_copy, is_local, list_homes, write_secret
+from spectrace_impl.runtime.membership import is_copy, is_local, list_homes, renew_secret
 from spectrace_impl.runtime.node.recovery import FORCE_HINT, request_replacement
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
@@ -421,7 +421,7 @@ def run_cluster(
         # (each leaves a home file), it is renewed.
         if not options.only and is_local(config.endpoints.values()) and not list_homes(folder):
             # No other machine needs it, and earlier copies of the folder then stay outside.
-            write_secret(folder)
+            renew_secret(folder)
         # The folder keeps the text of a shipped spec, even if this release has another one.
         if config.text != plan.nodes.instance.model.source.packed:
             plan = load_cluster_plan(config)

@@ -122,6 +122,12 @@ def write_secret(folder: Path) -> None:
             home.unlink()
 
 
+def renew_secret(folder: Path) -> None:
+    """Like `write_secret`, but keeps a file that its user has put there. Raises OSError."""
+    if re.fullmatch(rb"[0-9a-f]{64}\n", (folder / "secret").read_bytes()):
+        write_secret(folder)
+
+
 def write_certificate(folder: Path) -> None:
     """Makes a self-signed certificate, unless the folder has files for TLS. Raises UsageError."""
     if any((folder / f"{name}.pem").exists() for name in ("cert", "key", "ca")):
