@@ -111,8 +111,10 @@ def test_tlc_agrees_on_temporal_formulas(tmp_path: Path, has_view: bool) -> None
     jar()
     module = tmp_path / "Random.tla"
 
+    view = "VIEW View\n\\* not_checked: property\n"  # TLC trusts it
+
     def configure(names: list[str]) -> None:
-        config = f"SPECIFICATION Spec\nPROPERTIES {' '.join(names)}\n" + "VIEW View\n" * has_view
+        config = f"SPECIFICATION Spec\nPROPERTIES {' '.join(names)}\n" + view * has_view
         module.with_suffix(".cfg").write_text(config)
 
     verdicts = set()
