@@ -48,6 +48,7 @@ PLAIN_TITLES = {
     "property vacuity": "whether a property is trivially true",
     "property any": "any property",
     "configuration network": "network capacity",
+    "states discard": "late deliveries of discarded messages",
     "action refused": "inputs that the spec refuses",
 }
 # This matches one declaration of a list: the text up to a comma outside quotes and brackets.

@@ -82,7 +82,7 @@ def find_idle_states(
         bare = replace(instance, properties=(), temporal=(), refinements=(), scenarios=())
         bare = replace(bare, model=replace(bare.model, is_idle_stuck=True))
         strict = rebind(bare, instance.model.capacities)
-        if (result := _search_briefly(strict)) is None:
+        if (result := search_briefly(strict, deadlock=True)) is None:
             result = _search(strict, limits, end)
         if result.verdict is Verdict.DEADLOCK and not instance.model.terminal:
             return IdleStates([IDLE])
@@ -94,11 +94,14 @@ def find_idle_states(
     return IdleStates([_describe(instance) if is_known else MAY_BE_IDLE])
 
 
-def _search_briefly(strict: Instance) -> Result | None:
-    if not can_list_initial_values(strict):
+def search_briefly(instance: Instance, deadlock: bool) -> Result | None:
+    """Searches with the interpreter. Returns None if that takes too much work."""
+    if not can_list_initial_values(instance):
         return None
     with suppress(WorkLimitExceeded), Meter(SEARCH_WORK).running():
-        return ReferenceSearch(with_unlimited_capacities(strict), None, True, viewed=True).run()
+        return ReferenceSearch(
+            with_unlimited_capacities(instance), None, deadlock, viewed=True
+        ).run()
     return None
 
 

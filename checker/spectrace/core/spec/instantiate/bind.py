@@ -28,7 +28,7 @@ from spectrace.core.spec.instantiate.connection_faults import ConnectionFaults
 from spectrace.core.spec.instantiate.connection_invariants import list_invariants
 from spectrace.core.spec.instantiate.connections import number_connections
 from spectrace.core.spec.instantiate.cuts import add_cuts, cut_at_capacities
-from spectrace.core.spec.instantiate.discard import DiscardRule, add_discards
+from spectrace.core.spec.instantiate.discard import DiscardRule, add_discards, keep_messages
 from spectrace.core.spec.instantiate.faults import FaultBuilder
 from spectrace.core.spec.instantiate.folding import (
     MAX_LISTED,
@@ -193,6 +193,8 @@ class InstanceBuilder:
         fair = any(a.fair and not a.is_implicit for a in actions)
         lowered = {p.name: p for p in model.list_lowered()}
         plain = (p for p in model.properties if p.name not in lowered)
+        rules = [keep_messages(x, model, self.variables) for x in self.discards()]
+        binder.vars |= {x.kept.var: x.kept.type for x in rules if x.kept}
         instance = Instance(
             model=model,
             name=self.decl.name,
@@ -201,7 +203,7 @@ class InstanceBuilder:
             network=model.network.kind,
             messages=binder.messages,
             vars=self.variables,
-            actions=forgeries.split(add_discards(actions, self.discards())),
+            actions=forgeries.split(add_discards(actions, rules)),
             properties=tuple(replace(p, expr=binder.expr(p.expr, {})) for p in plain),
             terminal=binder.expr(model.terminal, {}) if model.terminal else FALSE,
             bound=binder.expr(self.decl.bound, {}) if self.decl.bound else None,
@@ -216,6 +218,8 @@ class InstanceBuilder:
             scenarios=self._scenarios(),
             view=tuple(binder.expr(e, {}) for e in self.decl.view),
         )
+        if kept := [x.state_permanence() for x in rules if x.kept]:
+            instance = replace(instance, properties=(*instance.properties, *kept))
         if connections := self.faults.connections:
             guarantees = tuple(list_invariants(connections, self.decl.faults))
             instance = replace(instance, guarantees=guarantees)

@@ -75,7 +75,7 @@ from spectrace.core.spec.typed.traversal import (
     is_local,
     map_parts,
     parts,
-    rewrite,
+    prime,
     subst,
 )
 from spectrace.core.spec.typed.values import Bag, Value
@@ -196,9 +196,7 @@ class Binder:
             # It never has a value, as in `last([])`, but what uses it relies on its type.
             out = fit(out, number(0).type if isinstance(e.type, types.Int) else self.type(e.type))
         if getattr(e, "primed", False):  # prime the reads of the inlined expression, too
-            out = rewrite(
-                out, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x
-            )
+            out = prime(out)
         if out.span is None and e.span is not None:
             out = replace(out, span=e.span)
         return out if type(out) in LEAVES else fold_constant(out)

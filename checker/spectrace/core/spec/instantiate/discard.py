@@ -8,25 +8,37 @@ process that handles it. A type of message with several handlers gets no `Discar
 
 Every action that can make a message useless, or send a useless one, ends with an assignment that
 removes such messages. Invariant: no state has a message that a rule removes.
+
+A real network may deliver the message later, so the removal is right only if it stays useless. To
+test that (checking/spec/discards.py), a rule can move its messages to a hidden variable instead,
+from which they return to the network when they are useful again.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import reduce
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.build import elem, keep_errors
-from spectrace.core.spec.typed.instance import Transition
+from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
+from spectrace.core.spec.typed.capacities import get_capacity
+from spectrace.core.spec.typed.instance import Transition, Var, hidden_var
+from spectrace.core.spec.typed.model import Model, Property
 from spectrace.core.spec.typed.operators.table import FALSE, apply, both, either, fresh_name
+from spectrace.core.spec.typed.subtyping import trim_capacity
 from spectrace.core.spec.typed.traversal import (
+    Block,
     assigned_variables,
+    prime,
     reads,
     rewrite,
     statements,
     subst,
 )
-from spectrace.core.spec.typed.types import BOOL, Record, Union
+from spectrace.core.spec.typed.types import BOOL, Record, Set, Union
+
+STAYS_USELESS = "discard "  # followed by a message, it names a property
 
 
 @dataclass(frozen=True)
@@ -44,6 +56,8 @@ class DiscardRule:
     """The receiver."""
     useless: ir.Expr
     """The condition."""
+    kept: ir.Read | None = None
+    """The variable to which it moves the messages, if it does not drop them."""
 
     def of(self, x: ir.Expr) -> ir.Expr:
         """Returns the condition that this rule removes `x`, an element of `net`."""
@@ -62,6 +76,15 @@ class DiscardRule:
         useless = rewrite(useless, _inline_simple_let)
         return both(apply("is", x, attr=self.message), useless) if is_union else useless
 
+    def state_permanence(self) -> Property:
+        """Returns the step property that no kept message becomes useful again."""
+        assert self.kept
+        x = ir.Local(elem(self.net), fresh_name("message"))
+        stays = either(apply("not", self.of(x)), prime(self.of(x)))
+        return Property(
+            "step", STAYS_USELESS + self.message, ir.Quant(BOOL, "forall", x.name, self.kept, stays)
+        )
+
 
 def _inline_simple_let(e: ir.Expr) -> ir.Expr:
     """Inlines a Let of a constant, local or field.
@@ -76,11 +99,22 @@ def _inline_simple_let(e: ir.Expr) -> ir.Expr:
     return e
 
 
+def keep_messages(rule: DiscardRule, model: Model, variables: dict[str, Var]) -> DiscardRule:
+    """Lets a rule keep its messages if the model asks for that, and declares the variable."""
+    if rule.message not in model.kept_messages:
+        return rule
+    name = f"discarded {rule.net.var}"
+    is_list = isinstance(rule.net.type, Set) and rule.net.type.cap is not None
+    t = trim_capacity(elem(rule.net), get_capacity(model.capacities, name) if is_list else None)
+    variables[name] = hidden_var(name, t, frozenset(), "discard")
+    return replace(rule, kept=ir.Read(t, name))
+
+
 def add_discards(actions: Iterable[Transition], discards: list[DiscardRule]) -> list[Transition]:
     """Appends the removal of useless messages to each transition that can cause any."""
     discards = [d for d in discards if d.useless != FALSE]
-    # the statement that removes these messages, shared by all actions
-    removals: dict[tuple[str, ...], ir.Stmt] = {}
+    # the statements that remove these messages, shared by all actions
+    removals: dict[tuple[str, ...], Block] = {}
     return [
         _guard_forgery(a, discards)
         if a.kind == "byzantine"
@@ -110,7 +144,7 @@ def _guard_forgery(forgery: Transition, discards: list[DiscardRule]) -> Transiti
 
 
 def _removals(
-    body: tuple[ir.Stmt, ...], discards: list[DiscardRule], shared: dict[tuple[str, ...], ir.Stmt]
+    body: tuple[ir.Stmt, ...], discards: list[DiscardRule], shared: dict[tuple[str, ...], Block]
 ) -> list[ir.Stmt]:
     """Returns the statements that remove the messages that `body` can make useless.
 
@@ -127,13 +161,28 @@ def _removals(
         messages = tuple(rule.message for rule in rules)
         if messages not in shared:
             shared[messages] = _remove(rules)
-    return [shared[tuple(rule.message for rule in rules)] for rules in by_variable.values()]
+    return [s for rules in by_variable.values() for s in shared[tuple(x.message for x in rules)]]
 
 
-def _remove(discards: list[DiscardRule]) -> ir.Stmt:
+def _remove(discards: list[DiscardRule]) -> Block:
     net = discards[0].net
-    x = ir.Local(elem(net), fresh_name("message"))
-    useless = discards[0].of(x)
-    for d in discards[1:]:
-        useless = either(useless, d.of(x))
-    return ir.Assign(net.var, (), ir.SetOf(net.type, x.name, net, apply("not", useless), x))
+    kept = next((d.kept for d in discards if d.kept), None)
+    if not kept:
+        return (ir.Assign(net.var, (), _select(net, discards, useless=False)),)
+    union = build("union", (net, kept))
+    every = ir.Local(union.type, fresh_name("messages"))
+    useless = _select(every, [d for d in discards if d.kept], useless=True)
+    return (
+        ir.LetStmt(every.name, union),
+        ir.Assign(kept.var, (), fit(useless, kept.type)),
+        ir.Assign(net.var, (), fit(_select(every, discards, useless=False), net.type)),
+    )
+
+
+def _select(messages: ir.Expr, discards: list[DiscardRule], useless: bool) -> ir.Expr:
+    """Returns the messages that some rule removes, or those that none does."""
+    x = ir.Local(elem(messages), fresh_name("message"))
+    is_useless = reduce(either, (d.of(x) for d in discards))
+    return ir.SetOf(
+        messages.type, x.name, messages, is_useless if useless else apply("not", is_useless), x
+    )

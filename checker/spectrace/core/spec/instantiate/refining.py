@@ -34,7 +34,7 @@ from spectrace.core.spec.typed.build import build
 from spectrace.core.spec.typed.instance import BoundRefinement, Instance, Var
 from spectrace.core.spec.typed.model import InstanceDecl, LoweredRefinement, Model
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, either, fresh_name
-from spectrace.core.spec.typed.traversal import reads, rewrite
+from spectrace.core.spec.typed.traversal import prime, reads, rewrite
 from spectrace.core.spec.typed.uses import walk_with_definitions
 
 MAX_ROUNDS = 10_000  # of loops in one evaluation, for a command that evaluates it in Python
@@ -77,7 +77,7 @@ def bind_lowered(
     if not networks:  # most steps change nothing that the mapping reads
         step = either(compare(state, _prime_all(state), read), step)
     if prop.skips_cuts and instance.bound is not None:
-        step = ir.If(types.BOOL, _prime(instance.bound), step, TRUE)
+        step = ir.If(types.BOOL, prime(instance.bound), step, TRUE)
     start = _relocate(_is_initial(claim.abstract.vars.values(), before), claim.span)
     start = _bind_all(before, mapping, start)
     if max(count_rounds(step), count_rounds(start)) > prop.max_rounds:
@@ -130,12 +130,8 @@ def _bind_all(names: State, values: State, body: ir.Expr) -> ir.Expr:
     return body
 
 
-def _prime(e: ir.Expr) -> ir.Expr:
-    return rewrite(e, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
-
-
 def _prime_all(state: State) -> State:
-    return {name: _prime(e) for name, e in state.items()}
+    return {name: prime(e) for name, e in state.items()}
 
 
 def _relocate(e: ir.Expr, span: Span | None) -> ir.Expr:

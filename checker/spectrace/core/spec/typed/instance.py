@@ -65,8 +65,8 @@ class Var(ir.Node):
     """Does it survive a crash of its process?"""
     ghost: bool = False
     hidden: str = ""
-    """Empty if the spec declares it, else its purpose: "network", "connection", "fault", "bound"
-    or "scenario"."""
+    """Empty if the spec declares it, else its purpose: "network", "connection", "fault", "bound",
+    "discard" or "scenario"."""
 
     def begin(self, me: ir.Expr | None, local: str) -> Iterator[ir.Stmt]:
         """The statements that initialize the variable (of the process `me`).
@@ -327,6 +327,13 @@ class Instance:
         """Could receiving an old message again hide a deadlock (checking/spec/idle_states.py)?"""
         has_handlers = any(action.receive for action in self.actions)
         return self.network == "set" and has_handlers and self.may_deadlock
+
+    @property
+    def discarded_messages(self) -> list[str]:
+        """Those that a `discard` removes. With several handlers, it is only a guard."""
+        handlers = self.model.handlers
+        receives = (action.receive for action in self.model.actions if action.receive)
+        return [x.message for x in receives if x.discard and len(handlers[x.message]) == 1]
 
     @cached_property
     def idle_ghosts(self) -> frozenset[str]:

@@ -496,6 +496,8 @@ class Model:
     """Is there room for all connections that the faults allow, as in some saved searches?"""
     is_idle_stuck: bool = False
     """Is a state a deadlock even if it has steps that change nothing?"""
+    kept_messages: frozenset[str] = frozenset()
+    """Those that return to the network if their `discard` becomes false (instantiate/discard.py)."""
     ignores_forgeries: bool = False
     """Is it known that nothing in this search depends on which messages are forged?"""
 

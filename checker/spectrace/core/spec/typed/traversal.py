@@ -269,6 +269,11 @@ def rewrite(e: ir.Expr, f: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
     return _rewrite(f, e)
 
 
+def prime(e: ir.Expr) -> ir.Expr:
+    """Returns the expression for the state after a step."""
+    return rewrite(e, lambda x: replace(x, primed=True) if isinstance(x, ir.Read | ir.Sent) else x)
+
+
 def _rewrite(f: Callable[[ir.Expr], ir.Expr], e: ir.Expr) -> ir.Expr:
     return f(e if type(e) in LEAVES else map_parts(e, partial(_rewrite, f)))
 
