@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 pytest_plugins = ["spectrace.pytest_fixture"]  # the name of its entry point
 
 WHOLE = "(the spec)"  # name of the single test for a spec with errors
+UNTESTED = "(untested)"  # of the test that fails for what all instances leave out
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -75,8 +76,8 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Fil
     is_spec = spec_files.is_named_spec(file_path) and spec_files.is_spec(file_path)
     if is_spec or spec_files.is_tla_model(file_path):
         return SpecFile.from_parent(parent, path=file_path)
-    if spec_files.is_unmatched_config(file_path):
-        return UnmatchedConfig.from_parent(parent, path=file_path)
+    if spec_files.is_unmatched(file_path):
+        return UnmatchedFile.from_parent(parent, path=file_path)
     return None
 
 
@@ -85,6 +86,7 @@ class SpecFile(pytest.File):
 
     def collect(self) -> Iterator[pytest.Item]:
         from spectrace.core.checking import testing
+        from spectrace.core.checking.untested import describe_untested
         from spectrace.core.models.loading.tla_options import LoadOptions
 
         limits = _read_limits(self.config)
@@ -93,25 +95,31 @@ class SpecFile(pytest.File):
         if isinstance(loaded, testing.Case):
             yield SpecTest.from_parent(self, name=WHOLE, line=loaded.line, run=lambda: loaded)
             return
+        slow = self.config.getoption("spectrace_slow")
         for test in loaded:
             run = partial(testing.run_case, test, slow=True, limits=limits)
             item = SpecTest.from_parent(self, name=test.instance, line=test.line, run=run)
-            if test.is_slow and not self.config.getoption("spectrace_slow"):
+            if test.is_slow and not slow:
                 item.add_marker(pytest.mark.skip(reason="slow: --spectrace-slow runs it"))
             yield item
+        if untested := describe_untested(str(self.path), loaded, slow):
+            yield _report_omission(self, UNTESTED, untested)
 
 
-class UnmatchedConfig(pytest.File):
-    """A configuration of TLC without its module. It fails, since nothing checks it."""
+class UnmatchedFile(pytest.File):
+    """A configuration without its module, or the reverse. It fails, since nothing checks it."""
 
     def collect(self) -> Iterator[pytest.Item]:
-        from spectrace.core.checking.test_results import describe_unmatched
+        from spectrace.core.checking.untested import describe_unmatched
 
-        case = describe_unmatched(str(self.path))
-        item = SpecTest.from_parent(self, name=self.path.name, line=1, run=lambda: case)
-        if case.status == "skipped":
-            item.add_marker(pytest.mark.skip(reason="declared as not checked"))
-        yield item
+        yield _report_omission(self, self.path.name, describe_unmatched(str(self.path)))
+
+
+def _report_omission(parent: pytest.File, name: str, case: Case) -> pytest.Item:
+    item = SpecTest.from_parent(parent, name=name, line=1, run=lambda: case)
+    if case.status == "skipped":
+        item.add_marker(pytest.mark.skip(reason="declared as not checked"))
+    return item
 
 
 class UnexpectedResult(Exception):

@@ -440,6 +440,7 @@ instance reads: Server = 3, Value = 1, max_term = 2, max_log = 2, max_reads = 1
     orbits 52653 by "TLC with SYMMETRY"
 
 instance pre_vote: Server = 3, Value = 1, max_term = 2, max_log = 1, pre_votes = true
+    not_checked "discard PreVoteReply"
     expect holds
     states 40028 by "TLC"
 

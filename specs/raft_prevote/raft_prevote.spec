@@ -168,6 +168,7 @@ liveness Elects: eventually exists s: Server. role[s] == leader
 terminal: forall s: Server. role[s] == leader or currentTerm[s] == max_term
 
 instance small: Server = 3, max_term = 2, max_log = 1
+    not_checked "discard PreVoteReply"
     expect holds
     orbits 37842 by "TLC with SYMMETRY"
 

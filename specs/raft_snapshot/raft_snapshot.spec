@@ -242,6 +242,7 @@ instance small: Server = 3, Value = 1, max_term = 2, max_log = 1
     orbits 6514 by "TLC with SYMMETRY"
 
 instance crash: Server = 3, Value = 1, max_term = 2, max_log = 1, fault crash(Server) <= 1
+    not_checked "discard AppendEntries, discard InstallSnapshot"
     expect holds
     states 151617 by "TLC"
     orbits 25399 by "TLC with SYMMETRY"
@@ -253,6 +254,7 @@ instance three_terms: Server = 3, Value = 1, max_term = 3, max_log = 1
 # A log of two entries, with at most two messages in flight.
 instance two: Server = 3, Value = 1, max_term = 2, max_log = 2, vote_again = false
     bound in_flight <= 2
+    not_checked "discard AppendEntries"
     expect holds
     orbits 44798 by "TLC with SYMMETRY"
 
@@ -296,5 +298,6 @@ instance four_servers: Server = 4, Value = 1, max_term = 1, max_log = 1
 # A new leader has committed more than its followers have acknowledged to it.
 instance new_leader: Server = 3, Value = 1, max_term = 2, max_log = 2, vote_again = false
     bound in_flight <= 3 and forall s: Server. currentTerm[s] == 2 implies len(committed) == 2
+    not_checked "discard AppendEntries"
     expect holds
     orbits 55416 by "TLC with SYMMETRY"

@@ -238,8 +238,10 @@ def prove_and_audit(
         try:
             if not (result.is_general or has_large_start(requested)):
                 end = shares.WALKS.end_before(options.end)
-                result.cut_faults.extend(list_cut_faults(requested, WORK, end))
+                result.further_entries.extend(list_cut_faults(requested, WORK, end))
             _look_for_idle_deadlock(result, requested)
+            if requested.discarded_messages and not has_large_start(requested):
+                _look_for_late_failure(result, requested)
         except KeyboardInterrupt:
             result.mark_interrupted()
     if isinstance(result, Inductive):
@@ -420,6 +422,16 @@ def _refusing_as(too_large: Exception) -> Iterator[None]:
     except NotEncodable as error:
         text = f"{CANNOT_REPRESENT}: {too_large}; and at such sizes it does not take {error.text}"
         raise UnsupportedError(text, error.hint or "`spectrace check` explores it") from error
+
+
+def _look_for_late_failure(result: Inductive | Bounded, requested: Instance) -> None:
+    """The proof takes a discarded message for gone, although a network may deliver it later."""
+    from spectrace.core.interface.search import find_late_failure
+
+    entries, failure = find_late_failure(requested, result.options.deadlock, result.options.end)
+    result.further_entries.extend(entries)
+    if failure is not None:
+        result.add_failure(failure)
 
 
 def _look_for_idle_deadlock(result: Inductive | Bounded, requested: Instance) -> None:

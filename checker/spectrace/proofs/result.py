@@ -69,8 +69,8 @@ class ProofResult(JudgedResult):
         return {}
 
     @cached_property
-    def cut_faults(self) -> list[NotChecked]:
-        """The faults that were seen only in steps that the bound or a capacity cuts."""
+    def further_entries(self) -> list[NotChecked]:
+        """Those from the searches after a proof, such as for faults that the bound always cuts."""
         return []
 
     @cached_property
@@ -88,7 +88,7 @@ class ProofResult(JudgedResult):
         ignored = map(account.describe_ignored, self.options.warnings)
         entries = [*ignored, *self._list_omissions(), *account.list_audit_gaps(self.audit)]
         listed = {entry.title for entry in entries}
-        entries += [entry for entry in self.cut_faults if entry.title not in listed]
+        entries += [entry for entry in self.further_entries if entry.title not in listed]
         entries = account.note_cut_short(entries, self.cut_short)
         return mark_intended(entries, self._instance.intended, self._instance.declared_in)
 

@@ -47,6 +47,7 @@ UNNAMED_GAPS = ("deadlock", "event", "states")  # a verdict has these words for 
 PLAIN_TITLES = {
     "property vacuity": "whether a property is trivially true",
     "property any": "any property",
+    "configuration any": "any spec",
     "configuration network": "network capacity",
     "states discard": "late deliveries of discarded messages",
     "action refused": "inputs that the spec refuses",

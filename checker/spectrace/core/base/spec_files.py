@@ -52,6 +52,9 @@ SPEC_LINE = compile_on_use(r"^(protocol +\w+ *(#.*)?\r?$|(instance|invariant) +\
 CONFIG_LINE = compile_on_use(
     r"^\s*(SPECIFICATION|INIT|NEXT|INVARIANTS?|PROPERT(Y|IES)|CONSTANTS?)\b(?! *[=:])", re.M
 )
+MODEL_LINE = compile_on_use(r"^\s*VARIABLES?\b|--(fair\s+)?algorithm\s", re.M)
+IMPORTED_NAMES = compile_on_use(r"\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)")
+TLA_COMMENT = r"\\\*.*|\(\*(?s:.*?)\*\)"
 MODULES = "modules"  # the folder of shipped specs that others import
 RUN_FILE = ".run.toml"  # the ending of the file beside a spec that says how to run it
 # folders of third-party or generated files
@@ -163,10 +166,15 @@ def has_own_config(module: Path) -> bool:
 def is_tla_model(path: Path) -> bool:
     """Is this a TLA+ module with a configuration, which was not exported from another spec?"""
     is_configured = path.suffix == ".tla" and (find_configs(path) or has_own_config(path))
-    if not is_configured:
-        return False
-    text = peek(path)
-    return not (OutputKind.MODULE.matches(text) or OutputKind.TLC_TRACE.matches(text))
+    return bool(is_configured) and not _is_generated(peek(path))
+
+
+def _is_generated(text: str) -> bool:
+    """Is a module a trace or an export? One that was edited since has become the user's model."""
+    export = OutputKind.MODULE
+    if export.is_sealed(text):
+        return export.is_intact(text.encode())
+    return export.matches(text) or OutputKind.TLC_TRACE.matches(text)
 
 
 def find(spec: str) -> Path:
@@ -272,7 +280,7 @@ class SpecSelection:
     specs: list[str] = field(default_factory=list)
     others: list[str] = field(default_factory=list)
     unmatched: list[str] = field(default_factory=list)
-    """The configurations of TLC whose names begin with that of no module beside them."""
+    """The configurations of TLC without a module, and the TLA+ models without a configuration."""
 
 
 def specs_to_test(specs: list[str]) -> SpecSelection:
@@ -293,12 +301,15 @@ def specs_to_test(specs: list[str]) -> SpecSelection:
         if os.path.isdir(spec or os.curdir) and spec not in shipped:
             os.scandir(spec or os.curdir).close()  # raises if it cannot be read
             inside = list(_find_specs_below(Path(spec)))
-            selection.unmatched += [str(path) for path in inside if path.suffix == ".cfg"]
-            inside = [path for path in inside if path.suffix != ".cfg"]
+            unmatched = list(filter(is_unmatched, inside))
+            selection.unmatched += map(str, unmatched)
+            inside = [path for path in inside if path not in unmatched]
             ours = [path for path in inside if is_spec(path)]
             others = [str(path) for path in inside if path not in ours]
             if not ours:
                 hint = f"{others[0]} has no line `protocol`" if others else None
+                if models := [str(path) for path in unmatched if path.suffix == ".tla"]:
+                    hint = f"`{join_words(['spectrace', 'new', models[0]])}` drafts a configuration"
                 name = spec if specs else "the current folder"
                 raise UsageError(f"{name} has no specs in it", hint)
             selection.specs += map(str, ours)
@@ -336,15 +347,33 @@ def _find_specs_below(folder: Path) -> Iterator[Path]:
         if is_dir(path):
             if not path.is_symlink() and not _is_environment(path):
                 yield from _find_specs_below(path)
-        elif is_named_spec(path) or is_tla_model(path) or is_unmatched_config(path):
+        elif is_named_spec(path) or is_tla_model(path) or is_unmatched(path):
             yield path
 
 
-def is_unmatched_config(path: Path) -> bool:
-    """Is this a configuration of TLC that belongs to no module beside it?"""
+def is_unmatched(path: Path) -> bool:
+    """Is this a configuration of TLC without a module, or a model that no configuration uses?"""
+    if path.suffix == ".tla":
+        text = peek(path)
+        is_model = MODEL_LINE.search(text) and not _is_generated(text)
+        return bool(is_model) and path not in _list_used_modules(path.parent)
     if path.suffix != ".cfg" or find_configured_module(path):
         return False
     return CONFIG_LINE.search(peek(path)) is not None
+
+
+def _list_used_modules(folder: Path) -> set[Path]:
+    """The modules that have a configuration, and those that they extend or instantiate."""
+    modules = {path.stem: path for path in folder.glob("*.tla")}
+    configured = set(map(find_configured_module, folder.glob("*.cfg")))
+    pending = [path for path in modules.values() if path in configured or has_own_config(path)]
+    used = set(pending)
+    while pending:
+        names = " ".join(IMPORTED_NAMES.findall(re.sub(TLA_COMMENT, " ", peek(pending.pop()))))
+        found = {modules[name] for name in re.findall(r"\w+", names) if name in modules} - used
+        used |= found
+        pending += found
+    return used
 
 
 def peek(path: Path) -> str:

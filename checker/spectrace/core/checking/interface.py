@@ -203,6 +203,12 @@ class ModelTest:
     is_slow: bool
     file: str
     line: int | None
+    stated: Mapping[str, str | None]
+    """The properties that some test must evaluate, with their places."""
+    evaluated: Collection[str]
+    """Those that this one does, if it has the expected result."""
+    intended: Sequence[str]
+    """Its declarations of what is not checked."""
 
 
 class ModelLoader(ABC):

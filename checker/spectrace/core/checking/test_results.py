@@ -16,27 +16,33 @@ from spectrace.core.base.command_result import JudgedResult, to_lines
 from spectrace.core.base.escaping import one_line
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import (
-    CONFIG_DECLARATION,
     Cause,
-    DeclaredIn,
     NotChecked,
     Unchecked,
     Weight,
     format_declarations,
     format_not_checked,
     list_blocking,
-    mark_intended,
 )
 from spectrace.core.base.styled_text import Text
 from spectrace.core.checking import ci_reports
 from spectrace.core.checking.loading import LoadOptions, PlusCalChoice
 from spectrace.core.checking.testing import Case, run_cases
+from spectrace.core.checking.untested import describe_unmatched
 from spectrace.core.engines.results import Limits, Progress
 from spectrace.core.report.account import drop_named_states
 from spectrace.core.report.text import BAD, DIM, DOUBT, GOOD, format_count
 from spectrace.core.system.clocks import perf_counter
 
 COLOURS = {"ok": GOOD, "FAIL": BAD, "unknown": DOUBT}
+NOTHING_TESTED = NotChecked(
+    Unchecked.CONFIGURATION,
+    "any",
+    "no instance was tested",
+    "add --slow",
+    Weight.GAP,
+    Cause.NOTHING_STATED,
+)
 
 
 class Tests(JudgedResult):
@@ -44,7 +50,7 @@ class Tests(JudgedResult):
 
     verdict: "as_expected", "unexpected", "unknown" (a limit or a gap) or "interrupted".
     others: the files in the given folders that end in `.spec` but belong to other programs.
-    unmatched: the configurations there that were not tested, as they are named after no module.
+    unmatched: the configurations there without a module, and the models without a configuration.
     """
 
     __test__ = False  # keeps pytest from collecting this class
@@ -93,10 +99,11 @@ class Tests(JudgedResult):
                 Cause.SWITCHED_OFF,
             )
             for case in self.cases
-            if case.status == "skipped"
+            if case.status == "skipped" and case.instance
         ]
         entries = [entry for case in self.cases for entry in case.not_checked]
-        return [*entries, *slow, *self._list_unmatched()]
+        entries += [*slow, *self._list_unmatched()]
+        return entries if self._count("skipped") < len(self.cases) else [*entries, NOTHING_TESTED]
 
     def _list_unmatched(self) -> list[NotChecked]:
         return [entry for file in self.unmatched for entry in describe_unmatched(file).not_checked]
@@ -126,6 +133,7 @@ class Tests(JudgedResult):
                 Text(f"left out: {files} that {verb} not have a line `protocol`, such as {example}")
             )
         lines += map(Text, format_not_checked(self._list_unmatched(), verbose=True))
+        lines += map(Text, format_not_checked(x for x in self.not_checked if x is NOTHING_TESTED))
         lines.append(Text(", ").join([*counts, Text(f"{self.total:.1f} s")]))
         for case in self._list_reported() if self.exit == Exit.UNKNOWN else ():
             if not case.problems or list_blocking(case.not_checked):
@@ -159,21 +167,6 @@ class Tests(JudgedResult):
     def github(self) -> str:
         """The annotations for GitHub, which a workflow prints."""
         return ci_reports.github(self._list_reported(), self.strict)
-
-
-def describe_unmatched(config: str) -> Case:
-    """The case of a configuration of TLC that is named after no module beside it."""
-    remedy = "put it beside its module, with a name that begins with the module's"
-    reason = "not tested"
-    entry = NotChecked(
-        Unchecked.CONFIGURATION, config, reason, remedy, Weight.GAP, Cause.NOT_EVALUATED, config
-    )
-    declared = CONFIG_DECLARATION.findall(spec_files.peek(Path(config)))
-    entries = mark_intended([entry], declared, DeclaredIn.CONFIGURATION)
-    if entries[0].is_excused:
-        return Case(config, "", "skipped", file=config, not_checked=entries)
-    problems = [f"{entry.reason}; {remedy}"]
-    return Case(config, "", "unknown", problems=problems, file=config, not_checked=entries)
 
 
 @arguments.validate_arguments
@@ -237,8 +230,8 @@ def format_case(case: Case, verbose: bool = False) -> list[Text]:
         (f"{case.status:<8}", COLOURS.get(case.status, DIM)),
         f"{one_line(case.title):<34}",
         f"{case.seconds:8.2f} s" if verbose else "",
-        f"  {case.expected if is_skipped else case.found}",
-        (f"  {'slow' if is_skipped else _format_counts(case)}", DIM),
+        f"  {case.found}" if case.found else "",
+        (f"  {'slow' if is_skipped and case.instance else _format_counts(case)}", DIM),
     )
     row = row.rstrip()
     details = [one_line(problem) for problem in case.problems]

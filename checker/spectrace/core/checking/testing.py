@@ -40,7 +40,6 @@ from spectrace.core.checking.options import SearchOptions, find_end, loading_wit
 from spectrace.core.checking.search import check_model
 from spectrace.core.engines.results import Limits, Progress, Result, Verdict
 from spectrace.core.report import text as report
-from spectrace.core.report.account import ASKED_ELSEWHERE
 from spectrace.core.report.expectations import find_mismatches, get_count, verdict_of
 from spectrace.core.report.failures import failure_from
 from spectrace.core.report.search import SearchReport
@@ -105,7 +104,7 @@ class Case:
 
     @property
     def unintended(self) -> list[NotChecked]:
-        """The entries of `not_checked` that the user has not declared as intended."""
+        """The entries of `not_checked` that are gaps or remarks."""
         return [entry for entry in self.not_checked if not entry.is_excused]
 
     @property
@@ -138,7 +137,7 @@ def run_cases(
 
     ray: the address of a cluster that checks several instances at a time.
     """
-    loaded = (load_tests(spec, limits, loading, ray) for spec in specs)
+    loaded = (x for spec in specs for x in _load_with_untested(spec, slow, limits, loading, ray))
     if ray is not None:
         yield from hooks.run_tests_remotely(list(loaded), slow, threads, limits, ray)
         return
@@ -147,6 +146,16 @@ def run_cases(
             yield tests
         else:
             yield from (run_case(test, slow, threads, progress, limits) for test in tests)
+
+
+def _load_with_untested(
+    spec: str, slow: bool, limits: Limits, loading: LoadOptions, ray: str | None
+) -> Iterator[list[ModelTest] | Case]:
+    from spectrace.core.checking.untested import describe_untested  # it needs `Case`
+
+    yield (tests := load_tests(spec, limits, loading, ray))
+    if isinstance(tests, list) and (untested := describe_untested(spec, tests, slow)):
+        yield untested
 
 
 def load_tests(
@@ -291,8 +300,10 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     case.bound = checked.bound
     case.view = checked.view
     case.caveat = checked.caveat
-    # A property that only other instances ask for is not missed, since those are tested too.
-    case.not_checked = [entry for entry in checked.not_checked if entry.reason != ASKED_ELSEWHERE]
+    # untested.py sees to the properties that are left to other instances.
+    case.not_checked = [
+        x for x in checked.not_checked if not (x.cause is Cause.OTHER_INSTANCE and x.is_excused)
+    ]
     if checked.has_failed:  # a counterexample needs no further actions or properties
         needless = (Unchecked.ACTION, Unchecked.PROPERTY)
         case.not_checked = [entry for entry in case.not_checked if entry.kind not in needless]

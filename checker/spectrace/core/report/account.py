@@ -1,9 +1,9 @@
 """Lists what a search or random walks have left unchecked, for the "not checked" part of a report.
 
 `holds` would mislead if, say, an action was never taken, a bound cut off states, or the instance
-leaves out a property. Each such gap is an *entry*, a `NotChecked` with a reason and a remedy. It is
-*intended* if the user has nothing to act on. `list_omitted_properties` decides for every command
-which properties a verdict leaves out: those that the spec has, minus those that were checked.
+leaves out a property. Each of these is an *entry*, a `NotChecked` with a reason and a remedy.
+`list_omitted_properties` decides for every command which properties a verdict leaves out: those
+that the spec has, minus those that were checked.
 
 This module has the entries that both languages share, and the list for an instance of a `.spec`
 file. tla/account.py has the list for TLA+.
@@ -148,11 +148,12 @@ def list_omitted_properties(
     own = _find_properties(instance)
     behavioural = model.locate_behavioural()
     safety = {each.name for each in model.properties if each.kind != "reachable"}
-    # A scenario that is left to other instances is no omission.
+    # An example that is given for other instances is no omission.
     elsewhere = {
         s.name
         for s in model.scenarios
-        if instance.name not in s.instances
+        if s.possible
+        and instance.name not in s.instances
         and any(_may_decide(model.instances.get(x), s.name) for x in s.instances)
     }
     # A cluster, a log or a watcher binds other temporal properties and refinements than `check`.
@@ -186,13 +187,16 @@ def list_omitted_properties(
             entries.append(entry("it was not evaluated", USE_CHECK))
         elif name in in_check | reachable or (name in own and name not in behavioural):
             entries.append(leave_to_check(Unchecked.PROPERTY, name, place))
+        elif instance.is_resized and _is_own_scenario(name, instance):
+            reason = "it does not apply to these sizes"
+            entries.append(entry(reason, "omit -D", weight=Weight.NOTE, cause=Cause.UNSUPPORTED))
         else:
             reason, remedy, is_intended = _explain_omission(model, name, instance)
             entries.append(
                 entry(
                     reason,
                     remedy,
-                    weight=Weight.NOTE if is_intended else Weight.GAP,
+                    weight=Weight.INTENDED if is_intended else Weight.GAP,
                     cause=Cause.OTHER_INSTANCE,
                 )
             )
@@ -268,10 +272,10 @@ def _describe_backlog(instance: Instance) -> NotChecked:
 
 
 def _describe_dropped_fairness(instance: Instance, refinement: BoundRefinement) -> NotChecked:
-    """It is as intended if another instance has fair actions, and checks the refinement."""
+    """It is no gap if another, quick instance has fair actions, and checks the refinement."""
     model, name = instance.model, refinement.name
     others = (x for x in model.instances.values() if x.name != instance.name)
-    others = (x for x in others if not x.expect or x.expect.verdict == "holds")
+    others = (x for x in others if not x.slow and (not x.expect or x.expect.verdict == "holds"))
     has_fair_actions = any(x.fair for x in model.actions)
     is_covered = any(
         model.checks(name, x) and (any(f for *_, f in x.fair) if x.fair else has_fair_actions)
@@ -296,26 +300,45 @@ def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str,
     """Returns why an instance lacks a property, the remedy, and whether that is intended.
 
     It is intended if the spec leaves the property to another instance, which `asks` for it or has
-    no `hide` or `view` that drops it. So is a scenario that a changed instance has lost.
+    no `hide` or `view` that drops it.
     """
     declared = _find_declaration(model, instance)
     others = [x for x in model.instances.values() if x is not declared and _may_decide(x, name)]
-    if any(name in other.asks for other in others):
+    owners = next((x.instances for x in model.scenarios if x.name == name), ())
+    is_foreign = instance.name not in owners
+    if any(name in other.asks or (is_foreign and other.name in owners) for other in others):
         return ASKED_ELSEWHERE, "choose one of them with -i", True
     is_asked = any(name in other.asks for other in model.instances.values())
-    owners = next((x.instances for x in model.scenarios if x.name == name), ())
-    if (is_asked and name not in declared.asks) or (owners and instance.name not in owners):
+    if (is_asked and name not in declared.asks) or (owners and is_foreign):
         reason = "it belongs only to instances that stop at another failure"
         return reason, "give it to an instance that holds", False
     is_covered = any(_is_checked_in(model, name, other) for other in others)
     if name not in _find_properties(instance.model):
         return "it reads a hidden ghost", "check an instance without `hide`", is_covered
     if any(scenario.name == name for scenario in model.scenarios):
-        if not owners and (model.sorts or any(x.default is None for x in model.params.values())):
-            return "no instance declares its sizes", "declare them in an instance", False
-        return "the instance has been changed", "use `spectrace scenario`", True
+        return "it names what these sizes lack", "choose larger ones", False
     is_covered &= bool(declared.view)
     return "this instance leaves it out", "check one without a view", is_covered
+
+
+def _is_own_scenario(name: str, instance: Instance) -> bool:
+    return any(x.name == name and instance.name in x.instances for x in instance.model.scenarios)
+
+
+def locate_stated(model: Model) -> dict[str, str | None]:
+    """The place of each property of a spec."""
+    return {name: model.source.locate(span) for name, span in _find_properties(model).items()}
+
+
+def list_evaluated(model: Model, declared: InstanceDecl) -> set[str]:
+    """The properties that the search of an instance evaluates, if it has the expected result."""
+    in_each_state = {x.name for x in model.properties}
+    return {
+        name
+        for name in _find_properties(model)
+        if (name in in_each_state or _may_decide(declared, name))
+        and _is_checked_in(model, name, declared)
+    }
 
 
 def _may_decide(declared: InstanceDecl | None, name: str) -> bool:

@@ -20,14 +20,19 @@ from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.spec.conclusion import SpecConclusion, copy_failure
-from spectrace.core.engines.results import Verdict
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.report.spec import SpecReport
 from spectrace.core.spec.typed.cache_keys import get_cache_key
 from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import InFlight, Sent
+from spectrace.core.spec.typed.model import STAYS_USELESS
+from spectrace.core.spec.typed.uses import walk_with_definitions
 
 WALK_WORK = 200_000  # about microseconds; it is added again for so many transitions of the search:
 TRANSITIONS, MAX_TRANSITIONS = 2_000_000, 100_000_000
 # The second search may have this many states, unless the user gives a limit.
 MIN_STATES, MAX_STATES, STATES_FACTOR = 500_000, 50_000_000, 30
+BRIEF_STATES = 1_000  # after a larger search, the interpreter would not get through
 PROVED, SAMPLED = b"proved", b"sampled"
 ASSUMED = NotChecked(
     Unchecked.STATES,
@@ -40,7 +45,11 @@ ASSUMED = NotChecked(
 
 
 def add_late_deliveries(
-    conclusion: SpecConclusion, instance: Instance, options: SearchOptions, end: float | None
+    conclusion: SpecConclusion,
+    instance: Instance,
+    options: SearchOptions,
+    end: float | None,
+    only_safety: bool = False,
 ) -> SpecConclusion:
     """Completes a check of an instance that has found no failure."""
     result = conclusion.result
@@ -53,13 +62,15 @@ def add_late_deliveries(
     work = WALK_WORK * (1 + min(result.transitions, MAX_TRANSITIONS) // TRANSITIONS)
     # The searches would take longer than a small check that is compiled already.
     key = get_cache_key(instance)
-    name = f"discards {key} {work} {options.deadlock} {options.limits.max_states}"
+    name = f"discards {key} {work} {options.deadlock} {options.limits.max_states} {only_safety}"
     if key and (method := cache.read(name)):
         result.omit(*([] if method == PROVED else [ASSUMED]))
         return conclusion
     try:
-        revived, is_exact = _find_revived(instance, frozenset(watched), work, end)
-        second = _search_again(conclusion, revived, options, end) if revived else None
+        revived, is_exact = _find_revived(
+            conclusion.instance, frozenset(watched), result, work, end
+        )
+        second = _search_again(conclusion, revived, options, end, only_safety) if revived else None
     except STOPS as stop:
         stopped = result.with_(verdict=Verdict.UNKNOWN, stopped_by=name_stop(stop), safety=None)
         return replace(conclusion, result=stopped)
@@ -69,12 +80,27 @@ def add_late_deliveries(
             cache.write(name, PROVED if is_exact else SAMPLED)
     elif second.has_failure:
         names = " or ".join(f"`{name}`" for name in sorted(revived))
-        advice = f"this needs a late {names}, which `discard` removes too early"
+        advice = f"a {names} may arrive here after its `discard` has become false again"
         failure = copy_failure(result, second.result).with_(audit=None, advice=advice)
         return replace(conclusion, result=failure, shown=second.shown or second.instance)
     else:
         result.omit(*(watched[name] for name in sorted(revived)))
     return conclusion
+
+
+def find_late_failure(
+    instance: Instance, deadlock: bool, end: float | None
+) -> tuple[list[NotChecked], SpecReport | None]:
+    """Completes a proof. Returns the entries for its report, or a failure."""
+    proved = SpecConclusion(Result(Verdict.HOLDS), instance)
+    found = add_late_deliveries(proved, instance, SearchOptions(deadlock=deadlock), end, True)
+    if found.result.stopped_by == StopCause.INTERRUPT:
+        raise KeyboardInterrupt
+    if found.has_failure:
+        return [], SpecReport(found.shown or instance, found.result).explain()
+    if found.result.stopped_by:
+        return [_describe(instance, name) for name in instance.discarded_messages], None
+    return found.result.omissions, None
 
 
 def _describe(instance: Instance, message: str) -> NotChecked:
@@ -90,41 +116,68 @@ def _describe(instance: Instance, message: str) -> NotChecked:
 
 
 def _find_revived(
-    instance: Instance, messages: frozenset[str], work: int, end: float | None
+    instance: Instance, messages: frozenset[str], first: Result, work: int, end: float | None
 ) -> tuple[frozenset[str], bool]:
     """Returns those messages that become useful again, and whether these are certainly all."""
     from spectrace.core.checking.spec.idle_states import search_briefly
     from spectrace.core.checking.spec.swarm import CountedSwarm
-    from spectrace.core.spec.instantiate.bind import bind
-    from spectrace.core.spec.instantiate.discard import STAYS_USELESS
 
-    keeping = bind(replace(instance.model, kept_messages=messages), instance.name, instance.sizes)
-    claims = tuple(x for x in keeping.properties if x.name.startswith(STAYS_USELESS))
-    keeping = replace(
-        keeping, properties=claims, temporal=(), refinements=(), scenarios=(), view=()
-    )
     revived: set[str] = set()
-    while (result := search_briefly(keeping, deadlock=False)) is not None and result.property:
-        revived.add(result.property.removeprefix(STAYS_USELESS))
-        keeping = keeping.without(result.property)
-    if result is not None or revived == messages:
-        return frozenset(revived), True
-    with suppress(UnsupportedError):  # then only the brief search has looked
-        swarm = CountedSwarm(keeping, 0, work, False, end)
+    if first.distinct_states <= BRIEF_STATES:
+        watching = _watch(instance, messages, in_network=False)
+        while (result := search_briefly(watching, deadlock=False)) is not None and result.property:
+            revived.add(result.property.removeprefix(STAYS_USELESS))
+            watching = watching.without(result.property)
+        if result is not None or revived == messages:
+            return frozenset(revived), True
+    watching = _watch(instance, messages, in_network=not _is_network_bounded(instance))
+    with suppress(UnsupportedError):  # then the verdict still names its assumption
+        swarm = CountedSwarm(watching, 0, work, False, end)
         while revived != messages and (name := swarm.run().property):
             revived.add(name.removeprefix(STAYS_USELESS))
             swarm.ignore(name)
     return frozenset(revived), revived == messages
 
 
+def _watch(instance: Instance, messages: frozenset[str], in_network: bool) -> Instance:
+    """Returns an instance whose only properties say that these messages stay useless."""
+    from spectrace.core.sizing.widening import capacities_of
+    from spectrace.core.spec.instantiate.bind import bind
+
+    # Kept messages need room, and each overflow would compile the walks again.
+    roomy = {x: max(32, 4 * n) for x, n in capacities_of(instance).items() if x in messages}
+    capacities = {**instance.model.capacities, **roomy}
+    model = replace(
+        instance.model, kept_messages=messages, keeps_in_network=in_network, capacities=capacities
+    )
+    keeping = bind(model, instance.name, instance.sizes)
+    claims = tuple(x for x in keeping.properties if x.name.startswith(STAYS_USELESS))
+    return replace(keeping, properties=claims, temporal=(), refinements=(), scenarios=(), view=())
+
+
+def _is_network_bounded(instance: Instance) -> bool:
+    model = instance.model
+    declared = model.instances.get(instance.name)
+    bounds = filter(None, (declared.bound, declared.steps) if declared else ())
+    nodes = (node for bound in bounds for node in walk_with_definitions(model, bound))
+    return bool(model.limited) or any(isinstance(node, Sent | InFlight) for node in nodes)
+
+
 def _search_again(
-    first: SpecConclusion, revived: frozenset[str], options: SearchOptions, end: float | None
+    first: SpecConclusion,
+    revived: frozenset[str],
+    options: SearchOptions,
+    end: float | None,
+    only_safety: bool,
 ) -> SpecConclusion:
     from spectrace.core.checking.spec.search import run_search
     from spectrace.core.sizing.widening import rebind
 
     model = replace(first.instance.model, kept_messages=revived)
     instance = rebind(replace(first.instance, model=model, scenarios=()), model.capacities)
+    if only_safety:
+        safety = tuple(x for x in instance.properties if x.kind != "reachable")
+        instance = replace(instance, properties=safety, temporal=(), refinements=())
     usual = min(max(MIN_STATES, STATES_FACTOR * first.result.distinct_states), MAX_STATES)
     limits = replace(
         shorten_limits(options.limits, end), max_states=options.limits.max_states or usual

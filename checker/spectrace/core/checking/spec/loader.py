@@ -148,6 +148,8 @@ class SpecLoader(ModelLoader):
 
 def make_test(model: Model, declaration: InstanceDecl) -> ModelTest:
     """Returns the test of an instance. One without `expect` should hold."""
+    from spectrace.core.report.account import list_evaluated, locate_stated
+
     return ModelTest(
         SpecLoader(model, declaration.name),
         model.name,
@@ -156,6 +158,9 @@ def make_test(model: Model, declaration: InstanceDecl) -> ModelTest:
         declaration.slow,
         model.source.name,
         declaration.span.line if declaration.span else None,
+        locate_stated(model),
+        list_evaluated(model, declaration),
+        declaration.intended,
     )
 
 

@@ -11,15 +11,16 @@ slow, and `\* expect states 288` pins its number of states.
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base import arguments
-from spectrace.core.base.errors import UsageError
+from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.not_checked import describe_saved_search
-from spectrace.core.base.source import decode_text
+from spectrace.core.base.source import Source, decode_text
 from spectrace.core.base.spec_files import find_configs, has_own_config, load_bytes
 from spectrace.core.checking.interface import ModelLoader, ModelTest
 from spectrace.core.checking.options import SearchOptions
@@ -28,7 +29,7 @@ from spectrace.core.checking.tla.model import TlaModel
 from spectrace.core.models.loading.tla import OpenModel, resolve_files
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.report.tla.display import TlaDisplay
-from spectrace.core.tla.language.config import find_embedded_config
+from spectrace.core.tla.language.config import Config, find_embedded_config, parse_config
 from spectrace.core.tla.replay import silence
 
 if TYPE_CHECKING:
@@ -125,14 +126,25 @@ class TlaLoader(ModelLoader):
 
     def _make_test(self, config: Path) -> ModelTest:
         text = _read_config(config)
+        expect = _parse_expectation(text, str(config))
+        parsed = Config(Source(str(config), text))
+        with suppress(SpecErrors):  # the check reports them
+            part = find_embedded_config(parsed.source, config.stem)
+            parsed = parse_config(parsed.source, part)
+        invariants, properties = parsed.names("INVARIANT"), parsed.names("PROPERTY")
+        # A search that stops at a failure has not come to the temporal properties.
+        decided = [x for x in properties if expect.verdict == "holds" or x.text == expect.property]
         return ModelTest(
             TlaLoader(replace(self.options, config=config)),
             self.options.module.stem,
             config.name,
-            _parse_expectation(text, str(config)),
+            expect,
             is_slow=SLOW_LINE.search(text) is not None,
             file=str(config),
             line=1,
+            stated={x.text: x.location.place for x in (*invariants, *properties)},
+            evaluated={x.text for x in (*invariants, *decided)},
+            intended=parsed.intended,
         )
 
 

@@ -23,6 +23,7 @@ from typing import Any
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.not_checked import Cause, NotChecked, Unchecked, Weight
 from spectrace.core.engines.python.explore import ReferenceSearch
 from spectrace.core.engines.results import Limits, Result, State, Step, Trace, Verdict
 from spectrace.core.models.outcomes import ScenarioOutcome, Violation, list_violations
@@ -53,6 +54,7 @@ from spectrace.core.spec.typed.model import Scenario
 from spectrace.core.system.clocks import perf_counter
 
 COMPILED_FROM = 300  # the Python engine explores this many states before compiling pays off
+OPTIONAL_STATES = 100_000  # in which an example for other sizes is looked for
 MAX_DIAGNOSED_STATES = 20_000  # examined to explain why a line cannot be followed
 EXPLAIN_SECONDS = 1.0  # for that explanation
 FALLBACK_SECONDS = 20.0  # for the Python engine, after an evaluation error in the native search
@@ -61,7 +63,15 @@ FALLBACK_SECONDS = 20.0  # for the Python engine, after an evaluation error in t
 def check_scenarios(instance: Instance, result: Result, limits: Limits) -> Result:
     """Checks the scenarios of an instance whose properties hold. Returns the updated result."""
     for scenario in instance.scenarios:
-        outcome = follow_scenario(instance, scenario, limits)
+        # An example for other sizes may need more steps, or another quorum.
+        is_optional = instance.is_resized and scenario.possible
+        own_limits = replace(limits, max_states=OPTIONAL_STATES) if is_optional else limits
+        outcome = follow_scenario(instance, scenario, own_limits)
+        is_missed = outcome.status == "impossible" or outcome.stopped_by == StopCause.STATES
+        if is_optional and is_missed and not outcome.violations:
+            result = result.with_()
+            result.omit(_describe_missed(instance, scenario))
+            continue
         if outcome.status == "unknown":
             return result.with_(
                 verdict=Verdict.UNKNOWN,
@@ -80,6 +90,14 @@ def check_scenarios(instance: Instance, result: Result, limits: Limits) -> Resul
                 message += ", but the spec declares them impossible"
             return violated.with_(property=scenario.name, message=message, trace=outcome.trace)
     return result
+
+
+def _describe_missed(instance: Instance, scenario: Scenario) -> NotChecked:
+    reason, remedy = "it was not followed with these sizes", "see why with `spectrace scenario`"
+    place = instance.model.place(scenario)
+    return NotChecked(
+        Unchecked.PROPERTY, scenario.name, reason, remedy, Weight.REMARK, Cause.UNUSED, place
+    )
 
 
 def follow_scenario(

@@ -19,6 +19,7 @@ If a constant exceeds one, binding starts again with a larger one.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import replace
@@ -100,8 +101,8 @@ def bind(
     """Builds an instance of a model. Raises BindError, AssumptionFails.
 
     name: the instance; by default the first.
-    overrides: sizes and parameters. If they differ from the declared ones, the scenarios and the
-        counts that the spec expects no longer apply.
+    overrides: sizes and parameters. If they differ from the declared ones, the counts that the
+        spec expects no longer apply.
     largest: a sort with more identities is refused.
     builder: a subclass that builds it in another way.
     """
@@ -125,8 +126,11 @@ def bind(
                     raise BindError(text, given.span if given else None)
             binder = Binder(model, sizes)
             check_assumptions(binder)
-            is_changed = bool(overrides) and sizes != find_declared_sizes(model, decl)
-            instance = (builder or InstanceBuilder)(binder, decl, is_changed).instance()
+            declared = find_declared_sizes(model, decl) if overrides else sizes
+            instance = (builder or InstanceBuilder)(binder, decl, sizes != declared).instance()
+            if sizes != declared:
+                scenarios = tuple(_list_applicable_scenarios(instance))
+                instance = replace(instance, scenarios=scenarios, is_resized=declared is not None)
             return instance if model is whole else replace(instance, unhidden=whole)
     except CapacityExceeded as error:
         larger = enlarge_capacities(model.capacities, error.needs)
@@ -136,6 +140,17 @@ def bind(
     except RecursionError:
         hint = "definitions are inlined, so a long chain of calls becomes one expression"
         raise BindError("definitions and expressions are nested too deeply", None, hint) from None
+
+
+def _list_applicable_scenarios(instance: Instance) -> Iterator[Scenario]:
+    """Yields the scenarios of a declaration whose lines have a meaning with other sizes too."""
+    for scenario in instance.model.scenarios:
+        from spectrace.core.spec.instantiate.scenario import bind_lines  # it imports this module
+
+        if not scenario.instances or instance.name in scenario.instances:
+            with suppress(BindError, TypeMismatch):
+                bind_lines(instance, scenario)
+                yield scenario
 
 
 def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:

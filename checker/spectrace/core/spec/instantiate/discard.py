@@ -24,7 +24,7 @@ from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
 from spectrace.core.spec.typed.capacities import get_capacity
 from spectrace.core.spec.typed.instance import Transition, Var, hidden_var
-from spectrace.core.spec.typed.model import Model, Property
+from spectrace.core.spec.typed.model import STAYS_USELESS, Model, Property
 from spectrace.core.spec.typed.operators.table import FALSE, apply, both, either, fresh_name
 from spectrace.core.spec.typed.subtyping import trim_capacity
 from spectrace.core.spec.typed.traversal import (
@@ -37,8 +37,6 @@ from spectrace.core.spec.typed.traversal import (
     subst,
 )
 from spectrace.core.spec.typed.types import BOOL, Record, Set, Union
-
-STAYS_USELESS = "discard "  # followed by a message, it names a property
 
 
 @dataclass(frozen=True)
@@ -103,6 +101,8 @@ def keep_messages(rule: DiscardRule, model: Model, variables: dict[str, Var]) ->
     """Lets a rule keep its messages if the model asks for that, and declares the variable."""
     if rule.message not in model.kept_messages:
         return rule
+    if model.keeps_in_network:
+        return replace(rule, kept=rule.net)
     name = f"discarded {rule.net.var}"
     is_list = isinstance(rule.net.type, Set) and rule.net.type.cap is not None
     t = trim_capacity(elem(rule.net), get_capacity(model.capacities, name) if is_list else None)
@@ -112,7 +112,7 @@ def keep_messages(rule: DiscardRule, model: Model, variables: dict[str, Var]) ->
 
 def add_discards(actions: Iterable[Transition], discards: list[DiscardRule]) -> list[Transition]:
     """Appends the removal of useless messages to each transition that can cause any."""
-    discards = [d for d in discards if d.useless != FALSE]
+    discards = [d for d in discards if d.useless != FALSE and d.kept != d.net]
     # the statements that remove these messages, shared by all actions
     removals: dict[tuple[str, ...], Block] = {}
     return [

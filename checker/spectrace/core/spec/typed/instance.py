@@ -258,6 +258,8 @@ class Instance:
     temporal: tuple[Temporal, ...] = ()
     refinements: tuple[BoundRefinement, ...] = ()
     scenarios: tuple[Scenario, ...] = ()
+    is_resized: bool = False
+    """Has the user changed sizes that the spec declares, for which its scenarios were written?"""
     depths: dict[str, int] = field(default_factory=dict)
     """The capacities of no variable: the depth of recursion, and what it and folds compute."""
     view: tuple[ir.Expr, ...] = ()

@@ -89,6 +89,9 @@ class MessageDecl(Node):
     """The capacity for messages of this type in a set network."""
 
 
+STAYS_USELESS = "discard "  # with a message, the name of the property that it stays discarded
+
+
 class NetworkKind(StrEnum):
     """A kind of network. It equals the word by which a spec names it."""
 
@@ -497,7 +500,9 @@ class Model:
     is_idle_stuck: bool = False
     """Is a state a deadlock even if it has steps that change nothing?"""
     kept_messages: frozenset[str] = frozenset()
-    """Those that return to the network if their `discard` becomes false (instantiate/discard.py)."""
+    """Those that return to the network if their `discard` becomes false again."""
+    keeps_in_network: bool = False
+    """Do they never leave it? That is quicker to compile, but changes what `sent` means."""
     ignores_forgeries: bool = False
     """Is it known that nothing in this search depends on which messages are forged?"""
 
