@@ -31,7 +31,7 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
-LAST_RELEASE = "2e5692fb"
+LAST_RELEASE = "a5d7a3cf"
 HERE = Path(__file__).resolve().parent
 RECORDINGS = HERE / "last"
 Ask = Callable[..., Any]  # calls a function of this module in another process

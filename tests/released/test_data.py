@@ -76,6 +76,11 @@ def test_a_record_of_format_5_with_connections_is_accepted(name: str) -> None:
     assert result.verdict == "accept"
 
 
+def test_a_record_of_format_6_is_accepted() -> None:
+    record = DATA / "services" / "v6_dialling.ndjson.gz"
+    assert validate(DATA.parent / "specs" / "dialling.spec", record).verdict == "accept"
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["line", "dialling"])
 def test_a_folder_of_format_4_with_connections_restarts(name: str, tmp_path: Path) -> None:

@@ -110,6 +110,11 @@ SEARCHES |= {
     "v15_shipped": (4, {"spec": "tendermint"}, ("holds", 4077, 11303)),
     "v15_tla": SEARCHES["v5_tla"],
 }
+# saved by 0.16.0, with their specs
+SEARCHES |= {
+    "v16_dialling": SEARCHES["v13_dialling"],
+    "v16_loop": (4, {"spec": "shelves.spec"}, ("holds", 18, 98)),
+}
 SEARCHED_AGAIN = ("v8_cut_loop", "v8_cut_steps", "v9_cut_steps")  # their rows were different
 SEARCHED_AGAIN += ("v13_dialling",)  # its levels may have a deadlock before a fault
 SEARCHED_AGAIN += ("v14_dialling", "v15_dialling")  # connection 0 was open from the start
@@ -218,6 +223,21 @@ def test_a_sweep_finds_its_runs_with_samples(tmp_path):
     result = spectrace.sweep(SPECS / "sampled.toml", store=store, jobs=1)
     assert result.ran == 0
     assert [row["level.answers"] for row in result] == pytest.approx([2.75, 2.75], abs=0.25)
+
+
+def test_a_sweep_finds_the_runs_that_it_has_stored_with_their_specs(tmp_path):
+    store = unpack("sweeps", "with_specs.sqlite", tmp_path)
+    result = spectrace.sweep(SPECS / "with_specs.toml", store=store, jobs=1)
+    assert (result.ran, result.exit) == (0, 0)
+    assert [row["distinct_states"] for row in result] == [217, 18]
+
+
+@pytest.mark.slow
+def test_a_search_goes_on_with_the_text_that_it_has_stored(tmp_path):
+    result = spectrace.check("raft_prevote", resume=unpack("searches", "v16_shipped", tmp_path))
+    assert (result.distinct_states, result.transitions) == (37842, 382096)
+    # That text does not declare its `discard`, which removes a message too early.
+    assert (result.exit, [x.subject for x in result.gaps]) == (20, ["discard PreVoteReply"])
 
 
 def test_a_deadlock_that_a_fault_has_ended_in_the_saved_levels_is_found(tmp_path):

@@ -36,8 +36,9 @@ from spectrace.experiments.sweeps.kind import (
 from spectrace.experiments.sweeps.versions import IS_BIASED, relocate_data, upgrade_row
 
 # Stored as SQLite's `user_version`. Version 2 has the columns of 1, but its runs may have samples,
-# and its paths are relative to the sweep's file. A store gets it when a run is added.
-FORMAT = 2
+# and its paths are relative to the sweep's file. In version 3, what a run has not checked has a
+# weight and a cause. A store gets the newest one when a run is added.
+FORMAT = 3
 COLUMNS = {
     "key": "TEXT PRIMARY KEY",  # see `plan.key_of`
     "command": "TEXT",

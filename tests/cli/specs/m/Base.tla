@@ -1,0 +1,3 @@
+---- MODULE Base ----
+VARIABLE x
+====
