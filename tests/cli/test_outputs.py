@@ -31,6 +31,7 @@ from spectrace.core.base.outputs import (
     guard_outputs,
     is_same_file,
 )
+from spectrace.experiments.sweeps import plots
 from spectrace.tlc_cli import trace_files
 from spectrace_impl.runtime.membership import renew_secret, write_secret
 
@@ -213,12 +214,21 @@ def is_refused(outcome) -> bool:
     return outcome.code != 0 and any(text in outcome.out + outcome.err for text in texts)
 
 
-@pytest.mark.mostly_slow(every=9)
-@pytest.mark.parametrize("line", list_outputs())
+QUICK = (
+    r"(fmt|new|extract|validate|linearizable|drive lamp|simulate lamp|tlc -dump @|export .*smt2)"
+)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [x if re.match(QUICK, x) else pytest.param(x, marks=pytest.mark.slow) for x in list_outputs()],
+)
 def test_an_output_replaces_only_its_own_kind(cli: Command, line: str) -> None:
     def run(folder: str):
         return cli(*line.replace("@", folder).split())
 
+    if "plot.txt" in line or "parquet" in line:
+        pytest.importorskip("matplotlib" if "plot.txt" in line else "pyarrow.parquet")
     first = run("new/folder")
     assert first.code in (0, 12, 20), first.err
     written = sorted(x for x in Path("new/folder").rglob("*") if x.is_file())
@@ -289,6 +299,23 @@ def test_a_cluster_renews_only_a_secret_of_its_own() -> None:
     Path("secret").write_text("my password\n")
     renew_secret(Path())
     assert Path("secret").read_text() == "my password\n"
+
+
+def test_an_export_needs_a_folder() -> None:
+    Path("empty").touch()
+    with pytest.raises(spectrace.UsageError, match="cannot write into"):
+        spectrace.export("lamp.spec", "tla", output="empty")
+
+
+def test_the_files_of_a_sweep_replace_only_their_own_kind(monkeypatch) -> None:
+    monkeypatch.setattr(plots, "check_installed", lambda: None)
+    monkeypatch.setattr(plots, "is_installed", lambda: False)
+    monkeypatch.setattr(plots, "draw", lambda *_: b"%PDF /Creator (" + plots.CREATOR.encode())
+    sweep = spectrace.sweep("plot.txt", jobs=1)
+    for name in ("out.pdf", "out.html", "out.json"):
+        assert sweep.save(name) == sweep.save(name) == [name]
+        with pytest.raises(spectrace.UsageError, match=r"would replace|known format"):
+            sweep.save_summary(name)
 
 
 def test_an_unreadable_file_is_not_replaced(monkeypatch: pytest.MonkeyPatch) -> None:

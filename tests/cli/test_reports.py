@@ -26,7 +26,7 @@ SPEC_FILES = {
     "windows.SPEC": ("\ufeff" + SPEC.replace("\n", "\r\n")).encode("utf-16-le"),
     "without_mark.spec": SPEC.encode("utf-16-be"),
     "latin.spec": "# für alle\n".encode("latin-1") + SPEC.encode(),
-    "pasted.spec": ("\u200b\u2028# text\u2028" + SPEC).encode(),
+    "pasted.spec": ("\u200b\u2028# text\u2028\n" + SPEC).encode(),
     "broken.spec": b"protocol",
     "other.spectrace": b"\nprotocl p",
 }

@@ -110,12 +110,11 @@ def draw(plot: Plot, cells: Sequence[Cell], ending: str) -> bytes:
         file = io.BytesIO()
         # Without a date, the same data give the same file.
         date = {"svg": {"Date": None}, "pdf": {"CreationDate": None}}.get(ending, {})
-        creator = {"Software" if ending == "png" else "Creator": CREATOR}
         canvas.savefig(
             file,
             format=ending,
             dpi=300,
-            metadata=date | creator,
+            metadata=date | {"Software" if ending == "png" else "Creator": CREATOR},
             bbox_inches="tight" if plot.kind == "grid" else None,
         )
     return file.getvalue()
