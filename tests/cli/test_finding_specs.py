@@ -88,7 +88,7 @@ def test_a_folder_without_specs_is_named(words, name, cli):
 @pytest.mark.parametrize(
     ("files", "specs", "unmatched"),
     [
-        ({"Bit.tla": BIT}, [], []),
+        ({"Bit.tla": BIT}, [], ["Bit.tla"]),
         ({"Bit.tla": BIT + OWN_CONFIG}, ["Bit.tla"], []),
         ({"Bit.txt": BIT + OWN_CONFIG}, [], []),
         ({"Bit.tla": BIT, "Bit.cfg": "INIT Init"}, ["Bit.tla"], []),
@@ -108,7 +108,7 @@ def test_a_pipe_or_an_unreadable_file_is_no_configuration(monkeypatch):
     os.mkfifo("Pipe.cfg")
     monkeypatch.setattr(Path, "read_bytes", Mock(side_effect=PermissionError))
     assert spec_files.peek(Path("Pipe.cfg")) == "" and not Path.read_bytes.called
-    assert not spec_files.is_unmatched_config(Path("Bit.cfg"))
+    assert not spec_files.is_unmatched(Path("Bit.cfg"))
 
 
 @pytest.mark.parametrize(

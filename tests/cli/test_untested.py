@@ -77,7 +77,7 @@ def test_no_declaration_passes_a_run_that_has_tested_nothing(cli):
 def test_a_property_of_a_slow_configuration_is_missed(cli):
     write_model()
     write({"IdleLong.cfg": "\\* slow\n" + CONFIG + "INVARIANT Any\n"})
-    assert [x.title for x in spectrace.test().gaps] == ["property Any"]
+    assert [x.title for x in spectrace.test().not_checked if x.is_gap] == ["property Any"]
     assert cli("test").code == 20
 
 

@@ -69,6 +69,6 @@ def test_sizes_that_no_instance_declares_excuse_no_scenario():
     assert is_noticed(check(f"{SPEC}scenario Wrong\n    expect n > 0\n", most=2))
 
 
-def test_other_sizes_excuse_a_scenario():
+def test_other_sizes_keep_a_scenario():
     text = f"{SPEC}instance small: most = 2\nscenario Wrong\n    expect n > 0\n"
-    assert not is_noticed(check(text, most=3))
+    assert is_noticed(check(text, most=3))

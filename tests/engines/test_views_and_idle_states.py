@@ -138,7 +138,7 @@ def test_an_idle_state_is_a_deadlock_only_if_terminal_is_false(text, entries, ha
 
 @pytest.mark.parametrize("text", [CONSUMED, BUSY], ids=["bag", "always busy"])
 def test_no_search_looks_for_idle_states_that_cannot_exist(text, monkeypatch):
-    monkeypatch.setattr(idle_states, "_search_briefly", Mock(side_effect=TimeLimitExceeded))
+    monkeypatch.setattr(idle_states, "search_briefly", Mock(side_effect=TimeLimitExceeded))
     assert idle_states.find_idle_states(spectrace.bind(text), None) == ([], None)
 
 
@@ -148,7 +148,7 @@ def test_no_search_looks_for_idle_states_that_cannot_exist(text, monkeypatch):
     ids=["stopped", "walks", "time"],
 )
 def test_an_idle_state_stays_listed_unless_a_search_has_excluded_it(reply, monkeypatch):
-    monkeypatch.setattr(idle_states, "_search_briefly", Mock(side_effect=[reply, reply]))
+    monkeypatch.setattr(idle_states, "search_briefly", Mock(side_effect=[reply, reply]))
     instance = spectrace.bind(STUCK)
     assert idle_states.find_idle_states(instance, None).entries == [MAY_BE_IDLE]
     (entry,) = idle_states.find_idle_states(instance, None, is_known=True).entries
@@ -162,7 +162,7 @@ def test_a_reduced_search_does_not_hide_the_deadlock():
 
 
 def test_an_idle_state_of_walks_is_a_gap_if_its_steps_are_not_found(monkeypatch):
-    monkeypatch.setattr(idle_states, "_search_briefly", Mock(side_effect=TimeLimitExceeded))
+    monkeypatch.setattr(idle_states, "search_briefly", Mock(side_effect=TimeLimitExceeded))
     assert spectrace.simulate(STUCK, engine="native", traces=2, seed=0).exit == 20
 
 

@@ -308,7 +308,7 @@ def test_a_gap_fails_a_spec_and_a_remark_fails_a_strict_test(project: pytest.Pyt
     (project.path / "Draw.cfg").write_text("INIT Init NEXT Next")
     project.makepyfile(test_remarks=REMARKS)
     names = "test_remarks.py", "Draw.tla", "specs/lock.spec::wrong"
-    assert not spec_files.is_unmatched_config(project.path / "Draw.cfg")
+    assert not spec_files.is_unmatched(project.path / "Draw.cfg")
     _, _, failed = project.inline_run(*names, "--spectrace-strict").listoutcomes()
     texts = {report.nodeid.rpartition("::")[2]: str(report.longrepr) for report in failed}
     assert texts.keys() == {"test_remark", "test_unasked_remark", "Draw.cfg", "wrong"}

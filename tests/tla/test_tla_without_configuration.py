@@ -44,8 +44,11 @@ def test_a_draft_satisfies_the_assumptions_and_lists_the_properties(module):
     listed = [line for line in draft.text.splitlines() if "INVARIANT" in line or "PROPERTY" in line]
     assert listed == ["\\* INVARIANT Decided", "INVARIANT TypeOK", "PROPERTY Ends"]
     assert spectrace.check(module).verdict == "holds"
-    with pytest.raises(spectrace.UsageError, match="there already"):
+    assert spectrace.new(module, write=True).text == draft.text  # it is unedited
+    draft.file.write_text(edited := draft.file.read_text().replace("PROPERTY Ends", ""))
+    with pytest.raises(spectrace.UsageError):
         spectrace.new(module, write=True)
+    assert draft.file.read_text() == edited
 
 
 @pytest.mark.parametrize(

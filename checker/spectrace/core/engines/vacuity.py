@@ -21,6 +21,7 @@ NO_PROPERTY = NotChecked(
     "add a property, or check for deadlocks",
     Weight.REMARK,
     Cause.NOTHING_STATED,
+    declare_as=("property any",),  # its title would cover the whole kind
 )
 UNFINISHED = NotChecked(
     Unchecked.PROPERTY,
