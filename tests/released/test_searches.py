@@ -229,7 +229,7 @@ def test_a_sweep_finds_the_runs_that_it_has_stored_with_their_specs(tmp_path):
     store = unpack("sweeps", "with_specs.sqlite", tmp_path)
     result = spectrace.sweep(SPECS / "with_specs.toml", store=store, jobs=1)
     assert (result.ran, result.exit) == (0, 0)
-    assert [row["states"] for row in result] == [217, 18]
+    assert [row["orbits"] for row in result] == [217, 18]
 
 
 @pytest.mark.slow
