@@ -11,7 +11,7 @@ from spectrace.core import interface
 from spectrace.core.base import hooks
 from spectrace.core.base.lazy import _read_imports
 
-MAX_NAMES = 539  # lower it when the interface shrinks
+MAX_NAMES = 541  # lower it when the interface shrinks
 PACKAGE = Path(spectrace.__file__).parent
 ROOT = PACKAGE.parent.parent
 PARTS = ["drivers", "editors", "experiments", "histories", "logs", "proofs", "races"]

@@ -1,12 +1,16 @@
 """A spec has the same verdict with `discard` as with the guard that it stands for."""
 
 import random
+from unittest.mock import Mock, patch
 
 import pytest
 
 import spectrace
 from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.base.exits import StopCause
 from spectrace.core.checking.spec import discards
+from spectrace.core.engines.results import Result, Verdict
 
 pytestmark = pytest.mark.verdict
 
@@ -76,6 +80,30 @@ def test_random_specs_have_the_verdict_of_their_guards(seed):
     assert spectrace.check(text.format(*["discard ("] * 2)).exit == expected.exit
 
 
+def test_a_late_message_makes_an_impossible_scenario_possible():
+    steps = "Guest: Come", "Host receives Lock", "Host: Unlock", "Host receives Knock"
+    result = spectrace.check(HARMLESS + "\n    ".join(["impossible scenario late", *steps]))
+    assert (result.exit, result.property) == (12, "late")
+
+
+def test_a_simulated_cluster_gets_a_late_message(tmp_path):
+    (spec := tmp_path / "door.spec").write_text(
+        DOOR.replace("send Knock\n        send Lock", "send Lock\n        send Knock")
+    )
+    assert spectrace.run(spec, duration=0.1).exit == 12
+
+
+@pytest.mark.parametrize("how", ["stopped", "unsupported"])
+def test_walks_that_have_not_looked_give_no_pass_now_or_later(how, monkeypatch):
+    text = f"{DOOR}# {how}\n"
+    monkeypatch.setattr(discards, "BRIEF_STATES", 0)
+    stopped = Result(Verdict.UNKNOWN, stopped_by=StopCause.TIME)
+    run = Mock(side_effect=[stopped if how == "stopped" else UnsupportedError("too large")])
+    with patch("spectrace.core.checking.spec.swarm.CountedSwarm.run", run):
+        assert spectrace.check(text).exit == (20 if how == "stopped" else 12)
+    assert spectrace.check(text).exit == 12
+
+
 def test_a_late_message_violates_the_invariant():
     result = spectrace.check(DOOR)
     assert (result.exit, result.property, len(result.trace)) == (12, "Sleeps", 4)
@@ -94,6 +122,8 @@ def test_walks_and_proofs_find_it_too():
         == 12
     )
     assert spectrace.prove(HARMLESS).exit == 0
+    assert spectrace.prove(DOOR, method="bmc", depth=12).exit == 12
+    assert spectrace.simulate(PERMANENT, traces=5).exit == 0
 
 
 @pytest.mark.parametrize("text", [HARMLESS, PERMANENT], ids=["harmless", "permanent"])
@@ -137,6 +167,6 @@ def test_a_stopped_search_gives_no_pass(stop, code, monkeypatch):
     def raise_stop(*_):
         raise stop
 
-    monkeypatch.setattr(discards, "_find_revived", raise_stop)
+    monkeypatch.setattr(discards, "find_revived", raise_stop)
     assert spectrace.check(HARMLESS + "# stopped\n").exit == code
     assert spectrace.prove(HARMLESS + "# stopped\n").exit == code

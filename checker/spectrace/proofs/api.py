@@ -190,7 +190,7 @@ def prove(
             with enforce_deadline(options.end):
                 request = open_request(module, names, replace(options, instance=None, sizes={}))
             result = prove_module(replace(request, progress=progress), prover, budget)
-            if budget and result.has_claim:
+            if result.has_claim:
                 search_unproved(request.opened, result)
         else:
             result = prover(options, progress)
@@ -223,7 +223,7 @@ def prove_and_audit(
             from spectrace.proofs.lemmas.suspects import add_suspects
 
             add_suspects(result.proof)
-    if budget and isinstance(result, Inductive | Bounded):
+    if isinstance(result, Inductive | Bounded):
         try:
             # A bug in the audit itself is noted in the result. An AuditError passes through.
             with recording_bugs(result.audit_errors, "audit"):
@@ -428,9 +428,14 @@ def _look_for_late_failure(result: Inductive | Bounded, requested: Instance) -> 
     """The proof takes a discarded message for gone, although a network may deliver it later."""
     from spectrace.core.interface.search import find_late_failure
 
-    entries, failure = find_late_failure(requested, result.options.deadlock, result.options.end)
+    options = result.options
+    entries, failure = find_late_failure(
+        requested, options.max_states, options.deadlock, options.end
+    )
     result.further_entries.extend(entries)
-    if failure is not None:
+    if failure is not None and isinstance(result, Inductive):
+        result.proof.counterexample = failure  # it refutes what was proved
+    elif failure is not None:
         result.add_failure(failure)
 
 
@@ -675,9 +680,15 @@ def reporting_refusals(instance: Instance) -> Iterator[None]:
 
 
 def _audit(
-    result: Inductive | Bounded, requested: Instance, budget: Budget, faults: str | Sequence[str]
+    result: Inductive | Bounded,
+    requested: Instance,
+    budget: Budget | None,
+    faults: str | Sequence[str],
 ) -> ProofAudit | None:
-    """Audits the claim of a result, if it makes one. Raises AuditError."""
+    """Audits the claim of a result, if it makes one, and searches for what it leaves out.
+
+    budget: None switches only the audit off. Raises AuditError.
+    """
     from spectrace.core.interface.search import add_reproducer, instance_flags
     from spectrace.proofs.audit import audit_claim
 
@@ -689,13 +700,13 @@ def _audit(
     if claim is None:
         return None
     try:
-        audit = audit_claim(claim, budget, options.end, options.max_memory)
+        audit = budget and audit_claim(claim, budget, options.end, options.max_memory)
         if not has_large_start(requested):
-            _search_unproved(result, claim, budget)
+            _search_unproved(result, claim, budget or Budget())
         return audit
     except AuditError as error:
         flags = [*instance_flags(requested, options.sizes, faults), *options.flags()]
-        if budget_text := budget.text():
+        if budget_text := budget.text() if budget else "off":
             flags += ["--audit", budget_text]
         add_reproducer(error, ["prove", *flags])
         raise

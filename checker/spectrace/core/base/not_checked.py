@@ -139,6 +139,7 @@ class Fix(NamedTuple):
 
     how: str  # such as "add to the instance" or "run"
     lines: tuple[str, ...]
+    is_guess: bool = False  # only the user knows if they are right, so a declaration is offered too
 
 
 @dataclass(frozen=True)
@@ -489,21 +490,23 @@ def _count_covered(entries: list[NotChecked]) -> list[str]:
 def format_declarations(blocking: Iterable[NotChecked], owner: str = "") -> list[str]:
     """The end of a report whose pass these entries block: the lines to paste.
 
-    A declaration switches a check off, so only an entry without a fix is offered one.
+    A declaration switches a check off, so only an entry without a sure fix is offered one.
 
     owner: the name of the instance or configuration, if the report is about several.
     """
-    fixes: dict[str, dict[Fix, None]] = {}
+    fixes: dict[str, dict[str, None]] = {}
     places: dict[DeclaredIn | None, list[NotChecked]] = {}
     for entry in blocking:
         if entry.fix:
-            fixes.setdefault(entry.fix.how, {})[entry.fix] = None
-        else:
+            lead = (
+                "if the names mean the same" if entry.fix.is_guess else "to check what was left out"
+            )
+            fixes.setdefault(f"{lead}, {entry.fix.how}:", {}).update(dict.fromkeys(entry.fix.lines))
+        if not entry.fix or entry.fix.is_guess:
             places.setdefault(entry._declare_in, []).append(entry)
     lines = []
-    for how, pasted in fixes.items():
-        lines.append(f"to check what was left out, {how}:")
-        lines += [f"  {line}" for fix in pasted for line in fix.lines]
+    for lead, pasted in fixes.items():
+        lines += [lead, *(f"  {line}" for line in pasted)]
     for where, group in places.items():
         titles = list(
             dict.fromkeys(x for entry in group for x in entry.declare_as or [entry.declaration])

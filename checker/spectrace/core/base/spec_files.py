@@ -170,11 +170,11 @@ def is_tla_model(path: Path) -> bool:
 
 
 def _is_generated(text: str) -> bool:
-    """Is a module a trace or an export? One that was edited since has become the user's model."""
+    """Is a module a trace or an export? One that may have been edited is the user's model."""
     export = OutputKind.MODULE
     if export.is_sealed(text):
         return export.is_intact(text.encode())
-    return export.matches(text) or OutputKind.TLC_TRACE.matches(text)
+    return OutputKind.TLC_TRACE.matches(text)
 
 
 def find(spec: str) -> Path:

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from spectrace.core.checking.simulation import simulate
     from spectrace.core.checking.spec.audit_reference import instance_flags, make_audited
     from spectrace.core.checking.spec.cut_faults import list_cut_faults
-    from spectrace.core.checking.spec.discards import find_late_failure
+    from spectrace.core.checking.spec.discards import deliver_late, find_late_failure, find_revived
     from spectrace.core.checking.spec.idle_states import find_idle_states
     from spectrace.core.checking.spec.swarm import CountedSwarm
     from spectrace.core.checking.spec.walks import restore_refinements

@@ -221,6 +221,7 @@ class SpecReport(SearchReport):
             self.instance,
             properties=tuple(x for x in self.instance.properties if x.name not in listed),
             temporal=tuple(x for x in self.instance.temporal if x.name not in listed),
+            scenarios=tuple(x for x in self.instance.scenarios if x.name not in listed),
         )
 
     def format_states(self) -> str:

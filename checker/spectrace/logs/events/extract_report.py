@@ -40,10 +40,6 @@ MAX_SUSPECTS = 20  # further ones are offered for declaration once these are dec
 CUT_OFF = "last lines that are cut off, and match no rule"
 
 
-def _is_loss(subject: str, problem: str) -> bool:
-    return not (is_remark(subject) or problem.startswith(CUT_OFF))
-
-
 @dataclass
 class ExtractionReport:
     """The counts of one extraction."""
@@ -57,6 +53,7 @@ class ExtractionReport:
     empty_logs: dict[str, bool] = field(default_factory=dict)  # has it lines that no rule matches?
     open_lines: Tally = field(default_factory=Tally)  # last ones without an end, which match a rule
     # The `unreadable` lines that may be events: their declaration → the first, and a rule for it.
+    cut_lines: Tally = field(default_factory=Tally)  # last ones that no rule matches
     suspects: dict[str, str] = field(default_factory=dict)
     notices: LossNotices = field(default_factory=LossNotices)
 
@@ -68,7 +65,7 @@ class ExtractionReport:
         if is_used:
             self.open_lines.add(place)
         else:
-            self.note("truncated", CUT_OFF, place)
+            self.cut_lines.add(place)
 
     def note_unreadable(self, place: str, text: str, lines: int) -> None:
         """Lines that differ only in their numbers are declared as one."""
@@ -92,7 +89,9 @@ class ExtractionReport:
         logs = self.empty_logs.items()
         warnings = [(name, f"{name} has no events", "", is_loss) for name, is_loss in logs]
         for (x, problem), tally in self.problems.items():
-            warnings.append((x, f"{problem}: {tally}", str(tally), _is_loss(x, problem)))
+            warnings.append((x, f"{problem}: {tally}", str(tally), not is_remark(x)))
+        if self.cut_lines.count:
+            warnings.append(("truncated", f"{CUT_OFF}: {self.cut_lines}", "", False))
         entries = [
             NotChecked(
                 Unchecked.EVENT,

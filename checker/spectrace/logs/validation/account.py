@@ -242,9 +242,7 @@ def _list_lines(result: LogResult) -> Iterator[NotChecked]:
         if result.verdict == "accept" and len(logs) > 1 and (is_ignored or not log.at):
             reason = "all lines of this log are ignored" if log.at else "this log has no lines"
             remedy = "give the whole log of each node"
-            # An empty file has nothing to read, and files that follow one another are one log.
-            is_gap = log.at and result.binding.order.by != "file"
-            weight = Weight.GAP if is_gap else Weight.REMARK
+            weight = Weight.GAP if log.at else Weight.REMARK  # a rotation can leave an empty file
             yield NotChecked(Unchecked.EVENT, log.name, reason, remedy, weight, Cause.UNUSED)
         if log.truncated_line:
             place = f"{log.name}:{log.truncated_line}"

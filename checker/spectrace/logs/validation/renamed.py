@@ -92,10 +92,9 @@ class RenamedFields:
         (other,) = self._renamed.setdefault(field, stand_ins)
         line = f"{field} = {json.dumps(f'get({field}, {other})')}"
         if binding.fields:
-            return replace(entry, fix=Fix("add to [fields] in the binding", (line,)))
+            return replace(entry, fix=Fix("add to [fields] in the binding", (line,), is_guess=True))
         how = "add at the end of the binding" if binding.text else "give a --binding with"
-        is_first = next(iter(self._renamed)) == field
-        return replace(entry, fix=Fix(how, ("[fields]", line) if is_first else (line,)))
+        return replace(entry, fix=Fix(how, ("[fields]", line), is_guess=True))
 
 
 def find_similar(field: str, others: Iterable[str]) -> list[str]:

@@ -30,7 +30,15 @@ from spectrace.core.interface.runtime import (
     TimeLimitExceeded,
     perf_counter,
 )
-from spectrace.core.interface.search import CountedSwarm, Result, Trace, Verdict, find_idle_states
+from spectrace.core.interface.search import (
+    CountedSwarm,
+    Result,
+    Trace,
+    Verdict,
+    deliver_late,
+    find_idle_states,
+    find_revived,
+)
 from spectrace.core.interface.spec import (
     Fairness,
     FaultDecl,
@@ -116,6 +124,8 @@ class Explorer:
         try:
             for number, (instance, may_hang) in enumerate(self._list_instances()):
                 if failed := self._search(instance, COPY_WORK if number else WALK_WORK, may_hang):
+                    break
+                if not number and (failed := self._search_with_late_messages(instance)):
                     break
             if not failed and self._bind_byzantine:
                 self._search_with_forgeries(self._bind_byzantine())
@@ -274,6 +284,11 @@ class Explorer:
         if swarm.skips_choices:
             self._omit("the walks try only some choices of an action that has thousands", True)
         return failed or self._replay_samples(swarm)
+
+    def _search_with_late_messages(self, instance: Instance) -> Simulator | None:
+        """The checker's walks drop a discarded message, which a node may still get later."""
+        revived, _ = find_revived(instance, self._end)
+        return self._search(deliver_late(instance, revived), COPY_WORK, False) if revived else None
 
     def _search_with_forgeries(self, instance: Instance) -> None:
         """No node is Byzantine, so only the checker can show a failure that needs one."""

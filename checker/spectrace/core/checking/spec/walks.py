@@ -14,10 +14,10 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 
-from spectrace.core.base.deadline import enforce_limits, memory_limit
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_limits, memory_limit
 from spectrace.core.base.errors import UnsupportedError
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.checking.options import SearchOptions, shorten_limits
+from spectrace.core.checking.options import shorten_limits
 from spectrace.core.checking.reference_walks import RandomWalks, WalkFailure, remove_cycles
 from spectrace.core.checking.simulation_result import Walks
 from spectrace.core.checking.spec.conclusion import SpecConclusion
@@ -43,7 +43,7 @@ def walk_natively(instance: Instance, options: WalkOptions, end: float | None) -
     A swarm has no other engine, so for one it raises UnsupportedError instead.
     """
     if options.swarm:
-        return _complete(_run_swarm(instance, options, end), options, end)
+        return _note_idle_states(_run_swarm(instance, options, end), options, end)
     with suppress(UnsupportedError):
         return _repeat_with_widening(_attempt_natively, instance, options, end)
     return None
@@ -51,6 +51,26 @@ def walk_natively(instance: Instance, options: WalkOptions, end: float | None) -
 
 def walk_with_reference(instance: Instance, options: WalkOptions, end: float | None) -> Walked:
     return _repeat_with_widening(_attempt_with_reference, instance, options, end)
+
+
+def walk_with_late_messages[W: Walked | None](
+    walk: Callable[[Instance, WalkOptions, float | None], W],
+    instance: Instance,
+    options: WalkOptions,
+    end: float | None,
+) -> W:
+    """Takes walks in which a discarded message can still arrive, if it becomes useful again."""
+    if not instance.discarded_messages:
+        return walk(instance, options, end)
+    from spectrace.core.checking.spec import discards
+
+    revived: frozenset[str] = frozenset()
+    with suppress(TimeLimitExceeded):  # the walks then report the limit
+        revived, _ = discards.find_revived(instance, end)
+    walked = walk(discards.deliver_late(instance, revived) if revived else instance, options, end)
+    if walked and revived and walked[0].has_failure:
+        walked[0].result.advice = discards.explain_late(revived)
+    return walked
 
 
 def _run_swarm(instance: Instance, options: WalkOptions, end: float | None) -> Walked:
@@ -77,21 +97,15 @@ def _repeat_with_widening(
 
     instance, result = explore_with_widening(instance, shorten_limits(options.limits, end), walk)
     walked = _conclude(reported if reported.draws else instance, result, traces)
-    return _complete(walked, options, end)
+    return _note_idle_states(walked, options, end)
 
 
-def _complete(walked: Walked, options: WalkOptions, end: float | None) -> Walked:
+def _note_idle_states(walked: Walked, options: WalkOptions, end: float | None) -> Walked:
     conclusion, traces = walked
     if options.deadlock and conclusion.result.trace is None and conclusion.instance.may_idle:
         from spectrace.core.checking.spec.idle_states import add_idle_states
 
         conclusion = add_idle_states(conclusion, None, end)
-    if conclusion.result.trace is None and conclusion.instance.discarded_messages:
-        from spectrace.core.checking.spec.discards import add_late_deliveries
-
-        search = SearchOptions(options.limits, deadlock=options.deadlock)
-        if not conclusion.result.stopped_by:
-            conclusion = add_late_deliveries(conclusion, conclusion.instance, search, end, True)
     result = conclusion.result
     result.omissions = [x for x in result.omissions if x not in (IDLE, MAY_BE_IDLE)]
     return conclusion, traces

@@ -36,7 +36,6 @@ from spectrace.core.models.loading.tla import OpenModel, reject_unsupported
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.report.tla.account import UNTESTED_SYMMETRY
 from spectrace.core.report.tla.check import TlaReport
-from spectrace.core.system.shell import join_words
 from spectrace.core.tla.effects import EffectRule
 from spectrace.core.tla.replay import Inspector, ReplayError, is_level, silence
 from spectrace.core.tla.semantics.evaluator import Evaluator
@@ -219,8 +218,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
         result = conclusion.result.with_(
             reporter=reporter, warnings=warnings, printed=self.opened.printed
         )
-        command = ["spectrace", "check", *self.opened.options.flags(), "--no-symmetry"]
-        fix = Fix("run", (join_words(command),))
+        fix = Fix("give `spectrace check` the flag", ("--no-symmetry",))
         found = (
             replace(x, fix=fix) if x.cause is Cause.SYMMETRY and x.is_gap else x
             for x in result.omissions

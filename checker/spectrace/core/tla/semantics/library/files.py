@@ -59,19 +59,7 @@ from spectrace.core.tla.semantics.values import (
 
 # A line as `JsonSerialize` writes it, and the files in which free text is expected
 COMPACT_JSON = re.compile(r'(?:"(?:[^"\\]|\\.)*+"|[-\d\[\]{}:,]|true|false)*+(?<![\[{:,])')
-PLAIN_DATA = (
-    "",
-    ".csv",
-    ".tsv",
-    ".txt",
-    ".log",
-    ".out",
-    ".dat",
-    ".dot",
-    ".svg",
-    ".ndjson",
-    ".json",
-)
+PLAIN_DATA = (".csv", ".tsv", ".txt", ".out", ".dat", ".dot", ".svg", ".ndjson", ".json")
 
 for _name in ("IOExec", "IOEnvExec", "IOExecTemplate", "IOEnvExecTemplate"):
     refuse(f"IOUtils!{_name}", "a spec cannot start programs")
@@ -126,7 +114,8 @@ def write_file(context: Context, path: Value, text: str, append: bool = False) -
     if context.options.quiet:
         return TRUE
     try:
-        if file not in context.written_files and not _may_change(file, text, append):
+        is_input = f"{FILE}{file}" in context.model.data_hashes
+        if file not in context.written_files and not _may_change(file, text, append, is_input):
             raise UnsupportedOperator(f"the spec wants to change {file}", f"{HINT}, or remove it")
         context.written_files.add(file)
         note_output(file)
@@ -138,7 +127,7 @@ def write_file(context: Context, path: Value, text: str, append: bool = False) -
     return TRUE
 
 
-def _may_change(file: Path, text: str, append: bool) -> bool:
+def _may_change(file: Path, text: str, append: bool, is_input: bool) -> bool:
     """May a file be from an earlier run of the spec? What a spec writes has no mark of ours."""
     if is_stream(file) or not file.is_file():
         return True
@@ -146,11 +135,14 @@ def _may_change(file: Path, text: str, append: bool) -> bool:
     with file.open(encoding="utf-8", errors="replace") as lines:
         old = next(filter(None, map(str.strip, lines)), "")
     new = text.strip().partition("\n")[0].strip()
-    if old in ("", new):
+    is_data = Path(os.path.realpath(file)).suffix.lower() in PLAIN_DATA
+    if append:  # which loses nothing, but could spoil a source
+        return old in ("", new) or is_data or file.suffix in ("", ".log")
+    if not old or file.read_bytes() == text.encode(errors="replace"):
         return True
-    if COMPACT_JSON.fullmatch(new) and not append and new.startswith(("{", "[")):
-        return COMPACT_JSON.fullmatch(old) is not None
-    return Path(os.path.realpath(file)).suffix.lower() in PLAIN_DATA
+    if COMPACT_JSON.fullmatch(new) and new.startswith(("{", "[")):
+        return not is_input and COMPACT_JSON.fullmatch(old) is not None
+    return is_data and not is_input
 
 
 # Json
