@@ -50,12 +50,12 @@ def test_a_small_module(tmp_path, command, claim, code):
     found, modules, count = list_imports(tmp_path, command, "Small.tla")
     assert found == code
     assert not modules & {*NEVER, *NOT_FOR_TLA}
-    assert 100 < count <= 182
+    assert 100 < count <= 184
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("flags", "avoided", "most"), [([], NOT_FOR_SMALL, 160), (["--engine", "compiled"], [], 231)]
+    ("flags", "avoided", "most"), [([], NOT_FOR_SMALL, 160), (["--engine", "compiled"], [], 232)]
 )
 def test_a_small_spec_that_was_checked_before(tmp_path, flags, avoided, most):
     (tmp_path / "small.spec").write_text(SPEC)

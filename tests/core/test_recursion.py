@@ -288,6 +288,7 @@ single process Clock
         discard even(now)
         pass
 invariant Fresh: in_flight == now % 2
+instance lossy: not_checked "discard Tick"
 """
     result = spectrace.explore(bind(load_model(Source("t.spec", text))))
     assert (result.verdict, result.distinct_states) == ("holds", 10)

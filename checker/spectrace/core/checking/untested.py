@@ -33,11 +33,13 @@ def describe_untested(spec: str, tests: Sequence[ModelTest], slow: bool) -> Case
     tested = [x for x in tests if slow or not x.is_slow]
     evaluated = {name for x in tested for name in x.evaluated}
     with_slow = Fix("run", (join_words(["spectrace", "test", spec, "--slow"]),))
+    # An instance of a `.spec` that holds names by itself what no other instance has.
+    is_named = not spec_files.is_tla(spec) and any(x.expect.verdict == "holds" for x in tested)
     entries = []
     for name, place in {name: at for x in tests for name, at in x.stated.items()}.items():
-        if name in evaluated:
-            continue
         is_slow = any(name in x.evaluated for x in tests)
+        if name in evaluated or (is_named and not is_slow):
+            continue
         reason, remedy = "only slow instances have it", "add --slow, or give it to another instance"
         if not is_slow:
             reason, remedy = "no instance that should hold has it", "give it to such an instance"
