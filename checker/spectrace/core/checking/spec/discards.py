@@ -187,15 +187,9 @@ def _watch_messages(
 
 def _watch(instance: Instance, messages: frozenset[str], in_network: bool) -> Instance:
     """Returns an instance whose only properties say that these messages stay useless."""
-    from spectrace.core.sizing.widening import capacities_of
     from spectrace.core.spec.instantiate.bind import bind
 
-    # Kept messages need room, and each overflow would compile the walks again.
-    roomy = {x: max(32, 4 * n) for x, n in capacities_of(instance).items() if x in messages}
-    capacities = {**instance.model.capacities, **roomy}
-    model = replace(
-        instance.model, kept_messages=messages, keeps_in_network=in_network, capacities=capacities
-    )
+    model = replace(instance.model, kept_messages=messages, keeps_in_network=in_network)
     keeping = bind(model, instance.name, instance.sizes)
     claims = tuple(x for x in keeping.properties if x.name.startswith(STAYS_USELESS))
     return replace(keeping, properties=claims, temporal=(), refinements=(), scenarios=(), view=())
