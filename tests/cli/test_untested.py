@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
+from spectrace.core.report.account import list_omitted_properties
 
 pytestmark = pytest.mark.verdict
 
@@ -162,3 +163,23 @@ def test_only_what_the_user_has_written_is_intended():
         x for x in spectrace.check(text, deadlock=False).not_checked if x.kind == "deadlock"
     )
     assert (entry.intended, entry.cause) == (True, "switched_off")
+
+
+def test_other_sizes_leave_the_scenarios_of_other_instances_to_them():
+    text = (
+        write_pool("impossible", 1).replace("crowd", "crowd in other")
+        + "instance other: Swimmer = 2\n"
+    )
+    result = spectrace.check(text, sizes={"room": 2})
+    assert result.exit == 0 and "not checked (intended): property crowd" in str(result)
+
+
+def test_a_scenario_that_the_only_sizes_lack_is_a_gap():
+    text = write_pool("impossible", 1).partition("instance")[0]
+    result = spectrace.check(text, sizes={"Swimmer": 1})
+    assert (result.exit, [x.subject for x in result.gaps]) == (20, ["crowd"])
+
+
+def test_an_invariant_that_a_command_has_not_evaluated_is_a_gap():
+    entries = list_omitted_properties(spectrace.bind(LAMP), checked=["Shines"])
+    assert [(x.title, x.weight) for x in entries] == [("property Known", "gap")]

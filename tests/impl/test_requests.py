@@ -121,7 +121,7 @@ def test_stale_reads_violate_the_object_in_the_run_and_in_its_record(tmp_path: P
     assert rejected.data()["diagnosis"]["property"] == "Linearizable"
     with pytest.raises(spectrace.UsageError, match="own requests"):
         spectrace.linearizable(tmp_path / "r")
-    assert record(spec, tmp_path / "r", nodes=1)[0].exit == 0
+    assert record(spec, tmp_path / "alone", nodes=1)[0].exit == 0
     unused = spectrace.run(spec, duration=0.1, strict=True, explore=0)
     assert (unused.exit, [x.subject for x in unused.not_checked]) == (20, ["Linearizable"])
 

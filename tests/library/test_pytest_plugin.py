@@ -313,3 +313,15 @@ def test_a_gap_fails_a_spec_and_a_remark_fails_a_strict_test(project: pytest.Pyt
     texts = {report.nodeid.rpartition("::")[2]: str(report.longrepr) for report in failed}
     assert texts.keys() == {"test_remark", "test_unasked_remark", "Draw.cfg", "wrong"}
     assert "RandomElement" in texts["Draw.cfg"].partition("leaves out")[2]
+
+
+@pytest.mark.verdict
+def test_a_spec_whose_instances_are_all_slow_fails(project: pytest.Pytester) -> None:
+    (project.path / "idle.spec").write_text(
+        "protocol idle\nvar x: bool = true\ninstance long: slow\n"
+    )
+    _, skipped, failed = project.inline_run("idle.spec").listoutcomes()
+    assert [report.nodeid for report in (*skipped, *failed)] == [
+        "idle.spec::long",
+        "idle.spec::(untested)",
+    ]

@@ -1,9 +1,12 @@
 """What a report says about the end of a log, and about the cause of a rejection."""
 
+from unittest.mock import Mock
+
 import pytest
 
 import spectrace
 from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.validation import account
 
 from .walks import write
 
@@ -91,6 +94,13 @@ def test_silent_steps_may_come_before_the_end(validate):
     assert judge('do = "Drop(p = missing)"') == "accept"
     assert judge('do = "Drop(p = missing)"\nwhen = "ev != \'Post\'"') == "reject"
     assert judge('do = "Drop(p = p)"') == judge('do = "Drop"') == "reject"
+
+
+def test_an_end_that_was_not_reached_is_a_gap(validate):
+    found = validate(deliver("a"), ALL_HOME)
+    found.result.rules.end.seen = 0
+    entries = account._list_rules(found.result, Mock(find=lambda *_: []))
+    assert [entry.weight for entry in entries] == ["gap"]
 
 
 def test_at_end_cannot_read_a_line(validate):

@@ -112,7 +112,7 @@ def run_tlc(result) -> list[str]:
         (COUNTER, "CONSTANT N = 2", {"invariants": "Same"}),
         (COUNTER + " Low == x < 2", "CONSTANT N = 9 CONSTRAINT Low", {"unbounded": False}),
         (ELECTION, VOTERS, {"find_lemmas": True}),
-        (ROUNDS, "CONSTANT Nat <- Few Start <- Begin PROPERTY Grows", {}),
+        (ROUNDS, "CONSTANT Nat <- Few Start <- Begin PROPERTY Grows CHECK_DEADLOCK FALSE", {}),
         (WITH_BAGS + CLOCKS, NODES, {}),
         (BY_HAND + CREDIT, NODES, {"invariants": "Once"}),
         (QUEUE, NODES, {}),

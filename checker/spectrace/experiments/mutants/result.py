@@ -127,7 +127,6 @@ class Weakening(CommandResult):
             reason, remedy = "too many states", "raise --max-states"
             if is_slow := self.instance.model.instances[name].slow:
                 reason, remedy = "it is marked slow", "choose it with -i"
-            # The last two arguments are the place, and whether the omission is intended.
             weight = Weight.INTENDED if is_slow else Weight.REMARK
             entries.append(
                 NotChecked(

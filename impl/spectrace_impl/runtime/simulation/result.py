@@ -758,9 +758,8 @@ def _enter_exploration(
     entry = describe_own_stall(plan, outcome)
     if hang:
         entry = describe_stall(plan.protocol.may_block, has_fault(hang.result.trace))
-    if (
-        hang and entry.is_excused and progress.stalls
-    ):  # the stall of the timed run may have no excuse
+    # The stall of the timed run may have no excuse.
+    if hang and entry.is_excused and progress.stalls:
         hang = explored.hang = None
     missed = (hang.result.property or DEADLOCK) if hang else outcome.missed
     explored.dismissed.pop(str(missed), None)
