@@ -24,7 +24,7 @@ from spectrace.pytest_fixture import Checker as Checker
 from spectrace.pytest_fixture import spectrace as spectrace
 
 if TYPE_CHECKING:
-    from spectrace.core.checking.testing import Case
+    from spectrace.core.checking.cases import Case
     from spectrace.core.engines.results import Limits
 
 pytest_plugins = ["spectrace.pytest_fixture"]  # the name of its entry point

@@ -13,8 +13,7 @@ from collections.abc import Mapping
 
 from spectrace.core.engines.python.expressions import ExpressionWriter
 from spectrace.core.engines.python.module import GeneratedModule, NotLocal
-from spectrace.core.spec.instantiate.bind import bind_expression
-from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.binder import Binder, bind_expression
 from spectrace.core.spec.language.model_cache import read_phrase
 from spectrace.core.spec.semantics.interpreter import EvaluationError
 from spectrace.core.spec.typed import ir, types

@@ -11,7 +11,7 @@ import pytest
 
 import spectrace
 from spectrace.core.checking import ci_reports
-from spectrace.core.checking.testing import Case
+from spectrace.core.checking.cases import Case
 
 SPEC = """protocol picks
 var picked: set[0..1] = {}

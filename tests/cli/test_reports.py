@@ -14,7 +14,7 @@ from spectrace.core.base import spec_files
 from spectrace.core.base.errors import Diagnostic, UsageError
 from spectrace.core.base.source import Source, Span
 from spectrace.core.checking import ci_reports
-from spectrace.core.checking.testing import Case
+from spectrace.core.checking.cases import Case
 
 SPEC = (
     "protocol p\nvar x: 0..1 = 0\naction Up\n    x := 1\nterminal: true\ninstance one:\n"

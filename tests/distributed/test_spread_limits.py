@@ -10,7 +10,7 @@ import pytest
 from engines.test_search import lattice
 from test_spread import spread
 
-from spectrace.core.checking.testing import Case
+from spectrace.core.checking.cases import Case
 from spectrace.core.engines.native.searching.external import LimitReached
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.distributed.calls import CallFailure

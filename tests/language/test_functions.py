@@ -152,6 +152,7 @@ def test_a_recursive_call_after_the_check_of_a_step_property() -> None:
 
 def test_a_proof_for_any_size_takes_a_key() -> None:
     text = "var s: set[(int, int)] = {(1, 2)}\ninvariant I: max(s, key = lambda x: x[0]) in s\n"
+    text += "terminal: true\n"
     assert spectrace.prove(load(text), unbounded=True, jobs=1, audit=False).verdict == "holds"
 
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.checking.cases import Case
 from spectrace.core.checking.interface import ModelTest
-from spectrace.core.checking.testing import Case, run_case
+from spectrace.core.checking.testing import run_case
 from spectrace.core.engines.results import Limits
 from spectrace.distributed.calls import CallFailure, CallPool, RemoteCall
 from spectrace.distributed.cluster import connect

@@ -25,7 +25,7 @@ from spectrace.core.base.source import Span
 from spectrace.core.base.spec_files import HERE
 
 if TYPE_CHECKING:
-    from spectrace.core.checking.testing import Case
+    from spectrace.core.checking.cases import Case
 
 # variables in which GitHub and GitLab name the checkout
 CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")

@@ -26,8 +26,9 @@ from spectrace.core.base.not_checked import (
 )
 from spectrace.core.base.styled_text import Text
 from spectrace.core.checking import ci_reports
+from spectrace.core.checking.cases import Case
 from spectrace.core.checking.loading import LoadOptions, PlusCalChoice
-from spectrace.core.checking.testing import Case, run_cases
+from spectrace.core.checking.testing import run_cases
 from spectrace.core.checking.untested import describe_unmatched
 from spectrace.core.engines.results import Limits, Progress
 from spectrace.core.report.account import drop_named_states

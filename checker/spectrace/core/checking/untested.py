@@ -23,8 +23,8 @@ from spectrace.core.base.not_checked import (
     describe_gaps,
     mark_intended,
 )
+from spectrace.core.checking.cases import Case
 from spectrace.core.checking.interface import ModelTest
-from spectrace.core.checking.testing import Case
 from spectrace.core.system.shell import join_words
 
 

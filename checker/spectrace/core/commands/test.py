@@ -9,8 +9,8 @@ from typing import Any
 from spectrace.core.base import spec_files
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.output_kinds import OutputKind
+from spectrace.core.checking.cases import Case
 from spectrace.core.checking.test_results import format_case, test
-from spectrace.core.checking.testing import Case
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import Flag, reword
 from spectrace.core.commands.printing import Printer

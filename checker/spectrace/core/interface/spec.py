@@ -29,10 +29,10 @@ if TYPE_CHECKING:
     from spectrace.core.report.explanations.explain import Explainer
     from spectrace.core.report.explanations.stuck import obstacle, run
     from spectrace.core.report.spec import SpecReport
+    from spectrace.core.spec.instantiate.bind import bind
 
     # From a model to an instance
-    from spectrace.core.spec.instantiate.bind import bind, bind_expression
-    from spectrace.core.spec.instantiate.binder import Binder
+    from spectrace.core.spec.instantiate.binder import Binder, bind_expression
     from spectrace.core.spec.instantiate.faults import FAULT_VARIABLES
     from spectrace.core.spec.instantiate.guards import guard_in_model
     from spectrace.core.spec.instantiate.hiding import without_properties

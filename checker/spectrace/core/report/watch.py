@@ -40,7 +40,7 @@ class WatchedExpressions:
 
 def parse_watched(instance: Instance, texts: Iterable[str]) -> WatchedExpressions | None:
     """Parses expressions in the scope of a property; None if there are none. Raises SpecErrors."""
-    from spectrace.core.spec.instantiate.bind import bind_expression
+    from spectrace.core.spec.instantiate.binder import bind_expression
     from spectrace.core.spec.language.load import Phrases
 
     texts = [texts] if isinstance(texts, str) else list(texts)

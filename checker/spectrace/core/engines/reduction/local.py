@@ -36,7 +36,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from spectrace.core.engines.reduction.residue import inline_lets, subexpressions
-from spectrace.core.spec.instantiate.bind import bind_expression
+from spectrace.core.spec.instantiate.binder import bind_expression
 from spectrace.core.spec.lower.total import TotalExpressions
 from spectrace.core.spec.semantics.bounds import describes_cut
 from spectrace.core.spec.semantics.formulas import written_formula

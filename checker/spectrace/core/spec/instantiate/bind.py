@@ -145,23 +145,12 @@ def bind(
 def _list_applicable_scenarios(instance: Instance) -> Iterator[Scenario]:
     """Yields the scenarios of a declaration whose lines have a meaning with other sizes too."""
     for scenario in instance.model.scenarios:
-        from spectrace.core.spec.instantiate.scenario import bind_lines  # it imports this module
+        from spectrace.core.spec.instantiate.scenario import bind_lines  # few specs need it
 
         if not scenario.instances or instance.name in scenario.instances:
             with suppress(BindError, TypeMismatch):
                 bind_lines(instance, scenario)
                 yield scenario
-
-
-def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
-    """Binds a further expression of the model for an instance that is already built.
-
-    env: the types of its free names.
-    """
-    binder = Binder(instance.model, instance.sizes)
-    binder.vars = {v.name: v.type for v in instance.vars.values()}
-    binder.messages = instance.messages
-    return binder.expr(e, env)
 
 
 class InstanceBuilder:

@@ -56,7 +56,7 @@ from spectrace.core.spec.typed.capacities import (
     has_capacities,
     with_capacities_of,
 )
-from spectrace.core.spec.typed.instance import MessageType
+from spectrace.core.spec.typed.instance import Instance, MessageType
 from spectrace.core.spec.typed.model import Def, Model, VarDecl
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, both, fresh_name, number
 from spectrace.core.spec.typed.scans import may_fail_late, scan
@@ -669,3 +669,14 @@ def _height(e: ir.Expr) -> int:
         level = [p for x in level for p in parts(x)]
         height += 1
     return height
+
+
+def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
+    """Binds a further expression of the model for an instance that is already built.
+
+    env: the types of its free names.
+    """
+    binder = Binder(instance.model, instance.sizes)
+    binder.vars = {v.name: v.type for v in instance.vars.values()}
+    binder.messages = instance.messages
+    return binder.expr(e, env)

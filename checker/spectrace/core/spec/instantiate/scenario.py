@@ -35,7 +35,7 @@ from collections.abc import Iterable, Iterator
 
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.fast_dataclass import dataclass, replace
-from spectrace.core.spec.instantiate.bind import bind_expression
+from spectrace.core.spec.instantiate.binder import bind_expression
 from spectrace.core.spec.semantics.interpreter import State
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build
