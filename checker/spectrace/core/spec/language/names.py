@@ -135,8 +135,9 @@ class Report:
         self.warning("W607", text, at, f"set it with a line `{name} = …`")
 
     def method_call(self, call: s.Call) -> None:
-        hint = no_method(call.name.name.rpartition(".")[2])
-        self.error("E103", "collections have no methods", call.name.span, None, hint)
+        name = call.name.name.rpartition(".")[2]
+        hint = no_method(name)
+        self.error("E103", f"unknown method `{name}`", call.name.span, None, hint)
 
     @contextmanager
     def muted(self, part: Span) -> Iterator[None]:

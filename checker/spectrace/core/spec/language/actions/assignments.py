@@ -66,9 +66,10 @@ class Assignments:
         self.report = infer.report
         self.scope = infer.scope
 
-    def assign_several(self, stmt: s.Assign, out: list[ir.Stmt]) -> None:
+    def assign_several(self, stmt: s.Assign, out: list[ir.Stmt], given: ir.Expr | None) -> None:
         """Computes all values of `a, b := x, y`, and then assigns them from left to right."""
-        for target, value in list(self._compute_values(stmt.target, stmt.value, out)):
+        pairs = self._compute_values(stmt.target, stmt.value, out)
+        for target, value in list(self._unpack(stmt.target, given) if given else pairs):
             self.assign(replace(stmt, target=target, span=target.span), out, value)
 
     def _compute_values(
@@ -79,7 +80,7 @@ class Assignments:
                 for pair in zip(targets, items, strict=True):
                     yield from self._compute_values(*pair, out)
                 return
-        roots = [self._root(x) for x in list_targets(target)]
+        roots = [self.find_root(x) for x in list_targets(target)]
         self.scope.ghosts = all(root is None or root[0].ghost for root in roots)
         value = self.infer.expr(e)
         self.scope.ghosts = False
@@ -99,7 +100,7 @@ class Assignments:
 
     def assign(self, stmt: s.Assign, out: list[ir.Stmt], given: ir.Expr | None = None) -> None:
         """given: the value, if it is typed already."""
-        target = self._root(stmt.target)
+        target = self.find_root(stmt.target)
         if target is None:
             if given is None:
                 self.infer.expr(stmt.value)
@@ -163,7 +164,7 @@ class Assignments:
         self.scope.footprint.reads.setdefault(v.key, at)
         return read_along(v, path, at)[-1]
 
-    def _root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
+    def find_root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
         """Returns the variable that a target assigns, and the accesses below it; None after an
         error.
 
@@ -176,7 +177,7 @@ class Assignments:
         # If a module is imported as q, every `q.f` has been rewritten to one dotted name. Where q
         # is also a variable with the field f, that is undone here.
         if member := as_member(self.infer, e):
-            root = self._root(member)
+            root = self.find_root(member)
             return root and (root[0], [*root[1], *steps])
         v = self._variable(e)
         if v:

@@ -15,6 +15,7 @@ from spectrace.core.base.errors import Diagnostic
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.assignments import Assignments
+from spectrace.core.spec.language.actions.changes import delete, run_method
 from spectrace.core.spec.language.actions.jumps import end_region
 from spectrace.core.spec.language.actions.loops import Items, index_sequence
 from spectrace.core.spec.language.actions.procedures import inline_procedure
@@ -31,9 +32,10 @@ from spectrace.core.spec.language.rules.options import (
 from spectrace.core.spec.language.rules.quantifiers import check_elements
 from spectrace.core.spec.language.rules.unpacking import bind_pattern
 from spectrace.core.spec.language.scope import LET_NAME, element
+from spectrace.core.spec.language.syntax.trees import is_change
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.traversal import Block
+from spectrace.core.spec.typed.traversal import Block, assigned_variables
 from spectrace.core.spec.typed.types import (
     Seq,
     Set,
@@ -169,12 +171,12 @@ class Statements:
                     stmt.span,
                     "`require not …`",
                 )
-            case s.Assign(target=s.TupleOf(), op=":="):
-                Assignments(self.infer).assign_several(stmt, out)
             case s.Assign():
-                Assignments(self.infer).assign(stmt, out)
+                self._assign(stmt, out)
+            case s.Delete():
+                delete(self.infer, stmt, out)
             case s.Let():
-                value = self.infer.expr(stmt.value)
+                value = self._run_effects(stmt.value, out) or self.infer.expr(stmt.value)
                 lets = bind_pattern(self.infer, stmt.name, value, LET_NAME)
                 out += [replace(let, span=stmt.span) for let in lets]
             case s.Jump():
@@ -194,8 +196,28 @@ class Statements:
             case s.Close():
                 out += filter(None, [check_close(self.infer, stmt)])
                 self._forget_network()
-            case s.Run():
-                out += inline_procedure(self.infer, stmt.call, self.running, self.body)
+            case s.Run(call=s.Method() as method):
+                run_method(self.infer, method, out, is_used=False)
+            case s.Run(call=s.Call() as call):
+                out += inline_procedure(self.infer, call, self.running, self.body)
+
+    def _run_effects(self, e: s.Expr, out: list[ir.Stmt]) -> ir.Expr | None:
+        """Runs a right side that changes something, and returns its value. None for any other."""
+        return run_method(self.infer, e, out, is_used=True) if is_change(e) else None
+
+    def _assign(self, stmt: s.Assign, out: list[ir.Stmt]) -> None:
+        start = len(out)
+        given = self._run_effects(stmt.value, out)
+        if given and stmt.op != ":=":
+            with self._on_trial():
+                read = self.names.reads(self.infer.expr(stmt.target))
+            if read & assigned_variables(out[start:]):
+                text = f"the right side may change `{self.infer.text(stmt.target)}`"
+                self.report.error("E421", text, stmt.span, "a `let` for the right side")
+        if isinstance(stmt.target, s.TupleOf) and stmt.op == ":=":
+            Assignments(self.infer).assign_several(stmt, out, given)
+        else:
+            Assignments(self.infer).assign(stmt, out, given)
 
     def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
         """Appends one `ir.Choose` for each name. The last gets the condition, which may use them

@@ -392,6 +392,9 @@ class Declarations(Children):
     def run(self, c: list[Any]) -> s.Stmt:
         return s.Run(c[0].span, c[0])
 
+    def delete(self, c: list[Any]) -> s.Stmt:
+        return s.Delete(head_span(c), nodes(c))
+
     def close(self, c: list[Any]) -> s.Stmt:
         return s.Close(head_span(c), c[1] if len(c) > 2 else None, after(c, "on"))
 

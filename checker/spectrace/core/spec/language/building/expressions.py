@@ -29,7 +29,6 @@ from spectrace.core.spec.language.building.children import (
 )
 from spectrace.core.spec.language.building.temporal import build_leads_to, build_modal
 from spectrace.core.spec.language.syntax.tokens import Token
-from spectrace.core.spec.language.wording import no_method
 
 MAX_DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
 
@@ -170,17 +169,14 @@ class ExpressionRules(Children):
         )
 
     def invoked(self, c: list[Any]) -> s.Expr:
-        """A call of a dotted name, such as `queue.put(x)` into an imported module."""
+        """A method, or a call such as `queue.put(x)` into an imported module."""
         member, (args, generators, end) = c
         # The chain is empty unless the expression consists only of names and dots.
         name = ".".join(s.chain(member))
-        if not name:
-            name = member.name.name
-            hint = no_method(name)
-            self.drop("collections have no methods", member.name.span, None, hint)
-        return s.Call(
-            Span(*start_of(member), *end_of(end)), s.Ident(member.name.span, name), args, generators
-        )
+        span = Span(*start_of(member), *end_of(end))
+        if not name or member.name.name in s.METHODS:
+            return s.Method(span, member.base, member.name, args, generators)
+        return s.Call(span, s.Ident(member.name.span, name), args, generators)
 
     def arguments(self, c: list[Any]) -> tuple[list[s.Expr], s.Listed[s.Generator] | None, Token]:
         """Returns the arguments, the generators or None, and the closing bracket."""

@@ -262,6 +262,10 @@ class _Qualified(Copy):
             return replace(
                 x, process=None, name=s.Ident(x.name.span, f"{x.process.name}.{x.name.name}")
             )
+        if isinstance(x, s.Method) and (names := s.chain(x.base)) and names[0] in self.aliases:
+            called = s.Ident(x.name.span, ".".join([*names, x.name.name]))
+            if called.name in self.known or (len(names) == 1 and names[0] not in self.known):
+                return self.copy_fields(s.Call(x.span, called, x.args, x.generators))
         if not isinstance(x, s.Member):
             return self.copy_fields(x)
         names = s.chain(x)

@@ -39,7 +39,7 @@ from spectrace.core.spec.language.names import Report
 from spectrace.core.spec.language.syntax.trees import (
     Copy,
     declared_names,
-    list_targets,
+    list_changed,
     nodes,
     with_members,
 )
@@ -125,14 +125,15 @@ class _Restrictions:
                 self._refuse("have this declaration", decl.span, expected)
 
     def _check_statement(self, statement: s.Stmt) -> None:
+        for target in list_changed(statement):
+            # The first name in a target such as `owner[n]` is the variable that is assigned.
+            names = [x.name for x in nodes(target) if isinstance(x, s.Name)]
+            if not names or names[0] not in self.ghosts:
+                what = f"assign `{names[0]}`" if names else "assign this"
+                self._refuse(what, target.span, "a ghost of this file")
         match statement:
-            case s.Assign():
-                # The first name in a target such as `owner[n]` is the variable that is assigned.
-                for target in list_targets(statement.target):
-                    names = [x.name for x in nodes(target) if isinstance(x, s.Name)]
-                    if not names or names[0] not in self.ghosts:
-                        what = f"assign `{names[0]}`" if names else "assign this"
-                        self._refuse(what, target.span, "a ghost of this file")
+            case s.Assign() | s.Delete() | s.Run(call=s.Method()):
+                pass
             case s.Run():
                 called = statement.call.name
                 if called.name not in self.blocks:

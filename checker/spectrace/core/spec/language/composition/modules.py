@@ -217,7 +217,7 @@ class _ModuleResolver(Copy):
             case s.Literal(word="self"):
                 self.report.error("E407", "a module has no `self`", x.span, "a parameter")
             # The names of fields belong to their record.
-            case s.Member() | s.Keyword():
+            case s.Member() | s.Method() | s.Keyword():
                 return self.copy_fields(x, "name")
             case s.Update(key=s.Ident()):
                 return self.copy_fields(x, "key")

@@ -241,6 +241,8 @@ def format_statement(stmt: s.Stmt) -> list[Doc]:
             for before, e in (" ", stmt.peer), (" on ", stmt.number):
                 docs += [word(before, e), Nest(format_expr(e))] if e else []
             return docs
+        case s.Delete():
+            return [word("del ", stmt), Nest(_format_bare(stmt.targets, POSTFIX))]
         case s.Pass():
             return [word("pass", stmt)]
         case s.Run():

@@ -311,12 +311,14 @@ def _format_with(e: s.With, open_ended: int) -> list[Doc]:
     ]
 
 
-def _format_call(e: s.Call, open_ended: int) -> list[Doc]:
-    head: Doc = word(e.name.name, e.name)
+def _format_call(e: s.Call | s.Method, open_ended: int) -> list[Doc]:
+    head: list[Doc] = [word(e.name.name, e.name)]
+    if isinstance(e, s.Method):
+        head = [*format_expr(e.base, POSTFIX), word(f".{e.name.name}", e.name)]
     if e.generators:
         inner = [*format_expr(e.args[0]), *_format_generators(e.generators)]
-        return [head, *bracket("(", [inner], ")", inner_span(e))]
-    return [head, *format_arguments(e.args, e)]
+        return [*head, *bracket("(", [inner], ")", inner_span(e))]
+    return [*head, *format_arguments(e.args, e)]
 
 
 def format_arguments(args: list[s.Expr], node: s.Node) -> list[Doc]:
@@ -421,6 +423,7 @@ RULES: dict[type[s.Expr], Callable[[Any, int], list[Doc]]] = {
     s.Prime: _format_prime,
     s.Keyword: lambda e, _: [word(f"{e.name.name} = ", e), *format_expr(e.value, TERNARY, NO_WITH)],
     s.Call: _format_call,
+    s.Method: _format_call,
     s.TupleOf: lambda e, _: _format_items("(", e, ")"),
     s.SetOf: lambda e, _: _format_items("{", e, "}"),
     s.ListOf: lambda e, _: _format_items("[", e, "]"),

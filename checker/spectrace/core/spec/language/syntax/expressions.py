@@ -41,6 +41,15 @@ WORDS = words(
 )
 MODALS = words("always eventually")  # keywords only in a `liveness` declaration
 CONNECTIVES = words("not and or implies")  # these also combine temporal formulas
+CHANGING_METHODS = words(
+    "add append clear difference_update discard extend insert intersection_update pop popitem "
+    "remove reverse setdefault sort symmetric_difference_update update"
+)
+# `a.b(…)` is a `Method` if b is one of these, and otherwise a `Call` into an imported module.
+METHODS = CHANGING_METHODS + words(
+    "copy count difference get index intersection isdisjoint issubset issuperset items keys "
+    "symmetric_difference union values"
+)
 
 
 @dataclass(slots=True)
@@ -244,6 +253,16 @@ class Call(Expr):
     args: list[Expr]
     generators: list[Generator] | None = None
     built_in: bool = False  # resolved in a module, so no declaration of the importer can shadow it
+
+
+@dataclass(slots=True)
+class Method(Expr):
+    """`base.name(args)`, or `base.name(e for x in S …)` if there are generators"""
+
+    base: Expr
+    name: Ident
+    args: list[Expr]
+    generators: list[Generator] | None = None
 
 
 @dataclass(slots=True)

@@ -7,7 +7,7 @@ from dataclasses import field
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language.syntax.base import Ident, Node, Pattern, words
-from spectrace.core.spec.language.syntax.expressions import Call, Expr
+from spectrace.core.spec.language.syntax.expressions import Call, Expr, Method
 
 # the keywords that begin a statement
 STATEMENTS = words("require discard let choose if elif else for pass send")
@@ -95,9 +95,16 @@ class ForReceivers(For):
 
 @dataclass(slots=True)
 class Run(Stmt):
-    """`f(a, b)` on a line of its own: runs a definition with a block."""
+    """`f(a, b)` on a line of its own: runs a definition with a block, or a method."""
 
-    call: Call
+    call: Call | Method
+
+
+@dataclass(slots=True)
+class Delete(Stmt):
+    """`del q[i]`"""
+
+    targets: list[Expr]
 
 
 @dataclass(slots=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import Any
+from typing import Any, TypeGuard
 
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
@@ -65,6 +65,20 @@ def list_targets(target: s.Expr) -> list[s.Expr]:
     if isinstance(target, s.TupleOf):
         return [x for item in target.items for x in list_targets(item)]
     return [target]
+
+
+def is_change(e: s.Expr | None) -> TypeGuard[s.Method]:
+    """Is it the call of a method that changes its object?"""
+    return isinstance(e, s.Method) and e.name.name in s.CHANGING_METHODS
+
+
+def list_changed(x: s.Stmt) -> list[s.Expr]:
+    """The places that a statement itself assigns or changes."""
+    if isinstance(x, s.Delete):
+        return x.targets
+    value = x.call if isinstance(x, s.Run) else getattr(x, "value", None)
+    targets = list_targets(x.target) if isinstance(x, s.Assign) else []
+    return [value.base, *targets] if is_change(value) else targets
 
 
 class Copy:
