@@ -46,9 +46,20 @@ from spectrace.core.spec.typed.ir import Choose, Send
 from spectrace.core.spec.typed.model import NetworkKind
 from spectrace.core.spec.typed.traversal import assigned_variables, statements
 from spectrace.core.spec.typed.types import Int, MapOf, Option, Record, Tuple, Type
-from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value, base_name
+from spectrace.core.spec.typed.values import (
+    Bag,
+    Id,
+    Map,
+    Rec,
+    Sparse,
+    Value,
+    base_name,
+    get_entries,
+    is_dict_value,
+)
 
 IN_NETWORK = "in the network"  # the name of the messages in a printed state
+ABSENT = "(absent)"  # in a change, the value of a key that a dictionary does not have
 MAX_PROCESSES = 1_000  # of one kind that are listed
 MAX_POSITIONAL_FIELDS = 2  # a message with more fields shows their names
 
@@ -88,6 +99,8 @@ class Display:
                 return "none"
             case Id():
                 return self.identity(value)
+            case Rec() if is_dict_value(value):
+                return self._dictionary(value, t)
             case Rec() if self.is_message(value):
                 return self.message(value)
             case Rec():
@@ -135,6 +148,14 @@ class Display:
         if isinstance(value, Sparse):  # it lists only the entries that differ from `rest`
             entries.append(f"else: {self.value(value.rest, value_type)}")
         return "{" + ", ".join(entries) + "}"
+
+    def list_entries(self, dictionary: Rec) -> list[tuple[Value, Value]]:
+        """The entries of a dictionary, sorted by the text of their keys."""
+        entries = get_entries(dictionary)
+        return [(key, entries[key]) for key in self.sort(entries)]
+
+    def _dictionary(self, dictionary: Rec, t: Type | None) -> str:
+        return self._map(Map(self.list_entries(dictionary)), t and MapOf(*types.dict_parts(t)))
 
     def _record(self, record: Rec) -> str:
         if declaration := self.instance.records.get(record.name):
@@ -572,7 +593,9 @@ class Display:
     def _changes(self, path: str, old: Value, new: Value, t: Type) -> Iterator[StateChange]:
         if old == new:
             return
-        if isinstance(t, MapOf):
+        if types.is_dict(t):
+            yield from self._entry_changes(path, get_entries(old), get_entries(new), t)
+        elif isinstance(t, MapOf):
             keys = dict.fromkeys((*old, *new)) if isinstance(old, Sparse) else old
             for key in keys:
                 entry = f"{path}[{self.value(key, t.key)}]"
@@ -589,6 +612,18 @@ class Display:
             yield StateChange(
                 path, old_text, new_text, short, difference or self._loss(old, new, t)
             )
+
+    def _entry_changes(
+        self, path: str, old: dict[Value, Value], new: dict[Value, Value], t: Type
+    ) -> Iterator[StateChange]:
+        key_type, value_type = types.dict_parts(t)
+        for key in self.sort(old.keys() | new.keys()):
+            entry = f"{path}[{self.value(key, key_type)}]"
+            if key in old and key in new:
+                yield from self._changes(entry, old[key], new[key], value_type)
+            else:
+                texts = (self.value(x[key], value_type) if key in x else ABSENT for x in (old, new))
+                yield StateChange(entry, *texts)
 
     def _loss(self, old: Value, new: Value, t: Type) -> str | None:
         """What a bag or a shrinking sequence loses and gains; None for other changes."""

@@ -46,7 +46,7 @@ class ActionBinder:
             head = self.binder.running_guards(action.process, me)
         params += tuple((n, self.binder.type(t)) for n, t in action.params)
         for _, t in params:
-            self.binder.check_enumerable(t, action)
+            self.binder.check_sizes(t, action)
             check_finite(t, ir.Node(span=action.span))
         env = dict(params)
         if action.receive:

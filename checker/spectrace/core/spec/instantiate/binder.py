@@ -49,6 +49,7 @@ from spectrace.core.spec.semantics.interpreter import EvaluationError, evaluate
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
 from spectrace.core.spec.typed.capacities import (
+    FIRST_ELEMENTS,
     CapacityExceeded,
     OpenSize,
     capacity_for_set,
@@ -147,7 +148,17 @@ class Binder:
                 return types.Seq(self.type(e), self.capacity(cap))
             case types.MapOf(k, _):
                 self.check_enumerable(self.type(k), ir.Node())
+            case types.Record() if types.is_dict(t):
+                return types.dict_with(self._bind_pairs(t))
         return types.rebuild(t, self.type)
+
+    def _bind_pairs(self, dictionary: types.Type) -> types.Set:
+        """The pairs of a dictionary with few keys need no guessed capacity."""
+        pairs = self.type(types.pairs_of(dictionary))
+        assert isinstance(pairs, types.Set)
+        key = self.type(types.dict_parts(dictionary)[0])
+        keys = None if has_capacities(key) else max_elements(types.Set(key))
+        return trim_capacity(pairs.elem, keys) if keys and keys <= FIRST_ELEMENTS else pairs
 
     def _number(self, bound: Any) -> int | None:
         """Evaluates an end of a range, or a capacity.
@@ -169,6 +180,13 @@ class Binder:
         return n
 
     def check_enumerable(self, t: types.Type, at: ir.Node) -> None:
+        """Raises BindError if the values of a type cannot be listed."""
+        if types.has_dict(t):
+            text = f"the values of {types.show(t)} cannot be listed, since it has a dictionary"
+            raise BindError(text, at.span, "those of a `map K -> V?` can")
+        self.check_sizes(t, at)
+
+    def check_sizes(self, t: types.Type, at: ir.Node) -> None:
         """Raises BindError if a type cannot be enumerated because a size is left out."""
         if has_capacities(t) and not self.model.is_symbolic:
             hint = "say how large they can be: `seq[T, n]`, `set[T, n]`, `0..n`"

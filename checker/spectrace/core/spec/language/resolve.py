@@ -328,7 +328,7 @@ class Resolver:
             return
         # `cell` is the type of one process's copy. The state has a map from identities to copies.
         # The name is also the variable's `key` in the model, until `_qualify_shared_names`.
-        cell = self.types.read(m.type)
+        cell = self.types.read_variable(m)
         whole = MapOf(p.ident, cell) if p.ident is not None else cell
         p.vars[m.name.name] = Variable(m.name.name, m.name.name, m, p, whole, cell)
 
@@ -341,7 +341,7 @@ class Resolver:
                 "`var`",
                 "declare it inside a process",
             )
-        t = self.types.read(d.type)
+        t = self.types.read_variable(d)
         if self._is_first_declaration(d.name):
             self.names.vars[d.name.name] = Variable(d.name.name, d.name.name, d, None, t, t)
 

@@ -52,6 +52,9 @@ class TypeReader:
         self.stored = before
         return resolved
 
+    def read_variable(self, d: s.VarDecl) -> types.Type:
+        return self.read(d.type if d.choice else _find_dictionaries(d.type, d.init))
+
     def enumerable(self, t: s.TypeExpr) -> types.Type:
         """A type that is enumerated, as in `forall x: T`. An omitted size is an error."""
         resolved = self.read(t)
@@ -112,6 +115,8 @@ class TypeReader:
                 return kind(elem, self._open(t) if t.kind != "set" and self.stored else None)
             case s.MapType():
                 return types.MapOf(self.enumerable(t.key), self._read(t.val))
+            case s.DictType():
+                return types.dict_of(self._read(t.key), self._read(t.val))
         raise AssertionError(t)
 
     def _read_union(self, t: s.Either) -> types.Type:
@@ -119,7 +124,8 @@ class TypeReader:
         records: dict[str, types.Record] = {}
         for v in t.variants:
             variant = self._read(v)
-            if not isinstance(variant, types.Union | types.Record | types.Unknown):
+            is_record = isinstance(variant, types.Union | types.Record | types.Unknown)
+            if types.is_dict(variant) or not is_record:
                 hint = f"a record can hold it: `record Some{v.name}(it: {v.name})`"
                 self.report.error(
                     "E314",
@@ -347,8 +353,24 @@ class TypeReader:
                     hint,
                 )
             case _:
-                for part, inner in zip(type_parts(t), types.children(resolved), strict=False):
+                parts = types.dict_parts if isinstance(t, s.DictType) else types.children
+                for part, inner in zip(type_parts(t), parts(resolved), strict=False):
                     self._check_finite(inner, part)
+
+
+def _find_dictionaries(t: s.TypeExpr, initial: s.Expr | None) -> s.TypeExpr:
+    """Reads a `map` as a dictionary if its initial value is written so that it may lack keys."""
+    if not isinstance(t, s.MapType | s.DictType):
+        return t
+    match initial:
+        case s.SetOf(items=[]):
+            return s.DictType(t.span, t.key, t.val)
+        case s.Listing(pairs=[(_, first), *_]):
+            return s.DictType(t.span, t.key, _find_dictionaries(t.val, first))
+        case s.Mapping():
+            kind = s.DictType if any(g.where for g in initial.generators) else type(t)
+            return kind(t.span, t.key, _find_dictionaries(t.val, initial.value))
+    return t
 
 
 def as_expr(bound: types.Bound, span: Span | None = None) -> ir.Expr:
@@ -371,6 +393,6 @@ def type_parts(t: s.TypeExpr) -> list[s.TypeExpr]:
             return [e]
         case s.TupleType(elems=es):
             return es
-        case s.MapType(key=k, val=v):
+        case s.MapType(key=k, val=v) | s.DictType(key=k, val=v):
             return [k, v]
     return []

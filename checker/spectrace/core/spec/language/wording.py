@@ -69,6 +69,8 @@ def describe(t: types.Type) -> str:
             return f"seq[{describe(e)}]"
         case types.BagOf(e):
             return f"bag[{describe(e)}]"
+        case types.Record() if types.is_dict(t):
+            return f"dict[{', '.join(map(describe, types.dict_parts(t)))}]"
         case types.MapOf(k, v):
             return f"map {describe(k)} -> {describe(v)}"
     return types.show(t)
@@ -93,7 +95,7 @@ def kind_of(t: types.Type) -> str:
     """The kind of a type's values in words: "a set", "a number"."""
     if t == types.Option(types.Unknown()):
         return "none"
-    return VALUE_KIND.get(type(t), "a value")
+    return "a dictionary" if types.is_dict(t) else VALUE_KIND.get(type(t), "a value")
 
 
 def value_of_type(t: types.Type) -> str:
@@ -122,6 +124,8 @@ def fits(a: types.Type, b: types.Type) -> bool:
             return len(xs) == len(ys) and all(map(fits, xs, ys))
         case types.MapOf(k1, v1), types.MapOf(k2, v2):
             return fits(k1, k2) and fits(v1, v2)
+        case _ if types.is_dict(a) and types.is_dict(b):
+            return fits(types.pairs_of(a), types.pairs_of(b))
     return subtyping.fits(a, b)
 
 

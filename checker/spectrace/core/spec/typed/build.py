@@ -63,6 +63,8 @@ def is_partial(e: ir.Node) -> bool:
     match e:
         case ir.Apply(op="index" | "with_index") if isinstance(e.args[0].type, types.MapOf):
             return False
+        case ir.Apply(op="dict", attr=True):
+            return False
         case ir.Apply():
             return TABLE[e.op].defined is not None
         case ir.Fit():

@@ -87,7 +87,9 @@ def join(a: types.Type, b: types.Type) -> types.Type:
                 raise TypeMismatch(f"two records are called {n}")
             pairs = zip(fs, gs, strict=True)
             return types.Record(n, tuple((field, join(t, u)) for (field, t), (_, u) in pairs))
-        case types.Union() | types.Record(), types.Union() | types.Record():
+        case types.Union() | types.Record(), types.Union() | types.Record() if not (
+            types.is_dict(a) or types.is_dict(b)
+        ):
             own = {r.name: r for r in variants(a)}
             other = {r.name: r for r in variants(b)}
             # If one union includes the other, the result keeps its order of variants.
@@ -245,6 +247,9 @@ def with_sizes_from(a: types.Type, t: types.Type) -> types.Type:
     For example, a value of `0..3` that is converted to an optional number of any range gets the
     type `(0..3)?`, which is finite.
     """
+    if types.is_dict(t):  # unlike a record, it may have missing sizes
+        pairs = types.pairs_of(a) if types.is_dict(a) else a
+        return types.rebuild(t, lambda wanted: with_sizes_from(pairs, wanted))
     if isinstance(t, (types.Sort, types.Bool, types.Enum, types.Record, types.Union)):
         return t
     if type(t) is types.Int and t.lo is not None and t.hi is not None:

@@ -19,12 +19,14 @@ from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.spec.typed.tree import Tree, memoized_in_tree
+from spectrace.core.spec.typed.values import DICT as DICT
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 HUGE = 1 << 4096  # counts of values saturate here
 MAX_DENSE_KEYS = 1 << 20  # maps from a larger sort or range of integers are Sparse
 MANY_KEYS = 1 << 12  # a larger map is worth a shortcut for its equal values
 MAX_CACHED_VALUES = 64  # scalar types with up to this many values keep a list of them
+PAIRS = "items()"  # the field of a dictionary; it is printed as the call that reads it
 # A Tree is an expression over parameters (ir.Expr), which has a value in an instance.
 Bound = int | Tree | None
 
@@ -168,6 +170,36 @@ class Unknown(Type):
 
 BOOL = Bool()
 INT = Int()
+
+
+def dict_with(pairs: Set) -> Record:
+    """The type of a dictionary, which is stored as a record around the set of its pairs."""
+    return Record(DICT, ((PAIRS, pairs),))
+
+
+def dict_of(key: Type, value: Type) -> Record:
+    return dict_with(Set(Tuple((key, value))))
+
+
+def is_dict(t: Type | None) -> bool:
+    return type(t) is Record and t.name == DICT
+
+
+def pairs_of(dictionary: Type) -> Set:
+    (pairs,) = children(dictionary)
+    assert isinstance(pairs, Set)
+    return pairs
+
+
+def dict_parts(dictionary: Type) -> tuple[Type, Type]:
+    """The types of the keys and of the values."""
+    key, value = children(pairs_of(dictionary).elem) or (Unknown(), Unknown())
+    return key, value
+
+
+@memoized_in_tree
+def has_dict(t: Type) -> bool:
+    return is_dict(t) or any(map(has_dict, children(t)))
 
 
 def children(t: Type) -> tuple[Type, ...]:
@@ -417,6 +449,8 @@ def show(t: Type) -> str:
         case Int(lo, hi, name):
             is_unbounded = _is_left_out(lo) and _is_left_out(hi)
             return name or ("int" if is_unbounded else f"{_show_bound(lo)}..{_show_bound(hi)}")
+        case Record() if is_dict(t):
+            return f"dict[{', '.join(map(show, dict_parts(t)))}]"
         case Enum(name, _) | Sort(name, _) | Record(name, _):
             return name
         case Option(e):

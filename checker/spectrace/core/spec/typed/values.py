@@ -8,6 +8,7 @@
     tuple, sequence       tuple
     set, bag              frozenset, Bag
     map                   Map; Sparse if its keys are a huge range or sort
+    dictionary            a Rec named DICT, around the frozenset of its pairs
 
 A *sort* is a type of interchangeable values, such as `Node`, and its values are *identities*.
 lower/layout.py says how a value is packed into bits.
@@ -29,6 +30,7 @@ Value = Any
 # a map with at least this many keys remembers the maps that it was derived from
 MIN_TRACKED_KEYS = 16
 MAX_NUMBERED_BITS = 8008  # an identity with a longer index is named by a digest of it
+DICT = "dict[]"  # the name of the record that a dictionary is; no spec can declare it
 REST = "else"  # the printed key for all keys that a sparse map does not list
 
 
@@ -58,6 +60,19 @@ class Rec(NamedTuple):
 
     name: str
     values: tuple[Value, ...]
+
+
+def make_dict(entries: Mapping[Value, Value]) -> Rec:
+    return Rec(DICT, (frozenset(entries.items()),))
+
+
+def is_dict_value(value: Value) -> bool:
+    return isinstance(value, Rec) and value.name == DICT
+
+
+def get_entries(dictionary: Rec) -> dict[Value, Value]:
+    """The entries of a dictionary, in no particular order."""
+    return dict(dictionary.values[0])
 
 
 def _name_identities(key: Value) -> Value:

@@ -52,6 +52,8 @@ from spectrace.core.spec.typed.types import (
     Tuple,
     Type,
     Unknown,
+    dict_parts,
+    is_dict,
 )
 
 FOLD_HINT = "compute it in its `let`, with `a if c else b`, `sum`, a comprehension or `reduce`"
@@ -307,6 +309,9 @@ class Assignments:
                 self.names.uses.refer_to_field(e.name.span, t, e.name.name)
                 return e.name.name, dict(t.fields)[e.name.name]
             self._no_field(t, e)
+        elif is_dict(t):
+            key, value = dict_parts(t)
+            return self.infer.expr_as(e.index, key, f"a key of `{self.infer.text(e.base)}`"), value
         elif isinstance(t, MapOf):
             what = f"the index of `{self.infer.text(e.base)}`"
             return self.infer.expr_as(e.index, t.key, what), t.val

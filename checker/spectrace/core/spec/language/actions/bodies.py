@@ -41,9 +41,10 @@ from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.wording import pluralize
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed import model as m
+from spectrace.core.spec.typed.operators.dictionaries import has_valid_dicts
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import Block, rewrite_statements
-from spectrace.core.spec.typed.types import BOOL, Type, Unknown
+from spectrace.core.spec.typed.types import BOOL, Type, Unknown, has_dict
 
 WITH_BLOCK = (s.ProcedureDecl, s.ActionDecl, s.Handler, s.Restart)
 
@@ -148,7 +149,9 @@ class ActionReader:
             else:
                 local = infer.declare(f.name, self.types.enumerable(f.type), "the parameter")
                 params.append((local.name, local.type))
-        body = (*choices, *Statements(infer).body(d.body))
+        # The values of a type are listed as those of its record, which may have a key twice.
+        guards = [ir.Require(has_valid_dicts(ir.Local(t, x))) for x, t in params if has_dict(t)]
+        body = (*choices, *guards, *Statements(infer).body(d.body))
         owner = process.name if process else None
         fair = _fair(d.fair)
         drawn = len(choices)  # how many statements at the start of the body stand for parameters

@@ -1,4 +1,4 @@
-"""Translates the methods that change a sequence or a set, and `del`, to assignments.
+"""Translates the methods that change a collection, and `del`, to assignments.
 
 `q.append(x)` is `q := q + [x]`. The errors that Python raises are evaluation errors. A result, as
 that of `q.pop()`, is kept in a `let` before the assignment.
@@ -15,7 +15,9 @@ from spectrace.core.spec.language.actions.loops import keep_value
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.rules.coercion import retype
 from spectrace.core.spec.language.rules.comprehensions import as_sequence
+from spectrace.core.spec.language.rules.dictionaries import look_up
 from spectrace.core.spec.language.rules.indexing import get_negative
+from spectrace.core.spec.language.rules.mappings import check_entries
 from spectrace.core.spec.language.rules.methods import (
     MethodCall,
     MethodRule,
@@ -23,10 +25,14 @@ from spectrace.core.spec.language.rules.methods import (
     fail_unless,
     find_rule,
     find_symmetric_difference,
+    get_or_default,
 )
+from spectrace.core.spec.language.rules.operators import check_merge
 from spectrace.core.spec.language.rules.options import unwrap
+from spectrace.core.spec.language.syntax.trees import is_change
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import elem
+from spectrace.core.spec.typed.traversal import assigned_variables
 
 ZERO, ONE = ir.Const(types.INT, 0), ir.Const(types.INT, 1)
 
@@ -62,6 +68,8 @@ def run_method(infer: Infer, e: s.Method, out: list[ir.Stmt], is_used: bool) -> 
             text = f"`{e.name.name}(…)` is a value, and it is unused"
             infer.report.error("E421", text, e.span, "a method that changes its object")
         return infer.placeholder(e.span)
+    if is_change(e.base) and e.base.name.name == "setdefault" and e.base.args:
+        e = replace(e, base=_run_set_default(infer, e.base, out))
     assignments = Assignments(infer)
     root = assignments.find_root(e.base)
     if root is None:
@@ -78,6 +86,18 @@ def run_method(infer: Infer, e: s.Method, out: list[ir.Stmt], is_used: bool) -> 
         text = f"`{e.name.name}` has no result; it changes `{infer.text(e.base)}`"
         return infer.reject("E421", text, e.span, "a statement of its own")
     return change.result or value
+
+
+def _run_set_default(infer: Infer, e: s.Method, out: list[ir.Stmt]) -> s.Expr:
+    """Runs the first call of `d.setdefault(k, []).append(x)`, and returns `d[k]` for the second."""
+    start = len(out)
+    run_method(infer, e, out, is_used=False)
+    entry = s.Index(e.span, e.base, e.args[0])
+    with infer.report.try_out():
+        read = infer.names.reads(infer.expr(entry.index))
+    if read & assigned_variables(out[start:]):
+        infer.report.error("E421", "`setdefault` may change its own key", e.span, "a `let` for it")
+    return entry
 
 
 def delete(infer: Infer, stmt: s.Delete, out: list[ir.Stmt]) -> None:
@@ -201,7 +221,41 @@ def _clear(c: Change) -> ir.Expr:
     return c.checker.expr(empty(c.e.span, []))
 
 
-CHANGING: dict[type, dict[str, MethodRule[Change]]] = {
+# dictionaries
+
+
+def _pop_entry(c: Change) -> ir.Expr:
+    key = c.checker.as_key(c.base, c.check_argument(0), c.e.args[0].span)
+    c.result = c.keep(get_or_default(c) if len(c.e.args) > 1 else look_up(c.old, key, c.e.span))
+    return ir.Apply(c.base.type, "without_key", (c.base, c.copy(key)), span=c.e.span)
+
+
+def _set_default(c: Change) -> ir.Expr:
+    keys, values = types.dict_parts(c.base.type)
+    key = c.checker.expr_as(c.e.args[0], keys, "the key")
+    c.result = c.keep(c.checker.fit(get_or_default(c), values, "the value", c.e.span))
+    return ir.Apply(c.base.type, "with_entry", (c.base, key, c.result), span=c.e.span)
+
+
+def _update(c: Change) -> ir.Expr:
+    return check_merge(c.checker, c.base, check_entries(c.checker, c.e.args[0]), c.e.span)
+
+
+def _pop_last_entry(c: Change) -> ir.Expr:
+    text = "`popitem` takes the last entry, but a dictionary has no order"
+    hint = f"write `choose k in {c.checker.text(c.e.base)}`, and then `pop` that key"
+    c.result = c.checker.reject("E410", text, c.e.span, "`pop(key)`", hint)
+    return c.result
+
+
+CHANGING: dict[type | str, dict[str, MethodRule[Change]]] = {
+    types.DICT: {
+        "clear": MethodRule((), _clear),
+        "pop": MethodRule(("key", "default?"), _pop_entry),
+        "popitem": MethodRule((), _pop_last_entry),
+        "setdefault": MethodRule(("key", "default?"), _set_default),
+        "update": MethodRule(("other",), _update),
+    },
     types.Seq: {
         "append": MethodRule(("x",), _append),
         "clear": MethodRule((), _clear),

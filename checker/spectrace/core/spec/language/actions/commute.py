@@ -27,6 +27,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.language.actions.entries import as_entry_change
 from spectrace.core.spec.language.actions.sums import (
     CannotHoist,
     Sums,
@@ -47,7 +48,7 @@ from spectrace.core.spec.typed.traversal import (
     statements,
     without_assignments,
 )
-from spectrace.core.spec.typed.types import Int, MapOf, Set
+from spectrace.core.spec.typed.types import Int, MapOf, Set, is_dict
 
 AccessPath = tuple[ir.Expr | str, ...]
 HINT = (
@@ -125,7 +126,7 @@ class Commute:
         Returns, for each variable whose sum is hoisted, the statements that replace its updates and
         go before the loop.
         """
-        inside = list(statements(loop.body))
+        inside = list(map(as_entry_change, statements(loop.body)))
         for st in inside:
             match st:
                 case ir.Require():
@@ -302,7 +303,7 @@ class Commute:
         """What a loop may write instead, for the error message."""
         variable = self.names.by_key[var]
         match variable.cell:
-            case MapOf():
+            case t if isinstance(t, MapOf) or is_dict(t):
                 return f"`{variable.name}[{loop}] := …`"
             case Set() | Int():
                 return f"`{variable.name} += …` only"

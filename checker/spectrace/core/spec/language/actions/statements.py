@@ -16,6 +16,7 @@ from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.assignments import Assignments
 from spectrace.core.spec.language.actions.changes import delete, run_method
+from spectrace.core.spec.language.actions.entries import check_head, report_removals, split_pair
 from spectrace.core.spec.language.actions.jumps import end_region
 from spectrace.core.spec.language.actions.loops import Items, index_sequence
 from spectrace.core.spec.language.actions.procedures import inline_procedure
@@ -31,11 +32,12 @@ from spectrace.core.spec.language.rules.options import (
 )
 from spectrace.core.spec.language.rules.quantifiers import check_elements
 from spectrace.core.spec.language.rules.unpacking import bind_pattern
+from spectrace.core.spec.language.rules.views import is_view
 from spectrace.core.spec.language.scope import LET_NAME, element
 from spectrace.core.spec.language.syntax.trees import is_change
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.traversal import Block, assigned_variables
+from spectrace.core.spec.typed.traversal import Block, assigned_variables, parts
 from spectrace.core.spec.typed.types import (
     Seq,
     Set,
@@ -254,8 +256,8 @@ class Statements:
         return ir.IfStmt(test, then, orelse, span=cond.span)
 
     def _loop(self, stmt: s.For, out: list[ir.Stmt]) -> None:
-        domain = self.infer.expr(stmt.domain)
-        items = None
+        start = len(out)
+        domain, items = check_head(self.infer, stmt.domain, out)
         if isinstance(stmt, s.ForReceivers) and not isinstance(domain.type, Set):
             assert isinstance(stmt.name, s.Ident)
             with self.infer.nested_scope():
@@ -276,6 +278,7 @@ class Statements:
             if kept == before:
                 break
         out += self._run_rounds(stmt, domain, items, is_ordered)
+        report_removals(self.infer, stmt.domain, domain, tuple(out[start:]))
 
     def _run_rounds(
         self, stmt: s.For, domain: ir.Expr, items: Items | None, is_ordered: bool
@@ -284,7 +287,10 @@ class Statements:
         self.regions = outer | {"break": Region(set_loops=not is_ordered), "continue": Region()}
         outer["return"].set_loops += not is_ordered
         lets = []
-        if isinstance(stmt.name, s.Ident) and not items:
+        if items and is_view(stmt.domain, "items") and (pair := split_pair(stmt.name)):
+            each = self.infer.declare(pair[0], element(domain.type), LOOP_NAME)
+            lets = bind_pattern(self.infer, pair[1], parts(items(each))[1], LOOP_NAME)
+        elif isinstance(stmt.name, s.Ident) and not items:
             each = self.infer.declare(stmt.name, element(domain.type), LOOP_NAME)
         else:
             each = ir.Local(element(domain.type), self.names.fresh("each"))

@@ -73,12 +73,12 @@ def added_term(e: ir.Expr) -> ir.Expr:
 
 
 def is_part_at(e: ir.Expr, var: str, path: tuple[ir.Expr | str, ...]) -> bool:
-    """Is `e` the part of `var` at this path?"""
+    """Is `e` the part of `var` at this path, or the test whether a dictionary has it?"""
     if isinstance(e, ir.Apply) and e.op == "the":
         e = e.args[0]
     if not path:
         return isinstance(e, ir.Read) and e.var == var
-    if not isinstance(e, ir.Apply) or e.op not in ("index", "field"):
+    if not isinstance(e, ir.Apply) or e.op not in ("index", "entry", "has_key", "field"):
         return False
     step = e.attr if e.op == "field" else e.args[1]
     return bool(without_fit(step) == without_fit(path[-1])) and is_part_at(

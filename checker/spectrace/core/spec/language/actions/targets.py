@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language.names import Names, Variable
+from spectrace.core.spec.language.rules.dictionaries import look_up
 from spectrace.core.spec.language.rules.options import (
     Present,
     strip_conversions,
@@ -14,7 +15,7 @@ from spectrace.core.spec.language.rules.options import (
     unwrap_if_present,
 )
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.types import MapOf, Option, Record, Seq, Unknown
+from spectrace.core.spec.typed.types import MapOf, Option, Record, Seq, Unknown, is_dict
 
 
 def read_along(v: Variable, path: Sequence[ir.Expr | str], at: Span | None) -> list[ir.Expr]:
@@ -26,6 +27,8 @@ def read_along(v: Variable, path: Sequence[ir.Expr | str], at: Span | None) -> l
         if isinstance(step, str):
             assert isinstance(t, Record)
             values.append(ir.Apply(dict(t.fields)[step], "field", (whole,), step, span=at))
+        elif is_dict(t):
+            values.append(look_up(whole, step, at))
         else:
             assert isinstance(t, MapOf | Seq)
             item = t.val if isinstance(t, MapOf) else t.elem
@@ -34,7 +37,10 @@ def read_along(v: Variable, path: Sequence[ir.Expr | str], at: Span | None) -> l
 
 
 def assign_whole_option(names: Names, stmt: ir.Stmt) -> list[ir.Stmt]:
-    """Rewrites `x.f := e` to `x := the(x) with f = e`: in a model, no path leads into an option."""
+    """Rewrites `x.f := e` to `x := the(x) with f = e`: in a model, no path leads into an option.
+
+    Nor does one lead into a dictionary, so `d[k] := e` becomes `d := d with [k] = e`.
+    """
     if not isinstance(stmt, ir.Assign):
         return [stmt]
     at = stmt.span
@@ -42,14 +48,15 @@ def assign_whole_option(names: Names, stmt: ir.Stmt) -> list[ir.Stmt]:
     value = stmt.value
     if isinstance(target.type, Option) and isinstance(value, ir.Fit):
         value = replace(value, type=target.type)  # a hoisted sum has the type within the option
-    while any(isinstance(x.type, Option) for x in enclosing):
+    while any(isinstance(x.type, Option) or is_dict(x.type) for x in enclosing):
         whole = enclosing.pop()
         step = stmt.path[len(enclosing)]
         base = unwrap(whole)
         if isinstance(step, str):
             updated = ir.Apply(base.type, "with_field", (base, value), step, span=at)
         else:
-            updated = ir.Apply(base.type, "with_index", (base, step, value), span=at)
+            op = "with_entry" if is_dict(base.type) else "with_index"
+            updated = ir.Apply(base.type, op, (base, step, value), span=at)
         value = ir.Fit(whole.type, updated, "the target", span=at)
     return [replace(stmt, path=stmt.path[: len(enclosing)], value=value)]
 
@@ -59,7 +66,7 @@ def find_present_after(names: Names, before: Present, stmt: ir.Assign) -> Presen
     is_value = _is_value(stmt.value, before)
 
     def stays_present(option: ir.Expr) -> bool:
-        root, path = _split_path(option)
+        root, path = split_path(option)
         if any(stmt.var in names.reads(x) for x in path if not isinstance(x, str)):
             return False  # it may now stand for another entry
         if stmt.var not in names.reads(root):
@@ -86,9 +93,9 @@ def _is_value(e: ir.Expr, present: Present) -> bool:
     return not isinstance(unwrap_if_present(e, present).type, Option | Unknown)
 
 
-def _split_path(e: ir.Expr) -> tuple[ir.Expr, list[ir.Expr | str]]:
+def split_path(e: ir.Expr) -> tuple[ir.Expr, list[ir.Expr | str]]:
     path: list[ir.Expr | str] = []
-    while isinstance(e, ir.Apply) and e.op in ("index", "field"):
+    while isinstance(e, ir.Apply) and e.op in ("index", "entry", "field"):
         path.insert(0, e.attr if e.op == "field" else e.args[1])
         e = e.args[0]
     return e, path

@@ -79,6 +79,9 @@ class ExpressionRules(Children):
     def map_type(self, c: list[Any]) -> s.TypeExpr:
         return s.MapType(span_over(c), c[1], c[3])
 
+    def dict_type(self, c: list[Any]) -> s.TypeExpr:
+        return s.DictType(span_over(c), c[2], c[4])
+
     # ── expressions ──
 
     def ternary(self, c: list[Any]) -> s.Expr:
@@ -221,7 +224,7 @@ class ExpressionRules(Children):
         """`{key: value for …}`, or the literal `{key: value, …}`."""
         if isinstance(c[-2], s.Generator):
             return s.Mapping(span_over(c), c[1], c[3], c[4:-1])
-        keys_and_values = nodes(c)  # only in scenarios
+        keys_and_values = nodes(c)
         return s.Listing(
             span_over(c), list(zip(keys_and_values[::2], keys_and_values[1::2], strict=True))
         )

@@ -469,6 +469,8 @@ def format_type(t: s.TypeExpr) -> str:
         case s.Collection():
             capacity = f", {flatten(format_expr(t.cap))}" if t.cap else ""
             return f"{t.kind}[{format_type(t.elem)}{capacity}]"
+        case s.DictType():
+            return f"dict[{format_type(t.key)}, {format_type(t.val)}]"
         case s.MapType():
             return f"map {format_type(t.key)} -> {format_type(t.val)}"
     raise AssertionError(t)

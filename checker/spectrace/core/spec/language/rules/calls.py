@@ -39,13 +39,16 @@ from spectrace.core.spec.language.rules.comprehensions import (
 )
 from spectrace.core.spec.language.rules.connections import PAST, check_current_connection
 from spectrace.core.spec.language.rules.definitions import call_definition, check_arity
+from spectrace.core.spec.language.rules.dictionaries import as_keys
 from spectrace.core.spec.language.rules.lookup import (
     report_message_as_value,
     report_missing_field,
     report_procedure_as_value,
 )
+from spectrace.core.spec.language.rules.mappings import check_dict_call
 from spectrace.core.spec.language.rules.options import as_written
 from spectrace.core.spec.language.rules.queries import check_byzantine, check_enabled
+from spectrace.core.spec.language.rules.views import check_collection, is_view, sort_values
 from spectrace.core.spec.language.wording import a_kind, describe_fields
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators import CALLS
@@ -65,7 +68,6 @@ PYTHON_HINTS = {
         "`sorted(S)` makes a sequence of a set; `reversed`, `zip` and `enumerate` give sequences",
     ),
     **dict.fromkeys(["map", "filter"], "`[f(x) for x in q if c]` maps and filters a sequence"),
-    "dict": "a map is `{k: v for k in K}`",
 }
 
 
@@ -99,6 +101,8 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
         if not check_arity(checker, e, name, ["A(x)"], e.args):
             return checker.placeholder(e.span)
         return check_enabled(checker, e, e.args[0])
+    if name == "dict" and not checker.names.declares(name):
+        return check_dict_call(checker, e)
     if name in ("connection", *PAST) and not checker.names.declares(name):
         return check_current_connection(checker, e)
     if name in checker.names.symbols and checker.names.symbols[name].kind == "record":
@@ -284,7 +288,15 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
     if name == "len" and isinstance(e.args[0], s.Name) and _is_sort(checker, e.args[0].name):
         checker.names.use(e.args[0].name, e.args[0].place)
         return checker.types.size(e.args[0].name, e.span)
-    args = list(map(checker.expr, e.args))
+    if is_view(view := e.args[0], "values") and name in ("len", "sorted"):
+        if name == "sorted":
+            return sort_values(checker, view)
+        e = replace(e, args=[replace(view, name=replace(view.name, name="keys"))])
+    args = [check_collection(checker, x) if name in FOLDS else checker.expr(x) for x in e.args]
+    if name == "keys" and types.is_dict(args[0].type):
+        return as_keys(args[0])
+    if name in ("len", "sorted", "min", "max") and len(args) == 1:
+        args = [as_keys(args[0])]
     if name == "len" and type(args[0]) is ir.Sent:
         return replace(args[0].convert(ir.SentCount, types.INT), span=e.span)
     if name == "the":

@@ -23,6 +23,7 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.hints import unwrap_hint, with_fix, write_instead
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.language.rules.coercion import retype, retype_empty
+from spectrace.core.spec.language.rules.dictionaries import as_keys, list_keys
 from spectrace.core.spec.language.rules.options import as_written, find_present
 from spectrace.core.spec.language.scope import LET_NAME, LocalName, Scope
 from spectrace.core.spec.language.typenames import TypeReader
@@ -30,7 +31,8 @@ from spectrace.core.spec.language.uses import NOWHERE, Bound
 from spectrace.core.spec.language.wording import KIND, describe, fits, has_int, value_of_type
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators import TABLE
-from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.subtyping import TypeMismatch, comparison_type
 from spectrace.core.spec.typed.types import (
     BOOL,
     INT,
@@ -44,6 +46,9 @@ from spectrace.core.spec.typed.types import (
     Set,
     Type,
     Unknown,
+    children,
+    dict_of,
+    is_dict,
 )
 
 EMPTY: dict[type, str] = {Option: "none", Seq: "[]", Set: "{}", Int: "0"}  # false in Python
@@ -78,6 +83,9 @@ class TypeChecker(ABC):
 
     def truth(self, value: ir.Expr, e: s.Expr, what: str) -> ir.Expr:
         """Returns `value`, the IR of `e`, if it is a bool. Otherwise reports an error."""
+        if is_dict(value.type):
+            pair = self.names.fresh("pair")
+            return ir.Quant(BOOL, "exists", pair, as_keys(value), TRUE, span=value.span)
         if not isinstance(value.type, Bool | Unknown):
             hint = None
             t = value.type
@@ -123,14 +131,10 @@ class TypeChecker(ABC):
             return write_instead(EMPTY[type(t)])
         if isinstance(actual, Set | Option) and isinstance(actual.elem, Unknown):
             if isinstance(t, MapOf) and isinstance(actual, Set):
-                k = self.find_unused("k")
-                empty = f"{{{k}: none for {k} in {describe(t.key)}}}"
-                if isinstance(t.val, Option):
-                    return write_instead(empty)
-                return (
-                    f"declare it as `{describe(MapOf(t.key, Option(t.val)))}`, and write `{empty}`"
-                )
+                return suggest_dictionary(t)
             return None
+        if isinstance(t, MapOf) and is_dict(actual):
+            return suggest_dictionary(t)
         if isinstance(actual, Option) and fits(actual.elem, t):
             return unwrap_hint(text)
         if isinstance(actual, Set) and fits(actual.elem, t):
@@ -228,6 +232,17 @@ class TypeChecker(ABC):
         if hidden:
             self.report.error("E202", f"`{name.written}` hides {hidden}", name.span, "another name")
 
+    def as_key(self, d: ir.Expr, key: ir.Expr, at: Span) -> ir.Expr:
+        """A value that is looked up in a dictionary. It may be outside the range of the keys."""
+        (t,) = children(list_keys(d).type)
+        key = retype_empty(as_written(key), t)
+        try:
+            comparison_type(t, key.type)
+        except TypeMismatch:
+            text = f"`{describe(key.type)}` cannot be a key of `{describe(d.type)}`"
+            return self.reject("E303", text, at, f"a key of type `{describe(t)}`")
+        return key
+
     # ── sets to range over ──
 
     def domain(self, e: s.Expr) -> ir.Expr:
@@ -236,6 +251,7 @@ class TypeChecker(ABC):
 
     def set_domain(self, value: ir.Expr, e: s.Expr) -> ir.Expr:
         """Returns `value`, the IR of `e`, if it is a set. Otherwise reports an error."""
+        value = as_keys(value)
         if isinstance(value.type, Set | Unknown):
             return value
         if type(value) is ir.Sent:
@@ -247,10 +263,8 @@ class TypeChecker(ABC):
         hints: dict[type, str] = {
             Seq: f"its elements are `elems({text})`, its indices `indices({text})`",
             Int: with_fix(f"the numbers below it are `range(0, {text})`", f"range(0, {text})"),
-            MapOf: with_fix(f"its keys are `keys({text})`", f"keys({text})"),
+            MapOf: ABSENT_KEYS,
         }
-        if has_optional_values(value.type):
-            hints[MapOf] = ABSENT_KEYS
         return self.reject(
             "E306",
             f"`{self.text(e)}` is {value_of_type(value.type)}",
@@ -314,6 +328,10 @@ class TypeChecker(ABC):
                 message = f"{label or op}: {mismatch.expected}"
             return self.reject("E302", message, at.span, mismatch.expected, hint)
         return ir.Apply(t, op, tuple(args), attr, span=e.span)
+
+
+def suggest_dictionary(t: MapOf) -> str:
+    return f"a map has every key; one that may lack keys is a `{describe(dict_of(t.key, t.val))}`"
 
 
 def has_optional_values(t: Type) -> bool:

@@ -17,6 +17,7 @@ from operator import is_
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.rules.dictionaries import as_dict, make_dict, with_entry
 from spectrace.core.spec.language.wording import fits
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.subtyping import TypeMismatch, join
@@ -34,6 +35,10 @@ from spectrace.core.spec.typed.types import (
     Tuple,
     Type,
     Unknown,
+    dict_parts,
+    has_dict,
+    is_dict,
+    pairs_of,
     rebuild,
 )
 from spectrace.core.spec.typed.values import Bag
@@ -69,12 +74,17 @@ def _retype_parts(e: ir.Expr, t: Type) -> ir.Expr:
         case ir.Let(), _:
             body = retype_empty(e.body, t)
             return e if body is e.body else replace(e, type=body.type, body=body)
+        case _, Record() if is_dict(t):
+            return _retype_entries(as_dict(e, t), t)
         case ir.Mapping(type=MapOf(key, _)), MapOf(_, val):
             body = retype_empty(e.body, val)
             return e if body is e.body else replace(e, type=MapOf(key, body.type), body=body)
         case ir.SetOf(), Set(inner, _):
             body = retype_empty(e.body, inner)
             return e if body is e.body else replace(e, type=Set(body.type), body=body)
+        case ir.Fold(kind="union"), Set():
+            body = retype_empty(e.body, t)
+            return e if body is e.body else replace(e, type=body.type, body=body)
         case ir.Apply(op="tuple"), Tuple(inners) if len(inners) == len(e.args):
             args = tuple(map(retype_empty, e.args, inners))
             if not all(map(is_, args, e.args)):
@@ -84,6 +94,17 @@ def _retype_parts(e: ir.Expr, t: Type) -> ir.Expr:
             if not all(map(is_, args, e.args)):
                 elem = reduce(join, (a.type for a in args))
                 return replace(e, type=rebuild(e.type, lambda _: elem), args=args)
+    return e
+
+
+def _retype_entries(e: ir.Expr, t: Type) -> ir.Expr:
+    """Adapts the keys and values of a dictionary that is written out."""
+    match e:
+        case ir.Apply(op="dict", args=(pairs,)):
+            return make_dict(retype_empty(pairs, pairs_of(t)), bool(e.attr), e.span)
+        case ir.Apply(op="with_entry"):
+            d, key, value = map(retype_empty, e.args, (t, *dict_parts(t)))
+            return with_entry(d, key, value, e.span)
     return e
 
 
@@ -102,6 +123,13 @@ def as_member(e: ir.Expr, t: Enum) -> ir.Expr | None:
             orelse = as_member(e.orelse, t)
             return replace(e, type=t, then=then, orelse=orelse) if then and orelse else None
     return None
+
+
+def retype_alike(args: list[ir.Expr]) -> list[ir.Expr]:
+    """Adapts the items of a literal to each other, as in `[{}, {1: 2}]`."""
+    for t in {a.type: None for a in args if has_dict(a.type)}:
+        args = [retype_empty(a, t) for a in args]
+    return as_members(args)
 
 
 def as_members(args: list[ir.Expr]) -> list[ir.Expr]:
@@ -158,6 +186,9 @@ def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
             yield id(e), t
             for _, value in e.pairs:
                 yield from expected_types(value, inner)
+        case s.Listing(), Record() if is_dict(t):
+            for _, value in e.pairs:
+                yield from expected_types(value, dict_parts(t)[1])
         case s.Comprehension(), Set(inner):
             yield from expected_types(e.body, inner)
         case s.SetOf() | s.ListOf(), Set(inner) | Seq(inner):

@@ -7,7 +7,6 @@ range over a set, so everything else is translated:
     {e for x in S for y in T}       Fold "union" over S of the SetOf over T
     [e for x in q]                  Fold "concat" of the sequences [e]
     sum(e for x in S)               Fold "sum"
-    {k: e for k in K}               Mapping; K must be a whole type, as maps are total
 
 A `for` over a sequence q ranges over its indices, and x stands for `q[i]`. So duplicates count.
 Names that unpack a tuple likewise stand for its components.
@@ -26,14 +25,13 @@ from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Report
-from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
 from spectrace.core.spec.language.rules.connections import name_connection
-from spectrace.core.spec.language.rules.lookup import all_values
+from spectrace.core.spec.language.rules.dictionaries import list_keys
+from spectrace.core.spec.language.rules.views import check_table, get_item, is_view
 from spectrace.core.spec.language.scope import element
-from spectrace.core.spec.language.typenames import as_expr
 from spectrace.core.spec.language.wording import kind_of, value_of_type
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.operators import TABLE
 from spectrace.core.spec.typed.operators.table import TRUE, is_simple
 from spectrace.core.spec.typed.scans import may_fail_late
 from spectrace.core.spec.typed.subtyping import is_ordered
@@ -108,7 +106,7 @@ def check_set_comprehension(checker: TypeChecker, e: s.Comprehension) -> ir.Expr
 
 
 def check_list_comprehension(checker: TypeChecker, e: s.Selection) -> ir.Expr:
-    return _collect_sequence(checker, e.generators, e.body, e.span)
+    return collect_sequence(checker, e.generators, e.body, e.span)
 
 
 def collect_set(
@@ -128,7 +126,7 @@ def collect_set(
         )
 
 
-def _collect_sequence(
+def collect_sequence(
     checker: TypeChecker, generators: list[s.Generator], body: s.Expr, at: Span
 ) -> ir.Expr:
     """`[body for …]`"""
@@ -137,7 +135,7 @@ def _collect_sequence(
         check_ordered(checker, loop, g.domain, "a set is `{… for …}`, and `sum(1 for …)` counts")
         where = _check_filter(checker, g)
         if rest:
-            inner = _collect_sequence(checker, rest, body, at)
+            inner = collect_sequence(checker, rest, body, at)
         else:
             item = checker.expr(body)
             inner = ir.Apply(types.Seq(item.type), "seq", (item,), span=body.span)
@@ -270,15 +268,18 @@ def make_loop(
     `first` is the first name of the `for`. It gives the bound name its location and, over a set,
     its spelling. No name is brought into scope here.
     """
-    collection = checker.expr(items)
+    if is_view(items, "items", "values"):
+        collection = check_table(checker, items)
+        if not is_placeholder(collection):
+            name, table = _name_collection(checker, collection)
+            keys = list_keys(table)
+            key = ir.Local(element(keys.type), checker.names.fresh("key"), span=first.span)
+            loop = ComprehensionLoop(key.name, keys, False, name, collection)
+            return loop, get_item(items, table, key)
+    else:
+        collection = checker.expr(items)
     if isinstance(collection.type, types.Seq):
-        sequence = collection
-        name = ""
-        # The sequence gets a `let` if it is too costly to repeat in each `q[i]`. In a step property
-        # it always does: otherwise a prime around x in the body would prime q too.
-        if not is_simple(collection) or checker.scope.where == "step":
-            name = checker.names.fresh("s")
-            sequence = ir.Local(collection.type, name, span=collection.span)
+        name, sequence = _name_collection(checker, collection)
         indices = ir.Apply(types.Set(types.INT), "indices", (sequence,), span=collection.span)
         i = ir.Local(types.INT, checker.names.fresh("i"), span=first.span)
         item = ir.Apply(collection.type.elem, "index", (sequence, i), span=first.span)
@@ -290,22 +291,45 @@ def make_loop(
     return ComprehensionLoop(x.name, domain, ordered), x
 
 
+def _name_collection(checker: TypeChecker, collection: ir.Expr) -> tuple[str, ir.Expr]:
+    """Returns the name of a `let` for a collection, if it needs one, and how to refer to it.
+
+    It does if it is too costly to repeat in each `q[i]`. In a step property it always does:
+    otherwise a prime around x in the body would prime q too.
+    """
+    if is_simple(collection) and checker.scope.where != "step":
+        return "", collection
+    name = checker.names.fresh("s")
+    return name, ir.Local(collection.type, name, span=collection.span)
+
+
+def list_loops(checker: TypeChecker, generators: list[s.Generator]) -> list[ComprehensionLoop]:
+    """Types only the heads of a comprehension."""
+    if not generators:
+        return []
+    with _generator_scope(checker, generators[0]) as loop:
+        _check_filter(checker, generators[0])
+        return [loop, *list_loops(checker, generators[1:])]
+
+
 def bind_names(checker: TypeChecker, names: list[s.Ident], domain: s.Node, value: ir.Expr) -> None:
     """Binds one name to the element, or several names to the components of a tuple."""
     if len(names) == 1:
         checker.stands_for(names[0], value, BOUND_NAME)
         return
     for i, (name, t) in enumerate(
-        zip(names, _component_types(checker, names, domain, value.type), strict=True)
+        zip(names, component_types(checker, names, domain, value.type), strict=True)
     ):
         if isinstance(t, types.Unknown):
             component = checker.placeholder(name.span)
+        elif isinstance(value, ir.Apply) and value.op == "tuple":
+            component = value.args[i]
         else:
             component = ir.Apply(t, "item", (value,), i, span=name.span)
         checker.stands_for(name, component, BOUND_NAME)
 
 
-def _component_types(
+def component_types(
     checker: TypeChecker, pattern: list[s.Ident], source: s.Node, t: types.Type
 ) -> tuple[types.Type, ...]:
     """The types of the names that unpack an element of type t."""
@@ -323,103 +347,3 @@ def _component_types(
             f"for several elements write `{' '.join(f'for {n} in {domain}' for n in names)}`",
         )
     return (types.Unknown(),) * len(names)
-
-
-def check_map_comprehension(checker: TypeChecker, e: s.Mapping) -> ir.Expr:
-    """Types `{k: body for k in K}`, or `{(a, b): body for a in A for b in B}`.
-
-    The IR binds one name, the key. Several names stand for the components of that tuple.
-    """
-    parts = list[types.Type]()
-    # `total` stays true while each domain is a whole type, which the IR writes as the operator
-    # "all". Otherwise the rest is still checked for errors, but the result is a placeholder.
-    total = True
-    names = [n for g in e.generators for n in g.names]
-    for g in e.generators:
-        domain = _check_keys(checker, g.domain)
-        whole = isinstance(domain, ir.Apply) and domain.op == "all"
-        if not whole and not isinstance(domain.type, types.Unknown):
-            _report_not_total(checker, g.domain, "the name of a type, or a range between constants")
-        if g.where:
-            _report_not_total(checker, g.where, "no `if`")
-        total = total and whole
-        t = element(domain.type)
-        parts += [t] if len(g.names) == 1 else _component_types(checker, g.names, g.domain, t)
-    total = total and not any(isinstance(t, types.Unknown) for t in parts)
-    key = parts[0] if len(parts) == 1 else types.Tuple(tuple(parts))
-    local = ir.Local(
-        key, checker.names.fresh("_".join(n.written for n in names)), span=names[0].span
-    )
-    outer = dict(checker.scope.locals)
-    for i, (name, t) in enumerate(zip(names, parts, strict=True)):
-        part = local if len(names) == 1 else ir.Apply(t, "item", (local,), i, span=name.span)
-        checker.stands_for(name, part, BOUND_NAME)
-    _check_key(checker, e.key, names)
-    body = checker.expr(e.value)
-    checker.scope.locals = outer
-    if not total:
-        return checker.placeholder(e.span)
-    return ir.Mapping(types.MapOf(key, body.type), local.name, body, span=e.span)
-
-
-def _check_keys(checker: TypeChecker, e: s.Expr) -> ir.Expr:
-    """Types the keys of a map. A range between constants stands for the type of these numbers."""
-    domain = checker.domain(e)
-    if not (
-        isinstance(domain, ir.Apply)
-        and domain.op in ("span", "range")
-        and all(map(_is_constant, domain.args))
-    ):
-        return domain
-    low, high = domain.args
-    # "span" includes its upper bound, as a range type does, but "range" does not.
-    if domain.op == "range":
-        high = ir.Apply(types.INT, "sub", (high, ir.Const(types.INT, 1)), span=high.span)
-    t = types.Int(_range_bound(low), _range_bound(high))
-    if isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo > t.hi:
-        return checker.reject(
-            "E313", f"the range {checker.text(e)} is empty", e.span, "the lower bound first"
-        )
-    return all_values(checker, t, e)
-
-
-def _is_constant(e: ir.Expr) -> bool:
-    """Can `e` be a bound of a range type?"""
-    if isinstance(e, ir.Apply):
-        return e.op in ("add", "sub", "mul", "neg") and all(map(_is_constant, e.args))
-    return isinstance(e, ir.Const | ir.Param | ir.Size) and isinstance(e.type, types.Int)
-
-
-def _range_bound(e: ir.Expr) -> int | ir.Expr:
-    """`e` as a bound of a range type, with constants folded."""
-    if isinstance(e, ir.Apply):
-        args = [_range_bound(a) for a in e.args]
-        if all(isinstance(a, int) for a in args):
-            return int(TABLE[e.op].meaning(e, *args))
-        return ir.Apply(types.INT, e.op, tuple(map(as_expr, args)), span=e.span)
-    return int(e.value) if isinstance(e, ir.Const) else e
-
-
-def _report_not_total(checker: TypeChecker, e: s.Expr, expected: str) -> None:
-    hint = "leave out keys by mapping them to none"
-    checker.report.error(
-        "E306", "a map has a value for every key of a type", e.span, expected, hint
-    )
-
-
-def _check_key(checker: TypeChecker, key: s.Expr, names: list[s.Ident]) -> None:
-    """The key of a map comprehension must be exactly the bound names, in order."""
-    items = key.items if isinstance(key, s.TupleOf) and len(names) > 1 else [key]
-    if [x.name if isinstance(x, s.Name) else "" for x in items] != [n.name for n in names]:
-        listed = ", ".join(n.name for n in names)
-        expected = f"`{listed}`" if len(names) == 1 else f"`({listed})`"
-        checker.report.error(
-            "E306",
-            "the key of a map comprehension must be exactly its bound names",
-            key.span,
-            expected,
-        )
-        return
-    # The key is not typed as an expression, so its uses of the names are recorded here.
-    for x, n in zip(items, names, strict=True):
-        checker.names.uses.refer(x.place, n.span)

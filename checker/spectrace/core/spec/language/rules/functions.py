@@ -164,7 +164,8 @@ def _find_extreme(
         first = ir.Fold(each.type, "min", each.name, loop.domain, is_best, each, span=at)
         found = subst(x, {loop.name: first})
     else:
-        all_best = ir.SetOf(types.Set(x.type), each.name, loop.domain, is_best, each)
+        item = subst(x, {loop.name: each})
+        all_best = ir.SetOf(types.Set(x.type), each.name, loop.domain, is_best, item)
         found = ir.Apply(x.type, "only", (all_best,), ir.TIE, span=at)
     extreme = ir.Fold(key.type, kind, loop.name, loop.domain, TRUE, key, span=at)
     return ir.Let(x.type, best.name, extreme, found, span=at)

@@ -13,6 +13,7 @@ from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.rules.access import sees_everything
 from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
 from spectrace.core.spec.language.rules.coercion import retype_empty
+from spectrace.core.spec.language.rules.dictionaries import look_up, with_entry
 from spectrace.core.spec.language.rules.lookup import report_missing_field
 from spectrace.core.spec.language.wording import value_of_type
 from spectrace.core.spec.typed import ir, types
@@ -24,6 +25,8 @@ def check_index(checker: TypeChecker, e: s.Index) -> ir.Expr:
     if isinstance(base.type, types.Tuple):
         return _check_component(checker, e, base, base.type)
     key = checker.expr(e.index)
+    if types.is_dict(base.type):
+        return look_up(base, checker.as_key(base, key, e.index.span), e.span)
     if isinstance(base.type, types.MapOf):
         key = checker.fit(
             key, base.type.key, f"the index of `{checker.text(e.base)}`", e.index.span
@@ -62,7 +65,7 @@ def report_not_indexable(checker: TypeChecker, t: types.Type, base: s.Expr) -> N
         "E307",
         f"`{text}` is {value_of_type(t)} and has no index",
         base.span,
-        "a map, a sequence, or a tuple",
+        "a map, a dictionary, a sequence, or a tuple",
         hint,
     )
 
@@ -159,6 +162,11 @@ def _update_index(
     t = base.type
     key_at = u.key
     assert isinstance(key_at, s.Expr)
+    if types.is_dict(t):
+        keys, values = types.dict_parts(t)
+        key, _ = _check_new_part(checker, key_at, keys, "the key")
+        value, _ = _check_new_part(checker, u.value, values, "the value")
+        return with_entry(base, key, value, span)
     if not isinstance(t, types.MapOf | types.Seq):
         if not isinstance(t, types.Unknown):
             report_not_indexable(checker, t, e.base)

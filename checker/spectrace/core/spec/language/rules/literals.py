@@ -7,11 +7,13 @@ in once the context is known.
 from __future__ import annotations
 
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.rules.checker import TypeChecker
-from spectrace.core.spec.language.rules.coercion import as_members
+from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
+from spectrace.core.spec.language.rules.coercion import retype_alike
+from spectrace.core.spec.language.rules.dictionaries import make_dict, make_pair, with_entry
 from spectrace.core.spec.language.wording import describe
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.subtyping import TypeMismatch, join
+from spectrace.core.spec.typed.traversal import parts
 
 
 def check_number(checker: TypeChecker, e: s.Number) -> ir.Expr:
@@ -59,7 +61,7 @@ def check_list(checker: TypeChecker, e: s.ListOf) -> ir.Expr:
 
 def _check_collection(checker: TypeChecker, op: str, e: s.Expr, items: list[s.Expr]) -> ir.Expr:
     """A set or sequence literal, whose items must have a common type."""
-    args = as_members(list(map(checker.expr, items)))
+    args = retype_alike(list(map(checker.expr, items)))
     t: types.Type = types.Unknown()
     for a, item in zip(args, items, strict=True):
         try:
@@ -76,7 +78,16 @@ def _check_collection(checker: TypeChecker, op: str, e: s.Expr, items: list[s.Ex
 
 
 def check_listing(checker: TypeChecker, e: s.Listing) -> ir.Expr:
-    """Rejects a map that is written out as `{k: v, …}`. Only scenarios may have one."""
-    return checker.reject(
-        "E306", "a map has a value for every key of a type", e.span, "`{k: … for k in T}`"
-    )
+    """Types the dictionary `{k: v, …}`."""
+    columns = [_check_collection(checker, "seq", e, list(x)) for x in zip(*e.pairs, strict=True)]
+    if any(is_placeholder(x) for column in columns for x in (column, *parts(column))):
+        return checker.placeholder(e.span)
+    keys, values = map(parts, columns)
+    # Unless the keys plainly differ, they are added in turn, so that the last value counts.
+    count = len(keys) if len({k for k in keys if isinstance(k, ir.Const)}) == len(keys) else 1
+    pair = types.Tuple(tuple(types.children(column.type)[0] for column in columns))
+    first = tuple(map(make_pair, keys[:count], values))
+    result = make_dict(ir.Apply(types.Set(pair), "set", first), at=e.span)
+    for key, value in zip(keys[count:], values[count:], strict=True):
+        result = with_entry(result, key, value, e.span)
+    return result

@@ -46,6 +46,7 @@ from spectrace.core.spec.typed.types import (
     Type,
     Union,
     Unknown,
+    is_dict,
 )
 
 IN_FLIGHT = "in_flight"  # how many messages are in the network
@@ -286,7 +287,7 @@ def _variant_with_field(t: Type, field: str) -> Record | None:
 
 def report_missing_field(checker: TypeChecker, t: Type, name: s.Ident, text: str) -> None:
     """Reports that a value of this type has no such field."""
-    if isinstance(t, Record):
+    if isinstance(t, Record) and not is_dict(t):
         fields = ", ".join(f"`{f}`" for f, _ in t.fields)
         checker.report.error(
             "E206",

@@ -1,4 +1,4 @@
-"""Typing rules for the methods of sequences and sets that leave their object as it is.
+"""Typing rules for the methods of collections that leave their object as it is.
 
 Those that change it are statements (../actions/changes.py). Both are described by `MethodRule`.
 """
@@ -6,17 +6,29 @@ Those that change it are statements (../actions/changes.py). Both are described 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import NamedTuple
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import nearest
 from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
+from spectrace.core.spec.language.rules.coercion import retype_empty
 from spectrace.core.spec.language.rules.comprehensions import as_set
-from spectrace.core.spec.language.rules.options import unwrap
+from spectrace.core.spec.language.rules.dictionaries import (
+    as_keys,
+    has_key,
+    list_items,
+    list_keys,
+    look_up,
+)
+from spectrace.core.spec.language.rules.options import as_written, unwrap
+from spectrace.core.spec.language.rules.primes import get_root
+from spectrace.core.spec.language.rules.views import check_collection
 from spectrace.core.spec.language.wording import value_of_type
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators.table import TRUE, apply, is_simple
+from spectrace.core.spec.typed.subtyping import TypeMismatch, join
 from spectrace.core.spec.typed.traversal import rename_locals
 
 
@@ -51,7 +63,7 @@ class MethodCall:
             return [
                 self.checker.expr(s.Comprehension(self.e.span, self.e.args[0], self.e.generators))
             ]
-        return [as_set(unwrap(self.checker.expr(x))) for x in self.e.args]
+        return [as_keys(as_set(unwrap(check_collection(self.checker, x)))) for x in self.e.args]
 
     def find_positions(self, q: ir.Expr, x: ir.Expr) -> ir.Expr:
         """The set of the indices at which the sequence q has the element x."""
@@ -82,12 +94,12 @@ def fail_unless(checker: TypeChecker, condition: ir.Expr, text: str, at: s.Node)
 
 
 def find_rule[Call: MethodCall](
-    call: Call, rules: Mapping[type, Mapping[str, MethodRule[Call]]]
+    call: Call, rules: Mapping[type | str, Mapping[str, MethodRule[Call]]]
 ) -> MethodRule[Call] | None:
     """The rule for a call. Reports an error if there is none, or if the arguments do not fit."""
     e, report, t = call.e, call.checker.report, call.base.type
     name = e.name.name
-    known = rules.get(type(t), {})
+    known = rules.get(types.DICT if types.is_dict(t) else type(t), {})
     if is_placeholder(call.base) or (isinstance(t, types.Unknown) and report.errors):
         return None
     if name not in known:
@@ -150,8 +162,52 @@ def _is_superset(call: MethodCall) -> ir.Expr:
     return call.apply("subset", *call.list_set_arguments(), call.base)
 
 
+def get_or_default(call: MethodCall) -> ir.Expr:
+    """`d.get(key)` and `d.get(key, default)`. The default is evaluated even if it is not needed."""
+    checker, at = call.checker, call.e.span
+    key = checker.as_key(call.base, checker.expr(call.e.args[0]), call.e.args[0].span)
+    default = checker.expr([*call.e.args, s.Literal(at, "none")][1])
+    values = look_up(call.base, key, at).type
+    default = retype_empty(
+        as_written(default) if isinstance(values, types.Option) else default, values
+    )
+    try:
+        t = join(values, default.type)
+    except TypeMismatch:
+        return checker.fit(default, values, "the default", call.e.args[1].span)
+
+    def choose(d: ir.Expr, key: ir.Expr, default: ir.Expr) -> ir.Expr:
+        if isinstance(d.type, types.MapOf):
+            is_key = call.apply(
+                "member", key, ir.Apply(types.Set(d.type.key), "all", (), d.type.key)
+            )
+            return ir.If(t, is_key, look_up(d, ir.Fit(d.type.key, key), at), default, span=at)
+        return ir.If(t, has_key(d, key, at), look_up(call.copy(d), key, at), default, span=at)
+
+    def with_table(key: ir.Expr, default: ir.Expr) -> ir.Expr:
+        # A `let` would read all of a variable, of which a loop may read only its own entry.
+        if isinstance(get_root(call.base), ir.Read):
+            return choose(call.base, key, default)
+        return call.let(call.base, lambda d: choose(d, key, default))
+
+    return call.let(key, lambda key: call.let(default, partial(with_table, key)))
+
+
+def _reject_values(call: MethodCall) -> ir.Expr:
+    text = f"`{call.checker.text(call.e)}` has duplicates but no order, so it cannot be used here"
+    expected = "it after `in`, or in `len`, `sum`, `min`, `max`, `all`, `any` or `sorted`"
+    return call.checker.reject("E306", text, call.e.span, expected)
+
+
 COPY: MethodRule[MethodCall] = MethodRule((), lambda call: call.base)
-READING: dict[type, dict[str, MethodRule[MethodCall]]] = {
+TABLE_METHODS: dict[str, MethodRule[MethodCall]] = {
+    "copy": COPY,
+    "get": MethodRule(("key", "default?"), get_or_default),
+    "items": MethodRule((), lambda call: replace(list_items(call.base), span=call.e.span)),
+    "keys": MethodRule((), lambda call: replace(list_keys(call.base), span=call.e.span)),
+    "values": MethodRule((), _reject_values),
+}
+READING: dict[type | str, dict[str, MethodRule[MethodCall]]] = {
     types.Seq: {
         "copy": COPY,
         "count": MethodRule(("x",), _count),
@@ -167,6 +223,7 @@ READING: dict[type, dict[str, MethodRule[MethodCall]]] = {
         "symmetric_difference": MethodRule(("other",), find_symmetric_difference, True),
         "union": MethodRule(("…",), combine_sets("union"), True),
     },
-    types.MapOf: {"copy": COPY},
+    types.MapOf: TABLE_METHODS,
+    types.DICT: TABLE_METHODS,
     types.BagOf: {"copy": COPY},
 }

@@ -16,9 +16,15 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.hints import with_fix, write_instead
-from spectrace.core.spec.language.rules.checker import TypeChecker, has_optional_values
+from spectrace.core.spec.language.rules.checker import (
+    TypeChecker,
+    has_optional_values,
+    suggest_dictionary,
+)
 from spectrace.core.spec.language.rules.coercion import retype_empty
+from spectrace.core.spec.language.rules.dictionaries import has_key, merge_dicts
 from spectrace.core.spec.language.rules.options import as_written
+from spectrace.core.spec.language.rules.views import check_collection
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import describe, fits, value_of_type
 from spectrace.core.spec.typed import ir, types
@@ -64,7 +70,10 @@ def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
         for x in chain:
             if x.op in s.CONNECTIVES:
                 checker.assume(operands[-1], x.op != "or")
-            operands.append(checker.expr(x.right))
+            is_test = x.op in ("in", "not in")
+            operands.append(
+                check_collection(checker, x.right) if is_test else checker.expr(x.right)
+            )
     if len(chain) > MAX_CHAIN and e.op in ASSOCIATIVE and all(x.op == e.op for x in chain):
         return _build_balanced(checker, chain, operands, 0, len(operands))
     result = operands[0]
@@ -172,6 +181,8 @@ def _kinds_hint(
 
 def _check_membership(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
     t = right.type
+    if types.is_dict(t):
+        return _apply_negation(e, has_key(right, checker.as_key(right, left, e.left.span), e.span))
     if isinstance(t, types.Set | types.Seq | types.BagOf):
         left = retype_empty(left, t.elem)
         if isinstance(t, types.Set):
@@ -194,11 +205,14 @@ def _check_membership(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
             "E306",
             f"`{checker.text(e.right)}` is {value_of_type(t)}",
             e.right.span,
-            f"a set, sequence or bag after `{e.op}`",
+            f"a set, sequence, bag or dictionary after `{e.op}`",
         )
     if rejected := _reject_trivial_test(checker, e, left.type, right):
         return rejected
-    inside = ir.Apply(types.BOOL, "member", (left, right), span=e.span)
+    return _apply_negation(e, ir.Apply(types.BOOL, "member", (left, right), span=e.span))
+
+
+def _apply_negation(e: s.Binary, inside: ir.Expr) -> ir.Expr:
     return inside if e.op == "in" else ir.Apply(types.BOOL, "not", (inside,), span=e.span)
 
 
@@ -245,8 +259,7 @@ def _reject_key_test(
         test = f"(forall {k} in {key}. {name}[{k}] != none)"
     hint = f"if `none` stands for a missing key, write `{test}`"
     if not isinstance(t.val, types.Option):
-        optional = describe(types.MapOf(t.key, types.Option(t.val)))
-        hint = f"declare it as `{optional}`, with `none` for a missing key, and write `{test}`"
+        hint = suggest_dictionary(t)
     return checker.reject("E306", text, e.span, "a test of the value", hint)
 
 
@@ -255,9 +268,22 @@ def _check_arithmetic(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
         trivial := _reject_trivial_test(checker, e, element(left.type), right)
     ):
         return trivial
+    if e.op == "|" and (types.is_dict(left.type) or types.is_dict(right.type)):
+        return check_merge(checker, left, right, e.span)
     op = "span" if e.op == ".." else resolve_overload(e.op, left.type, right.type)
     placeholder = report_bare_element(checker, e, e.op, left, right) if op != "span" else None
     return placeholder or checker.apply(op, [left, right], e, [e.left, e.right], label=f"`{e.op}`")
+
+
+def check_merge(checker: TypeChecker, old: ir.Expr, new: ir.Expr, at: Span) -> ir.Expr:
+    """Types `old | new` for dictionaries."""
+    old, new = retype_empty(old, new.type), retype_empty(new, old.type)
+    t = _find_common_type(checker, old, new, at, "a union of")
+    if not (t and types.is_dict(old.type) and types.is_dict(new.type)):
+        if t and not checker.report.errors:
+            checker.report.error("E303", "one of these may be none", at, "two dictionaries")
+        return checker.placeholder(at)
+    return merge_dicts(checker.names, old, new, at)
 
 
 def report_bare_element(

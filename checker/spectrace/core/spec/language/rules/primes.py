@@ -19,7 +19,7 @@ from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.traversal import map_parts, parts, rewrite
 from spectrace.core.spec.typed.types import Unknown
 
-SELECTORS = ("index", "item", "field", "shape_field")
+SELECTORS = ("index", "entry", "item", "field", "shape_field")
 PRIMEABLE = (ir.Read, ir.Sent, ir.InFlight, ir.Enabled, ir.Byzantine, ir.Call, ir.CurrentConnection)
 
 
@@ -36,7 +36,7 @@ def check_prime(checker: TypeChecker, e: s.Prime) -> ir.Expr:
             "no prime: in actions a read after a write sees the new value",
             "`step NAME: …` compares `x` with `x'`",
         )
-    if not e.bracketed and isinstance(_get_root(plain), ir.Read):
+    if not e.bracketed and isinstance(get_root(plain), ir.Read):
         primed = _prime_variable(checker, plain, e)
     else:
         primed = _prime_all(checker, plain, e)
@@ -63,7 +63,7 @@ def _find_present_inside(checker: TypeChecker, e: s.Prime) -> Present:
         return frozenset(rewrite(x, _unprime) for x in present if _is_all_primed(x))
     variable = as_written(checker.expr(root))
     along = frozenset(y for x in present if (y := _unprime_variable(x, variable)))
-    others = frozenset(x for x in present if _get_root(x) != variable)
+    others = frozenset(x for x in present if get_root(x) != variable)
     if along:
         # In `m[m[i]]'`, the same text means a value before the step, and one after it.
         read = {key for index in indices for key in checker.names.reads(checker.expr(index))}
@@ -88,7 +88,7 @@ def _unprime_variable(x: ir.Expr, variable: ir.Expr) -> ir.Expr | None:
     return variable if x != variable and _unprime(x) == variable else None
 
 
-def _get_root(x: ir.Expr) -> ir.Expr:
+def get_root(x: ir.Expr) -> ir.Expr:
     while isinstance(x, ir.Apply) and x.op in SELECTORS:
         x = as_written(x.args[0])
     return x

@@ -13,6 +13,7 @@ from spectrace.core.spec.language.rules.comprehensions import BOUND_NAME, as_set
 from spectrace.core.spec.language.rules.connections import name_connection
 from spectrace.core.spec.language.rules.lookup import check_global, is_variable
 from spectrace.core.spec.language.rules.unpacking import bind_pattern
+from spectrace.core.spec.language.rules.views import check_collection
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.typed import ir, types
 
@@ -59,7 +60,7 @@ def check_local(checker: TypeChecker, e: s.Local) -> ir.Expr:
 
 def check_elements(checker: TypeChecker, e: s.Expr) -> ir.Expr:
     """The elements of a set or sequence, as a set."""
-    return checker.set_domain(as_set(checker.expr(e)), e)
+    return checker.set_domain(as_set(check_collection(checker, e)), e)
 
 
 def check_binder_domain(checker: TypeChecker, b: s.Binder) -> ir.Expr:

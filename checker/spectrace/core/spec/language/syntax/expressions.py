@@ -325,7 +325,7 @@ class Mapping(Expr):
 
 @dataclass(slots=True)
 class Listing(Expr):
-    """A map literal as traces print it: `{key: value, …}`. Only scenarios may have one."""
+    """`{key: value, …}`: a dictionary, or in a scenario also a map as traces print it."""
 
     pairs: list[tuple[Expr, Expr]]
 
@@ -394,5 +394,11 @@ class Collection(TypeExpr):
 
 @dataclass(slots=True)
 class MapType(TypeExpr):
+    key: TypeExpr
+    val: TypeExpr
+
+
+@dataclass(slots=True)
+class DictType(TypeExpr):
     key: TypeExpr
     val: TypeExpr

@@ -7,12 +7,23 @@ functions.
 
 from __future__ import annotations
 
-from spectrace.core.spec.typed.operators import collections, integers, logic, products, sets
+from spectrace.core.spec.typed.operators import (
+    collections,
+    dictionaries,
+    integers,
+    logic,
+    products,
+    sets,
+)
 from spectrace.core.spec.typed.operators.table import TABLE, OperatorRow, Undefined
 from spectrace.core.spec.typed.subtyping import TypeMismatch
 
 TABLE.update(
-    {row.name: row for rows in (logic, integers, sets, products, collections) for row in rows.ROWS}
+    {
+        row.name: row
+        for rows in (logic, integers, sets, products, collections, dictionaries)
+        for row in rows.ROWS
+    }
 )
 # by the name in a spec; min and max have a row for one argument and one for two
 CALLS: dict[str, list[OperatorRow]] = {
