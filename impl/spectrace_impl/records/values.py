@@ -142,6 +142,8 @@ class JsonDecoder:
                 read_name = lru_cache(MAX_TABLE)(partial(self._identity, t))
                 is_name = partial(self.encoder.is_name, t.name)
                 return lambda x: read_name(x) if is_name(x) else self._read_data(t, x)
+            case types.Record() if types.is_dict(t):
+                return partial(self._dictionary, t)
             case types.Record(name, fields):
                 parts = [(n, self.reader(f)) for n, f in fields]
                 return lambda encoded: (
@@ -215,6 +217,22 @@ class JsonDecoder:
         else:
             key = self._read_data(t, json.loads(text))
         return key if self.display.value(key) == text else _fail()
+
+    def _dictionary(self, t: types.Type, encoded: Any) -> Rec:
+        """Reads an object, or a list of pairs."""
+        key, value = types.dict_parts(t)
+        read_key, read_value = self.reader(key), self.reader(value)
+        if type(encoded) is dict:
+            plain = key.elem if isinstance(key, types.Option) else key
+            pairs = [(self.keys(plain)[text], x) for text, x in encoded.items()]
+        else:
+            pairs = [(read_key(k), x) for k, x in encoded]
+        entries = {k: read_value(x) for k, x in pairs}
+        return (
+            Rec(types.DICT, (frozenset(entries.items()),))
+            if len(entries) == len(encoded)
+            else _fail()
+        )
 
     def _bag(self, t: types.BagOf, encoded: list[Any]) -> Bag:
         item = self.reader(t.elem)

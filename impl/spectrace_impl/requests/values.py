@@ -66,6 +66,8 @@ class ValueConverter(PlainReader):
                 return self.write(element, v, quotes)
             case types.Sort():
                 return self._write_identity(v, quotes)
+            case types.Record() if types.is_dict(t):
+                return self._write_dictionary(t, v, quotes)
             case types.Record(_, fields):
                 return {n: self.write(f, x, quotes) for (n, f), x in zip(fields, v.values)}
             case types.Union(variants):
@@ -85,6 +87,15 @@ class ValueConverter(PlainReader):
                 entries |= {self.display.value(key): x for key, x in v.items()}
                 return {key: self.write(cell, x, quotes) for key, x in entries.items()}
         return v
+
+    def _write_dictionary(self, t: types.Type, v: Value, quotes: bool) -> Any:
+        """An object if every key is a text or can be read from one, and else a list of pairs."""
+        key, value = types.dict_parts(t)
+        entries = self.display.list_entries(v)
+        pairs = [[self.write(key, k, quotes), self.write(value, x, quotes)] for k, x in entries]
+        if isinstance(key, types.Int | types.Bool):
+            return {self.display.value(k): x for k, x in pairs}
+        return dict(pairs) if all(isinstance(k, str) for k, _ in pairs) else pairs
 
     def _write_identity(self, v: Id, quotes: bool) -> Any:
         """The data of an identity, or its name if it has none, as when the spec has picked it."""

@@ -15,7 +15,16 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.engines.results import State, Step, Trace
-from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
+from spectrace.core.spec.typed.values import (
+    Bag,
+    Id,
+    Map,
+    Rec,
+    Sparse,
+    Value,
+    is_dict_value,
+    make_dict,
+)
 
 
 class ShownWhole:
@@ -109,6 +118,26 @@ class NamedMap(Map):
         return NamedMap, (dict(self),)
 
 
+class NamedDict(NamedMap):
+    """A dictionary of the spec, which engines know as a record."""
+
+    __slots__ = ()
+
+    def __eq__(self, other: object) -> bool:
+        if is_dict_value(other):
+            return bool(TraceCopier().value(self) == other)
+        return Map.__eq__(self, other) or Map.__eq__(TraceCopier().value(Map(self)), other)
+
+    def __hash__(self) -> int:  # type: ignore[override]
+        return super().__hash__()
+
+    def __repr__(self) -> str:
+        return repr(dict(self))
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return NamedDict, (dict(self),)
+
+
 class NamedBag(Bag):
     """A bag of named values."""
 
@@ -169,6 +198,8 @@ class TraceCopier:
                 return Id(v.sort, v.index)
             case Rec():
                 return Rec(v.name, tuple(map(self.value, v.values)))
+            case NamedDict():
+                return make_dict({self.value(k): self.value(x) for k, x in v.items()})
             case Sparse():
                 return Sparse(
                     self.value(v.rest), {self.value(k): self.value(x) for k, x in v.items()}

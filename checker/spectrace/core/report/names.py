@@ -13,6 +13,7 @@ from spectrace.core.engines.results import Step, Trace
 from spectrace.core.report.display import Display
 from spectrace.core.report.named_values import (
     NamedBag,
+    NamedDict,
     NamedId,
     NamedMap,
     NamedRec,
@@ -21,7 +22,7 @@ from spectrace.core.report.named_values import (
 )
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.values import Id, Rec, Value
+from spectrace.core.spec.typed.values import Id, Rec, Value, is_dict_value
 
 
 @dataclass(frozen=True)
@@ -62,6 +63,8 @@ class TraceNamer(TraceCopier):
             identity = NamedId(v.sort, v.index)
             identity.given = self.display.identity(v)
             return identity
+        if is_dict_value(v):
+            return NamedDict(map(self.value, self.display.list_entries(v)))
         if isinstance(v, Rec):
             record = NamedRec(v.name, tuple(map(self.value, v.values)))
             if declaration := self.instance.records.get(v.name):

@@ -174,6 +174,9 @@ def _sized_values_in(
                 length = expression if expression == IN_FLIGHT else f"len({expression})"
                 yield SizedValue(name, (cap.name,), bound_on(length))
             name += "[_]"
+        case types.Record() if types.is_dict(t):
+            yield from _sized_values_in(types.pairs_of(t), name, expression, quantifier)
+            return
         case types.Record(record, fields):
             for field, field_type in fields:
                 yield from _sized_values_in(field_type, f"{record}.{field}")

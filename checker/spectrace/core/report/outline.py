@@ -16,7 +16,7 @@ from spectrace.core.report.explanations.reasons import snippet
 from spectrace.core.spec.typed.ir import Expr, Send
 from spectrace.core.spec.typed.model import Action, FaultDecl, InstanceDecl, Model, VarDecl
 from spectrace.core.spec.typed.traversal import statements
-from spectrace.core.spec.typed.types import Enum, Int, Record, Type, rebuild, show
+from spectrace.core.spec.typed.types import Enum, Int, Record, Type, is_dict, rebuild, show
 from spectrace.core.spec.typed.values import base_name
 
 Json = dict[str, Any]
@@ -178,7 +178,7 @@ class Outline:
         match t:
             case Enum(_, members):
                 return ", ".join(members)
-            case Record(_, fields):
+            case Record(_, fields) if not is_dict(t):
                 return "(" + ", ".join(f"{name}: {self._type_text(f)}" for name, f in fields) + ")"
             case Int():
                 return self._type_text(replace(t, name=None))

@@ -87,6 +87,11 @@ class TypedShape:
                 return convert(value, element)
             case types.Union(variants):
                 return Record({TYPE: value.name, **convert(value, variants[t.index(value.name)])})
+            case types.Record() if types.is_dict(t):
+                value, t = (
+                    dict(self._display.list_entries(value)),
+                    types.MapOf(*types.dict_parts(t)),
+                )
             case types.Record(_, fields):
                 return Record({n: convert(x, f) for (n, f), x in zip(fields, value.values)})
             case types.Tuple(parts):

@@ -216,6 +216,8 @@ def _read_otherwise(t: types.Type, given: Any) -> Any:
     match t, given:
         case types.Seq() | types.Set() | types.BagOf(), None:
             return []
+        case types.Record(), None if types.is_dict(t):
+            return []
         case types.Set(), dict():
             return find_members(given)
         case types.MapOf(), tuple():  # TLA+ writes a function over 1..n as a sequence

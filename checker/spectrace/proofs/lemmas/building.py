@@ -151,6 +151,8 @@ class TermBuilder:
             for a, b in chain(product([term], done), product(done, [term])):
                 if isinstance(a.type, types.MapOf | types.Seq) and a.kind and a.kind[KEY] is b.kind:
                     new += self._look_up(a, b)
+                elif types.is_dict(a.type):
+                    new += self._find_entry(a, b)
                 elif isinstance(a.type, types.BagOf) and a.kind and b.type == a.type.elem:
                     new.append(self.apply(t.OCCURRENCES, (a, b), types.INT, a.kind[COPIES]))
             done.append(term)
@@ -192,7 +194,7 @@ class TermBuilder:
         match term.type:
             case types.Option(inner):
                 yield self.apply(t.THE, (term,), inner, kind, 0, self.test(t.PRESENT, term))
-            case types.Record(_, fields):
+            case types.Record(_, fields) if not types.is_dict(term.type):
                 for i, (name, inner) in enumerate(fields):
                     field = t.make_field("{}." + name, i)
                     yield self.apply(field, (term,), inner, kind[i], kind.is_ordered)
@@ -219,6 +221,17 @@ class TermBuilder:
                 not isinstance(term.type, types.Set) or kind[KEY].is_ordered
             ):
                 yield self.apply(t.LENGTH, (term,), types.INT, kind[KEY])
+
+    def _find_entry(self, dictionary: Term, key: Term) -> Iterator[Term]:
+        """Yields `key in dictionary`, and the value of the key."""
+        assert dictionary.kind is not None
+        pair = dictionary.kind[ITEM]
+        key_type, value_type = types.dict_parts(dictionary.type)
+        if key.kind is pair[0] and is_like(key, key_type):
+            has_key, entry = t.make_entry(dictionary.type)
+            args, cost = (dictionary, key), bool(key.reads) + bool(key.guards)
+            yield (guard := self.apply(has_key, args, types.BOOL, pair[KEY], cost))
+            yield self.apply(entry, args, value_type, pair[1], cost, guard)
 
     def _look_up(self, whole: Term, key: Term) -> Iterator[Term]:
         assert whole.kind is not None

@@ -73,6 +73,8 @@ def _split(path: Path, t: types.Type, value: Sym, holds: Holds) -> Iterator[tupl
     if isinstance(t, types.MapOf):
         for key, cell in value.cells.items():
             yield from _split((*path, key), t.val, cell, holds)
+    elif types.is_dict(t):
+        yield from _split(path, types.pairs_of(t), value.parts[0], holds)
     elif isinstance(t, types.Set) and isinstance(t.elem, types.Record | types.Tuple | types.Union):
         items = OPERATIONS.each(t, value)
         slots = [(both(there, tag), x) for there, item in items for tag, x in list_variants(item)]

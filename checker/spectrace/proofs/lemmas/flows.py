@@ -113,6 +113,8 @@ class Flows:
 
     def of_type(self, t: types.Type) -> ValueClass:
         """Returns a new class, unless the type has a name."""
+        if types.is_dict(t):  # it has the class of its pairs
+            return self.of_type(types.pairs_of(t))
         name = getattr(t, "name", None)
         if isinstance(t, types.Tuple | types.Union) and t in self._keys:
             name = types.show(t)  # maps with the same keys are related, even if no key meets both
@@ -241,6 +243,16 @@ class Flows:
                 unify(result[ITEM], inner[0][ITEM])
             case op, (_,) if op.startswith(("min", "max", "last", "only")):
                 unify(result, inner[0][ITEM])
+            case "dict" | "field", _ if e.op == "dict" or e.attr == types.PAIRS:
+                unify(result, inner[0])
+            case "dict_keys", _:
+                unify(result[ITEM], inner[0][ITEM][0])
+            case "entry" | "has_key" | "with_entry" | "without_key", _:
+                pair = inner[0][ITEM]
+                for i, part in enumerate([inner[1], result] if e.op == "entry" else inner[1:]):
+                    unify(pair[i], part)
+                if types.is_dict(e.type) and e.op != "entry":
+                    unify(result, inner[0])
             case "field", (ir.Expr(types.Record() as record),):
                 unify(result, inner[0][record.index(e.attr)])
             case "with_field", (ir.Expr(types.Record() as record), _):

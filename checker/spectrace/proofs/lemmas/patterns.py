@@ -118,6 +118,8 @@ def type_text(t: types.Type) -> str | None:
 
 def slot_text(t: types.Type) -> str | None:
     """Like `type_text`, but also for tuples, records and collections whose values can be listed."""
+    if types.is_dict(t):
+        return None
     parts = [slot_text(part) or "" for part in types.children(t)]
     has_open_size = any(part != with_stand_in(part) for part in parts)
     if not all(parts) or (has_open_size and isinstance(t, types.Record)):

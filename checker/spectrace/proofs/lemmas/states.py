@@ -142,6 +142,8 @@ def list_elements(t: types.Type, stored: Sym) -> list[tuple[Bit, tuple[Sym, ...]
             for key, cell in stored.cells.items()
             for there, rest in list_elements(t.val, cell)
         ]
+    if types.is_dict(t):
+        return list_elements(types.pairs_of(t), stored.parts[0])
     if isinstance(t, types.Seq):
         return [(stored.longer(i), (OneHot({i: True}),)) for i in range(len(stored.items))]
     return [(there, (x,)) for there, x in OPERATIONS.each(t, stored)]

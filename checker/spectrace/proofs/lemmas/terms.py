@@ -275,6 +275,32 @@ def make_less(t: types.Type) -> Operator:
     )
 
 
+@lru_cache(maxsize=16)
+def make_entry(t: types.Type) -> tuple[Operator, Operator]:
+    """Returns the test that a dictionary has a key, and the operator for the value of that key."""
+    pairs = types.pairs_of(t)
+
+    def list_matches(d: Sym, key: Sym) -> list[tuple[Bit, Sym]]:
+        each = OPERATIONS.each(pairs, d.parts[0])
+        return [(both(there, _encode_equal(x.parts[0], key)), x.parts[1]) for there, x in each]
+
+    def encode(d: Sym, key: Sym) -> Sym:
+        (_, value), *others = list_matches(d, key)
+        for is_match, other in others:
+            value = symbolic.merge(is_match, other, value)
+        return value
+
+    return (
+        Operator(
+            "{1} in {0}",
+            lambda d, key: key in dict(d.values[0]),
+            lambda d, key: any_of(is_match for is_match, _ in list_matches(d, key)),
+            "{1} not in {0}",
+        ),
+        Operator("{}[{}]", lambda d, key: _look_up(dict(d.values[0]), key), encode),
+    )
+
+
 def make_subset(t: types.Type) -> Operator:
     def encode(a: Sym, b: Sym) -> Bit:
         elements = OPERATIONS.each(t, a)

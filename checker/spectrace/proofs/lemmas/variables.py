@@ -17,6 +17,7 @@ from spectrace.core.interface.spec import (
     Binder,
     Instance,
     Model,
+    Rec,
     Value,
     ir,
     types,
@@ -101,6 +102,7 @@ def declare_variables(
             keys.setdefault(kind[KEY], t.key)
             path.append((t.key, kind[KEY]))
             t, kind = t.val, kind[ITEM]
+        t = types.pairs_of(t) if types.is_dict(t) else t
         if not isinstance(t, types.Set | types.Seq):
             continue
         is_set = isinstance(t, types.Set)
@@ -142,6 +144,8 @@ def _list_scalars(t: types.Type, kind: ValueClass) -> Iterator[tuple[types.Type,
     """Yields the identities and numbers in a value, such as the columns of a relation."""
     if isinstance(t, types.Sort | types.Int):
         yield t, kind
+    elif types.is_dict(t):
+        yield from _list_scalars(types.pairs_of(t), kind)
     elif isinstance(t, types.Record | types.Tuple):
         for i, part in enumerate(types.children(t)):
             yield from _list_scalars(part, kind[i])
@@ -154,6 +158,10 @@ def _list_inner_keys(t: types.Type, kind: ValueClass) -> Iterator[tuple[types.Ty
     match t:
         case types.Option():
             yield from _list_inner_keys(t.elem, kind)
+        case types.Record() if types.is_dict(t):
+            key, value = types.dict_parts(t)
+            yield key, kind[ITEM][0]
+            yield from _list_inner_keys(value, kind[ITEM][1])
         case types.Record() | types.Tuple():
             for i, part in enumerate(types.children(t)):
                 yield from _list_inner_keys(part, kind[i])
@@ -194,7 +202,7 @@ def _add_parts(variable: Variable, parts: dict[int, Typed]) -> Variable:
 
 
 def _is_collection(t: types.Type) -> bool:
-    return isinstance(t, types.Set | types.MapOf)
+    return isinstance(t, types.Set | types.MapOf) or types.is_dict(t)
 
 
 def _can_list(t: types.Type) -> bool:
@@ -209,6 +217,7 @@ def _list_keys(by_instance: list[types.Type], instance: int) -> list[tuple[Value
 def _list_elements(stored: Value) -> list[tuple[Value, ...]]:
     if isinstance(stored, dict):
         return [(key, *rest) for key, cell in stored.items() for rest in _list_elements(cell)]
+    stored = stored.values[0] if isinstance(stored, Rec) else stored  # the pairs of a dictionary
     items = range(len(stored)) if isinstance(stored, tuple) else sorted(stored, key=spell)
     return [(x,) for x in items]
 

@@ -36,6 +36,11 @@ from spectrace.proofs.tcp import write_as_source
 IN_QUORUM = re.compile(r"(\w+) in \{0\}")  # in the test of a declared quorum (families.py)
 
 
+def _select_pairs(stored: types.Type) -> str:
+    """What follows a collection whose elements a lemma ranges over."""
+    return f".{types.PAIRS}" if types.is_dict(stored) else ""
+
+
 def _list_numbered(clauses: Iterable[Clause]) -> Iterator[str]:
     """Yields the kinds of message with whose positions a clause computes."""
     for x in walk(atom for clause in clauses for atom, _ in clause.literals):
@@ -216,6 +221,7 @@ class Writer:
             for key in keys:
                 text += f"[{self._declare(key, heads)}]"
                 stored = types.children(stored)[-1]
+            text += _select_pairs(stored)
             if variable in self.clause.variables and _is_relation(last.type):
                 premises.append(f"{self._declare_tuple(last, heads)} in {text}")
                 return
@@ -319,7 +325,9 @@ class Writer:
                 guards.append(t.PRESENT.form.format(fields[i]))
                 fields[i] = t.THE.form.format(fields[i])
         element = t.make_constructor(record).form.format(*fields)
-        return self._add_guards(guards, f"{element} in {count.bound.source}")
+        source = count.bound.source
+        stored = self.model.vars[source].type
+        return self._add_guards(guards, f"{element} in {source}{_select_pairs(stored)}")
 
     def _add_guards(self, guards: Iterable[str], text: str) -> str:
         needed = [x for x in dict.fromkeys(guards) if x not in self._assumed]

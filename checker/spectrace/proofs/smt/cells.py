@@ -25,10 +25,11 @@ are equal values, and equal values have equal rows up to the order of slots.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cache
-from itertools import count, islice, pairwise
+from itertools import combinations, count, islice, pairwise
 from typing import Any
 
 import z3
@@ -98,6 +99,10 @@ class CellReader:
             case types.Option(e):
                 present = self._next(active)
                 return Maybe(present, self.read(e, present))
+            case types.Record() if types.is_dict(t):
+                pairs = self.read(types.pairs_of(t), active)
+                self.rules += _list_key_rules(pairs)
+                return product_of(t, [pairs])
             case types.Record() | types.Tuple():
                 return product_of(t, (self.read(e, active) for e in types.children(t)))
             case types.Union(vs):
@@ -148,6 +153,17 @@ class CellReader:
             pairs = [(a, b) for j, b in enumerate(items) for a in items[:j]]
             self.rules += [negation(both(g, equal(x, y))) for (_, x), (g, y) in pairs]
         return SlotList(tuple(items), isinstance(t, types.BagOf))
+
+
+def _list_key_rules(pairs: Mask | SlotList) -> list[Bit]:
+    """The rules that no two pairs of a dictionary have the same key."""
+    if isinstance(pairs, SlotList):
+        slots = combinations(pairs.items, 2)
+        return [negation(both(g, equal(a.parts[0], b.parts[0]))) for (_, a), (g, b) in slots]
+    by_key = defaultdict[Value, list[Bit]](list)
+    for (key, _), bit in pairs.bits.items():
+        by_key[key].append(bit)
+    return [at_most(1, bits) for bits in by_key.values()]
 
 
 def _at_least(xs: list[Bit], ys: list[Bit]) -> Bit:

@@ -201,7 +201,7 @@ class Encoders:
             case types.Int():
                 name = self._name("v")
                 return name, f"{{{name}}}"
-            case types.Record(_, fields):
+            case types.Record(_, fields) if not types.is_dict(t):
                 pattern, template = self._fields(fields)
                 return f"(_, {pattern})", f"{{{{{template}}}}}"
         if t not in self.expressions:

@@ -199,6 +199,9 @@ class Caller:
                 # nearest to zero.
                 low = max(low, min(high - MAX_RANGE, -MAX_RANGE // 2))
                 return rng.randint(low, min(high, low + MAX_RANGE))
+            case types.Record() if types.is_dict(t):
+                entries = dict(self._draw(types.Seq(types.pairs_of(t).elem)))
+                return Rec(types.DICT, (frozenset(entries.items()),))
             case types.Record(name, fields):
                 return Rec(name, tuple(self._draw(field) for _, field in fields))
             case types.Union(variants):

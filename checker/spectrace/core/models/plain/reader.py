@@ -31,7 +31,7 @@ from spectrace.core.models.plain.scalars import (
 )
 from spectrace.core.report.display import Display
 from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
+from spectrace.core.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value, make_dict
 
 TYPE = "type"  # the key for the name of a message or record; no field can have this name
 MAX_LISTED = 8  # names in a message
@@ -132,6 +132,10 @@ class PlainReader:
             case types.Option(element):
                 convert = self.of(element)
                 return lambda given: None if given is None else convert(given)
+            case types.Record() if types.is_dict(t):
+                key, value = types.dict_parts(t)
+                convert_key = partial(_convert_key, key, self.of(key))
+                return partial(_convert_dictionary, t, convert_key, self.of(value))
             case types.Record(_, fields):
                 return partial(_convert_record, t, {n: self.of_part(part) for n, part in fields})
             case types.Union(variants):
@@ -320,6 +324,32 @@ def _convert_bag(t: types.Type, convert: Converter, convert_count: Converter, gi
     else:
         raise _WrongType(given, t, "a Counter or a list")
     return Bag(counts)
+
+
+def _convert_key(t: types.Type, convert: Converter, key: Any) -> Value:
+    """JSON has only strings as keys, so even a strict reader takes "7" or "true" for one."""
+    inner = t.elem if isinstance(t, types.Option) else t
+    if type(key) is str and isinstance(inner, types.Int):
+        number = read_whole_number(key)
+        key = key if number is None else number
+    elif type(key) is str and isinstance(inner, types.Bool):
+        key = {"true": True, "false": False}.get(key, key)
+    return _convert_part(convert, key, ".keys()")
+
+
+def _convert_dictionary(
+    t: types.Type, convert_key: Converter, convert_value: Converter, given: Any
+) -> Rec:
+    pairs = given.items() if isinstance(given, Mapping) else given
+    if not (is_collection(pairs) and all(is_sequence(x) and len(x) == 2 for x in pairs)):
+        raise _WrongType(given, t, "a dict, or a list of pairs")
+    entries = {
+        convert_key(key): _convert_part(convert_value, value, f"[{show_plain(key)}]")
+        for key, value in pairs
+    }
+    if len(entries) < len(pairs):
+        raise _WrongType(given, t, "a dict that has each key once", has_shape=True)
+    return make_dict(entries)
 
 
 class _MapConverter:

@@ -16,7 +16,7 @@ from spectrace.core.report.display import Display
 from spectrace.core.report.named_values import strip_names
 from spectrace.core.spec.semantics.bounds import describes_cut
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
+from spectrace.core.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value, is_dict_value
 
 ENVELOPE_FIELDS = ("id", "to", "from", "message")  # in a record, beside a message's own fields
 
@@ -39,6 +39,8 @@ class JsonEncoder:
                 return value
             case Id():
                 return self.identity(value)
+            case Rec() if is_dict_value(value):
+                return self.dictionary(value)
             case Rec():
                 return self.record(value)
             case Map():
@@ -50,6 +52,13 @@ class JsonEncoder:
             case frozenset():
                 return [self.value(x) for x in self.display.sort(value)]
         return [self.value(x) for x in value]
+
+    def dictionary(self, value: Rec) -> Any:
+        """An object; or a list of pairs, if the keys are not plain enough to be read from text."""
+        entries = self.display.list_entries(value)
+        if all(isinstance(key, int | str | Id) for key, _ in entries):
+            return self.value(Map(entries))
+        return list(map(self.value, entries))
 
     def identity(self, identity: Id) -> Any:
         """The data of an identity, or its name if it has none or the data looks like a name."""

@@ -25,12 +25,13 @@ import msgspec
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.report.display import Display
+from spectrace.core.report.export.names import identifier
 from spectrace.core.report.trace.tla import parse_tla_value
 from spectrace.core.report.units import format_count, truncate
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.data import make_identity
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value, make_dict
 
 UNIT = "U_OF_UNIT"  # Apalache's empty value: its records and tuples have at least one field
 ITF_NONE = {"tag": "None", "value": UNIT}
@@ -81,6 +82,9 @@ class ItfCodec:
                 return (
                     ITF_NONE if value is None else {"tag": "Some", "value": self.encode(e, value)}
                 )
+            case types.Record() if types.is_dict(t):
+                entries = Map(self.display.list_entries(value))
+                return self.encode(types.MapOf(*types.dict_parts(t)), entries)
             case types.Record():
                 return self._encode_fields(t, value)
             case types.Union():
@@ -159,6 +163,8 @@ class ItfCodec:
                 return self._decode_identity(t, _as_tag(data))
             case types.Option():
                 return self._decode_option(t, data)
+            case types.Record() if types.is_dict(t):
+                return self._decode_dictionary(t, data)
             case types.Record():
                 return self._decode_record(t, data)
             case types.Union():
@@ -308,6 +314,13 @@ class ItfCodec:
                 f"it has {format_count(len(entries), 'key')} instead of {key_count:,}"
             )
         return Map(entries)
+
+    def _decode_dictionary(self, t: types.Type, data: Any) -> Rec:
+        """Accepts a map, or the record of pairs that the export to TLA+ has."""
+        if isinstance(data, dict) and (field := identifier(types.PAIRS)) in data:
+            pairs = data[field] if isinstance(data[field], list) else data[field]["#set"]
+            data = {"#map": list(map(_as_items, pairs))}
+        return make_dict(self._decode_entries(*types.dict_parts(t), data))
 
     def _decode_entries(
         self, key_type: types.Type, value_type: types.Type, data: Any

@@ -39,6 +39,8 @@ from spectrace.core.spec.typed.types import (
     Tuple,
     Type,
     Union,
+    dict_parts,
+    is_dict,
     is_sparse,
 )
 
@@ -52,6 +54,8 @@ def type_text(t: Type) -> str:
             return "Int"
         case Option(e):
             return f"Some({type_text(e)}) | None(UNIT)"
+        case Record() if is_dict(t):
+            return " -> ".join(map(_arrow_operand, dict_parts(t)))
         case Record(_, fields):
             typed_fields = ", ".join(f"{name}: {type_text(f)}" for name, f in fields)
             return f"{{ {typed_fields} }}" if fields else "UNIT"
@@ -73,8 +77,10 @@ def type_text(t: Type) -> str:
 
 def _arrow_operand(t: Type) -> str:
     """A type as an operand of `->`, in parentheses if it needs them."""
-    is_compound = isinstance(t, Option | Union | BagOf) or (
-        isinstance(t, MapOf) and not is_sparse(t)
+    is_compound = (
+        isinstance(t, Option | Union | BagOf)
+        or is_dict(t)
+        or (isinstance(t, MapOf) and not is_sparse(t))
     )
     return f"({type_text(t)})" if is_compound else type_text(t)
 

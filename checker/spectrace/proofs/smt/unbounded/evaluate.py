@@ -45,6 +45,7 @@ from spectrace.core.interface.spec import (
     variants,
 )
 from spectrace.proofs.smt.unbounded.copies import Copies, is_sent_finitely
+from spectrace.proofs.smt.unbounded.dictionaries import encode_lookup, make_dictionary
 from spectrace.proofs.smt.unbounded.enabling import expand_enabled
 from spectrace.proofs.smt.unbounded.operators import UnboundedOperators, element_type
 from spectrace.proofs.smt.unbounded.recursion import encode_call
@@ -297,6 +298,9 @@ class Evaluator(UnboundedOperators):
                 if isinstance(whole, types.Seq):
                     return whole.elem
                 return whole.val if isinstance(whole, types.MapOf) else None
+            case ir.Apply(op="entry", args=(dictionary, _)):
+                whole = self.declared_type(dictionary)
+                return whole and types.dict_parts(whole)[1]
             case ir.Apply(op="field" | "shape_field", args=(record,)):
                 return _field_type(self.declared_type(record), e.attr)
             case ir.Call() if e.name not in find_recursive_definitions(self.theory.model.defs):
@@ -325,6 +329,7 @@ class Evaluator(UnboundedOperators):
             a family of quorums     an element of the family's sort
             {a, b}                  nothing: the body is repeated for a and for b
             a union with an image   what each operand needs by itself
+            d.items()               a key
             {f(x) for x in S}       x, not its *image* f(x); likewise for a filtered set of sets
             anything else           a value of the elements' type that is in the domain
         """
@@ -367,8 +372,17 @@ class Evaluator(UnboundedOperators):
 
             return self._quantify(comprehension, env, holds_for_image, kind)
 
-        in_domain = self.membership(domain, env)
         over_type = self.theory.for_all if is_universal else self.theory.exists
+        if getattr(domain, "attr", None) == types.PAIRS:
+            look_up = encode_lookup(self, domain, env)
+
+            def holds_for_key(key: Value) -> Formula:
+                if (found := look_up(key)).value is None:
+                    return combine([])
+                return restrict(found.present, body({**env, e.name: Parts((key, found.value))}))
+
+            return over_type(types.children(elem)[0], holds_for_key)
+        in_domain = self.membership(domain, env)
 
         def holds_for(x: Value) -> Formula:
             return restrict(in_domain(x), body({**env, e.name: x}))
@@ -630,6 +644,8 @@ class Evaluator(UnboundedOperators):
                 return self._is_member(value, collection, env)
             case "all":
                 return self.theory.all_values(e.attr)
+            case "dict":
+                return make_dictionary(self.theory, e.type, encode_lookup(self, e.args[0], env))
             case "len":
                 return self._len(e.args[0], env)
         rule = getattr(self, f"_op_{e.op}", None)

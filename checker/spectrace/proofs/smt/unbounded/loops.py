@@ -25,6 +25,7 @@ from typing import Any
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import Model, ir, statements, types, walk_with_definitions
 from spectrace.proofs.smt.unbounded.copies import Copies
+from spectrace.proofs.smt.unbounded.dictionaries import ABSENT, find_entry, make_dictionary
 from spectrace.proofs.smt.unbounded.operators import element_type
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.terms.formula import (
@@ -40,6 +41,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     Env,
     Members,
     NotEncodable,
+    Opt,
     Parts,
     SymbolicMap,
     SymbolicSequence,
@@ -113,6 +115,8 @@ class SymbolicLoops(Writer):
         match s:
             case ir.Assign() if set(loop.variables) <= set(map(_local_name, s.path)):
                 return self._assign_all(loop, s, path), loop
+            case ir.Assign() if types.is_dict(type_at(self.model.vars[s.var].type, s.path)):
+                return self._assign_entries(loop, s, path), loop
             case ir.Assign():
                 return self._accumulate(loop, s, path), loop
             case ir.Send():
@@ -182,6 +186,35 @@ class SymbolicLoops(Writer):
             writers, values = self._writers(loop, keys, path)
             value = here.fit(target_type, here.value(s.value, loop.env(values)))
             return self.theory.merge(writers.when(values), value, old)
+
+        path = self._require_for_all(loop, self._require_target(loop, s, path), is_defined)
+        return path.assign(s.var, _map_cells(path.state[s.var], t, s.path, new_cell, []))
+
+    def _assign_entries(self, loop: Iterations, s: ir.Assign, path: ActionPath) -> ActionPath:
+        """Runs `d[k] := v` or `del d[k]`. In a loop, the front end allows no other change of d."""
+        here = self._here(path)
+        t = self.model.vars[s.var].type
+        target_type = type_at(t, s.path)
+        change = without_fit(s.value)
+        assert isinstance(change, ir.Apply)
+        _, index, *value = change.args
+        if not set(loop.variables) <= set(map(_local_name, (*s.path, index))):
+            raise NotEncodable(
+                "a `for` whose iterations change one entry of a dictionary",
+                "assign it once, outside the `for`, with a comprehension",
+            )
+
+        def is_defined(env: Env) -> Formula:
+            return both(here.defined(s.value, env), here.expression_fits(target_type, s.value, env))
+
+        def new_cell(old: Parts, keys: Keys) -> Value:
+            def look_up(key: Value) -> Value:
+                writers, values = self._writers(loop, [*keys, (index, key)], path)
+                new = Opt(TRUE, here.value(value[0], loop.env(values))) if value else ABSENT
+                kept = find_entry(self.theory, old.values[0], key)
+                return self.theory.merge(writers.when(values), new, kept)
+
+            return here.fit(target_type, make_dictionary(self.theory, target_type, look_up))
 
         path = self._require_for_all(loop, self._require_target(loop, s, path), is_defined)
         return path.assign(s.var, _map_cells(path.state[s.var], t, s.path, new_cell, []))

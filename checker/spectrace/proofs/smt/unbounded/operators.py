@@ -21,10 +21,19 @@ from typing import Any
 
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import ir, join, types, variants
+from spectrace.proofs.smt.unbounded.dictionaries import ABSENT, change_entry, find_entry, list_keys
 from spectrace.proofs.smt.unbounded.terms import arithmetic, sequences
-from spectrace.proofs.smt.unbounded.terms.formula import Formula, any_of, both, either, negation
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    TRUE,
+    Formula,
+    any_of,
+    both,
+    either,
+    negation,
+)
 from spectrace.proofs.smt.unbounded.terms.shapes import (
     Cut,
+    Entries,
     LazyCases,
     Members,
     Multiset,
@@ -105,12 +114,20 @@ class UnboundedOperators:
                 return SymbolicMap(t.key, lambda key: self.fit(t.val, value.at(key)), value.term)
             case Members(), types.BagOf():
                 return self.theory.bag(t.elem, partial(self.theory.occurrences, value))
+            case Entries(), types.Set():
+                return self.theory.entries(t.elem, partial(self._fit_entry, t.elem, value))
             case Members(), types.Set():
                 return Members(t.elem, lambda x: self.theory.contains(value, x), value.term)
             case SymbolicSequence(), types.Seq():
                 items = value.items and (lambda i: self.fit(t.elem, value.at(i)))
                 return SymbolicSequence(t.elem, value.length, items, value.term)
         return value
+
+    def _fit_entry(self, pair: types.Type, entries: Entries, key: Value) -> Opt:
+        found = self.theory.look_up(entries, key)
+        if found.value is None:
+            return found
+        return Opt(found.present, self.fit(types.children(pair)[1], found.value))
 
     def _record(self, t: types.Record, values: tuple[Value, ...]) -> Parts:
         fields = zip(t.fields, values, strict=True)
@@ -256,6 +273,22 @@ class UnboundedOperators:
                 return m
             return sequences.with_item(self.theory, m, k, self.fit(m.elem, v))
         return self.theory.with_entry(m, self.fit(m.key, k), v)
+
+    def _op_dict_keys(self, _: ir.Apply, d: Parts) -> Members:
+        return list_keys(self.theory, d.values[0])
+
+    def _op_has_key(self, e: ir.Apply, d: Parts, key: Value) -> Formula:
+        return self.theory.contains(self._op_dict_keys(e, d), key)
+
+    def _op_entry(self, e: ir.Apply, d: Parts, key: Value) -> Value:
+        found = self.once(d, [key], lambda: find_entry(self.theory, d.values[0], key))
+        return self.theory.undefined(e.type) if found.value is None else found.value
+
+    def _op_with_entry(self, e: ir.Apply, d: Parts, key: Value, value: Value) -> Value:
+        return change_entry(self.theory, e.type, d, key, Opt(TRUE, value))
+
+    def _op_without_key(self, e: ir.Apply, d: Parts, key: Value) -> Value:
+        return change_entry(self.theory, e.type, d, key, ABSENT)
 
     def _op_last(self, e: ir.Apply, s: SymbolicSequence) -> Value:
         return sequences.at(self.theory, s, self.theory.minus(s.length, Numeral(1)), e.type)

@@ -60,6 +60,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
 )
 from spectrace.proofs.smt.unbounded.terms.shapes import (
     Cut,
+    Entries,
     Members,
     NeedsIntegers,
     Numeral,
@@ -130,6 +131,11 @@ class Comparisons(Sorts):
                 return all_of(self.equal(x, y) for x, y in zip(a.values, b.values, strict=True))
             case Parts() | SymbolicUnion(), _:
                 return self._equal_unions(cases_of(a), cases_of(b))
+            case Entries(), Entries():
+                return self.for_all(
+                    join(a.keys.elem, b.keys.elem),
+                    lambda x: self._equal_options(self.look_up(a, x), self.look_up(b, x)),
+                )
             case Members(), Members():
                 elem = join(a.elem, b.elem)
                 same_members = self.for_all(
@@ -263,6 +269,26 @@ class Comparisons(Sorts):
         """Is x in the set? x may have a wider type than the elements, such as an option."""
         possible, element = self.narrow(members.elem, x)
         return FALSE if is_false(possible) else both(possible, members.has(element))
+
+    def entries(self, pair: types.Type, at: Callable[[Value], Opt]) -> Entries:
+        """The pairs of the dictionary with this lookup."""
+
+        def has(x: Parts) -> Formula:
+            return self._equal_options(at(x.values[0]), Opt(TRUE, x.values[1]))
+
+        keys = Members(types.children(pair)[0], lambda key: at(key).present)
+        return Entries(pair, has, keys=keys, at=at)
+
+    def look_up(self, entries: Entries, key: Value) -> Opt:
+        return self.narrow_key(entries.keys.elem, entries.at, key)
+
+    def narrow_key(self, t: types.Type, at: Callable[[Value], Opt], key: Value) -> Opt:
+        """Applies a lookup for keys of type t to a value whose type may be wider."""
+        possible, narrowed = self.narrow(t, key)
+        if is_false(possible):
+            return Opt(FALSE, None)
+        found = at(narrowed)
+        return Opt(both(possible, found.present), found.value)
 
     def subset(self, a: Members, b: Members) -> Formula:
         """Are all elements of a in b?"""

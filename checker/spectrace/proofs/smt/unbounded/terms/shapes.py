@@ -153,6 +153,14 @@ class Multiset(Members):
     count: Callable[[Any], Any]  # how often a value of type `elem` occurs
 
 
+@dataclass(frozen=True, eq=False, kw_only=True)
+class Entries(Members):
+    """The pairs of a dictionary. For keys of a wider type, use `Comparisons.look_up`."""
+
+    keys: Members
+    at: Callable[[Any], Opt]  # whether a key is present, and its value
+
+
 @dataclass(frozen=True, eq=False)
 class SymbolicMap:
     """A map, as a function from keys to values."""

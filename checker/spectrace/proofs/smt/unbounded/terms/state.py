@@ -21,7 +21,7 @@ A relation takes only scalars. So a key or element of a compound type gets symbo
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from functools import partial
 from typing import Any
 
@@ -94,6 +94,8 @@ class Symbols:
                 present = self.value(name + "?", types.Bool(), keys)
                 inner = self.value(name, elem, keys)
                 return lambda key_terms: Opt(present(key_terms), inner(key_terms))
+            case types.Record() if types.is_dict(t):
+                return self._dictionary(name, *types.dict_parts(t), keys)
             case types.Record(_, fields):
                 return self._parts([(f"{name}:{n}", f) for n, f in fields], keys, t.name)
             case types.Union():
@@ -216,6 +218,21 @@ class Symbols:
             return value
 
         return lambda outer_terms: SymbolicMap(key_type, partial(at, outer_terms))
+
+    def _dictionary(
+        self, name: str, key_type: types.Type, value_type: types.Type, keys: tuple[Any, ...]
+    ) -> ValueAtKeys:
+        """The set of the keys, and a map to their values."""
+        present = self._set(f"{name} has", key_type, keys)
+        values = self._map(name, key_type, value_type, keys)
+
+        def at(terms: list[Any]) -> Parts:
+            own, cells = present(terms), values(terms)
+            pair = types.Tuple((key_type, value_type))
+            entries = self.theory.entries(pair, lambda key: Opt(own.has(key), cells.at(key)))
+            return Parts((replace(entries, keys=own, is_stored=own.is_stored),), types.DICT)
+
+        return at
 
     def _sequence(self, name: str, t: types.Seq, keys: tuple[Any, ...]) -> ValueAtKeys:
         if not self.theory.numbers:

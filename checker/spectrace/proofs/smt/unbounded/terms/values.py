@@ -59,6 +59,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
 )
 from spectrace.proofs.smt.unbounded.terms.shapes import (
     Cut,
+    Entries,
     LazyCases,
     Members,
     Multiset,
@@ -166,6 +167,11 @@ class ValueOperations(Comparisons):
                 return self.bag(
                     join(a.elem, b.elem),
                     lambda x: self.merge(c, self.occurrences(a, x), self.occurrences(b, x)),
+                )
+            case Entries(), Entries():
+                return self.entries(
+                    join(a.elem, b.elem),
+                    lambda k: self.merge(c, self.look_up(a, k), self.look_up(b, k)),
                 )
             case Members(), Members():
                 return Members(
@@ -279,6 +285,8 @@ class ValueOperations(Comparisons):
                 return SymbolicUnion(cases)
             case Multiset():
                 return self.bag(sample.elem, lambda y: part(lambda v: v.count(y), sample.count(y)))
+            case Entries():
+                return self.entries(sample.elem, lambda k: part(lambda v: v.at(k), sample.at(k)))
             case Members():
                 # Here and below, FALSE is only a sample that says that the part is a formula.
                 return Members(sample.elem, lambda y: part(lambda v: v.has(y), FALSE))

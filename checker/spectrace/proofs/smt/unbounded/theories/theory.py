@@ -19,6 +19,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from itertools import count
 from typing import Any
 
@@ -49,6 +50,7 @@ from spectrace.proofs.smt.unbounded.terms.formula import (
 from spectrace.proofs.smt.unbounded.terms.network import Relations
 from spectrace.proofs.smt.unbounded.terms.points import assume_value, list_equations, mentions
 from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Entries,
     Members,
     Multiset,
     NeedsIntegers,
@@ -149,6 +151,8 @@ class Theory(Parameters):
                 if option.value is None:
                     return TRUE
                 return implies(option.present, self.fits(elem, option.value))
+            case types.Record() if types.is_dict(t):
+                return self._entries_fit(t, v.values[0])
             case types.Record(name, fs) if isinstance(v, Parts) and v.name == name:
                 return all_of(self.fits(f, x) for (_, f), x in zip(fs, v.values, strict=True))
             case types.Record() | types.Union():
@@ -173,6 +177,27 @@ class Theory(Parameters):
             case types.MapOf(k, elem):
                 return self.for_all(k, lambda x: implies(self.fits(k, x), self.fits(elem, v.at(x))))
         return TRUE
+
+    def _entries_fit(self, t: types.Type, pairs: Members) -> Formula:
+        """Are these the pairs of a dictionary of type t? A box may have a key twice."""
+
+        def entry_fits(key: Value) -> Formula:
+            assert isinstance(pairs, Entries)
+            found = pairs.at(key)
+            if found.value is None:
+                return TRUE
+            return implies(
+                found.present, self.fits(types.pairs_of(t).elem, Parts((key, found.value)))
+            )
+
+        def agree(a: Parts, b: Parts) -> Formula:
+            same_key, same_value = map(self.equal, a.values, b.values)
+            return implies(all_of([pairs.has(a), pairs.has(b), same_key]), same_value)
+
+        if isinstance(pairs, Entries):
+            return self.for_all(pairs.keys.elem, entry_fits)
+        is_unique = self.for_all(pairs.elem, lambda a: self.for_all(pairs.elem, partial(agree, a)))
+        return both(self.fits(types.pairs_of(t), pairs), is_unique)
 
     # collections
 
