@@ -207,7 +207,7 @@ def check_loops(seeds: range, monkeypatch: pytest.MonkeyPatch) -> int:
         orders.shuffle(elements)
         return list_rounds(loop, elements)
 
-    monkeypatch.setattr(ir.ForAll, "list_rounds", list_in_random_order)
+    monkeypatch.setattr(ir.For, "list_rounds", list_in_random_order)
     accepted = 0
     for seed in seeds:
         text = LoopWriter(seed).spec()

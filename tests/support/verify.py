@@ -221,7 +221,7 @@ class Verifier:
                     self.condition(s.cond, env)
                     self.block(s.then, env)
                     self.block(s.orelse, env)
-                case ir.ForAll():
+                case ir.For():
                     self.block(s.body, self._bound(s.name, s.domain, env))
                 case _:
                     self.fail(s, "unknown statement")

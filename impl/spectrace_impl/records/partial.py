@@ -61,7 +61,7 @@ def _without(body: Iterable[ir.Stmt], unknown: set[str]) -> Iterator[ir.Stmt]:
                 orelse = tuple(_without(s.orelse, unknown))
                 if then or orelse:
                     yield replace(s, then=then, orelse=orelse)
-            case ir.ForAll():
+            case ir.For():
                 if inner := tuple(_without(s.body, unknown)):
                     yield replace(s, body=inner)
             case _:

@@ -16,12 +16,13 @@ import msgspec
 
 from spectrace.core.base import arguments, hooks, spec_files
 from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
+from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.exits import Exit, StopCause, describe_error
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.files import is_stream
 from spectrace.core.base.output_kinds import FORMAT_KINDS, OutputKind
 from spectrace.core.base.outputs import check_output
+from spectrace.core.base.source import Source
 from spectrace.core.checking.api import check, explore
 from spectrace.core.checking.interface import make_report
 from spectrace.core.checking.loading import choose_loader
@@ -69,7 +70,21 @@ def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
     files = {f"{name}.tla": module, f"{name}.cfg": config}
     for abstract, text in exporter.abstract().items():
         files[f"{abstract}.tla"] = text
+    for file, text in files.items():
+        _check_readable(file, text)
     return files
+
+
+def _check_readable(file: str, text: str) -> None:
+    """Raises UsageError for a module that `check` could not read."""
+    from spectrace.core.tla.language.nesting import check_nesting
+    from spectrace.core.tla.language.text import Code, blank_comments
+
+    try:
+        check_nesting(Code(source := Source(file, text), blank_comments(source)))
+    except SpecErrors:
+        hint = "split the longest action, or use smaller sizes"
+        raise UsageError("an action is too long to be written out for TLA+", hint) from None
 
 
 def export_itf(result: Result, witness: str | None = None) -> Files:

@@ -117,7 +117,7 @@ class SpecCoverage:
 
         The body of a `forall` has no bit, nor has the block that a constant condition selects.
         """
-        if isinstance(s, ir.ForAll):
+        if isinstance(s, ir.For):
             yield 0, s.body
         elif isinstance(s, ir.IfStmt) and isinstance(s.cond, ir.Const):
             yield 0, s.then if s.cond.value else s.orelse

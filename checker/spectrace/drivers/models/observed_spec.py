@@ -470,7 +470,7 @@ def _run(
                         return
                     env = {name: x for name, x in env.items() if not name.endswith(ir.FLAG)}
                     scope = _forget_assigned(s, scope)
-                case ir.Assign() | ir.ForAll():
+                case ir.Assign() | ir.For():
                     scope = _try_executing(s, env, scope)
                 case ir.IfStmt():
                     truth = try_evaluating(s.cond, None)
@@ -498,7 +498,7 @@ def _run(
         yield env, unobserved
 
 
-def _try_executing(s: ir.Assign | ir.ForAll, env: Env, scope: EvaluationScope) -> EvaluationScope:
+def _try_executing(s: ir.Assign | ir.For, env: Env, scope: EvaluationScope) -> EvaluationScope:
     if isinstance(scope.state, _TrackedState):
         scope.state.used.update(scope.state)
     with suppress(KeyError, EvaluationError):

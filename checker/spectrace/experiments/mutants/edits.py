@@ -95,7 +95,7 @@ class EditEnumerator:
                 yield from edit_field("cond", self._condition(s.cond))
                 yield from edit_field("then", self.block(s.then))
                 yield from edit_field("orelse", self.block(s.orelse))
-            case ir.ForAll():
+            case ir.For():
                 yield from edit_field("body", self.block(s.body))
                 yield from edit_field("domain", self._opposites(s.domain))
 
@@ -273,7 +273,7 @@ def _map_statement(s: ir.Stmt, f: Callable[[ir.Expr], ir.Expr]) -> ir.Stmt:
                 then=map_expressions(s.then, f),
                 orelse=map_expressions(s.orelse, f),
             )
-        case ir.ForAll():
+        case ir.For():
             return replace(s, domain=f(s.domain), body=map_expressions(s.body, f))
         case ir.Send():
             s = replace(s, args=tuple(map(f, s.args)), number=optional(s.number))

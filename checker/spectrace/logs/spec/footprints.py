@@ -368,7 +368,7 @@ class SpecFootprints(Footprints):
         for s in body:
             keys[ASSIGNED] = changed.union(keys.get(ASSIGNED, ()))
             changed = {x.var for x in statements((s,)) if isinstance(x, ir.Assign)}
-            if isinstance(s, ir.ForAll):  # it sees its own earlier rounds
+            if isinstance(s, ir.For):  # it sees its own earlier rounds
                 keys[ASSIGNED] |= changed
             if isinstance(s, ir.Assign):
                 self._stored[id(action), s.var] += _list_stored_ids(s, keys)
@@ -389,7 +389,7 @@ class SpecFootprints(Footprints):
                 yield Access(s.var, key, Mode.WRITE)
             elif isinstance(s, ir.Send):
                 yield from self._of_send(s, keys)
-            elif isinstance(s, ir.Choose | ir.ForAll):
+            elif isinstance(s, ir.Choose | ir.For):
                 keys[s.name] = _key_in_entry(s.domain, keys)
             for e in expressions_of(s):
                 yield from list_reads(self.instance, e, keys)
@@ -553,7 +553,7 @@ def list_entries(
         for name, key, _ in (x for e in read for x in list_reads(instance, e, keys)):
             if instance.vars[str(name)].hidden not in ("network", "connection"):
                 yield str(name), key == own
-        if isinstance(s, ir.LetStmt | ir.Choose | ir.ForAll):
+        if isinstance(s, ir.LetStmt | ir.Choose | ir.For):
             keys[s.name] = _key(s.value, keys) if isinstance(s, ir.LetStmt) else ANY
 
 

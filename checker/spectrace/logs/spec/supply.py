@@ -149,7 +149,7 @@ class Supply:
         for x in body:
             if isinstance(x, ir.IfStmt):
                 count += max(self._count(demand, branch, env) for branch in (x.then, x.orelse))
-            elif isinstance(x, ir.ForAll) and self._count(demand, x.body, env):
+            elif isinstance(x, ir.For) and self._count(demand, x.body, env):
                 return inf
             elif isinstance(x, ir.Send) and x.message == demand.name and self._fits(demand, x, env):
                 count += inf if x.to is None else 1

@@ -147,7 +147,7 @@ class Flows:
         match s:
             case ir.LetStmt():
                 unify(self.of_local(s.name), self.follow(s.value))
-            case ir.Choose() | ir.ForAll():
+            case ir.Choose() | ir.For():
                 unify(self.of_local(s.name), self.follow(s.domain)[ITEM])
             case ir.Send():
                 self._fill(self.model.messages[s.message].payload, *map(self.follow, s.args))

@@ -69,7 +69,7 @@ def _drop_history(given: Instance) -> Instance:
     roots: list[ir.Node | None] = [*model.properties, *model.defs.values(), model.terminal]
     # An assignment is no root yet. Of an `if` or a loop, which may contain assignments, only the
     # condition or the domain is one.
-    roots += [x for x in steps if not isinstance(x, ir.Assign | ir.IfStmt | ir.ForAll)]
+    roots += [x for x in steps if not isinstance(x, ir.Assign | ir.IfStmt | ir.For)]
     roots += [getattr(x, part, None) for x in steps for part in ("cond", "domain")]
     roots += [decl.bound, decl.steps] if decl else []
     used: set[str] = set()

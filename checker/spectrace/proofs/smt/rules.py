@@ -123,7 +123,7 @@ class RuleBuilder:
                 yield self._assign(s, path, here)
             case ir.IfStmt():
                 yield from self._if(s, path, here)
-            case ir.ForAll():
+            case ir.For():
                 yield self._for_all(s, path, here)
             case ir.Choose():
                 yield from self._choose(s, path, here)
@@ -186,7 +186,7 @@ class RuleBuilder:
         env = _merge_flags(here, path.env, condition, a.env, b.env)
         yield ExecutionPath(either(a.guard, b.guard), state, env, written, path.chosen)
 
-    def _for_all(self, s: ir.ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
+    def _for_all(self, s: ir.For, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
         """Unrolls the loop. Its body has no `choose`, and so a single path.
 
         The body runs for each possible element, like an `if` whose condition is that the element is

@@ -137,7 +137,7 @@ class LabelledInstance:
                 then = self._extend_arm(statement.then, record)
                 orelse = self._extend_arm(statement.orelse, record)
                 statement = replace(statement, then=then, orelse=orelse)
-            elif isinstance(statement, ir.ForAll):
+            elif isinstance(statement, ir.For):
                 statement = replace(statement, body=self._extend_arm(statement.body, record))
             block.append(statement)
         return (*block, *ending)

@@ -90,15 +90,26 @@ class StatementWriter(ExpressionWriter):
             case ir.IfStmt():
                 self._write_branches(s)
             case ir.ForAll():
-                iterable = self.domains.write_ordered(s.domain)
-                if isinstance(s, ir.Loop) and not iterable.startswith("range("):
-                    iterable = f"sorted({iterable})"
-                element = self.env[s.name] = self.name(s.name)
-                self.add_block(f"for {element} in {iterable}:", self._capture_block(s.body))
+                self._write_loop(s, self.domains.write_ordered(s.domain), [])
+            case ir.Loop():
+                self._write_loop(s, self._write_numbers(s.domain), s.exits)
             case ir.Choose():
                 self._write_choice(s)
             case _:
                 raise AssertionError(s)
+
+    def _write_numbers(self, domain: ir.Expr) -> str:
+        """An iterable over a set of numbers, in ascending order."""
+        numbers = sorted(domain.value) if isinstance(domain, ir.Const) else []
+        if numbers and len(numbers) == numbers[-1] + 1 - numbers[0]:
+            return f"range({numbers[0]}, {numbers[-1] + 1})"
+        iterable = self.domains.write_ordered(domain)
+        return iterable if iterable.startswith("range(") else f"sorted({iterable})"
+
+    def _write_loop(self, s: ir.For, iterable: str, exits: list[str]) -> None:
+        element = self.env[s.name] = self.name(s.name)
+        tests = [f"if {self.env[flag]}: break" for flag in exits]
+        self.add_block(f"for {element} in {iterable}:", [*tests, *self._capture_block(s.body)])
 
     def _reads_ghost(self, e: ir.Expr) -> bool:
         return any(self.instance.vars[name].ghost for name in reads(e))

@@ -96,7 +96,7 @@ def _find_on_every_path(body: Block, explain: Callable[[ir.Stmt], str | None]) -
         reason = explain(s)
         if isinstance(s, ir.IfStmt) and _find_on_every_path(s.orelse, explain):
             reason = reason or _find_on_every_path(s.then, explain)
-        if isinstance(s, ir.ForAll):
+        if isinstance(s, ir.For):
             reason = reason or _find_on_every_path(s.body, explain)
         if reason:
             return reason

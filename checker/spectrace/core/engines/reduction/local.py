@@ -339,7 +339,7 @@ class _Body:
         match s:
             case ir.IfStmt():
                 yield replace(s, then=self.block(s.then), orelse=self.block(s.orelse))
-            case ir.ForAll():
+            case ir.For():
                 yield replace(s, body=self.block(s.body))
                 # In the next iteration, each guard of the body comes after all its other
                 # statements.

@@ -119,7 +119,7 @@ def _flag_visible(rules: Independence, action: Transition, body: Block) -> Itera
             case ir.IfStmt():
                 then = tuple(_flag_visible(rules, action, s.then))
                 yield replace(s, then=then, orelse=tuple(_flag_visible(rules, action, s.orelse)))
-            case ir.ForAll():
+            case ir.For():
                 yield replace(s, body=tuple(_flag_visible(rules, action, s.body)))
             case _:
                 yield s

@@ -137,7 +137,7 @@ def run(body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope) -> Iterator
                     rounds = statement.list_rounds(evaluate(statement.domain, env, world))
                     yield from run((*rounds, *body[i + 1 :]), env, world)
                     return
-                case ir.Assign() | ir.Send() | ir.ForAll():
+                case ir.Assign() | ir.Send() | ir.For():
                     world = execute(statement, env, world)
                 case ir.IfStmt():
                     is_true = evaluate(statement.cond, env, world)

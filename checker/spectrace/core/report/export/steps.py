@@ -35,8 +35,9 @@ from spectrace.core.report.export.names import identifier
 from spectrace.core.report.export.numbers import ExportError
 from spectrace.core.report.export.values import tla_tuple
 from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.build import elem
 from spectrace.core.spec.typed.instance import Transition
-from spectrace.core.spec.typed.operators.table import apply, fresh_name
+from spectrace.core.spec.typed.operators.table import TRUE, apply, fresh_name
 from spectrace.core.spec.typed.traversal import (
     assigned_variables,
     rewrite_statements,
@@ -47,6 +48,7 @@ from spectrace.core.spec.typed.traversal import (
 from spectrace.core.spec.typed.types import BOOL, Record, Seq, Type, card, values
 
 MAX_ITERATIONS = 256  # of a `for`: they become nested formulas, and TLC's stack is finite
+MAX_NESTED = 64  # the most statements of an unrolled loop that are nested in each other
 MAX_COPIED = 6  # the most statements after an `if` that are copied into its branches
 
 Body = tuple[ir.Stmt, ...]
@@ -136,7 +138,7 @@ class ActionTranslator:
                 return _let(name, value, self._block(rest, scope.assign(statement.var, name)))
             case ir.IfStmt():
                 return self._if(statement, rest, scope)
-            case ir.ForAll():
+            case ir.For():
                 return self._block((*self._unroll(statement), *rest), scope)
         raise AssertionError(statement)
 
@@ -312,7 +314,7 @@ class ActionTranslator:
             case ir.IfStmt():
                 then, orelse = compute(statement.then, scope), compute(statement.orelse, scope)
                 return f"IF {translate(statement.cond)} THEN {then} ELSE {orelse}"
-            case ir.ForAll():
+            case ir.For():
                 return compute((*self._unroll(statement), *rest), scope)
         raise AssertionError(statement)
 
@@ -323,7 +325,7 @@ class ActionTranslator:
             scope = scope.assign(assign.var, f"({self._assigned_value(assign, scope)})")
         return scope
 
-    def _unroll(self, loop: ir.ForAll) -> Body:
+    def _unroll(self, loop: ir.For) -> Body:
         """Unrolls a loop over all values of its type, each guarded by membership in the domain."""
         t: Type = loop.domain.type.elem  # type: ignore[attr-defined]
         if card(t) > MAX_ITERATIONS:
@@ -332,15 +334,36 @@ class ActionTranslator:
                 f"to be written out for TLA+ (at most {MAX_ITERATIONS})"
             )
         domain = ir.Local(loop.domain.type, fresh_name("domain"))
-        unrolled: list[ir.Stmt] = [ir.LetStmt(domain.name, loop.domain)]
+        is_long = _count_unrolled((loop,)) > MAX_NESTED
+        unrolled: list[ir.Stmt] = []
         for value in values(t):
             element = ir.Const(t, value)
             iteration = tuple(_substitute(s, {loop.name: element}) for s in loop.body)
-            if is_whole_type(loop.domain):
+            if is_whole_type(loop.domain) and not is_long:
                 unrolled += iteration
             else:
                 unrolled.append(ir.IfStmt(apply("in_set", element, domain), iteration, ()))
-        return tuple(unrolled)
+        rounds = _halve(tuple(unrolled)) if is_long else unrolled
+        return (ir.LetStmt(domain.name, loop.domain), *rounds)
+
+
+def _count_unrolled(body: Body) -> int:
+    """The number of statements, if loops are unrolled."""
+    total = len(body)
+    for s in body:
+        if isinstance(s, ir.For):
+            total += card(elem(s.domain)) * _count_unrolled(s.body)
+        elif isinstance(s, ir.IfStmt):
+            total += _count_unrolled(s.then + s.orelse)
+    return total
+
+
+def _halve(rounds: Body) -> Body:
+    """Groups rounds as a balanced tree of `if true`, so that their formulas nest only as deep."""
+    if len(rounds) <= 2:
+        return rounds
+    middle = len(rounds) // 2
+    return tuple(ir.IfStmt(TRUE, _halve(x), ()) for x in (rounds[:middle], rounds[middle:]))
 
 
 def _assign_flags(body: Body, flags: Iterable[str]) -> Body:

@@ -128,7 +128,7 @@ class AbstractSteps:
                 then, orelse = (self._run(x + rest, state, end, failed) for x in (s.then, s.orelse))
                 result = ir.If(t, e, then, orelse)
             case _:
-                assert isinstance(s, ir.IfStmt | ir.ForAll)
+                assert isinstance(s, ir.IfStmt | ir.For)
                 e = read_in(state, s.cond if isinstance(s, ir.IfStmt) else s.domain)
                 result = self._join(s, state, go_on, failed)
         return self._if_defined(e, result, failed)
@@ -150,7 +150,7 @@ class AbstractSteps:
             return ir.If(orelse.type, apply("item", packed, attr=0), then(values), orelse)
 
         stuck = pack(state, FALSE)
-        if isinstance(s, ir.ForAll):
+        if isinstance(s, ir.For):
             if _has_option(elem(s.domain)):  # a `Reduce` sorts its domain
                 raise BindError("a `for` of the abstract spec goes through optional values")
             pair = ir.Local(types.Tuple((t, elem(s.domain))), fresh_name("round"))

@@ -225,7 +225,7 @@ class _ActionCuts:
                 then = self._block(s.then, later, stored, self._assuming(known, s.cond, True))
                 orelse = self._block(s.orelse, later, stored, self._assuming(known, s.cond, False))
                 return (replace(s, then=then, orelse=orelse),)
-            case ir.ForAll():
+            case ir.For():
                 body = self._block(s.body, s.body + later, stored, KnownFacts())
                 if stored and self.stops_early:
                     return (replace(s, body=(ir.IfStmt(IS_CUT, (), body),)),)

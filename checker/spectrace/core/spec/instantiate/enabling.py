@@ -308,8 +308,8 @@ class GuardBuilder(EnablingTranslator):
                 continue
             if isinstance(x, ir.Assign):  # its new value is not known either
                 written.add(x.var)
-            elif not isinstance(x, ir.ForAll | ir.Send):  # `block` calls `unread` for these, too
-                what = "a `for`" if isinstance(s, ir.ForAll) else "a `send`"
+            elif not isinstance(x, ir.For | ir.Send):  # `block` calls `unread` for these, too
+                what = "a `for`" if isinstance(s, ir.For) else "a `send`"
                 name = ir.base_name(self.action.name)
                 message = (
                     f"cannot determine whether `{name}` is enabled: "

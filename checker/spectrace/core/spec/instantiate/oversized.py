@@ -213,7 +213,7 @@ class WideStatements:
     """Returns the statements with which the step ends."""
     relevant: set[str]
     """The variables and networks that the bound or the action reads."""
-    loops: list[ir.ForAll] = field(default_factory=list)
+    loops: list[ir.For] = field(default_factory=list)
 
     def translate(self, body: Block, stored: Types, env: Types) -> Block:
         out: list[ir.Stmt] = []
@@ -317,19 +317,19 @@ class WideStatements:
                 orelse = self.translate(s.orelse, other, env)
                 merge_types(stored, other)
                 return (replace(s, then=then, orelse=orelse),)
-            case ir.ForAll():
+            case ir.For():
                 body = self.translate_iteration(s, stored, env | {s.name: elem(s.domain)})
                 return (replace(s, body=body), *self.end_loop(s, stored))
         return (s,)
 
-    def translate_iteration(self, loop: ir.ForAll, stored: Types, env: Types) -> Block:
+    def translate_iteration(self, loop: ir.For, stored: Types, env: Types) -> Block:
         self.loops.append(loop)
         self.translate(loop.body, stored, env)  # to learn what earlier iterations may have stored
         body = self.translate(loop.body, stored, env)
         self.loops.pop()
         return body
 
-    def end_loop(self, loop: ir.ForAll, stored: Types) -> Block:
+    def end_loop(self, loop: ir.For, stored: Types) -> Block:
         """Makes unknown what an iteration would have skipped, if it had been the last."""
         if isinstance(loop, ir.Loop):
             return ()

@@ -26,7 +26,7 @@ from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.ir import (
     Call,
     Expr,
-    ForAll,
+    For,
     If,
     IfStmt,
     Let,
@@ -206,7 +206,7 @@ def _sent(
                     apply("not", s.cond), apply("not", written)
                 )
                 yield from _sent(s.orelse, conditions, off or negated or ())
-            case ForAll():
+            case For():
                 yield from _sent(s.body, conditions, off)
 
 

@@ -83,7 +83,7 @@ class Lowering(TotalExpressions):
         for x in (x for s in body for x in self.stmt(s)):
             if isinstance(x, ir.Check) and self.certain and known.implies(x.cond):
                 continue
-            out.append(self._lower_blocks(x, known) if isinstance(x, ir.IfStmt | ir.ForAll) else x)
+            out.append(self._lower_blocks(x, known) if isinstance(x, ir.IfStmt | ir.For) else x)
             self._update_facts(x, known)
         return tuple(out)
 
@@ -96,10 +96,10 @@ class Lowering(TotalExpressions):
         }
         return sent | assigned_variables((s,))
 
-    def _lower_blocks(self, s: ir.IfStmt | ir.ForAll, known: KnownFacts) -> ir.Stmt:
+    def _lower_blocks(self, s: ir.IfStmt | ir.For, known: KnownFacts) -> ir.Stmt:
         """The statement with its inner blocks lowered."""
         inner = known.copy()
-        if isinstance(s, ir.ForAll):
+        if isinstance(s, ir.For):
             inner.forget(self._written(s))  # an earlier iteration may have written them
             return replace(s, body=self.block(s.body, inner))
         other = known.copy()
@@ -114,7 +114,7 @@ class Lowering(TotalExpressions):
                 known.learn(s.cond)
             case ir.LetStmt():
                 known.define(s.name, s.value)
-            case ir.Assign() | ir.IfStmt() | ir.ForAll():
+            case ir.Assign() | ir.IfStmt() | ir.For():
                 known.forget(self._written(s))
 
     def stmt(self, s: ir.Stmt) -> Iterator[ir.Stmt]:
@@ -135,7 +135,7 @@ class Lowering(TotalExpressions):
             case ir.IfStmt():
                 yield from self.checks(s.cond)
                 yield replace(s, cond=self.total(s.cond))  # `block` lowers what is inside
-            case ir.ForAll():
+            case ir.For():
                 yield from self.checks(s.domain)
                 yield replace(s, domain=self.total(s.domain))
             case ir.Choose():

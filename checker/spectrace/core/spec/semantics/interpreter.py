@@ -17,8 +17,9 @@ stopped at the same point on every machine.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
-from itertools import compress, tee
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import lru_cache
+from itertools import compress, takewhile, tee
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
@@ -518,6 +519,9 @@ def _run(
                     todo.append(iter(s.then if evaluate(s.cond, env, scope) else s.orelse))
                 case ir.SetFlag():
                     env = {**env, s.name: s.value}
+                case ir.Loop():
+                    # The function sees the `env` of the moment at which it is called.
+                    todo.append(_list_rounds(s, lambda: env, scope))  # noqa: B023
                 case ir.ForAll():
                     todo.append(s.list_rounds(evaluate(s.domain, env, scope)))
                 case ir.Choose():
@@ -534,6 +538,32 @@ def _run(
             yield replace(so_far, state=None, fault=fault)
             return
     yield ActionOutcome(scope.state, so_far.choices, so_far.received, so_far.sent)
+
+
+def _list_rounds(
+    loop: ir.Loop, get_env: Callable[[], Env], scope: EvaluationScope
+) -> Iterator[ir.Stmt]:
+    """The statements that a loop runs until it is left. Raises EvaluationError at once."""
+    exits = loop.exits
+    numbers = list_numbers(loop.domain, get_env(), scope)
+    running = takewhile(lambda _: not any(get_env()[flag] for flag in exits), numbers)
+    return (s for x in running for s in loop.list_rounds([x]))
+
+
+def list_numbers(domain: ir.Expr, env: Env, scope: EvaluationScope = EMPTY_SCOPE) -> Sequence[int]:
+    """A set of numbers in ascending order. A long range costs no more than a short one."""
+    match domain:
+        case ir.Apply(op="range" | "span", args=(first, end)):
+            stop = domain.op == "span"
+            return range(evaluate(first, env, scope), evaluate(end, env, scope) + stop)
+        case ir.Apply(op="all", attr=types.Int(int(low), int(high))):
+            return range(low, high + 1)
+        case ir.Const():
+            return _sort_constant(domain.value)
+    return sorted(evaluate(domain, env, scope))
+
+
+_sort_constant = lru_cache(maxsize=64)(sorted)
 
 
 def execute(s: ir.Stmt, env: Env, scope: EvaluationScope) -> EvaluationScope:

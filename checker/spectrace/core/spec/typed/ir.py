@@ -408,10 +408,10 @@ class IfStmt(Stmt):
 
 
 @dataclass(frozen=True)
-class ForAll(Stmt):
-    """Runs the body once for each element of `domain`.
+class For(Stmt):
+    """Base of loops, which run the body once for each element of `domain`.
 
-    The front end has checked that the order does not matter.
+    A pass may match this class only if it is right whether or not the order of the rounds matters.
     """
 
     name: str
@@ -426,11 +426,28 @@ class ForAll(Stmt):
 
 
 @dataclass(frozen=True)
-class Loop(ForAll):
+class ForAll(For):
+    """A loop in any order. The front end has checked that the order does not matter."""
+
+
+@dataclass(frozen=True)
+class Loop(For):
     """Runs the body for the numbers of `domain` in ascending order, which may matter.
 
     Only this kind of loop may have a Require, or set a flag that is declared outside of it.
     """
+
+    @property
+    def exits(self) -> list[str]:
+        """The flags that guard the whole body. Once one is set, an engine can leave the loop."""
+        flags = []
+        body = self.body
+        while True:
+            match body:
+                case [IfStmt(Apply(op="not", args=[Local(name=flag)]), body, [])] if FLAG in flag:
+                    flags.append(flag)
+                case _:
+                    return flags
 
 
 @dataclass(frozen=True)

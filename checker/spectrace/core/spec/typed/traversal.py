@@ -68,7 +68,7 @@ def rewrite_statements(body: Iterable[ir.Stmt], f: Callable[[ir.Stmt], Iterable[
             case ir.IfStmt():
                 then = rewrite_statements(s.then, f)
                 out.append(replace(s, then=then, orelse=rewrite_statements(s.orelse, f)))
-            case ir.ForAll():
+            case ir.For():
                 out.append(replace(s, body=rewrite_statements(s.body, f)))
             case _:
                 out += f(s)

@@ -358,7 +358,7 @@ class IndependenceAnalysis:
                 classifier.plain(s.cond, scope)
                 self._check_block(s.then, scope)
                 self._check_block(s.orelse, scope)
-            case ir.ForAll():
+            case ir.For():
                 domain = classifier.plain(s.domain, scope)
                 self._check_block(s.body, scope.bind(s.name, domain))
             case ir.SetFlag():

@@ -71,7 +71,7 @@ def is_sent_finitely(theory: Theory, net: Net, message: str) -> bool:
         return False
     model = theory.model
     roots = [*model.actions, *(s for x in model.processes.values() for s in x.on_restart)]
-    loops = (x for x in walk_with_definitions(model, *roots) if isinstance(x, ir.ForAll))
+    loops = (x for x in walk_with_definitions(model, *roots) if isinstance(x, ir.For))
     return all(
         is_finite(theory, types.children(loop.domain.type)[0])
         for loop in loops

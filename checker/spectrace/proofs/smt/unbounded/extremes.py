@@ -55,7 +55,7 @@ class ExtremeNamer:
     def rewrite(self, s: ir.Stmt) -> ir.Stmt:
         own: Scope = ((s.name, None),) if isinstance(s, ir.Choose) else ()
         s = map_expressions(s, partial(self._name, own))
-        if not isinstance(s, ir.ForAll):
+        if not isinstance(s, ir.For):
             return s
         self._changing = assigned_variables(s.body)
         scope = tuple((x.name, None) for x in statements((s,)) if hasattr(x, "name"))

@@ -330,7 +330,7 @@ class SymbolicLoops(Writer):
         return is_counted and are_scalars and self.theory.sort(variable) == self.theory.sort(field)
 
 
-def refuse_reading_sent(model: Model, s: ir.ForAll) -> None:
+def refuse_reading_sent(model: Model, s: ir.For) -> None:
     """Refuses bodies in which one element could see what another sends."""
     sent = {b.message for b in statements(s.body) if isinstance(b, ir.Send)}
     for x in walk_with_definitions(model, *s.body):

@@ -35,7 +35,7 @@ Path = tuple[ir.Expr | str, ...]
 Appended = tuple[ir.Expr, ir.Expr]  # the condition under which a round appends, and its item
 
 
-def has_order(loop: ir.ForAll) -> bool:
+def has_order(loop: ir.For) -> bool:
     return any(isinstance(s, ir.Loop | ir.SetFlag) for s in statements((loop,)))
 
 
@@ -45,7 +45,7 @@ def remove_order(model: Model, body: Block) -> Block:
     for s in body:
         if isinstance(s, ir.IfStmt):
             s = replace(s, then=remove_order(model, s.then), orelse=remove_order(model, s.orelse))
-        elif isinstance(s, ir.ForAll):
+        elif isinstance(s, ir.For):
             if any(isinstance(x, ir.SetFlag) for x in statements(s.body)):
                 raise _refuse(s, "has this `break`, `continue` or `return`")
             appends = list(_list_appends(model, s)) if isinstance(s, ir.Loop) else []
@@ -63,7 +63,7 @@ def _keep_keys(s: ir.Stmt) -> list[ir.Stmt]:
     return [ir.LetStmt(fresh_name("key"), x, span=s.span) for x in s.path if isinstance(x, ir.Expr)]
 
 
-def _refuse(loop: ir.ForAll, what: str) -> NotEncodable:
+def _refuse(loop: ir.For, what: str) -> NotEncodable:
     hint = "for each element, it may send, and append one item to a sequence that it does not read"
     return NotEncodable(f"a `for` that {what}", hint, loop)
 
@@ -162,7 +162,7 @@ def _find_in_statement(loop: ir.Loop, s: ir.Stmt, var: str, path: Path) -> Appen
             if only := a or b:
                 where = ir.If(types.BOOL, s.cond, a[0] if a else FALSE, b[0] if b else FALSE)
                 return where, only[1]
-        case ir.ForAll() if inner := _find_appended(loop, s.body, var, path):
+        case ir.For() if inner := _find_appended(loop, s.body, var, path):
             # Only the round whose element is the key appends there, as in a broadcast.
             writes = [x for x in statements(s.body) if isinstance(x, ir.Assign) and x.var == var]
             for written, key in zip(writes[0].path, path, strict=True):

@@ -235,7 +235,7 @@ class SymbolicExecutor(SymbolicLoops):
 
     def _step(self, s: ir.Stmt, path: ActionPath) -> Iterator[ActionPath]:
         with located_at(s):
-            if self.theory.numbers and not (isinstance(s, ir.ForAll) and has_order(s)):
+            if self.theory.numbers and not (isinstance(s, ir.For) and has_order(s)):
                 with suppress(NotEncodable):  # the statement may not need that value
                     s, path = self._name_extremes(s, path)
             yield from self._statement(s, path)
@@ -274,7 +274,7 @@ class SymbolicExecutor(SymbolicLoops):
                 yield from self.run(s.orelse, path.assume(negation(condition)))
             case ir.Choose():
                 yield from self._choose(s, path)
-            case ir.ForAll() if has_order(s):
+            case ir.For() if has_order(s):
                 yield from self.run(remove_order(self.model, (s,)), path)
             case ir.ForAll():
                 yield self._for_all(s, path)

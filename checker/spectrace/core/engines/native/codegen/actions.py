@@ -194,7 +194,7 @@ class ActionEmitter:
                     env = {**env, s.name: Val(types.BOOL, mem=Mem(self._flags[s.name]))}
                 case ir.Assign():
                     self._emit_assignment(s, env)
-                case ir.ForAll():
+                case ir.For():
                     self._emit_for_all(s, env, backtrack)
                 case ir.Choose():
                     self._emit_choice(s, rest, env, backtrack, then)
@@ -279,19 +279,28 @@ class ActionEmitter:
             total += costs(s)
         return total + 8
 
-    def _emit_for_all(self, s: ir.ForAll, env: Env, backtrack: str) -> None:
+    def _emit_for_all(self, s: ir.For, env: Env, backtrack: str) -> None:
         gen = self.gen
         cost = 2 + sum(map(gen.costs, s.body))
         # The state is copied before the loop. In its body, each iteration would copy it again.
         if assigned_variables((s,)):
             self._make_writable()
 
+        exits = s.exits if isinstance(s, ir.Loop) else []
+        end = self.fn.fresh("left") if exits else ""
+
         def visit(element: Val, more: str) -> None:
+            for flag in exits:
+                self.fn.jump_if(self.fn.is_nonzero(self.fn.load(self._flags[flag])), end)
             inner = {**env, s.name: load_if_small(gen, element)}
             self._emit_block(s.body, inner, backtrack, lambda _: self.fn.jump(more))
 
         iterations = gen.module.iterations.bound_block(s.body)
-        gen.for_each(s.domain, env, visit, cost, gen.costs.budget, iterations, stable=True)
+        # A long range is not built, unless the body changes its ends.
+        stable = not exits or bool(reads(s.domain) & assigned_variables((s,)))
+        gen.for_each(s.domain, env, visit, cost, gen.costs.budget, iterations, stable)
+        if exits:
+            self.fn.label(end)
 
     # assignments
 

@@ -92,7 +92,7 @@ class CostModel:
                 return 4 + self(e.value) + sum(self(i) for i in e.path if isinstance(i, ir.Expr))
             case ir.IfStmt():
                 return 2 + self(e.cond) + sum(map(self, e.then)) + sum(map(self, e.orelse))
-            case ir.ForAll():
+            case ir.For():
                 return self.estimate_loop(e.domain, 2 + sum(map(self, e.body)), self.budget)
             case ir.Choose():
                 return 2 + self(e.domain)

@@ -136,7 +136,7 @@ class _RepeatFinder:
                 case ir.Choose():
                     bound = self._bind(bound, s.name, element_type(s.domain.type))
                     evaluations *= self.iterations.bound_loop(s.domain, 0)
-                case ir.ForAll():
+                case ir.For():
                     inner = self._bind(bound, s.name, element_type(s.domain.type))
                     times = self.iterations.bound_loop(s.domain, 0)
                     self.visit_block(s.body, inner, evaluations * times)

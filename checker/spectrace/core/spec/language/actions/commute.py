@@ -25,6 +25,7 @@ indices and fields, and a `Fit` is a conversion with a range check.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language.actions.entries import as_entry_change
@@ -41,11 +42,14 @@ from spectrace.core.spec.language.rules.comprehensions import LOOP_OVER_KEYS, wa
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.capacities import OpenSize
+from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import (
     Block,
     expressions_of,
     parts,
+    rewrite,
     statements,
+    subst_in_block,
     without_assignments,
 )
 from spectrace.core.spec.typed.types import Int, MapOf, Set, is_dict
@@ -76,7 +80,7 @@ class Commute:
     def check_loops(self, body: Block) -> Block:
         """Checks each loop in `body`, and hoists the sums that could overflow midway."""
         out: list[ir.Stmt] = []
-        for st in body:
+        for st in map(self._resolve_names, body):
             match st:
                 case ir.IfStmt():
                     then = self.check_loops(st.then)
@@ -86,11 +90,23 @@ class Commute:
                         self._error(choice, *CHOICE, "choose a map or a set, with all the choices")
                     self._check_closes(st, list(statements(st.body)))
                     out.append(replace(st, body=self.check_loops(st.body)))
-                case ir.ForAll():
+                case ir.For():
                     out += self._rewrite_loop(ir.ForAll(st.name, st.domain, st.body, span=st.span))
                 case _:
                     out.append(st)
         return tuple(out)
+
+    def _resolve_names(self, st: ir.Stmt) -> ir.Stmt:
+        """Substitutes the second names of a loop's variable, if the loop is refused otherwise.
+
+        The parameter of a definition is such a name.
+        """
+        if isinstance(st, ir.ForAll):
+            with self.report.try_out() as errors:
+                self._check_loop(st)
+            if errors:
+                return replace(st, body=_substitute_names(st.body))
+        return st
 
     def _commutes(self, loop: ir.Loop) -> bool:
         """Is the order of a loop certain not to matter? Then a proof for any size can take it."""
@@ -107,7 +123,7 @@ class Commute:
         ]
         return not errors and all(isinstance(size, OpenSize) for size in sizes)
 
-    def _rewrite_loop(self, loop: ir.ForAll) -> Iterator[ir.Stmt]:
+    def _rewrite_loop(self, loop: ir.For) -> Iterator[ir.Stmt]:
         """Checks a loop. Yields its hoisted sums, and then the loop without them."""
         sums = self._check_loop(loop)
         if self.names.reads(loop.domain) & sums.keys():
@@ -120,7 +136,7 @@ class Commute:
             yield from hoisted
         yield replace(loop, body=self.check_loops(without_assignments(loop.body, set(sums))))
 
-    def _check_loop(self, loop: ir.ForAll) -> dict[str, list[ir.Stmt]]:
+    def _check_loop(self, loop: ir.For) -> dict[str, list[ir.Stmt]]:
         """Reports each way in which the result of a loop depends on the order of its iterations.
 
         Returns, for each variable whose sum is hoisted, the statements that replace its updates and
@@ -156,18 +172,18 @@ class Commute:
 
     # messages
 
-    def _has_own_channel(self, loop: ir.ForAll, send: ir.Send) -> bool:
+    def _has_own_channel(self, loop: ir.For, send: ir.Send) -> bool:
         is_single = self.names.find_single(element(loop.domain.type))  # it has at most one round
         return bool(is_single) or (isinstance(send.to, ir.Local) and send.to.name == loop.name)
 
-    def _suggest_send(self, loop: ir.ForAll, send: ir.Send) -> str:
+    def _suggest_send(self, loop: ir.For, send: ir.Send) -> str:
         name = ir.base_name(loop.name)
         receivers = [process.ident for process, _ in self.names.messages[send.message].handlers]
         if send.to is None and receivers and getattr(loop.domain.type, "elem", None) in receivers:
             return f"`send … to {name}`"
         return "a `for` over a sequence"
 
-    def _check_messages(self, loop: ir.ForAll, inside: list[ir.Stmt]) -> None:
+    def _check_messages(self, loop: ir.For, inside: list[ir.Stmt]) -> None:
         """Reports iterations that test for messages which other iterations send."""
         sends = [st for st in inside if isinstance(st, ir.Send)]
         if not sends:
@@ -192,7 +208,7 @@ class Commute:
                     hint = "`let` before the `for`, for what was sent before"
                     self._error(e if e.span else st, what, hint)
 
-    def _check_closes(self, loop: ir.ForAll, inside: list[ir.Stmt]) -> None:
+    def _check_closes(self, loop: ir.For, inside: list[ir.Stmt]) -> None:
         """Reports iterations that use a connection which other iterations close."""
         closes = [st for st in inside if isinstance(st, ir.Close)]
         own = frozenset((loop.name,))
@@ -238,7 +254,7 @@ class Commute:
     # variables
 
     def _check_variable(
-        self, loop: ir.ForAll, var: str, writes: list[ir.Assign], inside: list[ir.Stmt]
+        self, loop: ir.For, var: str, writes: list[ir.Assign], inside: list[ir.Stmt]
     ) -> list[ir.Stmt]:
         """Checks one variable that the loop writes. Returns the statements to hoist, if any.
 
@@ -276,11 +292,16 @@ class Commute:
             what = f"the final value of `{user}` would depend on the order of the iterations"
             self._error(blamed, what, self._alternative(var, name))
             return []
+        # If each round adds or removes only its own element, it may test for that.
+        is_own = all(_is_set_of(added_term(w.value), loop.name) for w in writes)
         for st in inside:
             for e in expressions_of(st):
                 # `n += e` is `n := n + e` here. That read of `n` is allowed, so only `e` counts.
                 is_update = isinstance(st, ir.Assign) and st.var == var and e is st.value
-                if var in self.names.reads(added_term(e) if is_update else e):
+                read = added_term(e) if is_update else e
+                if is_own:
+                    read = rewrite(read, partial(_drop_own_test, var, writes[0].path, loop.name))
+                if var in self.names.reads(read):
                     what = f"`{user}` is read here, and other iterations change it"
                     self._error(st, what, f"an expression that does not depend on `{user}`")
                     return []
@@ -335,6 +356,32 @@ class Commute:
     def _error(self, node: ir.Node, message: str, expected: str, hint: str = HINT) -> None:
         assert node.span is not None
         self.report.error("E410", message, node.span, expected, hint)
+
+
+def _substitute_names(body: Block) -> Block:
+    """Replaces each name that is bound to another name, perhaps with a conversion."""
+    names: dict[str, ir.Expr] = {}
+    for st in statements(body):
+        if isinstance(st, ir.LetStmt) and isinstance(value := without_fit(st.value), ir.Local):
+            are_numbers = isinstance(value.type, Int) and isinstance(st.value.type, Int)
+            if are_numbers or value.type == st.value.type:  # the `let` still checks the range
+                names[st.name] = names.get(value.name, value)
+    return subst_in_block(body, names)
+
+
+def _is_set_of(e: ir.Expr, name: str) -> bool:
+    match e:
+        case ir.Apply(op="set", args=[x]):
+            return _is_local(x, frozenset((name,)))
+    return False
+
+
+def _drop_own_test(var: str, path: AccessPath, name: str, e: ir.Expr) -> ir.Expr:
+    """Replaces `name in var[path]` by a constant."""
+    match e:
+        case ir.Apply(op="member", args=[x, items]) if is_part_at(items, var, path):
+            return TRUE if _is_local(x, frozenset((name,))) else e
+    return e
 
 
 def _is_local(e: ir.Expr | str | None, names: frozenset[str]) -> bool:

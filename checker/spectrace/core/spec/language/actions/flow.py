@@ -75,7 +75,7 @@ class Flow:
                     self._find_overwrites(st.body, {}, read := set[str]())
                     seen |= read
                     pending = {k: v for k, v in pending.items() if k not in read}
-                case ir.ForAll():
+                case ir.For():
                     # The loop may not run at all, so what only it assigns is not pending after it.
                     pending = {
                         k: v

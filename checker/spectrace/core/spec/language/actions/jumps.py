@@ -58,7 +58,7 @@ def _skip_rest(body: Block, flag: str, is_last: bool) -> Block:
                 then, rest = then + rest, ()
             then, orelse = (_skip_rest(x, flag, is_last and not rest) for x in (then, orelse))
             s = replace(s, then=then, orelse=orelse)
-        case ir.ForAll():
+        case ir.For():
             s = replace(s, body=_unless(flag, _skip_rest(s.body, flag, is_last=False)))
         case _:
             return before if is_last else (*before, s)

@@ -93,20 +93,20 @@ class Sums:
         self.names = names
         self.network_defs = {d.key for d in names.all_defs() if d.footprint.sent}
 
-    def is_monotonic(self, loop: ir.ForAll, writes: list[ir.Assign]) -> bool:
+    def is_monotonic(self, loop: ir.For, writes: list[ir.Assign]) -> bool:
         """Do all of `writes` add, or all subtract?"""
         changes = [self._change(w, loop) for w in writes]
         return all(lo is not None and lo >= 0 for lo, _ in changes) or all(
             hi is not None and hi <= 0 for _, hi in changes
         )
 
-    def _change(self, w: ir.Assign, loop: ir.ForAll) -> Bounds:
+    def _change(self, w: ir.Assign, loop: ir.For) -> Bounds:
         """Returns the bounds of the amount by which an assignment changes its variable."""
         value = without_fit(w.value)
         term = bounds(value.args[1], _local_bounds(loop))
         return term if value.op == "add" else _minus(term)
 
-    def hoist(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
+    def hoist(self, loop: ir.For, writes: list[ir.Assign]) -> list[ir.Stmt]:
         """The statements to put before the loop. Raises CannotHoist.
 
         If the iterations add at different keys, each assignment has the form
@@ -119,10 +119,7 @@ class Sums:
             raise CannotHoist
         # An update within a nested loop is not hoisted, nor are updates at different depths.
         inner = [
-            x
-            for st in statements(loop.body)
-            if isinstance(st, ir.ForAll)
-            for x in statements(st.body)
+            x for st in statements(loop.body) if isinstance(st, ir.For) for x in statements(st.body)
         ]
         if any(x is v for x in inner for v in writes) or any(
             len(v.path) != len(w.path) for v in writes
@@ -163,7 +160,7 @@ class Sums:
         )
 
     def _compute_value(
-        self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Local, extreme: str | None
+        self, loop: ir.For, writes: list[ir.Assign], old: ir.Local, extreme: str | None
     ) -> ir.Expr:
         """The number or map after the loop, or with "min" or "max", its extreme during the loop."""
         first = writes[0].value
@@ -182,7 +179,7 @@ class Sums:
         return replace(first, type=old.type, value=value) if isinstance(first, ir.Fit) else value
 
     def _extreme_change(
-        self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None, extreme: str
+        self, loop: ir.For, writes: list[ir.Assign], key: ir.Local | None, extreme: str
     ) -> ir.Expr:
         """The least ("min") or greatest ("max") change at any point, in any order of iterations.
 
@@ -205,13 +202,11 @@ class Sums:
         worst = ir.Fold(INT, extreme, loop.name, loop.domain, TRUE, excess, span=loop.span)
         return ir.Apply(INT, "add", (total, self._rename_binders(worst)))
 
-    def _net_change(
-        self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None
-    ) -> ir.Expr:
+    def _net_change(self, loop: ir.For, writes: list[ir.Assign], key: ir.Local | None) -> ir.Expr:
         """The net amount that one iteration adds by `writes`. Raises CannotHoist."""
         return self._sum(loop.body, writes, partial(_amount, key), frozenset()) or ZERO
 
-    def _total(self, loop: ir.ForAll, each: ir.Expr) -> ir.Expr:
+    def _total(self, loop: ir.For, each: ir.Expr) -> ir.Expr:
         """Returns `sum(each for a in S)`, where the loop is `for a in S`."""
         return self._rename_binders(ir.Fold(INT, "sum", loop.name, loop.domain, TRUE, each))
 
@@ -298,13 +293,13 @@ def _locals(e: ir.Expr) -> set[str]:
 # ── interval analysis, before sizes are bound ──
 
 
-def _local_bounds(loop: ir.ForAll) -> dict[str, Bounds]:
+def _local_bounds(loop: ir.For) -> dict[str, Bounds]:
     """The bounds of the names in a loop."""
     by_name: dict[str, Bounds] = {}
     for st in (loop, *statements(loop.body)):
         if isinstance(st, ir.LetStmt):
             by_name[st.name] = bounds(st.value, by_name)
-        elif isinstance(st, ir.ForAll):
+        elif isinstance(st, ir.For):
             by_name[st.name] = _elements(st.domain, by_name)
     return by_name
 

@@ -76,7 +76,7 @@ class IterationBounds:
             elif isinstance(s, ir.IfStmt):
                 branches = (self.bound_block(branch, total) for branch in (s.then, s.orelse))
                 total = self(s.cond) + max(branches)
-            elif isinstance(s, ir.ForAll):
+            elif isinstance(s, ir.For):
                 total += self.bound_loop(s.domain, self.bound_block(s.body))
             else:
                 total += sum(self(x) for x in vars(s).values() if isinstance(x, ir.Expr))
