@@ -28,6 +28,7 @@ from spectrace.core.spec.language.printing.declarations import (
 from spectrace.core.spec.language.printing.expressions import format_expr, format_pattern, word
 from spectrace.core.spec.language.printing.pretty import INDENT, WIDTH, Doc, Nest, Text
 from spectrace.core.spec.language.printing.writer import LineWriter
+from spectrace.core.spec.language.syntax.trees import Copy, nodes
 
 # A blank line separates declarations of different groups, and surrounds every block.
 GROUPS: list[tuple[type[s.Decl], ...]] = [
@@ -58,7 +59,28 @@ def format_text(source: Source) -> str:
     """The text in canonical format. Raises SpecErrors if it does not parse."""
     source = normalize(source)
     with not_too_deep(source):
-        return Formatter(source.text).format(parse(source))
+        return Formatter(source.text).format(_respell_literals(source, parse(source)))
+
+
+def _respell_literals(source: Source, tree: s.File) -> s.File:
+    """Writes `None` as `none`, unless it may be a name of this file or of one that it extends."""
+    if not any(name in source.text for name in s.PYTHON_LITERALS):
+        return tree
+    if not any(isinstance(d, s.Protocol) for d in tree.decls):  # perhaps a lemma file
+        return tree
+    declared = {x.name for x in nodes(tree) if isinstance(x, s.Ident)}
+    for x in nodes(tree):
+        if isinstance(x, s.Setting) and isinstance(x.value, s.SetOf):  # names of identities
+            declared |= {name.name for name in nodes(x.value) if isinstance(name, s.Name)}
+
+    class Respelling(Copy):
+        def node(self, x: s.Node) -> s.Node:
+            if isinstance(x, s.Name) and x.name not in declared and (literal := s.get_word(x)):
+                return s.Literal(x.span, literal, inside=x.inside)
+            return x if isinstance(x, s.RefinesDecl) else self.copy_fields(x)
+
+    respelt: s.File = Respelling().copy(tree)
+    return respelt
 
 
 class Formatter:

@@ -37,6 +37,7 @@ from spectrace.core.spec.typed import ir
 RULES: dict[type[s.Expr], Callable[[TypeChecker, Any], ir.Expr]] = {
     s.Name: lookup.check_name,
     s.Argument: arguments.check_argument,
+    s.Default: arguments.check_default,
     s.Number: literals.check_number,
     s.Literal: literals.check_literal,
     s.Unary: operators.check_unary,

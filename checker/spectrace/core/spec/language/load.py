@@ -48,6 +48,7 @@ from spectrace.core.spec.language.parsing.parse import (
 )
 from spectrace.core.spec.language.refinement import Load, Refinements
 from spectrace.core.spec.language.resolve import Resolver, each
+from spectrace.core.spec.language.rules.arguments import check_defaults
 from spectrace.core.spec.language.rules.definitions import check_definition
 from spectrace.core.spec.language.rules.quantifiers import check_binder_domain, declare_element
 from spectrace.core.spec.language.rules.temporal import FormulaChecker
@@ -210,6 +211,7 @@ class Loader:
         quorums, quorum_defs = self._quorums()
         variables = {v.key: self._variable(v) for v in names.all_vars()}
         check_cycles(names)
+        check_defaults(make_checker(self.types, "constant"), self.tree)
         for d in names.all_defs():
             self.report.at = d.decl.span
             check_definition(make_checker(self.types, "def"), d)

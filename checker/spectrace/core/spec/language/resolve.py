@@ -84,6 +84,7 @@ class Resolver:
             if isinstance(d, s.TypeDecl | s.RecordDecl):
                 decls.setdefault(d.name.name, d)
         self.types = TypeReader(self.names, decls)
+        self.types.constants = {d.name.name: d.body for d in each(tree, s.DefDecl) if d.is_constant}
 
     def resolve(self) -> Names:
         self._enter_names()

@@ -36,6 +36,7 @@ class TypeReader:
         self.names = names
         self.report = names.report
         self.decls = decls
+        self.constants: dict[str, s.Expr] = {}  # the values of global `const` declarations
         self.busy: list[str] = []  # the declarations that are being resolved, to detect cycles
         self.what = ""  # what error messages call the number that is being read
         self.stored = True  # see `read`
@@ -248,6 +249,12 @@ class TypeReader:
             case s.Name() if isinstance(self.names.params.get(e.name), types.Int):
                 self.names.use(e.name, e.place)
                 return ir.Param(self.names.params[e.name], e.name, span=e.span)
+            case s.Name() if e.name in self.constants and e.name not in self.busy:
+                self.names.use(e.name, e.place)
+                self.busy.append(e.name)
+                value = self._bound(self.constants[e.name])
+                self.busy.pop()
+                return replace(value, span=e.span)
             case s.Unary(_, "-", x):
                 return self._operation("neg", e, x)
             case s.Binary(_, op, a, b) if op in ARITHMETIC:

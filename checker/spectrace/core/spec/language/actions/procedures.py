@@ -14,6 +14,7 @@ from spectrace.core.spec.language.hints import write_instead
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Procedure
 from spectrace.core.spec.language.resolve import BUILT_IN
+from spectrace.core.spec.language.rules.arguments import order_arguments
 from spectrace.core.spec.language.rules.definitions import check_arity, describe_params
 from spectrace.core.spec.language.wording import through
 from spectrace.core.spec.typed import ir
@@ -41,11 +42,13 @@ def inline_procedure(
     if d in running:
         _report_recursion(infer, running[running.index(d) :])
         return []
-    if not check_arity(infer, call, d.name, describe_params(d.params), call.args):
+    written = [(name.written, t) for name, t in d.params]
+    given = order_arguments(infer, call, d.name, written, d.decl.params, call.args)
+    if given is None or not check_arity(infer, call, d.name, describe_params(d.params), given):
         return []
     args = [
         infer.expr_as(a, t, f"`{n.written}` of `{d.name}`")
-        for a, (n, t) in zip(call.args, d.params, strict=True)
+        for a, (n, t) in zip(given, d.params, strict=True)
     ]
     outer = infer.scope.locals
     infer.scope.locals = {}

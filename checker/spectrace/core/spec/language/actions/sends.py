@@ -8,6 +8,7 @@ from spectrace.core.spec.language.actions.loops import keep_value
 from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Message, Names, SendSite
+from spectrace.core.spec.language.rules.arguments import order_arguments
 from spectrace.core.spec.language.rules.connections import check_number
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import describe_fields, pluralize
@@ -86,7 +87,13 @@ class Sends:
     def _fields(self, stmt: s.Send, m: Message | None) -> tuple[ir.Expr, ...] | None:
         """Types the arguments of a `send`; None if the message is unknown or their number is
         wrong."""
-        given = stmt.args or []
+        given: list[s.Expr] | None = stmt.args or []
+        if m is not None:
+            given = order_arguments(
+                self.infer, stmt, m.name, m.fields, m.decl.fields, stmt.args or []
+            )
+        if given is None:
+            return None
         if m is None or len(given) != len(m.fields):
             for a in given:
                 self.infer.expr(a)

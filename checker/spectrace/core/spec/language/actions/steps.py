@@ -343,7 +343,7 @@ class Steps:
         self.looping.append(x)
         inside = self._enter(x.body, 0, lambda: self._enter(stages, i, after))
         self.looping.pop()
-        if isinstance(x.cond, s.Literal) and x.cond.word == "true":
+        if s.get_word(x.cond) == "true":
             return inside
         return Branch(x.cond, inside, self._enter(stages, i + 1, after))
 

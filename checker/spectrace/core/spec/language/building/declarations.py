@@ -115,6 +115,10 @@ class Declarations(Children):
             return s.ProcedureDecl(span_over(c[:2]), self.ident(c[1]), params, c[-1])
         return s.DefDecl(span_over(c[:-2]), self.ident(c[1]), params, after(c, ":"), c[-2])
 
+    def constant(self, c: list[Any]) -> s.Decl:
+        name = self.ident(c[1])
+        return s.DefDecl(span_over(c[:-2]), name, None, after(c, ":"), c[-2], is_constant=True)
+
     def action(self, c: list[Any]) -> s.Decl:
         fair, c = _fairness(c)
         return s.ActionDecl(
@@ -209,7 +213,7 @@ class Declarations(Children):
         return s.Listed(span_over(c), nodes(c))
 
     def field(self, c: list[Any]) -> s.Field:
-        return s.Field(span_over(c), self.ident(c[0]), c[2])
+        return s.Field(span_over(c), self.ident(c[0]), c[2], after(c, "="))
 
     # ── instances ──
 

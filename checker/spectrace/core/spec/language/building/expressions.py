@@ -19,7 +19,6 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.building.children import (
     Children,
     Note,
-    Problem,
     after,
     end_of,
     nodes,
@@ -82,6 +81,24 @@ class ExpressionRules(Children):
     def dict_type(self, c: list[Any]) -> s.TypeExpr:
         return s.DictType(span_over(c), c[2], c[4])
 
+    def generic(self, c: list[Any]) -> s.TypeExpr:
+        """A type as Python spells it: `list[T]`, `tuple[T, U]`, `frozenset[T]` or `Optional[T]`."""
+        at, word, parts = span_over(c), c[0].lower(), nodes(c)
+        if (word == "tuple") != (len(parts) > 1):
+            expected = "two or more types" if word == "tuple" else "one type"
+            self.drop(f"`{c[0]}` does not take these arguments", at, expected)
+        if word == "tuple":
+            return s.TupleType(at, parts)
+        if word == "optional":
+            return s.OptionType(at, parts[0])
+        return s.Collection(at, "seq" if word == "list" else "set", parts[0], None)
+
+    def or_none(self, c: list[Any]) -> s.TypeExpr:
+        if c[2] not in ("none", "None"):
+            hint = "`A or B` is one of two records"
+            self.drop("`|` joins a type only with `None`", span_over(c[1:]), None, hint)
+        return s.OptionType(span_over(c), c[0])
+
     # ── expressions ──
 
     def ternary(self, c: list[Any]) -> s.Expr:
@@ -137,7 +154,9 @@ class ExpressionRules(Children):
         return s.Member(span_over(c), c[0], self.ident(c[2]))
 
     def index(self, c: list[Any]) -> s.Expr:
-        return s.Index(span_over(c), c[0], c[2])
+        """`m[a, b]` is `m[(a, b)]`."""
+        key = c[2] if len(c) == 4 else s.TupleOf(span_over(c[2:-1]), nodes(c[2:-1]))
+        return s.Index(span_over(c), c[0], key)
 
     def slice_(self, c: list[Any]) -> s.Expr:
         """`q[low:high]`. Where an end is left out, its position in `c` holds the `:` token."""
@@ -297,6 +316,8 @@ class _PrecedenceClimber:
         if self.at >= len(self.items):
             return "", 0
         t = self.items[self.at]
+        if t == "is" and self.items[self.at + 1] == "not":
+            return "is not", 2
         return ("not in", 2) if t == "not" else (str(t), 1)
 
     def operand(self, min_precedence: int) -> s.Expr:
@@ -322,19 +343,19 @@ class _PrecedenceClimber:
             # Only `implies` associates to the right, so only it may recur in its right operand.
             right = self.expression(level if op[0] == "implies" else level + 1)
             span = Span(*start_of(left), *end_of(right))
-            if chained := op[0] in s.COMPARISONS and compared is not None:
-                self.report_chain(at)
+            chained = op[0] in s.COMPARISONS and compared is not None
+            sign = self.read_identity_test(op[0], right, at) if op[0][:2] == "is" else op[0]
             # In the chain `a < b < c`, `left` is `a < b` and `compared` is b, so this builds `b <
             # c`.
-            one = s.Binary(span, op[0], compared if chained and compared else left, right, at)
+            one = s.Binary(span, sign, compared if chained and compared else left, right, at)
             left = s.Binary(span, "and", left, one, at) if chained else one
             compared = right if op[0] in s.COMPARISONS else None
         return left
 
-    def report_chain(self, at: Span) -> None:
-        """`a < b < c` is an error; for the rest of the checks it is `a < b and b < c`."""
-        problems = self.builder.problems
-        if not any(p.code == "E108" and p.span.line == at.line for p in problems):
-            expected = "`and`, `or`, or the end of the expression"
-            hint = "write `a < b and b < c`"
-            problems.append(Problem("E108", "comparisons do not chain", at, expected, hint))
+    def read_identity_test(self, op: str, right: s.Expr, at: Span) -> str:
+        """The comparison that `is` or `is not` stands for."""
+        if s.get_word(right) not in s.PYTHON_LITERALS.values():
+            text = f"`{op}` compares objects, and there are only values here"
+            hint = "`==` compares values, and `x in Req` tests which record x is"
+            self.builder.drop(text, at, "`none`, `true` or `false` after it", hint)
+        return "==" if op == "is" else "!="

@@ -84,7 +84,15 @@ def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
     """Returns the terminals that the parser would have accepted at an error."""
     parser: Any = e.interactive_parser
     # These are special cases of a name and of a comma.
-    return frozenset(parser.accepts()) - {"ALWAYS", "EVENTUALLY", "LAMBDA", "COMMA_BEFORE_UPDATE"}
+    return frozenset(parser.accepts()) - {
+        "ALWAYS",
+        "EVENTUALLY",
+        "LAMBDA",
+        "COMMA_BEFORE_UPDATE",
+        "CONST",
+        "GENERIC",
+        "IS",
+    }
 
 
 def _match_common_error(source: Source, line: int, column: int) -> Problem | None:

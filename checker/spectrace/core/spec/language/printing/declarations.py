@@ -68,7 +68,9 @@ def format_declaration(d: s.Decl) -> list[Doc]:
         case s.VarDecl():
             return _format_variable(d)
         case s.DefDecl():
-            docs = _format_signature(f"def {d.name.name}", d.params, d)
+            docs = _format_signature(
+                f"{'const' if d.is_constant else 'def'} {d.name.name}", d.params, d
+            )
             if d.result:
                 docs.append(Text(f": {format_type(d.result)}", d.result.span.line))
             return [*docs, *_format_value(" =", d.body, d.span.end_line)]
@@ -134,7 +136,10 @@ def _format_value(sign: str, value: s.Expr, line: int) -> list[Doc]:
 def _format_signature(head: str, fields: list[s.Field] | None, node: s.Node) -> list[Doc]:
     if fields is None:
         return [word(head, node)]
-    items = [[word(f"{f.name.name}: {format_type(f.type)}", f)] for f in fields]
+    items: list[list[Doc]] = [[word(f"{f.name.name}: {format_type(f.type)}", f)] for f in fields]
+    for item, f in zip(items, fields, strict=True):
+        if f.default:
+            item += [word(" = ", f.default), *format_expr(f.default, TERNARY, NO_WITH)]
     return [word(head, node), *bracket("(", items, ")", node.span, fields)]
 
 

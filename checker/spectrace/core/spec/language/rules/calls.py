@@ -26,6 +26,7 @@ from spectrace.core.spec.language.names import Variable
 from spectrace.core.spec.language.resolve import BUILT_IN, RESERVED
 from spectrace.core.spec.language.rules import functions
 from spectrace.core.spec.language.rules.access import sees_everything
+from spectrace.core.spec.language.rules.arguments import order_arguments
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.comprehensions import (
     as_sequence,
@@ -226,8 +227,14 @@ def check_record(checker: TypeChecker, e: s.Call, t: types.Type | None = None) -
     t = t or checker.names.types.get(e.name.name)
     if not isinstance(t, types.Record):
         return _recover_from_call(checker, e)
-    has_keywords = any(isinstance(a, s.Keyword) for a in e.args)
-    args = _order_keyword_args(checker, e, t) if has_keywords else e.args
+    for a in e.args:
+        if isinstance(a, s.Keyword) and a.name.name not in dict(t.fields):
+            report_missing_field(checker, t, a.name, t.name)
+            return checker.placeholder(e.span)
+        if isinstance(a, s.Keyword):
+            checker.names.uses.refer_to_field(a.name.span, t, a.name.name)
+    declared = getattr(checker.types.decls.get(t.name), "fields", None)
+    args = order_arguments(checker, e, t.name, t.fields, declared, e.args)
     if args is None or not check_arity(checker, e, t.name, describe_fields(t.fields), args):
         return checker.placeholder(e.span)
     values = [
@@ -235,28 +242,6 @@ def check_record(checker: TypeChecker, e: s.Call, t: types.Type | None = None) -
         for a, (n, f) in zip(args, t.fields, strict=True)
     ]
     return ir.Apply(t, "record", tuple(values), t, span=e.span)
-
-
-def _order_keyword_args(checker: TypeChecker, e: s.Call, t: types.Record) -> list[s.Expr] | None:
-    """Returns named arguments in the order of the record's fields; None after reporting an
-    error."""
-    given = {a.name.name: a.value for a in e.args if isinstance(a, s.Keyword)}
-    for a in e.args:
-        if isinstance(a, s.Keyword) and a.name.name not in dict(t.fields):
-            report_missing_field(checker, t, a.name, t.name)
-            return None
-        if isinstance(a, s.Keyword):
-            checker.names.uses.refer_to_field(a.name.span, t, a.name.name)
-    missing = [n for n, _ in t.fields if n not in given]
-    if missing or len(given) != len(e.args):
-        checker.report.error(
-            "E209",
-            f"`{t.name}` needs each field once, by name",
-            e.span,
-            ", ".join(f"`{n} = …`" for n, _ in t.fields),
-        )
-        return None
-    return [given[n] for n, _ in t.fields]
 
 
 def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
@@ -385,5 +370,5 @@ def check_keyword(checker: TypeChecker, e: s.Keyword) -> ir.Expr:
         "a named argument",
         e.span,
         f"`{checker.text(e.value)}`",
-        "only the fields of a record can be named",
+        "built-in functions, methods and `sent` take their arguments by position",
     )

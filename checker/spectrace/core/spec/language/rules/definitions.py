@@ -21,6 +21,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Definition
 from spectrace.core.spec.language.rules.access import check_reads
+from spectrace.core.spec.language.rules.arguments import order_arguments
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.options import find_present
 from spectrace.core.spec.language.scope import Scope
@@ -44,11 +45,13 @@ def call_definition(checker: TypeChecker, d: Definition, args: list[s.Expr], e: 
     # Outside its process, a definition takes the identity as its first argument.
     if d.process and d.process.ident is not None and not inside:
         params.insert(0, (s.Ident(e.span, "self"), d.process.ident))
-    if not check_arity(checker, e, d.name, describe_params(params), args):
+    written = [(name.written, t) for name, t in params]
+    ordered = order_arguments(checker, e, d.name, written, d.decl.params, args)
+    if ordered is None or not check_arity(checker, e, d.name, describe_params(params), ordered):
         return checker.placeholder(e.span)
     typed_args = [
-        checker.expr_as(a, t, f"the argument `{n.written}` of `{d.name}`")
-        for a, (n, t) in zip(args, params, strict=True)
+        checker.expr_as(a, t, f"the argument `{n}` of `{d.name}`")
+        for a, (n, t) in zip(ordered, written, strict=True)
     ]
     # `self` is passed only if the body uses it. An identity that is left out is still checked for
     # evaluation errors.
@@ -115,7 +118,8 @@ def check_definition(checker: TypeChecker, d: Definition) -> None:
     d.state = "busy"
     checker.names.busy.append(d)
     ident = d.process.ident if d.process else None
-    scope = Scope("def", d.process, self_type=ident, footprint=d.footprint)
+    where = "constant" if d.decl.is_constant else "def"
+    scope = Scope(where, d.process, self_type=ident, footprint=d.footprint, what=f"`{d.name}`")
     inner = type(checker)(checker.names, checker.types, scope)
     params = [inner.declare(n, t, "the parameter") for n, t in d.params]
     if d.result:

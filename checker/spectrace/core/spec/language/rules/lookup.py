@@ -165,6 +165,8 @@ def _check_out_of_scope(checker: TypeChecker, e: s.Name) -> ir.Expr:
             v.read = True  # so that no warning calls it unused
     elif e.name in checker.names.messages:
         report_message_as_value(checker, e.name, e.span)
+    elif literal := s.get_word(e):
+        return checker.expr(s.Literal(e.span, literal))
     elif e.name == IN_FLIGHT:
         return _check_in_flight(checker, e)
     elif e.name == "connection" and (

@@ -82,6 +82,7 @@ class Field(Node):
 
     name: Ident
     type: TypeExpr
+    default: Expr | None = None
 
 
 @dataclass(slots=True)
@@ -139,6 +140,7 @@ class DefDecl(Decl):
     params: list[Field] | None
     result: TypeExpr | None
     body: Expr
+    is_constant: bool = False  # written with `const`, so it may read no variable
 
 
 @dataclass(slots=True)

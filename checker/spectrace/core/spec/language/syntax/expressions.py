@@ -11,8 +11,7 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language.syntax.base import NOWHERE, Ident, Node, Pattern, words
 
-# Loosest first. Comparisons do not chain; `implies` associates to the right, all others to the
-# left.
+# Loosest first. Comparisons chain, `implies` associates to the right, and all others to the left.
 PRECEDENCE: dict[str, int] = {
     op: level
     for level, ops in enumerate(
@@ -21,7 +20,7 @@ PRECEDENCE: dict[str, int] = {
             ("or",),
             ("and",),
             ("not",),
-            ("==", "!=", "<", "<=", ">", ">=", "in", "not in", "subset"),
+            ("==", "!=", "<", "<=", ">", ">=", "in", "not in", "is", "is not", "subset"),
             ("..",),
             ("+", "-", "|"),
             ("&",),
@@ -39,6 +38,8 @@ WORDS = words(
     "and or not in implies if elif else for forall exists true false none self sent with subset "
     "set seq bag map bool int"
 )
+# These are names, and stand for literals unless the spec declares them.
+PYTHON_LITERALS = {"None": "none", "True": "true", "False": "false"}
 MODALS = words("always eventually")  # keywords only in a `liveness` declaration
 CONNECTIVES = words("not and or implies")  # these also combine temporal formulas
 CHANGING_METHODS = words(
@@ -82,6 +83,13 @@ class Literal(Expr):
     """`true`, `false`, `none` or `self`"""
 
     word: str
+
+
+def get_word(e: Expr) -> str | None:
+    """The word of a literal, also if it is spelt as in Python."""
+    if isinstance(e, Name):
+        return PYTHON_LITERALS.get(e.name.rpartition(".")[2])  # a module's names have a prefix
+    return e.word if isinstance(e, Literal) else None
 
 
 @dataclass(slots=True)
@@ -281,6 +289,13 @@ class Argument(Expr):
         """
         is_shared = isinstance(self.value, Name) and self.value.name == self.name
         return self.span if is_shared else self.value.span
+
+
+@dataclass(slots=True)
+class Default(Expr):
+    """The default of a field or parameter, in the place of an argument that a call leaves out."""
+
+    value: Expr
 
 
 @dataclass(slots=True)
