@@ -17,7 +17,7 @@ from operator import is_
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.rules.dictionaries import as_dict, make_dict, with_entry
+from spectrace.core.spec.language.rules.dictionaries import as_dict, make_dict, map_values, with_entry
 from spectrace.core.spec.language.wording import fits
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.subtyping import TypeMismatch, join
@@ -98,13 +98,16 @@ def _retype_parts(e: ir.Expr, t: Type) -> ir.Expr:
 
 
 def _retype_entries(e: ir.Expr, t: Type) -> ir.Expr:
-    """Adapts the keys and values of a dictionary that is written out."""
+    """Adapts the keys and values of a dictionary."""
     match e:
         case ir.Apply(op="dict", args=(pairs,)):
-            return make_dict(retype_empty(pairs, pairs_of(t)), bool(e.attr), e.span)
+            e = make_dict(retype_empty(pairs, pairs_of(t)), bool(e.attr), e.span)
         case ir.Apply(op="with_entry"):
             d, key, value = map(retype_empty, e.args, (t, *dict_parts(t)))
-            return with_entry(d, key, value, e.span)
+            e = with_entry(d, key, value, e.span)
+    wanted = dict_parts(t)[1]
+    if is_dict(e.type) and is_dict(wanted) and not fits(dict_parts(e.type)[1], wanted):
+        return map_values(e, lambda value: retype_empty(value, wanted))
     return e
 
 

@@ -6,6 +6,8 @@ is a dictionary with all keys wherever a dictionary is expected.
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.typed import ir, types
@@ -61,6 +63,18 @@ def list_keys(e: ir.Expr) -> ir.Expr:
     return ir.Apply(types.Set(types.dict_parts(e.type)[0]), "dict_keys", (e,), span=e.span)
 
 
+def _name_key(e: ir.Expr, t: types.Type) -> ir.Local:
+    """A name for the keys of `e`, which its place in the text makes unique."""
+    assert e.span
+    return ir.Local(t, f"key#{e.span.line}_{e.span.column}")
+
+
+def map_values(d: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
+    key = _name_key(d, types.dict_parts(d.type)[0])
+    pair = make_pair(key, change(look_up(d, key, d.span)))
+    return make_dict(ir.SetOf(types.Set(pair.type), key.name, list_keys(d), TRUE, pair), at=d.span)
+
+
 def list_items(e: ir.Expr) -> ir.Expr:
     """The set of the pairs of a dictionary or map."""
     if not isinstance(e.type, types.MapOf):
@@ -68,9 +82,7 @@ def list_items(e: ir.Expr) -> ir.Expr:
     if isinstance(e, ir.Mapping):
         key, value = ir.Local(e.type.key, e.name), e.body
     else:
-        # The place in the text makes the name unique.
-        assert e.span
-        key = ir.Local(e.type.key, f"key#{e.span.line}_{e.span.column}")
+        key = _name_key(e, e.type.key)
         value = look_up(e, key, e.span)
     keys = ir.Apply(types.Set(key.type), "all", (), key.type, span=e.span)
     pair = make_pair(key, value)
