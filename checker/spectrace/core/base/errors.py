@@ -26,7 +26,7 @@ CODES: dict[str, str] = {
     "E105": "missing block",
     "E106": "unmatched bracket",
     "E107": "reserved word as a name",
-    "E108": "comparisons do not chain",
+    "E108": "brackets are needed",
     "E109": "nested too deeply",
     # E2: names
     "E201": "declared twice",
@@ -49,7 +49,7 @@ CODES: dict[str, str] = {
     "E302": "invalid operand",
     "E303": "comparison of incompatible types",
     "E304": "comparison of unordered values",
-    "E305": "not a bool",
+    "E305": "not a condition",
     "E306": "not a set",
     "E307": "no fields or no index",
     "E308": "type is not finite",
@@ -59,6 +59,7 @@ CODES: dict[str, str] = {
     "E312": "quantified over a quorum where a type is needed",
     "E313": "empty",
     "E314": "not a record in a union of records",
+    "E315": "equal values count once",
     # E4: what may be read and written where
     "E401": "not local: read",
     "E402": "not local: write",
@@ -118,9 +119,7 @@ CODES: dict[str, str] = {
     "W603": "never used",
     "W604": "never sent",
     "W605": "neither received nor read",
-    "W606": "means something else in Python",
     "W607": "keeps its default",
-    "W608": "counts equal messages once",
     "W609": "hides the connection of a handler",
     "W610": "closes the connection after a broken one",
 }

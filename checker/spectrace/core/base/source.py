@@ -116,6 +116,8 @@ class Source:
     text: str
     imported: tuple[Source, ...] = field(default=(), compare=False, repr=False)
     """The modules from which it imports declarations, and then any lemma file."""
+    is_stored: bool = field(default=False, repr=False)
+    """Is it from a record, a cluster or a saved search, so that its author cannot correct it?"""
 
     def __getstate__(self) -> dict[str, object]:
         return vars(self).copy()  # another thread may add `lines` while this one pickles
@@ -174,7 +176,7 @@ class Source:
         for module in modules:
             path, *lines = module.split("\n")
             imported.append(Source(path, "\n".join(line.removeprefix("#|") for line in lines)))
-        return Source(name, own, tuple(imported))
+        return Source(name, own, tuple(imported), is_stored=True)
 
     def place(self, span: Span) -> tuple[Source, Span]:
         """The file that a span lies in, and the span with that file's own line numbers."""

@@ -265,10 +265,9 @@ class SpecReport(SearchReport):
             listed = {entry.subject for entry in self.result.omissions}
             yield from (x for x in list_trivial(instance, self.result) if x.subject not in listed)
         for lint in instance.model.warnings:
-            # The spec may not mean what its author thinks: a construct means something else in
-            # Python (W606), or a parameter keeps its default (W607). A further code here would
-            # fail specs that pass `--strict` in a release.
-            if lint.code in ("W606", "W607"):
+            # The spec may not mean what its author thinks: a parameter keeps its default.
+            # A further code here would fail specs that pass `--strict` in a release.
+            if lint.code == "W607":
                 place = f"{lint.source.name}:{lint.span.line}"
                 remedy = lint.hint or "rewrite it"
                 warning = f"{lint.message} ({place})"

@@ -14,14 +14,13 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, fields
-from functools import cached_property, partial
+from functools import cached_property
 from typing import Any, cast
 
 from spectrace.core.base.errors import Diagnostic, SpecErrors
 from spectrace.core.base.source import Source, Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.composition.imports import Read, read_file
-from spectrace.core.spec.language.corrections import explain_errors
 from spectrace.core.spec.language.load import Reading, load_file, read_text
 from spectrace.core.spec.language.parsing.parts import parse_parts
 from spectrace.core.spec.language.refinement import Load
@@ -65,10 +64,9 @@ class Document:
         self.reading: Reading | None = None
         self.problems: list[Diagnostic] = []
         try:
-            read = partial(read_text, load=load, parse=parse_parts, module=module)
-            self.reading = read(Source(path, text))
+            self.reading = read_text(Source(path, text), (), load, parse_parts, module)
             # Errors hide warnings: "never read" may be due to a misspelt use.
-            self.problems = explain_errors(self.reading, read) or self.reading.warnings
+            self.problems = self.reading.errors or self.reading.warnings
         except SpecErrors as why:
             self.problems = why.diagnostics
 

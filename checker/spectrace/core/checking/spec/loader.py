@@ -67,9 +67,10 @@ class SpecLoader(ModelLoader):
         # that text.
         released = None
         if options.resume is not None and not isinstance(self.spec, Instance):
-            from spectrace.core.checking.spec.search import find_saved_model
+            from spectrace.core.checking.spec.search import find_saved_model, load_resumed
 
-            released = find_saved_model(model_of(self.spec), options.resume)
+            self.spec = load_resumed(self.spec, Path(options.resume))
+            released = find_saved_model(self.spec, options.resume)
         instance = self._bind(released)
         for name in options.witnesses:
             _check_witness(instance, name)

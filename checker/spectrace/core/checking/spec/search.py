@@ -26,9 +26,9 @@ from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base import hooks
+from spectrace.core.base import hooks, spec_files
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.errors import Disagreement, UsageError
+from spectrace.core.base.errors import Disagreement, SpecErrors, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.not_checked import describe_saved_search
 from spectrace.core.base.phases import phase
@@ -60,6 +60,23 @@ if TYPE_CHECKING:
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
 SHORTENING_STATES = 1 << 18  # searched for a shorter counterexample than macro steps have given
 RUNAWAY_GROWTH = 8  # of the width of a state, after which macro steps may never stop sending
+
+
+def load_resumed(spec: str | Path | Model, folder: Path) -> Model:
+    """The model of a saved search. Its text may be one that only earlier releases accepted."""
+    from spectrace.core.engines.native.searching import checkpoint
+    from spectrace.core.models.loading.api import model_of
+    from spectrace.core.spec.language import model_cache
+
+    try:
+        return model_of(spec)
+    except SpecErrors:
+        assert isinstance(spec, str | Path)
+        with suppress(SpecErrors):
+            model = model_cache.model_of(replace(spec_files.read(spec), is_stored=True))
+            if checkpoint.read_input_hashes(folder).get(SPEC_HASH) == hash_text(model.source.whole):
+                return model
+        raise
 
 
 def find_saved_model(model: Model, folder: str | Path) -> Model | None:

@@ -1,6 +1,6 @@
 """Finds the automatic fixes that error reports and editors offer for the errors in a spec.
 
-A fix is replacement text for the span of a diagnostic, such as `not ` for the `!` in `!a`. It comes
+A fix is replacement text for the span of a diagnostic, such as `count` for `cuont`. It comes
 from a hint that carries a replacement (hints.py). A fix is offered only if it removes the error and
 causes no new one, which is tested by applying it and loading the text again. The fix for a syntax
 error may uncover errors elsewhere.

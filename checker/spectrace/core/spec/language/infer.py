@@ -30,6 +30,7 @@ from spectrace.core.spec.language.rules import (
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.operators import COMPARE, resolve_overload
 from spectrace.core.spec.language.rules.options import unwrap_if_present
+from spectrace.core.spec.language.rules.unordered import is_unordered
 from spectrace.core.spec.language.scope import Scope
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.typed import ir
@@ -72,6 +73,25 @@ class Infer(TypeChecker):
     """Type-checks the expressions of one scope."""
 
     def expr(self, e: s.Expr) -> ir.Expr:
+        typed = self.orderless(e)
+        if not is_unordered(typed.type):
+            return typed
+        text = "this list is made from a set or dictionary, so it has no order"
+        expected = "it after `in`, in a condition, or in `len`, `sum`, `min`, `max` or `sorted`"
+        hint = "`{… for …}` is a set, and `choose x in …` tries every element"
+        return self.reject("E306", text, e.span, expected, hint)
+
+    def boolean(self, e: s.Expr, what: str) -> ir.Expr:
+        if isinstance(e, s.Binary) and e.op in s.CONNECTIVES:
+            typed = operators.check_connectives(self, e, is_condition=True)
+        elif isinstance(e, s.Ternary):
+            typed = operators.check_ternary(self, e, lambda x: self.boolean(x, what))
+        else:
+            return self.truth(self.orderless(e), e, what)
+        self.names.uses.types[e.place] = typed.type
+        return self.truth(typed, e, what)
+
+    def orderless(self, e: s.Expr) -> ir.Expr:
         written = RULES[type(e)](self, e)
         typed = unwrap_if_present(written, self.scope.present)
         self.scope.has_unwrapped |= typed is not written

@@ -19,7 +19,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from functools import partial
 from pathlib import Path, PurePath
 
 from spectrace.core.base import spec_files
@@ -93,12 +92,9 @@ def load_model(source: Source, above: tuple[Path, ...] = (), refined: bool = Tru
     above: the chain of specs that refine this one.
     refined: whether to read its *abstract specs*, the files that its `refines` declarations name.
     """
-    read = partial(read_text, above=above, load=load_file if refined else None)
-    reading = read(source)
+    reading = read_text(source, above, load_file if refined else None)
     if reading.errors:
-        from spectrace.core.spec.language.corrections import explain_errors
-
-        raise SpecErrors(explain_errors(reading, read))
+        raise SpecErrors(reading.errors)
     return reading.model
 
 
@@ -124,7 +120,7 @@ def read_text(
         read = parse(source)
         here = replace(read.source, imported=source.imported)
         report = Report(here, read.unparsed_names)
-        report.warnings += read.warnings
+        report.errors += () if source.is_stored else read.ambiguities
         loader = Loader(read.tree, here, report, module)
         refinements = Refinements(loader.names, loader.types, above, load) if load else None
         model = loader.model(refinements)
@@ -133,7 +129,7 @@ def read_text(
         if here.lemmas and not report.errors and any(x.sender for x in model.messages.values()):
             from spectrace.core.spec.language.composition.lemma_file import check_messages
 
-            alone = Source(source.name, source.text, source.imported[:-1])
+            alone = replace(source, imported=source.imported[:-1])
             plain = read_text(alone, above, load, parse, module)
             report.errors += plain.errors
             if lemmas := loader.imports.read_lemmas():

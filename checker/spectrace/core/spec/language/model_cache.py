@@ -68,7 +68,9 @@ def _stored_model(source: Source, refined: bool) -> Model:
 
     It is cached, as every node of a cluster loads it.
     """
-    name = f"stored model {code_version()} {refined} {source.name}\0{source.packed}"
+    name = (
+        f"stored model {code_version()} {refined} {source.is_stored} {source.name}\0{source.packed}"
+    )
     cached: Model | None = _read(name, source)
     if cached:
         return cached
@@ -104,7 +106,8 @@ def _make_phrases(model: Same[Model]) -> Phrases:
 
 def describe_code(source: Source) -> str:
     """A spec's part of a cache key. Edits of comments and blank lines do not change it."""
-    return f"{source.name}\0" + "\n".join(find_code(normalize(source).text).values())
+    code = "\n".join(find_code(normalize(source).text).values())
+    return f"{source.name}\0{source.is_stored}\0{code}"
 
 
 def rank_lines(source: Source) -> dict[int, int]:

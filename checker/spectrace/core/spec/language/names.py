@@ -49,6 +49,7 @@ class Report:
     def __init__(self, source: Source, unparsed_names: frozenset[str] = frozenset()) -> None:
         self.source = source
         self.unparsed_names = unparsed_names
+        self.is_stored = source.is_stored
         self.errors: list[Diagnostic] = []
         self.at: Span | None = None  # the declaration that is being checked
         self._muted: list[Span] = []
@@ -79,6 +80,11 @@ class Report:
             codes.add(code)
             source, at = self.source.place(span)
             self.errors.append(FixableDiagnostic(code, message, at, source, expected, hint))
+
+    def refuse(self, code: str, message: str, span: Span, hint: str | None) -> None:
+        """Reports a misleading text that releases have accepted, and stored data may still have."""
+        if not self.is_stored:
+            self.error(code, message, span, None, hint)
 
     @contextmanager
     def try_out(self) -> Iterator[list[Diagnostic]]:
@@ -366,6 +372,8 @@ class Names:
     reads_connections: bool = False  # does an expression ask for a current connection?
     reads_talked: bool = False  # does one call `have_talked`?
     counter: int = 0  # see `fresh`
+    # the locals that name `keys(m)` for a map with optional values
+    optional_keys: set[str] = field(default_factory=set)
     busy: list[Definition] = field(default_factory=list)  # definitions whose bodies are being typed
     uses: Uses = field(default_factory=Uses)  # which declaration each use of a name refers to
     properties: dict[str, Span] = field(default_factory=dict)  # where they are declared

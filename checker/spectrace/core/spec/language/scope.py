@@ -46,6 +46,9 @@ class Scope:
     what: str = ""  # names a constant expression in messages: "an initial value"
     present: frozenset[ir.Expr] = frozenset()  # the options that are not `none` (rules/options.py)
     has_unwrapped: bool = False  # has one of them stood for its value, here or in a callee?
+    conversions: int = (
+        0  # how often an untested option has stood for its value, or a value for its truth
+    )
     is_handler: bool = False  # is it the body of a handler, which has a `connection`?
     broken: str | None = None  # in `on disconnect(P)`, the process P
     origin: tuple[Process, ir.Expr | None] | None = None  # the sender of that handler's message

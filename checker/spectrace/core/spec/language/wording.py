@@ -36,7 +36,7 @@ VALUE_KIND = {
 
 
 def no_method(name: str) -> str:
-    """The hint for a method call that habits.py does not rewrite."""
+    """The hint for a call of an unknown method."""
     if name in ("size", "length", "len", "cardinality"):
         return "`len(s)` is the number of elements"
     return "`x in s`, `s | {x}`, `s - {x}`, `q + [x]`, `m[k]`, `{f(x) for x in s if c}`"

@@ -139,7 +139,8 @@ class _Unpickler(pickle.Unpickler):
 
     def _make_source(self, name: str, text: str | None, imported: tuple[Source, ...]) -> Source:
         own = self._new if self._is_moving else self._old
-        return Source(name, own.text if text is None else text, imported)
+        is_stored = text is None and self._new.is_stored
+        return Source(name, own.text if text is None else text, imported, is_stored)
 
     def _make_span(self, line: int, column: int, end_line: int, end_column: int) -> Span:
         # Two kinds of span stay: NOWHERE, which stands for no place, and those in imported modules,

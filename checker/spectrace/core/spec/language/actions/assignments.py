@@ -18,7 +18,6 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.loops import keep_value
 from spectrace.core.spec.language.actions.sends import reads_network
 from spectrace.core.spec.language.actions.targets import find_present_after, read_along
-from spectrace.core.spec.language.hints import write_instead
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Variable
 from spectrace.core.spec.language.rules.indexing import (
@@ -31,7 +30,11 @@ from spectrace.core.spec.language.rules.lookup import (
     is_process_member,
     report_missing_field,
 )
-from spectrace.core.spec.language.rules.operators import report_bare_element, resolve_overload
+from spectrace.core.spec.language.rules.operators import (
+    count_truth,
+    report_bare_element,
+    resolve_overload,
+)
 from spectrace.core.spec.language.rules.options import (
     unwrap,
     unwrap_if_present,
@@ -127,24 +130,23 @@ class Assignments:
         what = f"`{self.infer.text(stmt.target)}`"
         if stmt.op == ":=":
             return self.infer.fit(value, t, what, stmt.value.span)
-        old = unwrap_if_present(self._old(v, path, stmt), self.scope.present)
+        old = self.infer.present(unwrap_if_present(self._old(v, path, stmt), self.scope.present))
         kind = old.type if isinstance(t, Option) else t
         can_append = isinstance(kind, Seq) and stmt.op == "+="
-        if isinstance(kind, Option):
-            q, e = self.infer.text(stmt.target), self.infer.text(stmt.value)
-            e = f"({e})" if isinstance(stmt.value, s.Binary | s.Ternary) else e
-            hint = write_instead(f"{q} := the({q}) {stmt.op[0]} {e}")
-            return self.infer.reject("E302", f"`{q}` may be none", stmt.span, None, hint)
         if not isinstance(kind, Int | Set | Unknown) and not can_append:
             self.report.error(
                 "E302",
                 f"`{stmt.op}` does not take {kind_of(t)}",
                 stmt.span if isinstance(kind, Seq) else stmt.target.span,
                 "a number or a set (or a sequence, for `+=`)",
-                self._suggest_filter(stmt) if isinstance(kind, Seq) else None,
+                "`remove` takes out one copy, and a comprehension all"
+                if isinstance(kind, Seq)
+                else None,
             )
             return value
         sign = stmt.op[0]
+        value = self.infer.present_parts(value, kind) if sign == "+" else self.infer.present(value)
+        value = count_truth(value, stmt.value) if isinstance(kind, Int) else value
         node = s.Binary(stmt.span, sign, stmt.target, stmt.value, stmt.span)
         placeholder = report_bare_element(self.infer, node, stmt.op, old, value)
         op = resolve_overload(sign, kind, value.type)
@@ -152,13 +154,6 @@ class Assignments:
             op, [old, value], node, [stmt.target, stmt.value], label=f"`{stmt.op}`"
         )
         return self.infer.fit(combined, t, what, stmt.value.span)
-
-    def _suggest_filter(self, stmt: s.Assign) -> str:
-        q, unwanted = self.infer.text(stmt.target), self.infer.text(stmt.value)
-        x = self.infer.find_unused("x")
-        return write_instead(
-            f"{q} := [{x} for {x} in {q} if {x} not in {unwanted}]", " to remove all copies"
-        )
 
     def _old(self, v: Variable, path: list[ir.Expr | str], stmt: s.Assign) -> ir.Expr:
         """An expression for the target's value before the assignment."""
@@ -291,7 +286,7 @@ class Assignments:
         for e in steps:
             if isinstance(t, Option):
                 option = read_along(v, path, e.span)[-1]
-                t = unwrap_if_present(option, self.scope.present).type
+                t = self.infer.present(unwrap_if_present(option, self.scope.present)).type
             whole = t
             step, t = self._step(t, e)
             if isinstance(whole, Seq) and isinstance(e, s.Index) and get_negative(e.index):
@@ -308,7 +303,7 @@ class Assignments:
             if isinstance(t, Record) and e.name.name in dict(t.fields):
                 self.names.uses.refer_to_field(e.name.span, t, e.name.name)
                 return e.name.name, dict(t.fields)[e.name.name]
-            self._no_field(t, e)
+            report_missing_field(self.infer, t, e.name, self.infer.text(e.base))
         elif is_dict(t):
             key, value = dict_parts(t)
             return self.infer.expr_as(e.index, key, f"a key of `{self.infer.text(e.base)}`"), value
@@ -329,21 +324,8 @@ class Assignments:
             report_not_indexable(self.infer, t, e.base)
         return None, Unknown()
 
-    def _no_field(self, t: Type, e: s.Member) -> None:
-        if isinstance(t, Option) and isinstance(t.elem, Record):
-            text = self.infer.text(e.base)
-            self.report.error(
-                "E307",
-                f"`{text}` may be none, and none has no fields",
-                e.name.span,
-                "a record before the `.`",
-                f"assign the whole: `{text} := the({text}) with {e.name.name} = …`",
-            )
-        else:
-            report_missing_field(self.infer, t, e.name, self.infer.text(e.base))
-
     def _sequence_index(self, e: s.Index) -> ir.Expr | None:
-        index = self.infer.expr(e.index)
+        index = self.infer.present(self.infer.expr(e.index))
         if not isinstance(index.type, Int | Unknown):
             self.report.error(
                 "E302",

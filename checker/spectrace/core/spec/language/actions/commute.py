@@ -38,7 +38,7 @@ from spectrace.core.spec.language.actions.sums import (
     without_fit,
 )
 from spectrace.core.spec.language.names import Names
-from spectrace.core.spec.language.rules.comprehensions import LOOP_OVER_KEYS, warn_of_duplicates
+from spectrace.core.spec.language.rules.comprehensions import refuse_values
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.capacities import OpenSize
@@ -306,7 +306,7 @@ class Commute:
                     self._error(st, what, f"an expression that does not depend on `{user}`")
                     return []
         if first == "add":
-            warn_of_duplicates(self.report, loop.domain, LOOP_OVER_KEYS)
+            refuse_values(self.report, loop.domain)
         # A set, or a number that moves in one direction, leaves its range in all orders or in none.
         if first != "add" or self.sums.is_monotonic(loop, writes):
             return []

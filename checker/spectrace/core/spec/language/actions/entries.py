@@ -15,19 +15,41 @@ from spectrace.core.spec.language.actions.sums import is_part_at, without_fit
 from spectrace.core.spec.language.actions.targets import split_path
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.rules.checker import is_placeholder
+from spectrace.core.spec.language.rules.conversions import find_conversion
 from spectrace.core.spec.language.rules.dictionaries import list_keys
 from spectrace.core.spec.language.rules.options import strip_conversions
 from spectrace.core.spec.language.rules.primes import get_root
+from spectrace.core.spec.language.rules.unordered import (
+    get_element,
+    get_entries,
+    has_pairs,
+    is_unordered,
+)
 from spectrace.core.spec.language.rules.views import check_table, get_item, is_view
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import Block, statements
 
 
+def as_copied_view(infer: Infer, e: s.Expr) -> s.Expr:
+    """Rewrites `list(d.items())` to `d.copy().items()`, whose rounds each have their own key."""
+    match e:
+        case s.Call(args=[view], generators=None) if find_conversion(
+            infer, e
+        ) == "list" and is_view(view, "items"):
+            return replace(
+                view, base=s.Method(view.base.span, view.base, replace(view.name, name="copy"), [])
+            )
+    return e
+
+
 def check_head(infer: Infer, e: s.Expr, out: list[ir.Stmt]) -> tuple[ir.Expr, Items | None]:
     """Types what a loop ranges over. For a view, returns the keys and the item for each."""
     if not is_view(e, "items", "values"):
-        return infer.expr(e), None
+        items = infer.iterable(e)
+        if is_unordered(items.type) and has_pairs(items.type):
+            return get_entries(items), partial(get_element, items.type)
+        return get_entries(items), None
     table = check_table(infer, e)
     if is_placeholder(table):
         return table, None

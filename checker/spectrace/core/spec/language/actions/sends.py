@@ -5,19 +5,17 @@ from __future__ import annotations
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.loops import keep_value
-from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Message, Names, SendSite
 from spectrace.core.spec.language.rules.arguments import order_arguments
 from spectrace.core.spec.language.rules.connections import check_number
+from spectrace.core.spec.language.rules.unordered import get_entries, has_pairs, is_unordered
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import describe_fields, pluralize
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.traversal import parts
 from spectrace.core.spec.typed.types import (
-    Option,
     Set,
-    Unknown,
 )
 
 
@@ -44,7 +42,7 @@ class Sends:
         if m is None:
             self.report.unknown("E207", "message", stmt.message, self.names.messages, "a message")
         args = self._fields(stmt, m)
-        to = self._identity(stmt.to) if stmt.to else None
+        to = self._address(stmt.to) if stmt.to else None
         number = check_number(self.infer, stmt.number, "`send … on`") if stmt.number else None
         if m is None:
             return
@@ -73,16 +71,12 @@ class Sends:
             keep_value(self.names, to, out)  # it may fail
         out.append(send)
 
-    def _identity(self, e: s.Expr) -> ir.Expr:
-        """Types an address, which must not be optional."""
-        to = self.infer.expr(e)
-        if not isinstance(to.type, Option) or isinstance(to.type.elem, Unknown):
-            return to
-        text = self.infer.text(e)
-        self.report.error(
-            "E416", f"`{text}` is optional", e.span, "the identity of a process", unwrap_hint(text)
-        )
-        return ir.Apply(to.type.elem, "the", (to,), span=e.span)
+    def _address(self, e: s.Expr) -> ir.Expr:
+        to = self.infer.present(self.infer.orderless(e))
+        if is_unordered(to.type) and has_pairs(to.type):
+            text = "this list may have an address twice"
+            return self.infer.reject("E416", text, e.span, "a set of identities")
+        return get_entries(to)
 
     def _fields(self, stmt: s.Send, m: Message | None) -> tuple[ir.Expr, ...] | None:
         """Types the arguments of a `send`; None if the message is unknown or their number is

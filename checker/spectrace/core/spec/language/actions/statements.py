@@ -16,7 +16,12 @@ from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.assignments import Assignments
 from spectrace.core.spec.language.actions.changes import delete, run_method
-from spectrace.core.spec.language.actions.entries import check_head, report_removals, split_pair
+from spectrace.core.spec.language.actions.entries import (
+    as_copied_view,
+    check_head,
+    report_removals,
+    split_pair,
+)
 from spectrace.core.spec.language.actions.jumps import end_region
 from spectrace.core.spec.language.actions.loops import Items, index_sequence
 from spectrace.core.spec.language.actions.procedures import inline_procedure
@@ -123,7 +128,7 @@ class Statements:
         """The block of a step, which may rely on the conditions that have led to it.
 
         Another process may have assigned `none` since, and then using the value is an evaluation
-        error. So an option stays an option if the block is well typed without its test.
+        error. So an option stays an option if the block never needs its value.
         """
         with self.infer.nested_scope(), self.report.try_out():
             self.scope.locals = {n: x for n, x in self.scope.locals.items() if n in tested.params}
@@ -143,10 +148,12 @@ class Statements:
                 self.scope.present |= {option}
 
     def _is_well_typed(self, body: list[s.Stmt], present: Present) -> bool:
+        """Does the block need no conversion of an option but those that are present?"""
+        before = self.scope.conversions
         with self._on_trial() as errors:
             self.scope.present = present
             self.block(body)
-        return not errors
+        return not errors and self.scope.conversions == before
 
     @contextmanager
     def _on_trial(self) -> Iterator[list[Diagnostic]]:
@@ -178,7 +185,7 @@ class Statements:
             case s.Delete():
                 delete(self.infer, stmt, out)
             case s.Let():
-                value = self._run_effects(stmt.value, out) or self.infer.expr(stmt.value)
+                value = self._run_effects(stmt.value, out) or self.infer.orderless(stmt.value)
                 lets = bind_pattern(self.infer, stmt.name, value, LET_NAME)
                 out += [replace(let, span=stmt.span) for let in lets]
             case s.Jump():
@@ -257,6 +264,7 @@ class Statements:
 
     def _loop(self, stmt: s.For, out: list[ir.Stmt]) -> None:
         start = len(out)
+        stmt = replace(stmt, domain=as_copied_view(self.infer, stmt.domain))
         domain, items = check_head(self.infer, stmt.domain, out)
         if isinstance(stmt, s.ForReceivers) and not isinstance(domain.type, Set):
             assert isinstance(stmt.name, s.Ident)

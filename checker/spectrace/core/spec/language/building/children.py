@@ -18,7 +18,7 @@ from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.syntax.tokens import Token
 
-Note = tuple[str, Span, str]  # the text of a warning, its place and its hint
+Note = tuple[str, Span, str]  # an ambiguity: its text, its place and its hint
 
 
 class Problem(NamedTuple):
@@ -85,7 +85,7 @@ def end_of(x: Any) -> tuple[int, int]:
 
 
 class Children:
-    """The base of the callbacks. It collects errors (`problems`) and warnings (`notes`)."""
+    """The base of the callbacks. It collects errors (`problems`) and ambiguities (`notes`)."""
 
     def __init__(self) -> None:
         self.problems: list[Problem] = []

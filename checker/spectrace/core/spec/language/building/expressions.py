@@ -26,7 +26,7 @@ from spectrace.core.spec.language.building.children import (
     span_over,
     start_of,
 )
-from spectrace.core.spec.language.building.temporal import build_leads_to, build_modal
+from spectrace.core.spec.language.building.temporal import ADD_BRACKETS, build_leads_to, build_modal
 from spectrace.core.spec.language.syntax.tokens import Token
 
 MAX_DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
@@ -46,7 +46,7 @@ class ExpressionRules(Children):
 
     `nodes(c)` gives the children that are not tokens. `self.reject(message, span, expected, hint)`
     records a syntax error and returns, so a node is built all the same. `self.notes` collects
-    warnings.
+    ambiguities.
     """
 
     # ── types ──
@@ -108,7 +108,7 @@ class ExpressionRules(Children):
         """Builds the tree of a list of operands and operator tokens."""
         if len(c) == 1 and isinstance(c[0], s.Expr):
             return c[0]
-        self.notes += precedence_warnings(c)
+        self.notes += find_ambiguities(c)
         return _PrecedenceClimber(self, c).expression(0)
 
     # The rules `low` and `high` are the ends of a range type.
@@ -213,6 +213,10 @@ class ExpressionRules(Children):
             span_over(c), self.idents(c[1:at]), c[at + 1], c[at + 3] if len(c) > at + 2 else None
         )
 
+    def generated(self, c: list[Any]) -> s.Expr:
+        """A generator among several arguments is read as a list."""
+        return s.Selection(span_over(c), c[1], c[2:-1])
+
     def keyword(self, c: list[Any]) -> s.Expr:
         """`name = value`. After `choosing` or `refines`, the name may have dots: `queue.x`."""
         name = self.ident(c[0]) if len(c) == 3 else s.Ident(span_of(c[-3]), "".join(c[:-2]))
@@ -272,8 +276,8 @@ def _has_bracketed_index(e: s.Expr) -> bool:
     return False
 
 
-def precedence_warnings(items: list[Any]) -> list[Note]:
-    """A warning for the first pair of set operators that Python would group differently, if any.
+def find_ambiguities(items: list[Any]) -> list[Note]:
+    """The first pair of set operators that Python would group differently, if any.
 
     In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest. `items` is a flat list of
     operands and operator tokens.
@@ -297,7 +301,7 @@ def precedence_warnings(items: list[Any]) -> list[Note]:
         (
             f"`{a}` and `{b}` without brackets: this is `{here}`, and in Python `{there}`",
             span_over([a, b]),
-            "add brackets, as `spectrace fmt` does",
+            ADD_BRACKETS,
         )
         for a, b, here, there in conflicts[:1]
     ]

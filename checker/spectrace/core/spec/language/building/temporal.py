@@ -1,7 +1,7 @@
 """Builds the syntax nodes of the temporal formulas in `liveness` declarations.
 
 The parser's callbacks call these functions. Where a formula without brackets could be read in two
-ways, as `always P or eventually Q` can, they add a warning to `notes`. A node's `inside` is set if
+ways, as `always P or eventually Q` can, they add it to `notes`. A node's `inside` is set if
 it was written in brackets.
 
 `classify` recognises the five simple forms, in which P and Q are conditions on one state:

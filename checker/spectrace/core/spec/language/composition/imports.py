@@ -94,8 +94,9 @@ class Imports:
         self.written.append(written)
         self.report.source = replace(self.report.source, imported=tuple(self.modules))
         parsed = self.parse(replace(source, imported=()))
+        problems = parsed.problems or (() if self.report.is_stored else parsed.ambiguities)
+        self.report.errors += [x for x in problems if x not in self.report.errors]
         if parsed.problems:
-            self.report.errors += [x for x in parsed.problems if x not in self.report.errors]
             return None
         tree: s.File = shift_lines(parsed.tree, LINES_PER_MODULE * len(self.modules))
         return tree

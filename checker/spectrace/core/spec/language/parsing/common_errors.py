@@ -1,24 +1,24 @@
 """Tables of common syntax errors, mostly habits from other languages, with their hints.
 
 When a spec does not parse, explain.py looks here before it falls back to a list of the expected
-tokens. So `a && b` gets the message that `&&` is not an operator, and the hint to write `and`. The
-tables are consulted only at the place of an error, so their patterns can be loose.
+tokens. So `a && b` gets the message that `&&` is not an operator, and a hint at `and`. The
+tables are consulted only at the place of an error, so their patterns can be loose. For the same
+reason, a hint never quotes or rewrites the user's text.
 """
 
 from __future__ import annotations
 
-from spectrace.core.spec.language.hints import did_you_mean, with_fix, write_instead
+from spectrace.core.spec.language.hints import did_you_mean
 
 # Hints for keywords of other languages at the start of a line.
 SYNONYMS = {
     **dict.fromkeys(["when", "guard", "await", "precondition"], did_you_mean("require")),
-    "assert": "an `invariant` checks a condition; `require` only lets a step wait for one",
     **dict.fromkeys(
-        ["const", "constant", "constants", "parameter"],
-        "`def` names a value; `param` declares one that instances set",
+        ["constant", "constants", "parameter"],
+        "`const` names a value; `param` declares one that instances set",
     ),
     **dict.fromkeys(["variable", "variables", "vars", "state"], did_you_mean("var")),
-    **dict.fromkeys(["struct", "class", "datatype"], did_you_mean("record")),
+    **dict.fromkeys(["struct", "datatype"], did_you_mean("record")),
     **dict.fromkeys(["property", "safety", "always", "theorem"], did_you_mean("invariant")),
     **dict.fromkeys(["broadcast", "emit"], did_you_mean("send")),
     **dict.fromkeys(["dial", "connect", "connects"], "`dials Server` makes a process a client"),
@@ -78,20 +78,36 @@ SYNONYMS = {
     **dict.fromkeys(["reply", "respond"], "`on Req from c` names the sender, for `send Ack to c`"),
 }
 
+# The statements of Python that a spec lacks, by their first word, with the reason.
+PYTHON_STATEMENTS = {
+    "match": "a bare name in a `case` would match anything; test each case with `if` and `elif`",
+    **dict.fromkeys(
+        ["try", "except", "finally", "raise"],
+        "an evaluation error ends the check; test for it first, with `if` or `require`",
+    ),
+    "assert": "it could state a property or a guard, which are `invariant` and `require` here",
+    "class": "`record` declares a value with fields, `enum` names values, and `process` has state",
+    **dict.fromkeys(["global", "nonlocal"], "a step assigns declared variables without it"),
+    **dict.fromkeys(["yield", "async"], "a step is atomic; `steps` has actions in order"),
+    "with": "a step is atomic, so it needs no lock",
+    "print": "a step has no output; a counterexample shows every change",
+}
+
 IN_STEPS = {  # hints for a wrong first word directly inside `steps`
     **dict.fromkeys(
         ["require", "when", "wait", "receive"],
         "`await EXPR` waits for a condition, `on M` for a message",
     ),
     **dict.fromkeys(["goto", "return"], "`if`, `while` and `break` say which step is next"),
-    **dict.fromkeys(["loop", "repeat", "forever"], write_instead("while true")),
-    **dict.fromkeys(["step", "atomic", "label"], write_instead("action")),
+    **dict.fromkeys(["loop", "repeat", "forever"], "here it is `while true`"),
+    **dict.fromkeys(["step", "atomic", "label"], "here it is `action`"),
     "for": "`while` repeats steps",
 }
 
 FOREIGN_COMMENT = r"//|/\*|\\\*|\(\*|--\s+[a-zA-Z]"
+NEGATION = "`not` negates, and binds less tightly than a comparison"
 NO_COMMENT = "this does not begin a comment", "comments begin with `#`"
-DELETE_COLON = with_fix("end the line here; the block is indented", "")
+DELETE_COLON = "end the line here; the block is indented"
 
 # Each entry has a regex for the text of the line before the error (its group is underlined too), a
 # regex for the text at the error, the message and the hint. The first entry that matches is used.
@@ -116,27 +132,48 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "fairness is not written as a formula",
         "`fair action A`, or `strongly fair action A`",
     ),
-    (r"(&)$", r"&", "`&&` is not an operator", write_instead("and")),
-    (r"(\|)$", r"\|", "`||` is not an operator", write_instead("or")),
-    (r"", r"!(?!=)", "`!` is not an operator", write_instead("not")),
-    (r"", r"~", "`~` is not an operator", write_instead("not")),
+    (
+        r"^\s*(?:(?:el)?if\b[^:]+|else):\s+$",
+        r"\w",
+        "a block begins below",
+        "indent it on the next line",
+    ),
+    (r"^\s*send .+ $", r"if\b", "a message is not a value", "`send` one in each branch of an `if`"),
+    (r"", r"\?\.\w", "`?.` is not an operator", "`x and x.f` is none if x is"),
+    (
+        r"[(\[{,]\s*$",
+        r"\*",
+        "`*` does not unpack",
+        "`+` joins sequences, and `|` sets or dictionaries",
+    ),
+    (
+        r"\(\s*\w+\s*$",
+        r":=",
+        "an expression cannot assign",
+        "`let` names a value, on a line before",
+    ),
+    (r"\d$", r"\.\d", "there are no fractions", "count in a smaller unit"),
+    (r"(&)$", r"&", "`&&` is not an operator", "here it is `and`"),
+    (r"(\|)$", r"\|", "`||` is not an operator", "here it is `or`"),
+    (r"", r"!(?!=)", "`!` is not an operator", NEGATION),
+    (r"", r"~", "`~` is not an operator", NEGATION),
     (
         r"",
         r"<?->",
         "`->` is only allowed in a map type",
         "write `implies`, or `==` for equivalence",
     ),
-    (r"", r"=>", "`=>` is not an operator", did_you_mean("implies")),
-    (r"(<=)$", r">", "`<=>` is not an operator", write_instead("==")),
+    (r"", r"=>", "`=>` is not an operator", "here it is `implies`"),
+    (r"(<=)$", r">", "`<=>` is not an operator", "here it is `==`"),
     (
         r"",
         r"<<",
         "`<<…>>` is TLA+ syntax for a tuple",
         "`(a, b)` is a tuple, and `[a, b]` a sequence",
     ),
-    (r"(<)$", r">", "`<>` is not an operator", write_instead("!=")),
-    (r"", r"/\\", r"`/\` is not an operator", write_instead("and")),
-    (r"", r"\\/", r"`\/` is not an operator", write_instead("or")),
+    (r"(<)$", r">", "`<>` is not an operator", "here it is `!=`"),
+    (r"", r"/\\", r"`/\` is not an operator", "here it is `and`"),
+    (r"", r"\\/", r"`\/` is not an operator", "here it is `or`"),
     (
         r"",
         r"\\(in|notin|cup|cap|union|intersect|subseteq|setminus"
@@ -162,7 +199,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "an invariant is about one state",
         "`liveness NAME: eventually P`",
     ),
-    (r"\b(ENABLED)\s+$", r"\w", "`ENABLED` is not an operator", write_instead("enabled")),
+    (r"\b(ENABLED)\s+$", r"\w", "`ENABLED` is not an operator", "here it is `enabled`"),
     (
         r"\b(lambda)\s*(?:\w+\s*,\s*)?(?:\([\w, ]*\))?$",
         r"[\w:]",
@@ -170,16 +207,10 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "`lambda p: p[0]`, `lambda total, x: total + x`",
     ),
     (
-        r"\b(?:min|max|sorted|sum|reduce)\((?:.*,)?\s*\(.*[\w)\]}]\s+$",
-        r"for\b",
-        "a comprehension needs `{…}` or `[…]` here",
-        "`{e for x in S}` is a set, and `[e for x in q]` a sequence",
-    ),
-    (
         r"\bfor\b[^()\[\]{}]*(?:(?:\([^()]*\)|\[[^\[\]]*\])[^()\[\]{}]*)*$",
         r",\s*(?:key|default)\s*=",
-        "a comprehension needs `{…}` or `[…]` before another argument",
-        "`max({x for x in S if c}, key = lambda x: …)`",
+        "a generator needs brackets before another argument",
+        "`max((x for x in S if c), default = 0)`",
     ),
     (
         r"\[[^\]]*:[^\]]*$",
@@ -213,7 +244,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         r"(?:^\s*choose|\bfor)\s+\w+\s*$",
         r":",
         "the elements come from a set",
-        write_instead("in", ": a type name is the set of its values"),
+        "`in` comes before it; a type name is the set of its values",
     ),
     (r"", r"(\+\+|--)", "`++` and `--` are not operators", "write `x += 1`"),
     (
@@ -224,14 +255,14 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
     ),
     (r"^\s*def\b[^=]*\)\s*$", r":\s*(#.*)?$", "no `:` is written before a block", DELETE_COLON),
     (r"^\s*(?:else|either|or)$", r":\s*(#.*)?$", "no `:` is written before a block", DELETE_COLON),
-    (r"^\s*else\s+$", r"if\b", "`else if` is one word", write_instead("elif")),
+    (r"^\s*else\s+$", r"if\b", "`else if` is one word", "here it is `elif`"),
     (r"^\s*(?:elseif|elsif|elsewhen)\b.*$", r".*", "`else if` is one word", "write `elif`"),
-    (r"^\s*let\s+\w+\s*$", r":=", "`let` binds a name and does not assign", write_instead("=")),
+    (r"^\s*let\s+\w+\s*$", r":=", "`let` binds a name and does not assign", "here it is `=`"),
     (
         r"^\s*(?:param|type|enum|var|durable|ghost|def)\b.*$",
         r":=",
         "`:=` is for assignments in actions",
-        write_instead("="),
+        "here it is `=`",
     ),
     (r"^\s*(?:var|durable|ghost|param)\s+\w+\s*$", r"=", "the type is missing", "`x: T = …`"),
     (r"^\s*(?:var|durable|ghost)\s+\w+\s*$", r"in\b", "the type is missing", "`x: T in S`"),
@@ -250,26 +281,20 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
     (r"^\s*sort\s+\w+\s*$", r"=", "an instance gives a sort its size", "`instance small: X = 3`"),
     (r"^\s*(skip|noop|nothing)$", r"\s*(#.*)?$", "unknown statement", "`pass` does nothing"),
     (
-        r"\b([Oo]ption(?:al)?|[Mm]aybe)$",
-        r"\[",
-        "wrong syntax for an optional type",
-        "`T?` is a T or none",
-    ),
-    (
         r"^\s*(?:require|if|elif|invariant|lemma|step|reachable|terminal|assume)\b.*$",
         r"=(?![=>])",
         "`=` does not compare",
-        write_instead("=="),
+        "here it is `==`",
     ),
-    (r"^\s*def\b[^=]*=.*$", r"=(?![=>])", "`=` does not compare", write_instead("==")),
+    (r"^\s*def\b[^=]*=.*$", r"=(?![=>])", "`=` does not compare", "here it is `==`"),
     (
         r"^\s*[\w.\[\]']+\s*$",
         r"==",
         "the result of this comparison is unused",
         "write `:=` to assign, or `require` before it",
     ),
-    (r"^\s*[\w.]+(?:\[.*\])?'?\s*$", r"=(?![=>])", "`=` does not assign", write_instead(":=")),
-    (r":=.*$", r"=(?![=>])", "`=` does not compare", write_instead("==")),
+    (r"^\s*[\w.]+(?:\[.*\])?'?\s*$", r"=(?![=>])", "`=` does not assign", "here it is `:=`"),
+    (r":=.*$", r"=(?![=>])", "`=` does not compare", "here it is `==`"),
     (
         r"\b(?:forall|exists)\b[^.]*$",
         r":|\s*(#.*)?$",
@@ -294,21 +319,9 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "there is no `then`",
         "`a if c else b` is a value; a statement is `if c` with an indented block",
     ),
-    (r"^\s*instance\b.*(=)$", r"=", "`==` compares", write_instead("=")),
+    (r"^\s*instance\b.*(=)$", r"=", "`==` compares", "here it is `=`"),
     (
-        r"^\s*(?:var|durable|ghost|record|message|param|def|type)\b.*:\s*\w+\s*$",
-        r"\|",
-        "types are not joined by `|`",
-        "`A or B` is one of two records, `T?` a T or none",
-    ),
-    (
-        r"",
-        r"is\b",
-        "`is` is not an operator",
-        "`x in Req` asks whether x is a Req, and `x == none` whether there is a value",
-    ),
-    (
-        r"^\s*(?:match|case|switch)\b.*$",
+        r"^\s*(?:case|switch)\b.*$",
         r".*",
         "there is no `match`",
         "`if x in Req` … `elif x in Ack` … distinguishes records",
@@ -338,7 +351,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         r"\b(\w*(?:Set|Seq|[Ll]ist|Vec|Array|Map|[Dd]ict))$",
         r"[<\[]",
         "there is no such type",
-        "`set[T]`, `seq[T, n]`, `map K -> V`",
+        "`set[T]`, `list[T]`, `dict[K, V]`",
     ),
     (r"", r"\?(?=.*:)", "`c ? a : b` is not an operator", "write `a if c else b`"),
     (r"(//)[\w ]*\s$", r"\w+", *NO_COMMENT),  # its first word was read as a divisor

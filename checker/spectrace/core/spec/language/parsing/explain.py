@@ -43,13 +43,13 @@ from spectrace.core.spec.language.parsing.common_errors import (
     COMMON_ERRORS,
     FOREIGN_COMMENT,
     IN_STEPS,
+    PYTHON_STATEMENTS,
     SYNONYMS,
 )
 from spectrace.core.spec.language.parsing.lalr import parser, run
 from spectrace.core.spec.language.parsing.layout import BadIndent
 from spectrace.core.spec.language.parsing.pasted import describe_character
 from spectrace.core.spec.language.parsing.raw_lines import line_span, open_before
-from spectrace.core.spec.language.parsing.rewrites import find_rewrite
 from spectrace.core.spec.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
 
 OPERANDS = s.words("NAME NUMBER NOT LPAR FORALL EXISTS SELF SENT TRUE FALSE NONE")
@@ -137,18 +137,14 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
         return _explain_missing_block(
             source, _code_line_above(source, line if is_first else line + 1) or 1
         )
-    # `while (c)` is read as a call, which its block continues.
-    above = _code_line_above(source, line) if is_first and _may_assign(accepts) else 0
-    if re.match(r"\s*while\b", source.line(above)) and (found := find_rewrite(source, above, True)):
-        return Problem("E103", found[0], line_span(source, above), None, found[1])
+    if python := _name_python_statement(source, line):
+        return python
     # The first word of a line, outside brackets.
     is_code = not re.match(FOREIGN_COMMENT, source.line(line)[column - 1 :])
     if is_first and is_code and token.type not in ("_NL", "$END") and not open_before(source, line):
         at = Span(line, column, line, token.end_column or column + 1)
         misplaced = _explain_layout(source, token, at, accepts)
         return misplaced or _explain_first_word(token, at, accepts)
-    if rewrite := find_rewrite(source, line, _may_assign(accepts)):
-        return Problem("E103", rewrite[0], line_span(source, line), None, rewrite[1])
     start = _line_end(source, line).column if token.type == "_NL" else column
     if common := _match_common_error(source, line, start):
         return common
@@ -161,6 +157,15 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
         return _explain_early_end(source, line, accepts)
     at = Span(line, column, token.end_line or line, token.end_column or column + 1)
     return _explain_other(source, token, at, accepts)
+
+
+def _name_python_statement(source: Source, line: int) -> Problem | None:
+    """The error for a line that begins with a statement of Python, unless it assigns that word."""
+    first = re.match(r"\s*(\w+)\b(?![.\[]|\s*[-+:]?=)", source.line(line))
+    if not first or first[1] not in PYTHON_STATEMENTS or open_before(source, line):
+        return None
+    at = Span(line, first.start(1) + 1, line, first.end(1) + 1)
+    return Problem("E103", f"there is no `{first[1]}`", at, None, PYTHON_STATEMENTS[first[1]])
 
 
 def _code(source: Source, line: int) -> str:

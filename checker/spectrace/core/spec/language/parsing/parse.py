@@ -53,11 +53,11 @@ class Parsed:
     problems: list[Diagnostic]
     unparsed_names: frozenset[str]  # the names in the parts that did not parse
     source: Source  # the text as it was parsed: normalized, and with tabs expanded
-    warnings: tuple[Diagnostic, ...] = ()
+    ambiguities: tuple[Diagnostic, ...] = ()  # errors, except for `fmt`, which adds the brackets
 
 
-def make_warnings(notes: list[Note], source: Source) -> tuple[Diagnostic, ...]:
-    return tuple(Diagnostic("W606", text, at, source, None, hint) for text, at, hint in notes)
+def list_ambiguities(notes: list[Note], source: Source) -> tuple[Diagnostic, ...]:
+    return tuple(Diagnostic("E108", text, at, source, None, hint) for text, at, hint in notes)
 
 
 def parse_all(
@@ -67,7 +67,7 @@ def parse_all(
     cleaned, tab_errors = without_tabs(normalize(source))
     if clean := attempt(cleaned.text):
         tree, notes = clean
-        return Parsed(tree, tab_errors, frozenset(), cleaned, make_warnings(notes, cleaned))
+        return Parsed(tree, tab_errors, frozenset(), cleaned, list_ambiguities(notes, cleaned))
     from spectrace.core.spec.language.parsing.recover import recover  # only broken texts need it
 
     tree, problems, unparsed_names = recover(cleaned, broken=True)

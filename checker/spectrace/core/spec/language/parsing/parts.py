@@ -13,7 +13,7 @@ from functools import lru_cache
 from spectrace.core.base.errors import Diagnostic
 from spectrace.core.base.source import Source
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.parsing.parse import Parsed, make_warnings, parse_all
+from spectrace.core.spec.language.parsing.parse import Parsed, list_ambiguities, parse_all
 from spectrace.core.spec.language.parsing.pasted import normalize, without_tabs
 from spectrace.core.spec.language.parsing.recover import Chunk, chunks
 from spectrace.core.spec.language.parsing.tables import CleanParse, parse_cleanly
@@ -36,7 +36,7 @@ def parse_parts(source: Source) -> Parsed:
         if part:
             tree, tree_notes = part
             decls += tree.decls
-            notes += make_warnings(tree_notes, cleaned)
+            notes += list_ambiguities(tree_notes, cleaned)
             continue
         broken += 1
         if broken >= MAX_BROKEN:

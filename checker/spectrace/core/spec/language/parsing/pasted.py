@@ -67,7 +67,7 @@ def normalize(source: Source) -> Source:
     if text.isascii() and "\r" not in text and "\x0b" not in text and "\x0c" not in text:
         return source
     text = re.sub(PASTED, replacement, re.sub(LINE_ENDS, end_lines(text), text))
-    return source if text == source.text else Source(source.name, text)
+    return source if text == source.text else Source(source.name, text, is_stored=source.is_stored)
 
 
 def end_lines(text: str) -> Callable[[re.Match[str]], str]:
@@ -90,14 +90,12 @@ def describe_character(char: str) -> tuple[str, str | None]:
     """Describes a character that the language does not use, and suggests a replacement."""
     if char.isascii() and char.isprintable():
         return f"`{char}`", None
-    from spectrace.core.spec.language.hints import write_instead
-
     name = unicodedata.name(char, f"U+{ord(char):04X}").lower()
     plain = unicodedata.normalize("NFKC", char)
     sign = SIGNS.get(char) or (plain if plain != char and plain.isascii() else None)
     return (
         f"`{char}` ({name})" if char.isprintable() else f"U+{ord(char):04X}",
-        write_instead(sign) if sign else None,
+        f"here it is `{sign}`" if sign else None,
     )
 
 

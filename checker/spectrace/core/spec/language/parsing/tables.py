@@ -30,7 +30,7 @@ GRAMMAR = Path(__file__).with_name("grammar")
 TABLES = GRAMMAR / "tables.json"
 END = make_token("$END", "", 0, 0, 0, 0)
 
-CleanParse = tuple[s.File, list[Note]]  # a tree and its warnings
+CleanParse = tuple[s.File, list[Note]]  # a tree and its ambiguities
 Pattern = tuple[str, re.Pattern[str]]  # of the terminal with this name
 
 

@@ -36,11 +36,12 @@ from spectrace.core.spec.language.rules.comprehensions import (
     fold_generators,
     quantify_generators,
     quantify_items,
-    warn_of_duplicates,
+    refuse_values,
 )
 from spectrace.core.spec.language.rules.connections import PAST, check_current_connection
+from spectrace.core.spec.language.rules.conversions import check_conversion, rewrite_extreme
 from spectrace.core.spec.language.rules.definitions import call_definition, check_arity
-from spectrace.core.spec.language.rules.dictionaries import as_keys
+from spectrace.core.spec.language.rules.dictionaries import as_keys, make_dict
 from spectrace.core.spec.language.rules.lookup import (
     report_message_as_value,
     report_missing_field,
@@ -49,7 +50,13 @@ from spectrace.core.spec.language.rules.lookup import (
 from spectrace.core.spec.language.rules.mappings import check_dict_call
 from spectrace.core.spec.language.rules.options import as_written
 from spectrace.core.spec.language.rules.queries import check_byzantine, check_enabled
-from spectrace.core.spec.language.rules.views import check_collection, is_view, sort_values
+from spectrace.core.spec.language.rules.unordered import get_entries, has_pairs, is_unordered
+from spectrace.core.spec.language.rules.views import (
+    check_collection,
+    check_table,
+    is_view,
+    sort_values,
+)
 from spectrace.core.spec.language.wording import a_kind, describe_fields
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators import CALLS
@@ -60,14 +67,7 @@ FOLDS = ("sum", "min", "max")
 QUANTIFIERS = ("all", "any")
 SET_FUNCTIONS = ("only", "union", "intersection")  # `f(e for x in S)` is `f({e for x in S})`
 PYTHON_HINTS = {
-    **dict.fromkeys(
-        ["set", "frozenset"],
-        "`{}` is the empty set, and `elems(q)` the set of the elements of a sequence",
-    ),
-    **dict.fromkeys(
-        ["list", "tuple"],
-        "`sorted(S)` makes a sequence of a set; `reversed`, `zip` and `enumerate` give sequences",
-    ),
+    "tuple": "`(a, b)` is a tuple, and `list(c)` a sequence of any length",
     **dict.fromkeys(["map", "filter"], "`[f(x) for x in q if c]` maps and filters a sequence"),
 }
 
@@ -76,14 +76,14 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
     name = e.name.name
     if name in checker.scope.locals:
         return _report_not_callable(checker, e, checker.scope.locals[name].what)
+    if converted := check_conversion(checker, e):
+        return converted
     is_quantifier = name in QUANTIFIERS and (e.built_in or not checker.names.declares(name))
     if e.generators and not is_quantifier and name not in (*FOLDS, *SET_FUNCTIONS):
-        body = checker.text(e.args[0])
-        hint = {
-            "sorted": f"`sorted([{body} for …])`, or over a set `sorted({{{body} for …}})`",
-            "list": f"a sequence is `[{body} for …]`",
-            "tuple": f"a sequence is `[{body} for …]`",
-        }.get(name, f"a set is `{{{body} for …}}`")
+        if name == "sorted":
+            items = s.Selection(e.span, e.args[0], e.generators)
+            return check_call(checker, replace(e, args=[items], generators=None))
+        hint = "`[… for …]` is a sequence, and `{… for …}` a set"
         expected = "`all`, `any`, `sum`, `min`, `max`, `only`, `union` or `intersection` before it"
         return checker.reject("E302", f"`{name}` does not take a generator", e.span, expected, hint)
     # A call that an imported module has resolved to a built-in stays one, whatever this spec
@@ -250,6 +250,8 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
         return _check_fold(checker, e)
     if name == "reduce":
         return functions.check_reduce(checker, e)
+    if name in ("min", "max") and (rewritten := rewrite_extreme(e)):
+        return checker.expr(rewritten)
     if name in ("sorted", "min", "max") and any(isinstance(a, s.Keyword) for a in e.args):
         return functions.check_with_key(checker, e)
     if name == "sum":
@@ -275,9 +277,17 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
         return checker.types.size(e.args[0].name, e.span)
     if is_view(view := e.args[0], "values") and name in ("len", "sorted"):
         if name == "sorted":
-            return sort_values(checker, view)
+            return sort_values(checker, check_table(checker, view), view)
         e = replace(e, args=[replace(view, name=replace(view.name, name="keys"))])
-    args = [check_collection(checker, x) if name in FOLDS else checker.expr(x) for x in e.args]
+    if name in FOLDS and len(e.args) == 1:
+        args = [check_collection(checker, e.args[0])]
+    elif name in ("len", "sorted"):
+        items = checker.iterable(e.args[0])
+        if name == "sorted" and is_unordered(items.type) and has_pairs(items.type):
+            return sort_values(checker, make_dict(get_entries(items)), e.args[0])
+        args = [get_entries(items)]
+    else:
+        args = list(map(checker.expr, e.args))
     if name == "keys" and types.is_dict(args[0].type):
         return as_keys(args[0])
     if name in ("len", "sorted", "min", "max") and len(args) == 1:
@@ -301,8 +311,7 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
     ):
         return checker.placeholder(e.span)
     if name == "sorted":
-        count = "`len({{k for k in keys({m}) if {m}[k] >= x}})` to find the rank of x"
-        warn_of_duplicates(checker.report, args[0], count)
+        refuse_values(checker.report, args[0])
     if name in FOLDS and len(args) == 1:
         args = [as_set(args[0])]
     elif name in FOLDS and (extreme := _select_by_order(checker, e, *args)):

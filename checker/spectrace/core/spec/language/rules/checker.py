@@ -16,23 +16,31 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import reduce
 from typing import Any
 
 from spectrace.core.base.source import LINES_PER_MODULE, Span
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.hints import unwrap_hint, with_fix, write_instead
+from spectrace.core.spec.language.hints import with_fix, write_instead
 from spectrace.core.spec.language.names import Names
-from spectrace.core.spec.language.rules.coercion import retype, retype_empty
+from spectrace.core.spec.language.rules.coercion import as_members, retype, retype_empty
 from spectrace.core.spec.language.rules.dictionaries import as_keys, list_keys
-from spectrace.core.spec.language.rules.options import as_written, find_present
+from spectrace.core.spec.language.rules.options import (
+    as_written,
+    find_present,
+    unwrap,
+    unwrap_parts,
+)
+from spectrace.core.spec.language.rules.truth import build_truth
+from spectrace.core.spec.language.rules.unordered import get_element, get_entries, is_unordered
 from spectrace.core.spec.language.scope import LET_NAME, LocalName, Scope
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.language.uses import NOWHERE, Bound
 from spectrace.core.spec.language.wording import KIND, describe, fits, has_int, value_of_type
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators import TABLE
-from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.subtyping import TypeMismatch, comparison_type
+from spectrace.core.spec.typed.subtyping import TypeMismatch, comparison_type, join
+from spectrace.core.spec.typed.traversal import rename_locals
 from spectrace.core.spec.typed.types import (
     BOOL,
     INT,
@@ -44,6 +52,7 @@ from spectrace.core.spec.typed.types import (
     Record,
     Seq,
     Set,
+    Tuple,
     Type,
     Unknown,
     children,
@@ -51,7 +60,7 @@ from spectrace.core.spec.typed.types import (
     is_dict,
 )
 
-EMPTY: dict[type, str] = {Option: "none", Seq: "[]", Set: "{}", Int: "0"}  # false in Python
+EMPTY: dict[type, str] = {Seq: "[]", Set: "{}"}
 ABSENT_KEYS = "a map has every key, also those whose value is none; `keys` lists them all"
 BAG_OPERATORS = ("count", "bag_add", "bag_remove")  # their second argument is an element
 
@@ -77,30 +86,60 @@ class TypeChecker(ABC):
     def expr(self, e: s.Expr) -> ir.Expr:
         """Type-checks an expression and returns its IR."""
 
+    @abstractmethod
+    def orderless(self, e: s.Expr) -> ir.Expr:
+        """Like `expr`, for a place that also takes an unordered list (unordered.py)."""
+
+    @abstractmethod
     def boolean(self, e: s.Expr, what: str) -> ir.Expr:
-        """Types an expression that must be a bool."""
-        return self.truth(self.expr(e), e, what)
+        """Types a condition."""
 
     def truth(self, value: ir.Expr, e: s.Expr, what: str) -> ir.Expr:
-        """Returns `value`, the IR of `e`, if it is a bool. Otherwise reports an error."""
-        if is_dict(value.type):
-            pair = self.names.fresh("pair")
-            return ir.Quant(BOOL, "exists", pair, as_keys(value), TRUE, span=value.span)
+        """The truth of `value`, the IR of `e`. Reports an error if it cannot be meant as a test."""
         if not isinstance(value.type, Bool | Unknown):
-            hint = None
-            t = value.type
-            if isinstance(t, Option) and isinstance(t.elem, Bool | Int | Seq | Set | BagOf | MapOf):
-                hint = "compare it; Python takes both none and an empty value, 0 or false as false"
-            elif type(t) in EMPTY and not isinstance(e, s.Number):
-                comparison = f"{self.text(e)} != {EMPTY[type(t)]}"
-                hint = with_fix(f"compare it: `{comparison}`", comparison)
-            return self.reject(
-                "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint
-            )
+            self.scope.conversions += 1
+            test = build_truth(self.names, as_written(value))
+            if test and not _is_no_test(value, e):
+                return test
+            text = f"{what} is {value_of_type(value.type)}"
+            hint = "`all(…)` or `any(…)` tests its elements" if _has_tests(value, e) else None
+            return self.reject("E305", text, e.span, "a value that can be true or false", hint)
         # A type can be unknown without an error, as that of `last([])`. `Fit` makes it a bool.
         if isinstance(value.type, Unknown) and not is_placeholder(value):
             return ir.Fit(BOOL, value, span=value.span)
         return value
+
+    def present(self, value: ir.Expr) -> ir.Expr:
+        """The value of an option, with an evaluation error for none. Any other is unchanged."""
+        unwrapped = unwrap(value)
+        self.scope.conversions += unwrapped is not value
+        return unwrapped
+
+    def present_parts(self, value: ir.Expr, t: Type) -> ir.Expr:
+        """Applies `present` wherever type t needs a value, also inside literals."""
+        unwrapped = unwrap_parts(value, t)
+        self.scope.conversions += unwrapped is not value
+        return unwrapped
+
+    def iterable(self, e: s.Expr) -> ir.Expr:
+        """Types what a loop or `in` ranges over. A tuple becomes a sequence."""
+        value = self.present(self.orderless(e))
+        if not isinstance(value.type, Tuple) or is_unordered(value.type):
+            return value
+        if isinstance(value, ir.Apply) and value.op == "tuple":
+            items = list(value.args)
+        else:
+            items = [
+                ir.Apply(t, "item", (rename_locals(value, {}, self.names.fresh),), i, span=e.span)
+                for i, t in enumerate(value.type.elems)
+            ]
+        items = as_members(items)
+        try:
+            t = reduce(join, (x.type for x in items))
+        except TypeMismatch:
+            text = f"the components of `{self.text(e)}` differ in type"
+            return self.reject("E303", text, e.span, "elements of one type")
+        return ir.Apply(Seq(t), "seq", tuple(items), span=e.span)
 
     def expr_as(self, e: s.Expr, t: Type, what: str) -> ir.Expr:
         """Types an expression and converts it to the declared type t."""
@@ -110,6 +149,8 @@ class TypeChecker(ABC):
         """The value converted to type t. Reports an error if the types are incompatible."""
         # A literal such as `none`, `{}` or `[]` takes its type from t.
         value = retype(as_written(value) if isinstance(t, Option) else value, t)
+        if not fits(value.type, t) and fits((inner := self.present_parts(value, t)).type, t):
+            value = inner
         if not fits(value.type, t):
             return self.reject(
                 "E301",
@@ -135,8 +176,8 @@ class TypeChecker(ABC):
             return None
         if isinstance(t, MapOf) and is_dict(actual):
             return suggest_dictionary(t)
-        if isinstance(actual, Option) and fits(actual.elem, t):
-            return unwrap_hint(text)
+        if isinstance(t, Bool):
+            return "`bool(x)` is the truth of x"
         if isinstance(actual, Set) and fits(actual.elem, t):
             return f"`{text}` is a set of them; `choose` one, or quantify over all"
         if isinstance(t, Set) and fits(actual, t.elem):
@@ -247,7 +288,7 @@ class TypeChecker(ABC):
 
     def domain(self, e: s.Expr) -> ir.Expr:
         """Types an expression that must be a set."""
-        return self.set_domain(self.expr(e), e)
+        return self.set_domain(self.present(self.expr(e)), e)
 
     def set_domain(self, value: ir.Expr, e: s.Expr) -> ir.Expr:
         """Returns `value`, the IR of `e`, if it is a set. Otherwise reports an error."""
@@ -262,7 +303,7 @@ class TypeChecker(ABC):
         text = self.text(e)
         hints: dict[type, str] = {
             Seq: f"its elements are `elems({text})`, its indices `indices({text})`",
-            Int: with_fix(f"the numbers below it are `range(0, {text})`", f"range(0, {text})"),
+            Int: f"the numbers below it are `range({text})`",
             MapOf: ABSENT_KEYS,
         }
         return self.reject(
@@ -307,6 +348,8 @@ class TypeChecker(ABC):
         try:
             t = TABLE[op].type(arg_types, attr)
         except TypeMismatch as mismatch:
+            if retried := self._unwrap_operand(args, mismatch):
+                return self.apply(op, retried, e, parts, attr, label)
             at = e
             actual = mismatch.actual
             hint: str | None = None
@@ -316,9 +359,7 @@ class TypeChecker(ABC):
                 position = min(mismatch.position, len(parts) - 1)
                 at = parts[position]
                 actual = value_of_type(arg_types[position])
-                if _accepts_unwrapped(op, attr, arg_types, position):
-                    hint = unwrap_hint(self.text(at))
-                elif has_optional_values(arg_types[position]):
+                if has_optional_values(arg_types[position]):
                     hint = ABSENT_KEYS
                 elif isinstance(at, s.Sent) and (at.to or at.sender):
                     hint = "in `sent`, an address with an operator needs brackets: `to (p + 1)`"
@@ -328,6 +369,29 @@ class TypeChecker(ABC):
                 message = f"{label or op}: {mismatch.expected}"
             return self.reject("E302", message, at.span, mismatch.expected, hint)
         return ir.Apply(t, op, tuple(args), attr, span=e.span)
+
+    def _unwrap_operand(self, args: list[ir.Expr], mismatch: TypeMismatch) -> list[ir.Expr] | None:
+        """The operands with the value of the option that is at fault; None if none is."""
+        for i, x in enumerate(args):
+            if mismatch.position in (None, i) and (value := self.present(x)) is not x:
+                return [*args[:i], value, *args[i + 1 :]]
+        return None
+
+
+def _has_tests(value: ir.Expr, e: s.Expr) -> bool:
+    """Is it a comprehension of conditions, whose `all` or `any` is missing?"""
+    if not isinstance(e, s.Comprehension | s.Selection):
+        return False
+    item: ir.Expr = ir.Local(children(get_entries(value).type)[0], "_")
+    return isinstance(
+        (get_element(value.type, item) if is_unordered(value.type) else item).type, Bool
+    )
+
+
+def _is_no_test(value: ir.Expr, e: s.Expr) -> bool:
+    """Is it a mistake to test this, as the 2 in `x == 1 or 2`, which would always pass?"""
+    is_type = isinstance(value, ir.Apply) and value.op == "all"
+    return is_type or isinstance(e, s.Number) or _has_tests(value, e)
 
 
 def suggest_dictionary(t: MapOf) -> str:
@@ -339,16 +403,18 @@ def has_optional_values(t: Type) -> bool:
     return isinstance(t, MapOf) and isinstance(t.val, Option)
 
 
-def _accepts_unwrapped(op: str, attr: Any, arg_types: tuple[Type, ...], position: int) -> bool:
-    """Would writing `the(x)` for the argument at `position` fix a type error?"""
-    t = arg_types[position]
-    if not isinstance(t, Option):
-        return False
-    try:
-        TABLE[op].type((*arg_types[:position], t.elem, *arg_types[position + 1 :]), attr)
-    except TypeMismatch:
-        return False
-    return True
+def lists_optional_keys(names: Names, e: ir.Expr) -> bool:
+    """Is it the set of the keys of such a map, perhaps under another name?"""
+    match e:
+        case ir.Apply(op="keys", args=(table,)):
+            return has_optional_values(table.type)
+        case ir.Local():
+            return e.name in names.optional_keys
+        case ir.Let(body=inner) | ir.Fit(value=inner):
+            return lists_optional_keys(names, inner)
+        case ir.Call() if (d := names.defs_by_key.get(e.name)) and d.body and d.state == "done":
+            return lists_optional_keys(names, d.body)
+    return False
 
 
 def is_placeholder(e: ir.Expr) -> bool:

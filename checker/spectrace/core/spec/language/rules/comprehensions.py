@@ -20,6 +20,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import reduce
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
 from spectrace.core.base.source import Span
@@ -27,7 +28,14 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Report
 from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
 from spectrace.core.spec.language.rules.connections import name_connection
-from spectrace.core.spec.language.rules.dictionaries import list_keys
+from spectrace.core.spec.language.rules.dictionaries import list_keys, make_pair
+from spectrace.core.spec.language.rules.truth import as_number
+from spectrace.core.spec.language.rules.unordered import (
+    get_element,
+    get_entries,
+    is_unordered,
+    make_unordered,
+)
 from spectrace.core.spec.language.rules.views import check_table, get_item, is_view
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import kind_of, value_of_type
@@ -37,7 +45,6 @@ from spectrace.core.spec.typed.scans import may_fail_late
 from spectrace.core.spec.typed.subtyping import is_ordered
 
 BOUND_NAME = "the bound name"
-LOOP_OVER_KEYS = "`for k in keys({m})`, and use `{m}[k]`"
 # operators whose sets of numbers are iterated in ascending order
 RANGES = ("range", "span", "indices")
 
@@ -86,19 +93,14 @@ def as_set(e: ir.Expr) -> ir.Expr:
     return e
 
 
-def warn_of_duplicates(report: Report, items: ir.Expr, rewrite: str) -> None:
-    """Warns if `items` is `values(m)`, in a place where it matters that equal values count once.
-
-    rewrite: what to write instead, with `{m}` for the map.
-    """
+def refuse_values(report: Report, items: ir.Expr) -> None:
+    """Refuses `values(m)` in a place where it matters that equal values count once."""
     match items:
         case ir.Apply(op="values", args=(table,)) if items.span and table.span:
             m = report.source.snippet(table.span)
             text = f"`values({m})` is a set, so equal values count once, unlike in Python"
-            hint = (
-                f"write {rewrite.format(m=m)}; if you mean the set, `{{{m}[k] for k in keys({m})}}`"
-            )
-            report.warning("W606", text, items.span, hint)
+            hint = f"`{m}.values()` keeps them all, and `set({m}.values())` has each once"
+            report.refuse("E315", text, items.span, hint)
 
 
 def check_set_comprehension(checker: TypeChecker, e: s.Comprehension) -> ir.Expr:
@@ -127,19 +129,48 @@ def collect_set(
 
 
 def collect_sequence(
-    checker: TypeChecker, generators: list[s.Generator], body: s.Expr, at: Span
+    checker: TypeChecker,
+    generators: list[s.Generator],
+    body: s.Expr,
+    at: Span,
+    outer: tuple[ComprehensionLoop, ...] = (),
 ) -> ir.Expr:
-    """`[body for …]`"""
+    """`[body for …]`, inside the loops `outer` of the same comprehension."""
     g, *rest = generators
     with _generator_scope(checker, g) as loop:
-        check_ordered(checker, loop, g.domain, "a set is `{… for …}`, and `sum(1 for …)` counts")
+        refuse_values(checker.report, loop.domain)
+        refuse_sent(checker, loop.domain, g.domain)
         where = _check_filter(checker, g)
-        if rest:
-            inner = collect_sequence(checker, rest, body, at)
-        else:
-            item = checker.expr(body)
-            inner = ir.Apply(types.Seq(item.type), "seq", (item,), span=body.span)
+        if not rest:
+            return _collect_item((*outer, loop), where, checker.expr(body), at)
+        inner = collect_sequence(checker, rest, body, at, (*outer, loop))
+        if not is_unordered(inner.type):
+            return loop.fold(inner.type, "concat", where, inner, at)
+        entries = get_entries(inner)
+        return make_unordered(loop.fold(entries.type, "union", where, entries, at), True)
+
+
+def collect_items(checker: TypeChecker, items: s.Expr, at: Span) -> ir.Expr:
+    """`list(items)`"""
+    loop, x = make_loop(checker, items, s.Ident(items.span, "x"))
+    refuse_values(checker.report, loop.domain)
+    return _collect_item((loop,), TRUE, x, at)
+
+
+def _collect_item(
+    loops: tuple[ComprehensionLoop, ...], where: ir.Expr, item: ir.Expr, at: Span
+) -> ir.Expr:
+    """The list that the innermost loop makes. It has an order if all loops have one."""
+    loop = loops[-1]
+    if all(x.ordered for x in loops):
+        inner = ir.Apply(types.Seq(item.type), "seq", (item,), span=item.span)
         return loop.fold(inner.type, "concat", where, inner, at)
+    origin, *others = (ir.Local(element(x.domain.type), x.name) for x in loops)
+    are_pairs = bool(others) or not (isinstance(item, ir.Local) and item.name == loop.name)
+    if are_pairs:
+        item = make_pair(reduce(make_pair, others, origin), item)
+    entries = ir.SetOf(types.Set(item.type), loop.name, loop.domain, where, item, span=at)
+    return make_unordered(loop.wrap(entries), are_pairs)
 
 
 def check_ordered(checker: TypeChecker, loop: ComprehensionLoop, items: s.Expr, hint: str) -> None:
@@ -170,8 +201,8 @@ def fold_generators(
         if copied and isinstance(loop.domain, ir.Sent):
             loop.domain = loop.domain.convert(ir.SentCopies, loop.domain.type)
         elif kind == "sum":
-            warn_of_duplicates(checker.report, loop.domain, LOOP_OVER_KEYS)
-            _warn_of_copies(checker, loop.domain, g.domain)
+            refuse_values(checker.report, loop.domain)
+            refuse_sent(checker, loop.domain, g.domain)
         if rest:
             term = fold_generators(checker, kind, rest, body, at)
         else:
@@ -218,25 +249,27 @@ def _find_copied(checker: TypeChecker, items: s.Expr) -> s.Sent | None:
     return None
 
 
-def _warn_of_copies(checker: TypeChecker, domain: ir.Expr, items: s.Expr) -> None:
-    """Warns of a sum over messages, of which several equal ones may be in transit."""
+def refuse_sent(checker: TypeChecker, domain: ir.Expr, items: s.Expr) -> None:
+    """Refuses to count over messages, of which several equal ones may be in transit."""
     if isinstance(domain, ir.Sent) and any(kind != "set" for kind in checker.names.networks):
         sent = checker.text(items)
-        text = f"`{sent}` is a set, so this sum counts equal messages once"
-        hint = f"write `copies({sent})`; if you mean the set, `{{m for m in {sent}}}`"
-        checker.report.warning("W608", text, items.span, hint)
+        text = f"`{sent}` is a set, so equal messages count once"
+        hint = f"a `sum` over `copies({sent})` counts them all, and `set({sent})` has each once"
+        checker.report.refuse("E315", text, items.span, hint)
 
 
 def check_sum(checker: TypeChecker, items: s.Expr, at: Span) -> ir.Expr:
     """`sum(items)`"""
     loop, x = make_loop(checker, items, s.Ident(items.span, "x"))
-    warn_of_duplicates(checker.report, loop.domain, "`sum({m}[k] for k in keys({m}))`")
+    refuse_values(checker.report, loop.domain)
     term = _check_operand(checker, "sum", x, items)
     return loop.fold(types.INT, "sum", TRUE, term, at)
 
 
 def _check_operand(checker: TypeChecker, kind: str, operand: ir.Expr, body: s.Expr) -> ir.Expr:
     """Checks the operand: `sum` needs a number, `min` and `max` an ordered type."""
+    if kind == "sum":
+        operand = as_number(checker.present(operand))
     t = operand.type
     if kind == "sum" and not isinstance(t, types.Int | types.Unknown):
         checker.report.error("E302", f"`sum` does not take {kind_of(t)}", body.span, "a number")
@@ -277,7 +310,11 @@ def make_loop(
             loop = ComprehensionLoop(key.name, keys, False, name, collection)
             return loop, get_item(items, table, key)
     else:
-        collection = checker.expr(items)
+        collection = checker.iterable(items)
+    if is_unordered(collection.type):
+        entries = get_entries(collection)
+        entry = ir.Local(element(entries.type), checker.names.fresh(first.name), span=first.span)
+        return ComprehensionLoop(entry.name, entries, False), get_element(collection.type, entry)
     if isinstance(collection.type, types.Seq):
         name, sequence = _name_collection(checker, collection)
         indices = ir.Apply(types.Set(types.INT), "indices", (sequence,), span=collection.span)

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.names import Process
 from spectrace.core.spec.language.rules.access import report_not_local
 from spectrace.core.spec.language.rules.checker import TypeChecker
@@ -18,7 +17,7 @@ from spectrace.core.spec.typed.build import can_fail
 from spectrace.core.spec.typed.connections import FINISHED, TALKED
 from spectrace.core.spec.typed.model import CONNECTION
 from spectrace.core.spec.typed.subtyping import same_declaration
-from spectrace.core.spec.typed.types import BOOL, INT, Int, Option, Set, Type, Unknown
+from spectrace.core.spec.typed.types import BOOL, INT, Int, Set, Type, Unknown
 
 Party = tuple[Process, ir.Expr | None]  # a kind of process, and an identity unless it is single
 # The functions that ask for the past of connections, with their `CurrentConnection.past` and type.
@@ -131,6 +130,7 @@ def _check_party(checker: TypeChecker, e: s.Expr) -> Party | None:
 
 def _check_identity(checker: TypeChecker, e: s.Expr) -> Party | None:
     identity = checker.expr(e)
+    identity = checker.present(identity)
     t = identity.type
     if (single := checker.names.find_single(t)) and not can_fail(identity):
         return single, None
@@ -143,8 +143,7 @@ def _check_identity(checker: TypeChecker, e: s.Expr) -> Party | None:
         expected = " or ".join(f"`{p.name}({text})`" for p in kinds)
         checker.report.error("E416", f"`{text}` fits several kinds of process", e.span, expected)
     elif not isinstance(t, Unknown):
-        hint = unwrap_hint(text) if isinstance(t, Option) else None
-        checker.report.error("E416", f"`{text}` names no process", e.span, EXPECTED, hint)
+        checker.report.error("E416", f"`{text}` names no process", e.span, EXPECTED)
     return None
 
 

@@ -125,7 +125,7 @@ def check_definition(checker: TypeChecker, d: Definition) -> None:
     if d.result:
         d.body = inner.expr_as(d.decl.body, d.result, f"the result of `{d.name}`")
     else:
-        d.body = inner.expr(d.decl.body)
+        d.body = inner.orderless(d.decl.body)
     own = [("self", ident)] if ident is not None and d.footprint.uses_self else []
     checker.names.busy.pop()
     d.locals = (*own, *((n.name, n.type) for n in params))

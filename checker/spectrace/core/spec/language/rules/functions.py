@@ -35,7 +35,6 @@ from spectrace.core.spec.typed.traversal import subst
 MAX_TRIALS = 5  # each can only fill in the type of another `none`, `{}` or `[]`
 KEYWORD_HINTS = {
     "reverse": "`reversed(sorted(…))` is in descending order",
-    "default": "write `d if len(c) == 0 else …`",
 }
 
 

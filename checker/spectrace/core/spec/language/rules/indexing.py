@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.hints import unwrap_hint
 from spectrace.core.spec.language.rules.access import sees_everything
 from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
 from spectrace.core.spec.language.rules.coercion import retype_empty
@@ -21,7 +20,7 @@ from spectrace.core.spec.typed.subtyping import TypeMismatch, join
 
 
 def check_index(checker: TypeChecker, e: s.Index) -> ir.Expr:
-    base = checker.expr(e.base)
+    base = checker.present(checker.expr(e.base))
     if isinstance(base.type, types.Tuple):
         return _check_component(checker, e, base, base.type)
     key = checker.expr(e.index)
@@ -33,7 +32,7 @@ def check_index(checker: TypeChecker, e: s.Index) -> ir.Expr:
         )
     elif isinstance(base.type, types.Seq):
         if get_negative(e.index):  # the base is typed again, so that it has fresh bound names
-            key = count_from_end(checker.expr(e.base), key)
+            key = count_from_end(checker.present(checker.expr(e.base)), key)
     elif not isinstance(base.type, types.Unknown):
         report_not_indexable(checker, base.type, e.base)
         return checker.placeholder(e.span)
@@ -57,8 +56,6 @@ def report_not_indexable(checker: TypeChecker, t: types.Type, base: s.Expr) -> N
             hint,
         )
         return
-    if isinstance(t, types.Option) and isinstance(t.elem, types.MapOf | types.Seq | types.Tuple):
-        hint = unwrap_hint(text)
     if isinstance(t, types.BagOf):
         hint = f"the number of copies of x is `count({text}, x)`"
     checker.report.error(
@@ -102,20 +99,20 @@ def count_from_end(sequence: ir.Expr, literal: ir.Expr) -> ir.Expr:
 
 
 def check_slice(checker: TypeChecker, e: s.Slice) -> ir.Expr:
-    base = checker.expr(e.base)
+    base = checker.present(checker.expr(e.base))
     zero = ir.Const(types.INT, 0)
 
     def check_end(end: s.Expr) -> ir.Expr:
         if not (get_negative(end) and isinstance(base.type, types.Seq)):
-            return checker.expr(end)
-        position = count_from_end(checker.expr(e.base), checker.expr(end))
+            return checker.present(checker.expr(end))
+        position = count_from_end(checker.present(checker.expr(e.base)), checker.expr(end))
         return ir.Apply(types.INT, "max2", (position, zero))
 
     def check_high() -> ir.Expr:
         if e.high:
             return check_end(e.high)
         # The base occurs twice. Check it again, so that the copy has fresh bound names.
-        again = checker.expr(e.base) if isinstance(base.type, types.Seq) else base
+        again = checker.present(checker.expr(e.base)) if isinstance(base.type, types.Seq) else base
         return ir.Apply(types.INT, "len", (again,))
 
     low, high = check_end(e.low) if e.low else zero, check_high()
@@ -128,7 +125,7 @@ def check_slice(checker: TypeChecker, e: s.Slice) -> ir.Expr:
 
 
 def check_with(checker: TypeChecker, e: s.With) -> ir.Expr:
-    result = checker.expr(e.base)
+    result = checker.present(checker.expr(e.base))
     checker.updates |= {id(u.value): e for u in e.updates}
     for i, u in enumerate(e.updates):
         if any(earlier.key == u.key for earlier in e.updates[:i]):
@@ -177,9 +174,9 @@ def _update_index(
         value, item = _check_new_part(checker, u.value, t.val, "the element")
         result = types.MapOf(t.key, item)
     else:
-        key = checker.expr(key_at)
+        key = checker.present(checker.expr(key_at))
         if get_negative(key_at):  # earlier updates have not changed the length
-            key = count_from_end(checker.expr(e.base), key)
+            key = count_from_end(checker.present(checker.expr(e.base)), key)
         value, item = _check_new_part(checker, u.value, t.elem, "the element")
         result = types.Seq(item, t.cap)
     entry = checker.apply("index", [base, key], e, [e.base, key_at], label="an index")

@@ -40,7 +40,6 @@ from spectrace.core.spec.typed.types import (
     BOOL,
     INT,
     Int,
-    Option,
     Record,
     Set,
     Type,
@@ -265,7 +264,7 @@ def check_member(checker: TypeChecker, e: s.Member) -> ir.Expr:
     """Types `base.name`: a member of a process, or a field of a record or of a union of records."""
     if isinstance(e.base, s.Name) and is_process_member(checker, e):
         return _check_process_member(checker, checker.names.processes[e.base.name], e)
-    base = checker.expr(e.base)
+    base = checker.present(checker.expr(e.base))
     t = base.type
     if isinstance(t, Record) and e.name.name in dict(t.fields):
         checker.names.uses.refer_to_field(e.name.span, t, e.name.name)
@@ -310,9 +309,7 @@ def report_missing_field(checker: TypeChecker, t: Type, name: s.Ident, text: str
         )
     elif not isinstance(t, Unknown):
         hint = None
-        if isinstance(t, Option) and isinstance(t.elem, Record):
-            hint = f"it may be none; `the({text}).{name.name}` is the field of its value"
-        elif text == "self":
+        if text == "self":
             hint = f"a process names its own variable without `self.`: `{name.name}`"
         checker.report.error(
             "E307",

@@ -12,24 +12,29 @@ placeholder of unknown type. Three things change on the way:
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.hints import with_fix, write_instead
+from spectrace.core.spec.language.hints import write_instead
 from spectrace.core.spec.language.rules.checker import (
     TypeChecker,
-    has_optional_values,
+    is_placeholder,
+    lists_optional_keys,
     suggest_dictionary,
 )
 from spectrace.core.spec.language.rules.coercion import retype_empty
 from spectrace.core.spec.language.rules.dictionaries import has_key, merge_dicts
-from spectrace.core.spec.language.rules.options import as_written
+from spectrace.core.spec.language.rules.options import as_written, unwrap
+from spectrace.core.spec.language.rules.truth import as_number, build_truth, is_always_true
 from spectrace.core.spec.language.rules.views import check_collection
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import describe, fits, value_of_type
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.operators.table import FALSE, TRUE
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE, is_simple
 from spectrace.core.spec.typed.subtyping import TypeMismatch, comparison_type, is_ordered, join
+from spectrace.core.spec.typed.traversal import rename_locals
 
 COMPARE = {"==": "eq", "!=": "ne", "<": "lt", "<=": "le", ">": "gt", ">=": "ge"}
 ARITHMETIC = {
@@ -52,10 +57,11 @@ def check_unary(checker: TypeChecker, e: s.Unary) -> ir.Expr:
     return checker.apply("neg", [checker.expr(e.operand)], e, [e.operand], label="`-`")
 
 
-def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
-    """Checks a chain of operators of one precedence in a loop: it may be too long to recurse."""
-    # `a + b - c` is parsed as `(a + b) - c`. Its chain is [the node of `+`, that of `-`], and `e`
-    # ends as the first of them, whose left operand is `a`.
+def _list_chain(e: s.Binary) -> list[s.Binary]:
+    """The nodes of a chain of operators of one precedence, which may be too long to recurse.
+
+    `a + b - c` is parsed as `(a + b) - c`. Its chain is the node of `+`, and then that of `-`.
+    """
     chain = [e]
     while (
         e.op != "implies"
@@ -64,17 +70,39 @@ def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
     ):
         e = e.left
         chain.append(e)
-    chain.reverse()
-    operands = [checker.expr(e.left)]
+    return chain[::-1]
+
+
+def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
+    if e.op in s.CONNECTIVES:
+        return check_connectives(checker, e, is_condition=e.op == "implies")
+    chain = _list_chain(e)
+    operands = [checker.expr(chain[0].left)]
+    for x in chain:
+        is_test = x.op in ("in", "not in")
+        operands.append(check_collection(checker, x.right) if is_test else checker.expr(x.right))
+    return _combine(checker, chain, operands)
+
+
+def check_connectives(checker: TypeChecker, e: s.Binary, is_condition: bool) -> ir.Expr:
+    """Types `and`, `or` or `implies`. In a condition, only the truth of each operand matters."""
+    chain = _list_chain(e)
+
+    def check_operand(x: s.Expr, side: str) -> ir.Expr:
+        what = f"the {side} operand of `{e.op}`"
+        return checker.boolean(x, what) if is_condition else checker.expr(x)
+
+    operands = [check_operand(chain[0].left, "left")]
     with checker.nested_scope():
         for x in chain:
-            if x.op in s.CONNECTIVES:
-                checker.assume(operands[-1], x.op != "or")
-            is_test = x.op in ("in", "not in")
-            operands.append(
-                check_collection(checker, x.right) if is_test else checker.expr(x.right)
-            )
-    if len(chain) > MAX_CHAIN and e.op in ASSOCIATIVE and all(x.op == e.op for x in chain):
+            checker.assume(build_truth(checker.names, operands[-1]) or operands[-1], e.op != "or")
+            operands.append(check_operand(x.right, "right"))
+    return _combine(checker, chain, operands)
+
+
+def _combine(checker: TypeChecker, chain: list[s.Binary], operands: list[ir.Expr]) -> ir.Expr:
+    op = chain[0].op
+    if len(chain) > MAX_CHAIN and op in ASSOCIATIVE and all(x.op == op for x in chain):
         return _build_balanced(checker, chain, operands, 0, len(operands))
     result = operands[0]
     for x, right in zip(chain, operands[1:], strict=True):
@@ -102,7 +130,9 @@ def _build_balanced(
 
 
 def _check_operation(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
-    if e.op in ("and", "or", "implies"):
+    if e.op in s.CONNECTIVES:
+        if not all(isinstance(x.type, types.Bool | types.Unknown) for x in (left, right)):
+            return _select_operand(checker, e, left, right)
         a = checker.truth(left, e.left, f"the left operand of `{e.op}`")
         b = checker.truth(right, e.right, f"the right operand of `{e.op}`")
         then, orelse = {"and": (b, FALSE), "or": (TRUE, b), "implies": (b, TRUE)}[e.op]
@@ -114,18 +144,57 @@ def _check_operation(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir
     return _check_arithmetic(checker, e, left, right)
 
 
+def _select_operand(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
+    """The value of `and` or `or`, which as in Python is one of the operands."""
+    if is_placeholder(left) or is_placeholder(right):
+        return checker.placeholder(e.span)
+    left = retype_empty(as_written(left), right.type)
+    is_kept = not is_simple(left)
+    first = ir.Local(left.type, checker.names.fresh("first"), span=left.span) if is_kept else left
+    test = checker.truth(first, e.left, f"the left operand of `{e.op}`")
+    if e.op == "or":
+        then, orelse = unwrap(first), retype_empty(right, unwrap(first).type)
+    elif isinstance(left.type, types.Option) and is_always_true(left.type.elem):
+        then, orelse = right, ir.Const(types.Option(types.Unknown()), None)
+    else:
+        then, orelse = retype_empty(right, left.type), first
+    hint = "its value is one of its operands; `bool(…)` around it gives its truth"
+    t = _find_common_type(checker, then, orelse, e.span, f"`{e.op}` between", hint=hint)
+    if t is None:
+        return checker.placeholder(e.span)
+    result = ir.If(t, test, then, orelse, span=e.span)
+    return (
+        ir.Let(t, first.name, left, result, span=e.span)
+        if isinstance(first, ir.Local) and is_kept
+        else result
+    )
+
+
+def _compare_sets(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
+    """`<=` and `>=` test for a subset, and `<` and `>` for a proper one."""
+    if e.op[0] == ">":
+        left, right = right, left
+    is_subset = checker.apply("subset", [left, right], e, [e.left, e.right], label=f"`{e.op}`")
+    if e.op.endswith("="):
+        return is_subset
+    copies = tuple(rename_locals(x, {}, checker.names.fresh) for x in (left, right))
+    differs = ir.Apply(types.BOOL, "ne", copies, span=e.span)
+    return ir.If(types.BOOL, is_subset, differs, FALSE, span=e.span)
+
+
 def _check_comparison(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
     left, right = retype_empty(left, right.type), retype_empty(right, left.type)
+    if e.op[0] in "<>" and isinstance(left.type, types.Set) and isinstance(right.type, types.Set):
+        return _reject_trivial_subset(checker, e, left, right) or _compare_sets(
+            checker, e, left, right
+        )
     t = _find_common_type(checker, left, right, e.at, f"`{e.op}` between", e)
     if t is not None and e.op not in ("==", "!=") and not is_ordered(t):
-        checker.report_unordered(t, e.at, _order_hint(t, e.op))
+        checker.report_unordered(t, e.at, _order_hint(t))
     return ir.Apply(types.BOOL, COMPARE[e.op], (left, right), span=e.span)
 
 
-def _order_hint(t: types.Type, op: str) -> str | None:
-    if isinstance(t, types.Set):
-        hint = "`A subset B` compares sets"
-        return with_fix(hint, "subset") if op == "<=" else hint
+def _order_hint(t: types.Type) -> str | None:
     sort = next(iter(types.sorts_in(t)), None)
     if sort is None:
         return None
@@ -216,6 +285,14 @@ def _apply_negation(e: s.Binary, inside: ir.Expr) -> ir.Expr:
     return inside if e.op == "in" else ir.Apply(types.BOOL, "not", (inside,), span=e.span)
 
 
+def _reject_trivial_subset(
+    checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr
+) -> ir.Expr | None:
+    if e.op[0] == ">":
+        e, left, right = replace(e, left=e.right, right=e.left), right, left
+    return _reject_trivial_test(checker, replace(e, op="subset"), element(left.type), right)
+
+
 def _reject_trivial_test(
     checker: TypeChecker, e: s.Binary, t: types.Type, keys: ir.Expr | None
 ) -> ir.Expr | None:
@@ -229,13 +306,10 @@ def _reject_trivial_test(
                 truth = "false" if e.op == "not in" else "true"
                 text = f"this is always {truth}: a map has a value for every key"
                 return _reject_key_test(checker, e, text, table, m)
-    if isinstance(keys, ir.Call):
-        keys = {d.key: d.body for d in checker.names.all_defs()}.get(keys.name)
-    match keys:
-        case ir.Apply(op="keys", args=(operand,)) if has_optional_values(operand.type):
-            text = "`keys` also has the keys whose value is none"
-            hint = "if `none` stands for a missing key, compare the map's value with it"
-            return checker.reject("E306", text, e.span, "a test of the value", hint)
+    if keys and lists_optional_keys(checker.names, keys):
+        text = "`keys` also has the keys whose value is none"
+        hint = "if `none` stands for a missing key, compare the map's value with it"
+        checker.report.refuse("E306", text, e.span, hint)
     return None
 
 
@@ -264,15 +338,23 @@ def _reject_key_test(
 
 
 def _check_arithmetic(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
-    if e.op == "subset" and (
-        trivial := _reject_trivial_test(checker, e, element(left.type), right)
-    ):
+    if e.op == "subset" and (trivial := _reject_trivial_subset(checker, e, left, right)):
         return trivial
+    left, right = checker.present(left), checker.present(right)
+    if e.op in ("+", "-", "*") and not any(
+        isinstance(x.type, types.Set | types.Seq) for x in (left, right)
+    ):
+        left, right = count_truth(left, e.left), count_truth(right, e.right)
     if e.op == "|" and (types.is_dict(left.type) or types.is_dict(right.type)):
         return check_merge(checker, left, right, e.span)
     op = "span" if e.op == ".." else resolve_overload(e.op, left.type, right.type)
     placeholder = report_bare_element(checker, e, e.op, left, right) if op != "span" else None
     return placeholder or checker.apply(op, [left, right], e, [e.left, e.right], label=f"`{e.op}`")
+
+
+def count_truth(value: ir.Expr, e: s.Expr) -> ir.Expr:
+    """1 or 0 for a bool. `sent M to p + 1` is left as an error, since it lacks brackets."""
+    return value if isinstance(e, s.Sent) and not e.inside else as_number(value)
 
 
 def check_merge(checker: TypeChecker, old: ir.Expr, new: ir.Expr, at: Span) -> ir.Expr:
@@ -303,20 +385,22 @@ def report_bare_element(
             singleton = f"{{{text}}}" if isinstance(a, types.Set) else f"[{text}]"
             kind = "set" if isinstance(a, types.Set) else "sequence"
             hint = write_instead(singleton)
-            hint.is_guess = op == e.op  # `q + 1` may lack a `len`, but `q += 1` cannot
             message = f"`{op}` between a {kind} and an element"
             return checker.reject("E302", message, node.span, f"a {kind}", hint)
     return None
 
 
-def check_ternary(checker: TypeChecker, e: s.Ternary) -> ir.Expr:
+def check_ternary(
+    checker: TypeChecker, e: s.Ternary, check_branch: Callable[[s.Expr], ir.Expr] | None = None
+) -> ir.Expr:
+    check_branch = check_branch or checker.expr
     cond = checker.boolean(e.cond, "the condition")
     with checker.nested_scope():
         checker.assume(cond)
-        then = checker.expr(e.then)
+        then = check_branch(e.then)
     with checker.nested_scope():
         checker.assume(cond, False)
-        orelse = checker.expr(e.orelse)
+        orelse = check_branch(e.orelse)
     if isinstance(then.type, types.Option) or isinstance(orelse.type, types.Option):
         then, orelse = as_written(then), as_written(orelse)
     then, orelse = retype_empty(then, orelse.type), retype_empty(orelse, then.type)

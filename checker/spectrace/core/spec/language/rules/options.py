@@ -4,13 +4,19 @@ The scope has the typed expressions that are known to be *present*. In `x != non
 that is `x` while the right operand is typed, so its use there becomes `the(x)`. This operator is
 checked at run time like a written one, so no `holds` rests on the analysis here.
 
+An option that no test covers is unwrapped only where its value is needed (`TypeChecker.present`).
+
 Expressions are compared without their conversions, so `the(x).f` is the same option as `x.f`.
 """
 
 from __future__ import annotations
 
+from operator import is_
+
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.operators import TABLE
 from spectrace.core.spec.typed.traversal import rewrite, subst
 
 Present = frozenset[ir.Expr]
@@ -65,6 +71,29 @@ def unwrap(e: ir.Expr) -> ir.Expr:
     if isinstance(e.type, types.Option) and not isinstance(e.type.elem, types.Unknown):
         return ir.Apply(e.type.elem, "the", (e,), span=e.span)
     return e
+
+
+def unwrap_parts(e: ir.Expr, t: types.Type) -> ir.Expr:
+    """Unwraps the options for which type t has values, as in `voters | {leader}`."""
+    if isinstance(t, types.Option):
+        return e if isinstance(e.type, types.Option) else unwrap_parts(e, t.elem)
+    if isinstance(e.type, types.Option):
+        # `x and x.ok` is none where it is false, which must not become an evaluation error.
+        is_test = isinstance(t, types.Bool) and isinstance(e, ir.If | ir.Let)
+        return e if is_test or isinstance(t, types.Unknown) else unwrap(e)
+    match e, t:
+        case ir.Apply(op="set" | "seq"), types.Set(elem) | types.Seq(elem):
+            expected = [elem] * len(e.args)
+        case ir.Apply(op="union" | "concat"), _:
+            expected = [t, t]
+        case ir.Apply(op="tuple"), types.Tuple(elems) if len(elems) == len(e.args):
+            expected = list(elems)
+        case _:
+            return e
+    args = tuple(map(unwrap_parts, e.args, expected))
+    if all(map(is_, args, e.args)):
+        return e
+    return replace(e, type=TABLE[e.op].type(tuple(x.type for x in args), e.attr), args=args)
 
 
 def as_written(e: ir.Expr) -> ir.Expr:

@@ -49,10 +49,10 @@ def declare_element(
 
 
 def check_local(checker: TypeChecker, e: s.Local) -> ir.Expr:
-    value = checker.expr(e.value)
+    value = checker.orderless(e.value)
     with checker.nested_scope():
         lets = bind_pattern(checker, e.name, value, "the local name")
-        body = checker.expr(e.body)
+        body = checker.orderless(e.body)
     for let in reversed(lets):
         body = ir.Let(body.type, let.name, let.value, body, span=e.span)
     return body

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.checker import TypeChecker, lists_optional_keys
 from spectrace.core.spec.language.wording import value_of_type
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.traversal import parts
@@ -15,8 +15,12 @@ def bind_pattern(
 ) -> list[ir.LetStmt]:
     """Declares the names, and returns their `let` statements, which have no place yet."""
     if isinstance(pattern, s.Ident):
-        return [ir.LetStmt(checker.declare(pattern, value.type, what).name, value)]
+        name = checker.declare(pattern, value.type, what).name
+        if lists_optional_keys(checker.names, value):
+            checker.names.optional_keys.add(name)
+        return [ir.LetStmt(name, value)]
     lets = []
+    value = checker.present(value)
     if not (isinstance(value, ir.Local) or _is_written_out(value)):
         lets = [ir.LetStmt(name := checker.names.fresh("tuple"), value)]
         value = ir.Local(value.type, name)
@@ -28,6 +32,7 @@ def bind_pattern(
 
 def list_components(checker: TypeChecker, value: ir.Expr, count: int, at: Span) -> list[ir.Expr]:
     """Reports an error unless the value is a tuple of so many components."""
+    value = checker.present(value)
     t = value.type
     if not (isinstance(t, types.Tuple) and len(t.elems) == count):
         if not (isinstance(t, types.Unknown) and checker.report.errors):

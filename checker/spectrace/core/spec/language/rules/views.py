@@ -12,7 +12,12 @@ from typing import TypeGuard
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
 from spectrace.core.spec.language.rules.dictionaries import list_keys, look_up, make_pair
-from spectrace.core.spec.language.rules.options import unwrap
+from spectrace.core.spec.language.rules.unordered import (
+    get_element,
+    get_entries,
+    has_pairs,
+    is_unordered,
+)
 from spectrace.core.spec.language.wording import value_of_type
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators.table import TRUE
@@ -25,7 +30,7 @@ def is_view(e: s.Node | None, *names: str) -> TypeGuard[s.Method]:
 
 def check_table(checker: TypeChecker, e: s.Method) -> ir.Expr:
     """Types the object of a view. Returns a placeholder unless it is a dictionary or map."""
-    table = unwrap(checker.expr(e.base))
+    table = checker.present(checker.expr(e.base))
     if types.is_dict(table.type) or isinstance(table.type, types.MapOf) or is_placeholder(table):
         return table
     text = f"`{checker.text(e.base)}` is {value_of_type(table.type)}"
@@ -39,10 +44,12 @@ def get_item(e: s.Method, table: ir.Expr, key: ir.Expr) -> ir.Expr:
 
 
 def _with_values(
-    checker: TypeChecker, e: s.Method, body: Callable[[ir.Expr, Callable[[], ir.Local]], ir.Expr]
+    checker: TypeChecker,
+    table: ir.Expr,
+    e: s.Expr,
+    body: Callable[[ir.Expr, Callable[[], ir.Local]], ir.Expr],
 ) -> ir.Expr:
     """Calls `body` with a name for the object of a view, and a maker of names for its keys."""
-    table = check_table(checker, e)
     if is_placeholder(table):
         return table
     kept = ir.Local(table.type, checker.names.fresh("table"))
@@ -54,16 +61,24 @@ def _with_values(
 def check_collection(checker: TypeChecker, e: s.Expr) -> ir.Expr:
     """Types an expression where duplicates do not matter, so that `d.values()` is a set."""
     if not is_view(e, "values"):
-        return checker.expr(e)
+        items = checker.iterable(e)
+        if not is_unordered(items.type):
+            return items
+        entries = get_entries(items)
+        if not has_pairs(items.type):
+            return entries
+        entry = ir.Local(types.children(entries.type)[0], checker.names.fresh("entry"))
+        item = get_element(items.type, entry)
+        return ir.SetOf(types.Set(item.type), entry.name, entries, TRUE, item, span=e.span)
 
     def collect(table: ir.Expr, new_key: Callable[[], ir.Local]) -> ir.Expr:
         value = look_up(table, key := new_key(), e.span)
         return ir.SetOf(types.Set(value.type), key.name, list_keys(table), TRUE, value)
 
-    return _with_values(checker, e, collect)
+    return _with_values(checker, check_table(checker, e), e, collect)
 
 
-def sort_values(checker: TypeChecker, e: s.Method) -> ir.Expr:
+def sort_values(checker: TypeChecker, table: ir.Expr, e: s.Expr) -> ir.Expr:
     """Types `sorted(d.values())`. The keys may have no order, and so cannot break ties.
 
     The item at the index i is the least value that more than i values do not exceed.
@@ -84,4 +99,4 @@ def sort_values(checker: TypeChecker, e: s.Method) -> ir.Expr:
         one = ir.Apply(types.Seq(value.type), "seq", (item,))
         return ir.Fold(one.type, "concat", i.name, indices, TRUE, one, span=e.span)
 
-    return _with_values(checker, e, sort)
+    return _with_values(checker, table, e, sort)
