@@ -9,7 +9,7 @@ An action is a sequence of statements, and must become one formula over the stat
 
 Each statement becomes a conjunct, with the translation of the remaining ones below or inside it. A
 `scope` says which text stands for the current value of each variable. A choice becomes `\E`, and a
-`for` is unrolled.
+`for` is unrolled, or else recursive.
 
 The action is *lowered* first (../../spec/lower/lowering.py): sends become assignments, parameters
 and the received message become choices, and a `Check` precedes whatever may have an evaluation
@@ -32,10 +32,10 @@ from typing import Any, NamedTuple
 
 from spectrace.core.report.export.expressions import ExpressionTranslator, VariableNames, subscript
 from spectrace.core.report.export.names import identifier
-from spectrace.core.report.export.numbers import ExportError
 from spectrace.core.report.export.values import tla_tuple
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.build import elem
+from spectrace.core.spec.typed.capacities import has_capacities
 from spectrace.core.spec.typed.instance import Transition
 from spectrace.core.spec.typed.operators.table import TRUE, apply, fresh_name
 from spectrace.core.spec.typed.traversal import (
@@ -138,6 +138,8 @@ class ActionTranslator:
                 return _let(name, value, self._block(rest, scope.assign(statement.var, name)))
             case ir.IfStmt():
                 return self._if(statement, rest, scope)
+            case ir.For() if _is_too_wide(statement):
+                return self._continue_after(statement, rest, scope)
             case ir.For():
                 return self._block((*self._unroll(statement), *rest), scope)
         raise AssertionError(statement)
@@ -249,9 +251,7 @@ class ActionTranslator:
         kinds = {type(s) for s in statements(inner)}
         can_join = ir.Choose not in kinds and (ir.Require not in kinds or statement.span is None)
         if is_long and can_join and not only_assigns:
-            name, value, scope = self._join(statement, scope)
-            guard = f"/\\ TRUE = ({name}[1] \\/ Len({name}) = 1)\n" if ir.Require in kinds else ""
-            return _let(name, value, guard + self._check(f"{name}[1]", self._block(rest, scope)))
+            return self._continue_after(statement, rest, scope)
         cond = self.expressions.translate(statement.cond, scope)
         if not only_assigns:
             then = indent(self._block((*statement.then, *rest), scope), 6)
@@ -271,14 +271,34 @@ class ActionTranslator:
             formula = _let(name, value, formula)
         return formula
 
-    def _join(self, branch: ir.IfStmt, scope: VariableNames) -> tuple[str, str, VariableNames]:
-        """Returns a name for the outcome of an `if`, its value, and the scope after it."""
-        variables = sorted(assigned_variables([branch]))
-        value = self._compute((branch,), scope, variables)
+    def _continue_after(self, statement: ir.Stmt, rest: Body, scope: VariableNames) -> str:
+        """Translates an `if` or a loop as one expression, and then the statements after it."""
+        name, value, scope = self._join(statement, scope)
+        has_guard = any(isinstance(s, ir.Require) for s in statements((statement,)))
+        guard = f"/\\ TRUE = ({name}[1] \\/ Len({name}) = 1)\n" if has_guard else ""
+        return _let(name, value, guard + self._check(f"{name}[1]", self._block(rest, scope)))
+
+    def _join(self, statement: ir.Stmt, scope: VariableNames) -> tuple[str, str, VariableNames]:
+        """Returns a name for the outcome of an `if` or a loop, its value, and the later scope."""
+        variables = sorted(assigned_variables([statement]))
+        if isinstance(statement, ir.For):
+            value = self._repeat(statement, scope, variables)
+        else:
+            value = self._compute((statement,), scope, variables)
         name = self.names.fresh("outcome")
-        for position, var in enumerate(variables, 2):
-            scope = scope.assign(var, f"{name}[{position}]")
-        return name, value, scope
+        return name, value, _read_outcome(name, variables, scope)
+
+    def _repeat(self, loop: ir.For, scope: VariableNames, variables: list[str]) -> str:
+        """The outcome of a loop, by recursion over its domain."""
+        operator, outcome, rest, y = map(self.names.fresh, ("Repeat", "outcome", "rest", "y"))
+        domain = self.expressions.translate(loop.domain, scope)
+        with self._bind(loop.name) as x:
+            once = self._compute(loop.body, _read_outcome(outcome, variables, scope), variables)
+        first = f"Min({rest})" if isinstance(loop, ir.Loop) else f"CHOOSE {y} \\in {rest} : TRUE"
+        again = f"LET {x} == {first} IN {operator}({once}, {rest} \\ {{{x}}})"
+        body = f"IF {rest} = {{}} \\/ ~{outcome}[1] THEN {outcome} ELSE {again}"
+        call = f"{operator}({self._compute((), scope, variables)}, {domain})"
+        return f"(LET RECURSIVE {operator}(_, _) {operator}({outcome}, {rest}) == {body} IN {call})"
 
     def _compute(self, body: Body, scope: VariableNames, variables: list[str]) -> str:
         """The values of the variables afterwards, as `<<TRUE, x, y>>`.
@@ -307,7 +327,9 @@ class ActionTranslator:
                 value = self._assigned_value(statement, scope)
                 scope = scope.assign(statement.var, name)
                 return f"(LET {name} == {value} IN {compute(rest, scope)})"
-            case ir.IfStmt() if rest:
+            case ir.IfStmt() | ir.For() if (
+                _is_too_wide(statement) if isinstance(statement, ir.For) else rest
+            ):
                 name, value, scope = self._join(statement, scope)
                 result = f"IF {name}[1] THEN {compute(rest, scope)} ELSE {name}"
                 return f"(LET {name} == {value} IN {result})"
@@ -328,11 +350,6 @@ class ActionTranslator:
     def _unroll(self, loop: ir.For) -> Body:
         """Unrolls a loop over all values of its type, each guarded by membership in the domain."""
         t: Type = loop.domain.type.elem  # type: ignore[attr-defined]
-        if card(t) > MAX_ITERATIONS:
-            raise ExportError(
-                f"{self.numbers.place}a `for` over a type of {card(t):,} values is too long "
-                f"to be written out for TLA+ (at most {MAX_ITERATIONS})"
-            )
         domain = ir.Local(loop.domain.type, fresh_name("domain"))
         is_long = _count_unrolled((loop,)) > MAX_NESTED
         unrolled: list[ir.Stmt] = []
@@ -347,12 +364,23 @@ class ActionTranslator:
         return (ir.LetStmt(domain.name, loop.domain), *rounds)
 
 
+def _is_too_wide(loop: ir.For) -> bool:
+    """Has the type of its elements too many values to be unrolled, or only a guessed range?"""
+    return has_capacities(elem(loop.domain)) or card(elem(loop.domain)) > MAX_ITERATIONS
+
+
+def _read_outcome(name: str, variables: list[str], scope: VariableNames) -> VariableNames:
+    for position, var in enumerate(variables, 2):
+        scope = scope.assign(var, f"{name}[{position}]")
+    return scope
+
+
 def _count_unrolled(body: Body) -> int:
     """The number of statements, if loops are unrolled."""
     total = len(body)
     for s in body:
         if isinstance(s, ir.For):
-            total += card(elem(s.domain)) * _count_unrolled(s.body)
+            total += (1 if _is_too_wide(s) else card(elem(s.domain))) * _count_unrolled(s.body)
         elif isinstance(s, ir.IfStmt):
             total += _count_unrolled(s.then + s.orelse)
     return total
