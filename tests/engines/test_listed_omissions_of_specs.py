@@ -19,8 +19,8 @@ action Flip
 
 def test_a_formula_with_a_surprising_precedence(tmp_path: Path) -> None:
     spec = write(tmp_path, f"{SWITCH}liveness Both: eventually lit implies eventually lit\n")
-    result = spectrace.check(spec, engine="python")
-    assert "configuration W606" in [entry.title for entry in result.not_checked]
+    with pytest.raises(spectrace.SpecErrors, match="applies to all of this"):
+        spectrace.check(spec, engine="python")
 
 
 def test_a_slow_instance_that_the_tests_skip(tmp_path: Path) -> None:

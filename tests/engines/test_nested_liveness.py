@@ -134,7 +134,7 @@ def test_formatting_keeps_formulas() -> None:
         formatted = Source("formatted", format_text(source))
         assert parse(formatted) == parse(source)
         assert format_text(formatted) == formatted.text
-        assert not parse_all(formatted).warnings
+        assert not parse_all(formatted).ambiguities
 
 
 @pytest.mark.parametrize(
@@ -146,7 +146,7 @@ def test_formatting_keeps_formulas() -> None:
 )
 def test_surprising_precedence_is_pointed_out(written: str, meant: str) -> None:
     source = Source("written", f"liveness L: {written}\n")
-    assert [warning.code for warning in parse_all(source).warnings] == ["W606"]
+    assert [error.code for error in parse_all(source).ambiguities] == ["E108"]
     assert format_text(source) == f"liveness L: {meant}\n"
 
 

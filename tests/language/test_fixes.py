@@ -30,9 +30,7 @@ instance small: limit = 2
 @pytest.mark.parametrize(
     ("right", "wrong"),
     [
-        ("limit and", "limit && "),
-        ("require count < limit and", "require !(count >= limit) and"),
-        ("action Up", "action Up:"),
+        ("seen == {}", "seen + 1 == {1}"),
         ("    require", "    requires"),
         ("expect holds", "expect hold"),
         ("count += 1", "cuont += 1"),
@@ -57,10 +55,12 @@ def test_an_error_is_corrected(right: str, wrong: str) -> None:
     load_model(source)
 
 
-def test_a_hint_that_does_not_fix_the_error_is_not_offered() -> None:
-    """The hint says `x += 1`, but the variable has another name."""
+@pytest.mark.parametrize(
+    "wrong", ["count++", "require !count == 1", "require ¬count == 1", "count := seem"]
+)
+def test_no_fix_is_offered_from_a_pattern_or_if_it_fails(wrong: str) -> None:
     with pytest.raises(SpecErrors) as raised:
-        load_model(Source("counter.spec", SPEC.replace("count += 1", "count++")))
+        load_model(Source("counter.spec", SPEC.replace("count += 1", wrong)))
     assert list(suggest_fixes(raised.value.diagnostics)) == [None]
 
 

@@ -187,8 +187,8 @@ def test_brackets() -> None:
     rewritten |= added
     for text, after in {**{k: k for k in kept}, **rewritten}.items():
         assert reformat(f"assume {text}\n") == f"assume {after}\n"
-        assert not parse_all(Source("test.spec", f"assume {after}\n")).warnings
-    assert all(parse_all(Source("test.spec", f"assume {text}\n")).warnings for text in added)
+        assert not parse_all(Source("test.spec", f"assume {after}\n")).ambiguities
+    assert all(parse_all(Source("test.spec", f"assume {text}\n")).ambiguities for text in added)
 
 
 @pytest.mark.parametrize(

@@ -171,7 +171,6 @@ def test_any_and_all_mean_what_python_does(python: str) -> None:
     assert spectrace.check(model).verdict == ("holds" if eval(python) else "violated")
 
 
-@pytest.mark.parametrize("items", ["(x for x in range(3))", "x for x in range(3)"])
-def test_a_generator_before_a_key_is_told_its_brackets(items: str) -> None:
-    with pytest.raises(SpecErrors, match="a comprehension needs"):
-        load(f"invariant I: max({items}, key = lambda x: -x) == 0\n")
+def test_a_generator_before_a_key_is_told_its_brackets() -> None:
+    with pytest.raises(SpecErrors, match="a generator needs"):
+        load("invariant I: max(x for x in range(3), key = lambda x: -x) == 0\n")

@@ -4,6 +4,8 @@ import pytest
 
 import spectrace
 from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import read_text
 from spectrace.core.spec.language.rules import indexing
 
 HEAD = """sort Bin
@@ -96,8 +98,12 @@ def test_a_bound_cuts_an_overflow_in_the_map_of_a_process(write):
         ("invariant I: max(values(fill)) < sum({fill[k] for k in keys(fill)})", 0),
     ],
 )
-def test_values_are_warned_of_where_python_counts_duplicates(text, count, write):
-    assert [w.code for w in spectrace.load(write(text)).warnings].count("W606") == count
+def test_values_are_refused_where_python_counts_duplicates(text, count, write):
+    path = write(text)
+    assert [d.code for d in read_text(Source(path.name, path.read_text())).errors] == [
+        "E315"
+    ] * count
+    assert not read_text(Source.unpack(path.name, path.read_text())).errors
 
 
 def test_recursion_does_not_show_a_process_its_peers(write):

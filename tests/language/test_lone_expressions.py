@@ -10,11 +10,11 @@ from spectrace.core.spec.language.parsing.parse import parse_expression
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("len(queue).min(3, 4)", "no methods"),
+        ("a is b", "compares objects"),
         ("1 + " + "7" * 4500, "4,500 digits"),
         ("sent Vote(n for n in Node)", "`for` is not allowed"),
     ],
-    ids=["method", "number", "generator"],
+    ids=["identity", "number", "generator"],
 )
 def test_no_part_is_dropped(text, message):
     with pytest.raises(SpecErrors) as raised:

@@ -59,17 +59,16 @@ def test_a_part_of_a_tested_option_can_be_assigned(body, verdict, engine, tmp_pa
 @pytest.mark.parametrize(
     "body",
     [
-        "require x != none; x.term.n := 1",
+        "require x != none; x.term := none; x.term.n := 1",
         "require x != none; x := none; x.n := 1",
         "require x != none and x.term != none; x.term := none; x.term.n := 1",
         "require m[true] != none; m[false].n := 1",
-        "require m[true] != none; m[x == none] := none; m[true].n := 1",
-        "m[m[true] == none] := Term(0); m[m[true] == none].n := 1",
+        "require m[true] != none; m[x != none] := none; m[true].n := 1",
+        "m[m[true] != none] := none; m[m[true] == none].n := 1",
     ],
 )
-def test_a_part_of_an_untested_option_cannot(body):
-    with pytest.raises(spectrace.SpecErrors, match="may be none"):
-        spectrace.check(write_spec(body))
+def test_assigning_a_part_of_none_is_an_evaluation_error(body):
+    assert spectrace.check(write_spec(body), engine="python").verdict == "spec_fault"
 
 
 @pytest.mark.parametrize(
@@ -117,17 +116,17 @@ terminal: true
     assert result.distinct_states == verdicts.check(verdicts.load(path)).counts["states"]
 
 
-def test_an_optional_address_gets_one_error_that_shows_what_to_write():
+def test_sending_to_none_is_an_evaluation_error():
     text = """
         protocol forward
         sort Node
         message Ping
         process Node
             var leader: Node? = none
+            action Start
+                send Ping to self
             on Ping
                 send Ping to leader
-                send Ping to self
+        instance two: Node = 2
     """
-    with pytest.raises(spectrace.SpecErrors, match=r"`the\(leader\)`") as raised:
-        spectrace.check(text)
-    assert str(raised.value).count("error[") == 1
+    assert spectrace.check(text, engine="python").verdict == "spec_fault"

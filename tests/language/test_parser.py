@@ -137,9 +137,9 @@ def test_shipped_specs(name: str) -> None:
 def test_a_text_that_was_read_under_another_name() -> None:
     text = "def f(a: set[bool]) = a | a - a\n"
     for name in ("one.spec", "other.spec"):
-        assert {
-            d.source.name for d in load_model(Source(name, text)).warnings if d.code == "W606"
-        } == {name}
+        with pytest.raises(SpecErrors, match="without brackets") as raised:
+            load_model(Source(name, text))
+        assert [d.source.name for d in raised.value.diagnostics] == [name]
         with pytest.raises(SpecErrors) as raised:
             load_model(Source(name, f"{text}assume\n"))
         assert [d.source.name for d in raised.value.diagnostics] == [name]

@@ -33,7 +33,7 @@ def with_spans(x: Any) -> Any:
 def comparable(found: Parsed) -> Any:
     diagnostics = sorted(
         (d.code, d.message, d.span.line, d.span.column, d.hint or "")
-        for d in (*found.problems, *found.warnings)
+        for d in (*found.problems, *found.ambiguities)
     )
     return with_spans(found.tree.decls), diagnostics, found.unparsed_names
 

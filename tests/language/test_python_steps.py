@@ -121,7 +121,13 @@ def load(body, head="var q: seq[0..2] = []\nvar m: map bool -> int? = {b: none f
 
 @pytest.mark.parametrize(
     "body",
-    ["q := [q[-1]]", "let i = -1\nq := [1]\nq += [q[i]]", "q := q[0 - 1:]", "q := [0, 1, 2][2:1]"],
+    [
+        "q := [q[-1]]",
+        "let i = -1\nq := [1]\nq += [q[i]]",
+        "q := q[0 - 1:]",
+        "q := [0, 1, 2][2:1]",
+        "m[true] := 1\nfor _x in range(2)\n    q := [m[true]]\n    m[true] := none",
+    ],
 )
 def test_any_other_index_out_of_range_is_an_error(body):
     assert spectrace.check(load(body), engine="python").verdict == "spec_fault"
@@ -136,9 +142,6 @@ def test_any_other_index_out_of_range_is_an_error(body):
         ("for x in q\n    choose y in {1}\n    q := [x + y]", "`choose` in the body"),
         ("let a, b = q", "unpacks a tuple of 2"),
         ("q, m := [], m, 1", "unpacks a tuple of 2"),
-        # The second round would find `none`.
-        ("require m[true] != none\nfor x in q\n    q := [m[true]]\n    m[true] := none", "int?"),
-        ("for x in q\n    if m[true] == none\n        break\nq := [m[true]]", "int?"),
     ],
 )
 def test_a_mistake_is_reported(body, message):

@@ -1,5 +1,6 @@
 """A single process has a name that is a value, and a message may go to a set of processes."""
 
+import re
 from textwrap import indent
 
 import pytest
@@ -153,10 +154,12 @@ single process Catcher
 action Throw
     require TESTED != none
     send Ball
-    n := TESTED
+    let tested = [TESTED]
+    n := tested
 """
-    assert list_errors(text.replace("TESTED", "spare")) == []
-    assert [x[:4] for x in list_errors(text.replace("TESTED", "seen"))] == ["E301"]
+    for name, kind in ("spare", "seq[int]"), ("seen", "seq[int?]"):
+        with pytest.raises(spectrace.SpecErrors, match=re.escape(f"`{kind}`")):
+            spectrace.load(text.replace("TESTED", name))
 
 
 @pytest.mark.parametrize(

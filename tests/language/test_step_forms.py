@@ -132,7 +132,6 @@ REFUSED = {
     "index of an unknown value": ("d[0][1] := 1", ["E307"]),
     "field of a sequence": ("q.first := 1", ["E307"]),
     "new component beyond the end": ("t := t with [3] = 0", ["E307"]),
-    "adding to an option": ("o += 1", ["E302"]),
     "unknown tuple": ("let a, b = missing\nn := a + b", ["E203"]),
     "tuple of no type": ("let a, b = last([])\nn := a + b", ["E306"]),
     "too few components": ("let a, b = t\nn := a", ["E306"]),
@@ -144,25 +143,34 @@ REFUSED = {
     "slice from a bool": ("q := q[true:-1]", ["E302"]),
     "slice up to a bool": ("q := q[-1:true]", ["E302"]),
     "all of two": ("require all(done, done)", ["E209"]),
-    "all of numbers": ("require all(q)", ["E305"]),
-    "number as a condition": ("require n", ["E305"]),
+    "all of tuples": ("require all([t])", ["E305"]),
+    "number as a condition": ("require 1", ["E305"]),
     "generator of another function": ("n := len(x for x in q)", ["E302"]),
     "order of bools": ("for b in bool\n    t := (0, b, 0)", ["E410"]),
     "order of a set": ("for x in {1, 2}\n    n := x", ["E410"]),
     "sum with a jump in a set": (f"for x in {{1, 2}}\n{SKIP_ONE}    d += x - 2", ["E410"]),
     "unknown domain": ("for x in missing\n    n := x\n    break", ["E203"]),
-    "option after one arm": ("if o != none\n    n := 1\nn := o", ["E301"]),
-    "option after a branch that may go on": (
-        "if o == none\n    if n == 0\n        return\nn := o",
-        ["E301"],
-    ),
-    "option that a branch clears": ("require o != none\nif done\n    o := none\nn := o", ["E301"]),
 }
 
 
 @pytest.mark.parametrize(("body", "codes"), cases(REFUSED))
 def test_a_mistake_gives_its_errors_and_no_others(body, codes):
     assert list_codes(write(body)) == codes
+
+
+@pytest.mark.parametrize(
+    "test",
+    [
+        "if o != none\n    n := 1",
+        "if o == none\n    if n == 1\n        return",
+        "require o == none or done",
+    ],
+    ids=["one arm", "a branch that may go on", "no test"],
+)
+def test_an_option_stays_one_unless_every_path_has_tested_it(test):
+    body = f"o := none if done else 1\n{test}\nlet copy = o\nd := 1 if copy == none else 2"
+    assert check(write(body, "d == 1")) == "holds"
+    assert check(write(f"{body}\nn := copy")) == "spec_fault"
 
 
 def test_a_slice_beyond_the_end_is_no_progress_of_a_recursion():
@@ -173,7 +181,7 @@ def test_a_slice_beyond_the_end_is_no_progress_of_a_recursion():
 
 def test_a_test_is_forgotten_if_a_third_round_could_find_none():
     body = "require o != none and p != none\nfor x in q\n    n := p\n    p := o\n    o := none"
-    assert list_codes(write(body) + "var p: int? = 1\n") == ["E301"]
+    assert check(write(body) + "var p: int? = 1\n") == "spec_fault"
 
 
 @pytest.mark.parametrize(

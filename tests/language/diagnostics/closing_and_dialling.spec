@@ -13,7 +13,7 @@ process Left
         close  #!
         close Right  #!
         close 1  #!
-        close other  #!
+        close other
         require connection(Right(0), Left(0)) == 0  #!
         for r in Right
             close Right(0)  #!

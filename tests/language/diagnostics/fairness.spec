@@ -5,8 +5,8 @@ var x: 0..2 = 0
 fair action Go
     x := 1
 
-liveness Wrong: eventually x                        #! a number
-liveness Always: x == 0 leads_to always x           #! a number
-recoverable Back: x                                 #! a number
+liveness Wrong: eventually (x, x)                    #! a tuple
+liveness Always: x == 0 leads_to always (x, x)       #! a tuple
+recoverable Back: (x, x)                             #! a tuple
 
 instance one: fair Gone                             #! no action

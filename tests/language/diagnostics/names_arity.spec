@@ -23,8 +23,8 @@ process Node
         x := false
 action Look(a: Node)
     n := f(a, 1, 2)  #!
-    n := max(1, 2, 3)  #!
+    n := abs(1, 2, 3)  #!
     n := len(Node, Node)  #!
-    n := f(a, b = 2)  #!
+    n := f(a, c = 2)  #!
     e := Entry(3)  #!
     require sent M(a) or sent Tick(a)  #!

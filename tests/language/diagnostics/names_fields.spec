@@ -7,8 +7,8 @@ var n: 0..3 = 0
 action Go
     n := f.trm  #!
     f.nodes := n  #!
-    n := e.term  #!
-    e.term := n  #!
+    n := e.trem  #!
+    e.trem := n  #!
     n := n.value  #!
     f := f with tern = 2  #!
     e := Entry(term = 1, nod = f.node)  #!

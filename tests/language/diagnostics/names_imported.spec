@@ -21,7 +21,7 @@ action Go(n: Node)
     ring.pust(n)  #!
     ring.lost := x
     x := ring.length  #!
-    x := ring.items.count(n)  #!
+    x := ring.items.length(n)  #!
 action Stop(n: Node, s: ring.Slot)  #!
     ring.items := s
 invariant I: ring.items[0] == ring.full  #!

@@ -3,7 +3,7 @@ sort Node, Other
 type Status = set[Node]
 quorum Q of Nod  #!
 quorum R of Status  #!
-quorum S(q) of Node where len(q)  #!
+quorum S(q) of Node where (q, q)  #!
 quorum T(q) of Node  #!
 quorum U of Node where true  #!
 quorum V of Node meets W, Y  #!

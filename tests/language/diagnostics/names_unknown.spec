@@ -11,7 +11,7 @@ process Node
         status := workin  #!
         number := number + incr(number)  #!
     action Stop
-        require status != None  #!
+        require status != Null  #!
         statis := idle  #!
         number := undefined  #!
 invariant I: forall n: Node. nuber[n] <= limit and stauts[n] == idle  #!

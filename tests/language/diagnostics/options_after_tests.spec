@@ -10,14 +10,14 @@ def clear
 action Assigned
     require x != none and x < 2
     x := m[x]
-    require x + 1 > 0  #!
+    require [x] == [true]  #!
 action InOneBranch(b: bool)
     require x != none
     if b
         clear()
     else
         require x + 1 > 0
-    require x + 1 > 0  #!
+    require [x] == [true]  #!
 action InBothBranches
     if x == none
         require m[0] != none
@@ -26,32 +26,32 @@ action InBothBranches
     else
         require not (m[0] == none or m[1] == none)
     require m[0] + 1 > 0
-    require m[1] + 1 > 0  #!
+    require [m[1]] == [true]  #!
 action ThroughDefinitions
     require first != none and pinged != none
     require first + pinged > 0
     for k in Key
         m[k] := none
-    require first + 1 > 0  #!
+    require [first] == [true]  #!
     send Ping
-    require pinged + 1 > 0  #!
+    require [pinged] == [true]  #!
 action Chosen
     choose k in Key where m[k] != none
     require sum(m[j] for j in Key if m[j] != none) > m[k] + the(m[k])
-invariant WrongSide: x != none or x + 1 > 0  #!
-invariant Either: (x != none or m[0] != none) implies x + 1 > 0  #!
-invariant Ended: (x != none and x + 1 > 0) == (x + 1 > 0)  #!
+invariant WrongSide: x != none or [x] == [true]  #!
+invariant Either: (x != none or m[0] != none) implies [x] == [true]  #!
+invariant Ended: (x != none and x + 1 > 0) == ([x] == [true])  #!
 step Index: x != none and x' != none implies m[x]' == m'[x']
-step Before: x != none implies x' + 1 > 0  #!
-step Inside: x != none implies (m[x])' == none  #!
-step After: m[0]' != none implies m[0]' + 1 > m[0] + 1  #!
-step Twice: m[0]' != none implies m[m[0]]' == none  #!
+step Before: x != none implies [x'] == [true]  #!
+step Inside: x != none implies ([x])' == [true]  #!
+step After: m[0]' != none implies [m[0]] == [true]  #!
+step Twice: m[0]' != none implies [m[0]] != [true]  #!
 invariant NoOption: forall k: Key. the(k) == 0  #!
 def has(k: Key) = m[k] != none
-invariant Called: has(0) implies m[0] + m[1] > 0  #!
+invariant Called: has(0) implies [(m[0], m[1])] == [true]  #!
 steps chase(me: Key)
     while m[me] != none
         action Follow
             m[me] := m[m[me]]
         action Again
-            m[me] := m[m[me]]  #!
+            m[me] := [m[me]]  #!

@@ -17,4 +17,4 @@ reachable R: n' > 2  #!
 step Up: n' >= n and m' == m and forall k: Node. m[k]' >= m'[k] and Node.x[k]' and Node.x'[k]
 step Bad: same(n)' or 3' > 2  #!
 step Local: forall k: Node. k' == k  #!
-step Through: len(m)' > 2  #!
+step Through: abs(m)' > 2  #!

@@ -12,7 +12,7 @@ refines "../abstract/lock.spec"
     Process = Thread
     most = last                                     #! not constant
     most = 2                                        #! again
-    holders = {last}                                #! it may be none
+    holders = [last]                                #! a sequence
     turn = Turn(last, closed)                       #! no such phase
 
 instance one: Thread = 2

@@ -45,9 +45,9 @@ scenario wrong in three  #!
     Hub receives Ping from ann  #!
     Node 3: Go  #!
     expect done[eve]  #!
-    expect turn  #!
+    expect (turn, turn)  #!
 scenario right  #!
     ann crashes for good  #!
 scenario empty  #!
 instance three_and_four: Node = 2, expect violates rong  #!
-var m: map Node -> bool = {ann: true}  #!
+var m: map Node -> bool = {ann: true}

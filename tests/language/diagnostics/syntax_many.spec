@@ -15,7 +15,7 @@ process Node
         send Vote(self, trem)  #!
     action Start
         require term < max_term
-        term += true  #!
+        term += {1}  #!
 invariant One: forall a, b: Node. term[a] = term[b]  #!
 invariant Two: forall a, b: Nod. term[a] == term[b]  #!
 instance small: Node = 3, max_term = 1  expect hold  #!

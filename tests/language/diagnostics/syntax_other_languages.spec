@@ -4,11 +4,11 @@ sort Node = 3                                   #!
 
 process Node
     var sent: 0..3 = 0                          #!
-    var next: Optional[Node] = none             #!
+    var next: Optional[Node] = none
 
     action Send
-        require sent < 3                        #!
-        sent += 1                               #!
+        require sent < 3
+        sent += 1
 
     action Wait
         require next == none

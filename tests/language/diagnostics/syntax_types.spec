@@ -6,6 +6,6 @@ var c: map[A, bool] = {k: false for k in A}  #!
 var d: map A: bool = {k: false for k in A}  #!
 var e: seq A = []  #!
 var f: [A] = []  #!
-var g: A | none = none  #!
+var g: A | bool = none  #!
 action Go
     pass

@@ -7,7 +7,7 @@ var s: set[Node] = {}
 var q: seq[Node, 3] = []
 var m: map Node -> bool = {k: false for k in Node}
 action Go(x: Node)
-    n := n + b  #!
+    n := n // b  #!
     n := -b  #!
     n := n | 2  #!
     s := s * 2  #!
@@ -19,9 +19,9 @@ action Go(x: Node)
     n := len(n) + len(x)  #!
     n := min(s)  #!
     n := max(n, x)  #!
-    b := not n  #!
+    b := not x  #!
     b := n and b  #!
-    b := b implies s  #!
+    b := b implies x  #!
     s := keys(s)  #!
     s := elems(s)  #!
     n := sum(k for k in s)  #!
@@ -30,7 +30,7 @@ action Go(x: Node)
     s := range(0, x)  #!
     n := count(s, x)  #!
     s := subsets(n)  #!
-    n += b  #!
+    n += s  #!
     b += true  #!
     q -= [x]  #!
     s += x  #!

@@ -6,11 +6,11 @@ var m: 0..3 = 0
 var e: Entry? = none
 var s: seq[Entry, 3]? = none
 action Go
-    m := n  #!
-    m := n + 1  #!
-    m := e.term  #!
-    m := s[0].term  #!
-    require n  #!
+    m := none  #!
+    m := n + e  #!
+    m := e[0]  #!
+    m := s.term  #!
+    require n
     n := m
     require n != none
     m := n

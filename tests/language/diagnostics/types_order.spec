@@ -9,7 +9,7 @@ action Go(x: Node, y: Node)
     require x < y  #!
     require e >= e  #!
     require b > false  #!
-    require s <= {x}  #!
+    require s <= x  #!
     require idle < working and (1, idle) < (1, working) and none < 3
     require max(s) == x  #!
     require max(k for k in s) == x  #!

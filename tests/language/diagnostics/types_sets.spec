@@ -9,8 +9,8 @@ action Go
     choose a in n  #!
     for b in q
         n += 1
-    choose c in m  #!
+    choose c in m
     w := c
 invariant I: forall a in n. true  #!
 invariant J: exists a in q. a == w
-invariant K: {x for x in m} == {} or v == 2  #!
+invariant K: {x for x in m} == {} or v == 2

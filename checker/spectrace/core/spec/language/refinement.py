@@ -333,7 +333,7 @@ class Mapping:
 class MappingTyping(Infer):
     """Types an expression whose value has a type of the abstract spec. Call `expect` first.
 
-    `Infer`, the ordinary type checker, calls `expr` for each subexpression, and `fit` where a value
+    The ordinary type checker calls `orderless` for each subexpression, and `fit` where a value
     must have a declared type. Both are overridden to convert the values of this spec.
 
     Suppose that both specs declare an enum `Phase` with a member `done`. Where the abstract `Phase`
@@ -352,7 +352,7 @@ class MappingTyping(Infer):
         # so they are no type error if the expression has one.
         self.partial = any(isinstance(x, s.Ternary) for x in nodes(e))
 
-    def expr(self, e: s.Expr) -> ir.Expr:
+    def orderless(self, e: s.Expr) -> ir.Expr:
         """Types a subexpression, as a value of the abstract type if one is expected there.
 
         A member of the expected enum, unless a local name hides it, and a constructor of the
@@ -360,7 +360,7 @@ class MappingTyping(Infer):
         """
         t = self.expected.get(id(e))
         if t is None:
-            return super().expr(e)
+            return super().orderless(e)
         if isinstance(e, s.Name) and isinstance(t, Enum) and e.name in t.members:
             if e.name not in self.scope.locals:
                 self._check_unambiguous(e, t)
@@ -368,7 +368,7 @@ class MappingTyping(Infer):
                 return ir.Const(t, e.name, span=e.span)
         elif isinstance(e, s.Call) and isinstance(t, types.Record) and e.name.name == t.name:
             return self._abstract_record(e, t)
-        return self._convert(super().expr(e), t, e.span)
+        return self._convert(super().orderless(e), t, e.span)
 
     def _check_unambiguous(self, e: s.Name, t: Enum) -> None:
         """Reports a member of the abstract enum if a value of this spec could be meant as well."""

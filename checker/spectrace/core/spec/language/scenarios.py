@@ -67,7 +67,7 @@ class ScenarioTyping(Infer):
     conditions: Mapping[str, ir.Expr] = MappingProxyType({})  # properties of states, by name
     expected: Mapping[int, Type] = MappingProxyType({})  # by the id() of a syntax node
 
-    def expr(self, e: s.Expr) -> ir.Expr:
+    def orderless(self, e: s.Expr) -> ir.Expr:
         # A map literal `{k: v, …}` does not show its type, so it needs the `expected` one.
         if isinstance(e, s.Listing) and isinstance(t := self.expected.get(id(e)), types.MapOf):
             return self._map(e, t)
@@ -80,7 +80,7 @@ class ScenarioTyping(Infer):
             return ir.Const(Sort(identity.sort), identity, span=e.span)
         if isinstance(e, s.Name) and e.name in self.conditions and e.name not in self.scope.locals:
             return self.conditions[e.name]
-        return super().expr(e)
+        return super().orderless(e)
 
     def _map(self, e: s.Listing, t: types.MapOf) -> ir.Expr:
         """Translates a map literal as traces print it. Its last value applies to unlisted keys too.

@@ -88,7 +88,7 @@ class ExpressionRules(Children):
             expected = "two or more types" if word == "tuple" else "one type"
             self.drop(f"`{c[0]}` does not take these arguments", at, expected)
         if word == "tuple":
-            return s.TupleType(at, parts)
+            return s.TupleType(at, parts) if len(parts) > 1 else parts[0]
         if word == "optional":
             return s.OptionType(at, parts[0])
         return s.Collection(at, "seq" if word == "list" else "set", parts[0], None)
