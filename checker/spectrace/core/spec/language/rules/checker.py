@@ -348,7 +348,7 @@ class TypeChecker(ABC):
         try:
             t = TABLE[op].type(arg_types, attr)
         except TypeMismatch as mismatch:
-            if retried := self._unwrap_operand(args, mismatch):
+            if retried := self._unwrap_operand(args):
                 return self.apply(op, retried, e, parts, attr, label)
             at = e
             actual = mismatch.actual
@@ -370,17 +370,18 @@ class TypeChecker(ABC):
             return self.reject("E302", message, at.span, mismatch.expected, hint)
         return ir.Apply(t, op, tuple(args), attr, span=e.span)
 
-    def _unwrap_operand(self, args: list[ir.Expr], mismatch: TypeMismatch) -> list[ir.Expr] | None:
-        """The operands with the value of the option that is at fault; None if none is."""
+    def _unwrap_operand(self, args: list[ir.Expr]) -> list[ir.Expr] | None:
+        """The operands with the value of the first option among them; None if there is none."""
         for i, x in enumerate(args):
-            if mismatch.position in (None, i) and (value := self.present(x)) is not x:
+            if (value := self.present(x)) is not x:
                 return [*args[:i], value, *args[i + 1 :]]
         return None
 
 
 def _has_tests(value: ir.Expr, e: s.Expr) -> bool:
     """Is it a comprehension of conditions, whose `all` or `any` is missing?"""
-    if not isinstance(e, s.Comprehension | s.Selection):
+    is_collection = isinstance(value.type, Set | Seq) or is_unordered(value.type)
+    if not (is_collection and isinstance(e, s.Comprehension | s.Selection)):
         return False
     item: ir.Expr = ir.Local(children(get_entries(value).type)[0], "_")
     return isinstance(
