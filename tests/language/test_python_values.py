@@ -135,7 +135,7 @@ def test_a_statement_takes_these_values(body, claim):
     [
         ("out := [v for v in s][0]", "E306"),
         ("q := list(s)", "E306"),
-        ("let l = [1 for v in s]\nrequire l == l", "E306"),
+        ("let l = [1 for v in s]\nrequire l == q", "E306"),
         ("let l = [1 for v in s]\nrequire len({l}) == 1", "E306"),
         ("for v in list(s)\n    q += [v]", "E410"),
         ("for v in set(range(2))\n    q += [v]", "E410"),

@@ -90,7 +90,7 @@ def apply_layout(stream: Iterator[Token]) -> Iterator[Token]:
     heads = [""]  # the token that opened each; STEPS also for `if` and `while` inside `steps`
     depth = 0  # the number of open brackets
     first = ""  # the type of the first token of this logical line
-    valued = False  # whether this line has had a `=`
+    valued = False  # whether this line has had a `=` outside brackets
     previous = ""  # the type of the preceding token
     lets = _OpenLets()
     for token in stream:
@@ -104,7 +104,7 @@ def apply_layout(stream: Iterator[Token]) -> Iterator[Token]:
             first = first or token.type
             # `steps` may come after `fair` or `durable`, and still is the head.
             first = "STEPS" if token.type == "STEPS" else first
-            valued = valued or token == "="
+            valued = valued or (token == "=" and not depth)
             depth += BRACKETS.get(token, 0)
             yield token
         elif depth <= 0:

@@ -43,7 +43,7 @@ BLOCK_HEAD = re.compile(
     r"(protocol|process|single|(jointly|strongly|fair)\b.*\b(action|on|steps)"
     r"|(durable +)?steps(?= +\w)"
     r"|action|on|refines|import|instance|scenario|impossible|if|elif|else|for|while|either|or)\b"
-    r"|def\b[^=#]*(#.*)?$"
+    r"|def\b(\([^()#]*\)|[^=#(]|\((?![^()#]*\)))*+(#.*)?$"
 )
 # Matches the start of a statement or a member of a process: a keyword, or an assignment (`x[i]
 # :=`).
