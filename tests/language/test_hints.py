@@ -62,7 +62,6 @@ def check(text):
         "require !n == 1",
         "require n == 1 && done",
         "n := m[red]?.n",
-        "if done: n := 1",
     ],
 )
 def test_python_that_is_refused_gets_no_correction(wrong):

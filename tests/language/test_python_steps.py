@@ -137,8 +137,8 @@ def test_any_other_index_out_of_range_is_an_error(body):
     ("body", "message"),
     [
         ("break", "outside a loop"),
-        ("for x in {1}\n    break", "over a set"),
-        ("for x in {1}\n    for y in q\n        return", "over a set"),
+        ("for x in {1}\n    q := [x]\n    break", "over a set"),
+        ("for x in {1}\n    for y in q\n        q := [x]\n        return", "over a set"),
         ("for x in q\n    choose y in {1}\n    q := [x + y]", "`choose` in the body"),
         ("let a, b = q", "unpacks a tuple of 2"),
         ("q, m := [], m, 1", "unpacks a tuple of 2"),

@@ -125,6 +125,7 @@ def _compound(e):  # type: ignore[no-untyped-def]
         node(s.Comprehension, e, generators),
         node(s.Selection, e, generators),
         node(s.Mapping, e, e, generators),
+        node(s.Method, e, node(s.Ident, st.sampled_from(s.METHODS)), some(e, 0, 2)),
         node(s.Listing, some(st.tuples(e, e), 1, 2)),
         node(s.Sent, idents, maybe(some(e)), maybe(e), maybe(e)),
     )
@@ -137,11 +138,13 @@ targets = st.recursive(
 
 plain = st.one_of(
     node(s.Require, exprs),
-    node(s.Assign, targets, st.sampled_from([":=", "+=", "-="]), exprs),
+    node(s.Assign, targets, st.sampled_from([":=", "+=", "-=", "|=", "//="]), exprs),
     node(s.Assign, node(s.TupleOf, some(targets, 2, 3)), st.just(":="), exprs),
     node(s.Let, patterns, exprs),
     node(s.Jump, st.sampled_from(["return", "break", "continue"])),
     node(s.Choose, some(node(s.Choice, idents, exprs), 1, 2), maybe(exprs)),
+    node(s.Jump, st.just("return"), exprs),
+    node(s.Delete, some(targets, 1, 2)),
     node(s.Pass),
     node(s.Run, node(s.Call, idents, some(exprs, 0, 2))),
     node(s.Send, idents, maybe(some(exprs)), maybe(exprs)),
@@ -150,6 +153,7 @@ statements = st.recursive(
     plain,
     lambda x: (
         node(s.If, some(st.tuples(exprs, some(x, 1, 2)), 1, 2), maybe(some(x, 1, 2)))
+        | node(s.While, exprs, some(x, 1, 2))
         | node(s.For, patterns, exprs, some(x, 1, 2))
     ),
     max_leaves=4,
@@ -161,7 +165,7 @@ variables = st.tuples(
     st.sampled_from(["var", "durable", "ghost"]), idents, types, maybe(exprs), st.booleans()
 ).map(lambda v: s.VarDecl(HERE, v[0], v[1], v[2], v[3], v[4] and v[3] is not None))
 definitions = node(s.DefDecl, idents, maybe(fields), maybe(types), exprs) | node(
-    s.ProcedureDecl, idents, maybe(fields), blocks
+    s.ProcedureDecl, idents, maybe(fields), blocks, maybe(types)
 )
 actions = node(s.ActionDecl, idents, maybe(fields), blocks)
 handlers = node(s.Handler, idents, maybe(some(idents)), maybe(idents), blocks)

@@ -19,7 +19,7 @@ PARTS = ("expr", "flat", "postfix", "atom", "type")
 def _read_words() -> dict[str, str]:
     """The word of each terminal that is a keyword, also if it is one only before a name."""
     found = (
-        (x.name, re.fullmatch(r"([A-Za-z_]+)(?s:\(\?=.*)?", x.pattern.value))
+        (x.name, re.fullmatch(r"([A-Za-z_]+)(?s:(?:\(\?=|\\b).*)?", x.pattern.value))
         for x in parser().terminals
     )
     return {name: match[1] for name, match in found if match} | {x.upper(): x for x in MODALS}

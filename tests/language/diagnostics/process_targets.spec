@@ -11,8 +11,6 @@ process Node
     def own() = x
     action Go(a: Node)
         let y = x
-        a := self  #!
-        y := true  #!
         k := 3  #!
         idle := working  #!
         Node := {}  #!
@@ -22,8 +20,6 @@ process Node
         f(a) := self  #!
         {x} := {y}  #!
 action Global
-    for m in Node
-        m := e.node  #!
     f := e  #!
     n := k
     e.term := n

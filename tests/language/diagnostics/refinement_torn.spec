@@ -5,7 +5,7 @@ var level: 0..3 = 0
 action Fill
     level := 3
 
-refines die_hard:                                   #! no colon
+refines die_hard
     small = 3
     big 5                                           #! no sign
     goal := 4                                       #! another sign

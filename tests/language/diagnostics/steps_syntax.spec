@@ -2,7 +2,7 @@ protocol t
 message Ask
 message Reply(ok: bool)
 var x: 0..3 = 0
-steps colon:  #!
+steps colon:
     action A
         x := 1
 steps words

@@ -11,7 +11,7 @@ process Node
     on Ask(t)
         require t => term  #!
         term := t
-        voted = none  #!
+        voted = none
         send Vote(self, trem)  #!
     action Start
         require term < max_term

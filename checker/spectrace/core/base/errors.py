@@ -82,9 +82,10 @@ CODES: dict[str, str] = {
     "E419": "discard not at the beginning of a handler",
     "E420": "discard outside a set network",
     "E421": "not a block that can run here",
-    "E422": "steps that have no order, or a jump outside a loop",
+    "E422": "steps that have no order, or a jump that does not fit",
     "E423": "connections outside a tcp network",
     "E424": "no such connection",
+    "E425": "a second name for a value that changes",
     # E5: instances
     "E501": "size or parameter without a value",
     "E502": "unknown name in an instance",

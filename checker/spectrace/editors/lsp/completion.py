@@ -46,12 +46,24 @@ RULES = {
     "process": ("_member",),
     "instance": ("_row",),
     **dict.fromkeys(("scenario", "impossible"), ("event",)),
-    **dict.fromkeys(("steps", "while", "either", "or"), ("stage",)),
+    **dict.fromkeys(("steps", "either", "or"), ("stage",)),
     **dict.fromkeys(("protocol", "refines", "import"), ()),
 }
 STEPS_HEAD = re.compile(r"\s*((jointly|strongly|fair|durable)\s+)*steps\s+\w")
 NAMED_TYPES = ("sort", "enum", "type", "record", "quorum")
-STATEMENT_BLOCK_HEADS = {"action", "on", "if", "elif", "else", "for", "fair", "strongly", "jointly"}
+STATEMENT_BLOCK_HEADS = {
+    "action",
+    "on",
+    "if",
+    "elif",
+    "else",
+    "for",
+    "while",
+    "fair",
+    "strongly",
+    "jointly",
+}
+STEP_HEADS = ("action", "on", "fair", "strongly", "jointly")
 TYPED_DECLARATIONS = ("param", "var", "durable", "ghost", "record", "message", "action", "def")
 NAMES = r"(?P<names>\w+(?:\s*,\s*\w+)*)"
 DOMAIN = r"in\s+(?P<domain>.+?)(?=\.\s|\b(?:if|for)\b|$)"
@@ -130,6 +142,7 @@ def _context_at(document: Document, reading: Reading, place: Place) -> CursorCon
     before = line[: column - 1]
     indent = indent_of(line) if line.strip() else len(before)
     block = ""
+    is_in_step = False
     process = None
     start = number
     for above in range(number - 1, 0, -1):
@@ -138,9 +151,13 @@ def _context_at(document: Document, reading: Reading, place: Place) -> CursorCon
         # Each line that is indented less than the last one found opens an enclosing block. The
         # innermost gives `block`, and the outermost that is no process gives `start`.
         if indent and text.strip() and line_indent < indent:
-            words = text.split()
+            words = text.replace(":", " ").split() or [""]
             indent = line_indent
-            block = block or ("steps" if STEPS_HEAD.match(text) else words[0])
+            word = "steps" if STEPS_HEAD.match(text) else words[0]
+            block = block or word
+            # A `while` repeats statements in an action, and otherwise steps.
+            is_in_step = is_in_step or (word in STEP_HEADS)
+            block = "steps" if (block, word, is_in_step) == ("while", "steps", False) else block
             if words[0] in ("process", "single"):
                 process = reading.names.processes.get(words[-1])
             else:

@@ -245,7 +245,9 @@ def isolate_process(instance: Instance, name: str, observed: Surroundings) -> Is
     reader = ReadClassifier(instance, name)
     notes = dict[str, MessageType]()
     own_variables = [
-        v for v in instance.vars.values() if v.process == name and not v.ghost and not v.hidden
+        v
+        for v in instance.vars.values()
+        if v.process == name and not v.ghost and v.hidden in ("", "local")
     ]
     for action in instance.actions:
         if action.process != name and any(

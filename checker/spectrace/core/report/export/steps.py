@@ -37,7 +37,7 @@ from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.build import elem
 from spectrace.core.spec.typed.capacities import has_capacities
 from spectrace.core.spec.typed.instance import Transition
-from spectrace.core.spec.typed.operators.table import TRUE, apply, fresh_name
+from spectrace.core.spec.typed.operators.table import apply, fresh_name
 from spectrace.core.spec.typed.traversal import (
     assigned_variables,
     rewrite_statements,
@@ -47,8 +47,7 @@ from spectrace.core.spec.typed.traversal import (
 )
 from spectrace.core.spec.typed.types import BOOL, Record, Seq, Type, card, values
 
-MAX_ITERATIONS = 256  # of a `for`: they become nested formulas, and TLC's stack is finite
-MAX_NESTED = 64  # the most statements of an unrolled loop that are nested in each other
+MAX_UNROLLED = 128  # the most statements of an unrolled loop, which become nested formulas
 MAX_COPIED = 6  # the most statements after an `if` that are copied into its branches
 
 Body = tuple[ir.Stmt, ...]
@@ -292,11 +291,18 @@ class ActionTranslator:
         """The outcome of a loop, by recursion over its domain."""
         operator, outcome, rest, y = map(self.names.fresh, ("Repeat", "outcome", "rest", "y"))
         domain = self.expressions.translate(loop.domain, scope)
+        inner = _read_outcome(outcome, variables, scope)
         with self._bind(loop.name) as x:
-            once = self._compute(loop.body, _read_outcome(outcome, variables, scope), variables)
+            once = self._compute(loop.body, inner, variables)
+        ends = [
+            f"{rest} = {{}}",
+            f"~{outcome}[1]",
+            *(inner.vars[x] for x in _list_exits(loop.body)),
+        ]
+        is_over = " \\/ ".join(ends)
         first = f"Min({rest})" if isinstance(loop, ir.Loop) else f"CHOOSE {y} \\in {rest} : TRUE"
         again = f"LET {x} == {first} IN {operator}({once}, {rest} \\ {{{x}}})"
-        body = f"IF {rest} = {{}} \\/ ~{outcome}[1] THEN {outcome} ELSE {again}"
+        body = f"IF {is_over} THEN {outcome} ELSE {again}"
         call = f"{operator}({self._compute((), scope, variables)}, {domain})"
         return f"(LET RECURSIVE {operator}(_, _) {operator}({outcome}, {rest}) == {body} IN {call})"
 
@@ -351,22 +357,31 @@ class ActionTranslator:
         """Unrolls a loop over all values of its type, each guarded by membership in the domain."""
         t: Type = loop.domain.type.elem  # type: ignore[attr-defined]
         domain = ir.Local(loop.domain.type, fresh_name("domain"))
-        is_long = _count_unrolled((loop,)) > MAX_NESTED
-        unrolled: list[ir.Stmt] = []
+        unrolled: list[ir.Stmt] = [ir.LetStmt(domain.name, loop.domain)]
         for value in values(t):
             element = ir.Const(t, value)
             iteration = tuple(_substitute(s, {loop.name: element}) for s in loop.body)
-            if is_whole_type(loop.domain) and not is_long:
+            if is_whole_type(loop.domain):
                 unrolled += iteration
             else:
                 unrolled.append(ir.IfStmt(apply("in_set", element, domain), iteration, ()))
-        rounds = _halve(tuple(unrolled)) if is_long else unrolled
-        return (ir.LetStmt(domain.name, loop.domain), *rounds)
+        return tuple(unrolled)
 
 
 def _is_too_wide(loop: ir.For) -> bool:
-    """Has the type of its elements too many values to be unrolled, or only a guessed range?"""
-    return has_capacities(elem(loop.domain)) or card(elem(loop.domain)) > MAX_ITERATIONS
+    """Would it have too many statements if unrolled, or have its elements only a guessed range?"""
+    t = elem(loop.domain)
+    return has_capacities(t) or card(t) * max(1, _count_unrolled(loop.body)) > MAX_UNROLLED
+
+
+def _list_exits(body: Body) -> list[str]:
+    """Like `Loop.exits`, for flags that have become variables."""
+    match body:
+        case [ir.IfStmt(ir.Apply(op="not", args=[ir.Read(var=flag)]), inner, [])] if (
+            ir.FLAG in flag
+        ):
+            return [flag, *_list_exits(inner)]
+    return []
 
 
 def _read_outcome(name: str, variables: list[str], scope: VariableNames) -> VariableNames:
@@ -384,14 +399,6 @@ def _count_unrolled(body: Body) -> int:
         elif isinstance(s, ir.IfStmt):
             total += _count_unrolled(s.then + s.orelse)
     return total
-
-
-def _halve(rounds: Body) -> Body:
-    """Groups rounds as a balanced tree of `if true`, so that their formulas nest only as deep."""
-    if len(rounds) <= 2:
-        return rounds
-    middle = len(rounds) // 2
-    return tuple(ir.IfStmt(TRUE, _halve(x), ()) for x in (rounds[:middle], rounds[middle:]))
 
 
 def _assign_flags(body: Body, flags: Iterable[str]) -> Body:

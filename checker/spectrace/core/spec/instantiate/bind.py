@@ -191,7 +191,7 @@ class InstanceBuilder:
         for name, var in list(self.variables.items()):
             # `var.hidden` marks the variables of the network and the faults, which have their
             # initial values already. It has nothing to do with hidden ghosts.
-            if not var.hidden:
+            if var.hidden in ("", "local"):
                 self.variables[name] = self._initial(var, model.vars[name])
         actions = [*(self.actions.action(a) for a in model.actions), *self.more_actions()]
         fair = any(a.fair and not a.is_implicit for a in actions)
@@ -369,8 +369,9 @@ class InstanceBuilder:
         durable = self.decl.keeps(v)
         t = self.binder.type(v.type)
         check_finite(t, v)
+        hidden = "local" if v.local else ""
         self.variables[v.name] = Var(
-            v.name, t, v.init, v.choice, keyed, v.process, durable, v.ghost, span=v.span
+            v.name, t, v.init, v.choice, keyed, v.process, durable, v.ghost, hidden, span=v.span
         )
 
     def _initial(self, var: Var, decl: VarDecl) -> Var:

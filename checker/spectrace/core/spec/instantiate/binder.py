@@ -249,6 +249,9 @@ class Binder:
                     return cond
                 t = join(then.type, orelse.type)
                 return ir.If(t, cond, fit(then, t), fit(orelse, t), span=e.span)
+            case OpenSize():  # the rounds of a `while`
+                self.unfolding.depths[e.name] = get_capacity(self.model.capacities, e.name)
+                return number(int(self.unfolding.depths[e.name]))
             case ir.Param():
                 values = self.abstract_params if e.name in self.abstract_params else self.sizes
                 v = values[e.name]

@@ -173,6 +173,10 @@ class Formatter:
                     header = [keyword, *format_header_expr(stmt.domain)]
                     self.out.open_block(header, indent, stmt.span.line)
                     self._write_statements(stmt.body, indent)
+                case s.While():
+                    header = [word("while ", stmt), *format_header_expr(stmt.cond)]
+                    self.out.open_block(header, indent, stmt.span.line)
+                    self._write_statements(stmt.body, indent)
                 case _:
                     self.out.write(format_statement(stmt), indent, stmt.span.line)
         self.out.close_block(indent, header_indent)

@@ -27,6 +27,7 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Source, Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.bodies import ActionReader
+from spectrace.core.spec.language.actions.results import desugar_results
 from spectrace.core.spec.language.actions.steps import desugar_awaits, desugar_steps, steps_by_span
 from spectrace.core.spec.language.composition.imports import Imports, Read, read_file
 from spectrace.core.spec.language.infer import Infer, make_checker
@@ -190,7 +191,7 @@ class Loader:
             from spectrace.core.spec.language.composition.lemma_file import add_lemmas
 
             tree, self.has_channel_ghosts = add_lemmas(tree, self.imports, report)
-        tree = desugar_awaits(desugar_identity_params(tree))
+        tree = desugar_results(desugar_awaits(desugar_identity_params(tree)))
         self.tree = desugar_steps(tree, report)
         self.source = report.source
         self.report = report
@@ -248,7 +249,7 @@ class Loader:
             types=dict(names.types),
             network=network,
             messages=messages,
-            vars=variables,
+            vars=variables | self.bodies.locals.variables,
             processes={
                 p.name: m.ProcessDecl(
                     p.name,

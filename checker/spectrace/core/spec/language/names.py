@@ -118,8 +118,6 @@ class Report:
             known = [x.removeprefix(prefix + dot) for x in known if x.startswith(prefix + dot)]
         hint = nearest(name, known) if len(self.errors) < MAX_COMPARED else None
         hint = FOREIGN_NAMES.get((kind, name), hint)
-        if kind == "variable" and not (of or hint):
-            hint = f"a local gets its value once, as in `let {name} = a if c else b`"
         if dot and last in self.not_imported:
             hint = "it needs the actions of its module, which are not imported"
         text = f"unknown {kind} `{name}`{f' of {of}' if of else ''}"
@@ -223,6 +221,11 @@ class Variable:
     after: tuple[str, ...] = ()  # the variables on which its initial value depends
 
     @property
+    def is_local(self) -> bool:
+        """Is it a local that is assigned again (actions/variables.py)?"""
+        return self.decl.kind == "let"
+
+    @property
     def ghost(self) -> bool:
         return self.decl.kind == "ghost"
 
@@ -292,6 +295,7 @@ class Procedure:
     decl: s.ProcedureDecl
     process: Process | None
     params: list[tuple[s.Ident, Type]]
+    result: Type | None = None  # as declared
     used: bool = False
     circular: bool = False  # it is on a cycle of calls, which has been reported
 
@@ -382,6 +386,13 @@ class Names:
     actions: dict[str, list[Span]] = field(default_factory=dict)  # action name → its declarations
     # the name of the `steps` block to which a step or program counter belongs, by its span
     steps: dict[Span, str] = field(default_factory=dict)
+
+    # The locals that are assigned again: their types so far, by the places of their names.
+    local_types: dict[Span, Type] = field(default_factory=dict)
+    # The statements that change a value in place, by their spans, with the method or operator.
+    changes: dict[Span, str] = field(default_factory=dict)
+    copies: set[Span] = field(default_factory=set)  # the calls of `copy`
+    removed: set[str] = field(default_factory=set)  # the locals that hold the result of a `pop`
 
     def fresh(self, name: str) -> str:
         """Returns a name for a bound variable that is unique in the model, such as `x#7`."""

@@ -256,6 +256,9 @@ class Mapping:
         """
         line = self.lines.get(name)
         t = self.translate_type(v.type)
+        if v.local:
+            value: ir.Expr = replace(v.init, type=self.translate_type(v.cell))
+            return value if v.type == v.cell else ir.Mapping(t, self.names.fresh("p"), value)
         e = line.value if line else s.Name(self.d.spec.span, name)
         if line is None and not (
             name in self.names.vars or name in self.names.defs or self.names.process_vars(name)

@@ -365,7 +365,8 @@ class Resolver:
 
     def _declare_procedure(self, d: s.ProcedureDecl, p: Process | None) -> None:
         params = self._read_params(d.params or [])
-        procedure = Procedure(d.name.name, d, p, params)
+        result = self.types.read(d.result, stored=False) if d.result else None
+        procedure = Procedure(d.name.name, d, p, params, result)
         if p:
             p.procedures[d.name.name] = procedure
         elif self._is_first_declaration(d.name):

@@ -6,7 +6,7 @@ from dataclasses import field
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
-from spectrace.core.spec.language.names import Footprint, Process
+from spectrace.core.spec.language.names import Footprint, Process, Variable
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.types import Set, Type, Unknown
 
@@ -21,6 +21,7 @@ class LocalName:
     what: str  # its description in messages, such as "the parameter"
     span: Span
     used: bool = False
+    variable: Variable | None = None  # if it is assigned again
 
 
 @dataclass

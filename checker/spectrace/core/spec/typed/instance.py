@@ -66,7 +66,7 @@ class Var(ir.Node):
     ghost: bool = False
     hidden: str = ""
     """Empty if the spec declares it, else its purpose: "network", "connection", "fault", "bound",
-    "discard" or "scenario"."""
+    "discard", "scenario" or "local"."""
 
     def begin(self, me: ir.Expr | None, local: str) -> Iterator[ir.Stmt]:
         """The statements that initialize the variable (of the process `me`).

@@ -72,6 +72,8 @@ class VarDecl(Node):
     """Is it a `param` of a sort, which is one fixed identity?"""
     counter: bool = False
     """Is it the program counter of a `steps` block?"""
+    local: bool = False
+    """Is it a local of a step? Then it has its initial value in every state."""
 
 
 @dataclass(frozen=True)

@@ -194,11 +194,16 @@ def subst(e: ir.Expr, env: Env) -> ir.Expr:
 
 def subst_in_block(body: Block, env: Env) -> Block:
     """Like `subst`, for statements that bind none of these names."""
+    return map_block(body, partial(_substitute, env))
+
+
+def map_block(body: Block, change: Callable[[ir.Expr], ir.Expr]) -> Block:
+    """Applies `change` to the expressions of all statements, also nested ones."""
     out = []
     for s in body:
         blocks = (name for name in ("then", "orelse", "body") if hasattr(s, name))
-        inner: dict[str, Any] = {name: subst_in_block(getattr(s, name), env) for name in blocks}
-        out.append(replace(map_expressions(s, partial(_substitute, env)), **inner))
+        inner: dict[str, Any] = {name: map_block(getattr(s, name), change) for name in blocks}
+        out.append(replace(map_expressions(s, change), **inner))
     return tuple(out)
 
 

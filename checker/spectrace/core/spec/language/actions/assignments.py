@@ -18,6 +18,7 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.loops import keep_value
 from spectrace.core.spec.language.actions.sends import reads_network
 from spectrace.core.spec.language.actions.targets import find_present_after, read_along
+from spectrace.core.spec.language.actions.variables import note_type
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Variable
 from spectrace.core.spec.language.rules.indexing import (
@@ -40,7 +41,6 @@ from spectrace.core.spec.language.rules.options import (
     unwrap_if_present,
 )
 from spectrace.core.spec.language.rules.unpacking import list_components
-from spectrace.core.spec.language.scope import LET_NAME
 from spectrace.core.spec.language.syntax.trees import list_targets
 from spectrace.core.spec.language.wording import a_kind, kind_of
 from spectrace.core.spec.typed import ir
@@ -55,11 +55,10 @@ from spectrace.core.spec.typed.types import (
     Tuple,
     Type,
     Unknown,
+    dict_of,
     dict_parts,
     is_dict,
 )
-
-FOLD_HINT = "compute it in its `let`, with `a if c else b`, `sum`, a comprehension or `reduce`"
 
 
 class Assignments:
@@ -129,6 +128,7 @@ class Assignments:
         """Returns the expression that an assignment stores; `x += e` is `x := x + e`."""
         what = f"`{self.infer.text(stmt.target)}`"
         if stmt.op == ":=":
+            note_type(self.names, v, path, value.type)
             return self.infer.fit(value, t, what, stmt.value.span)
         old = self.infer.present(unwrap_if_present(self._old(v, path, stmt), self.scope.present))
         kind = old.type if isinstance(t, Option) else t
@@ -144,7 +144,7 @@ class Assignments:
                 else None,
             )
             return value
-        sign = stmt.op[0]
+        sign = stmt.op[:-1]
         value = self.infer.present_parts(value, kind) if sign == "+" else self.infer.present(value)
         value = count_truth(value, stmt.value) if isinstance(kind, Int) else value
         node = s.Binary(stmt.span, sign, stmt.target, stmt.value, stmt.span)
@@ -153,6 +153,8 @@ class Assignments:
         combined = placeholder or self.infer.apply(
             op, [old, value], node, [stmt.target, stmt.value], label=f"`{stmt.op}`"
         )
+        self.names.changes[stmt.span] = stmt.op
+        note_type(self.names, v, path, combined.type)
         return self.infer.fit(combined, t, what, stmt.value.span)
 
     def _old(self, v: Variable, path: list[ir.Expr | str], stmt: s.Assign) -> ir.Expr:
@@ -217,8 +219,7 @@ class Assignments:
             local = self.scope.locals[e.name]
             local.used = True
             self.names.uses.refer(e.place, local.span)
-            self._report_not_variable(e.name, f"{local.what} of line {local.span.line}", e)
-            return None
+            return local.variable
         if own and e.name in own.vars:
             return own.vars[e.name]
         if e.name in self.names.vars:
@@ -244,19 +245,19 @@ class Assignments:
         else:
             visible = [*(own.vars if own else ()), *self.names.vars]
             candidates = visible or [v.name for v in self.names.all_vars()]
-            self.report.unknown("E203", "variable", e, candidates, "a variable")
+            expected = f"a variable, or `let {e.name.rpartition('.')[2]} = …` for a new local"
+            self.report.unknown("E203", "variable", e, candidates, expected)
         return None
 
     def _report_not_variable(self, name: str, what: str, e: s.Expr) -> None:
-        hint = FOLD_HINT if what.startswith(f"{LET_NAME} of line") else None
-        self.report.error("E409", f"`{name}` is {what}, not a variable", e.span, "a variable", hint)
+        self.report.error("E409", f"`{name}` is {what}, not a variable", e.span, "a variable")
 
     def _may_write(self, v: Variable, e: s.Expr) -> bool:
         own = self.scope.process
         if v.decl.kind == "param":
             self._report_not_variable(v.name, "a parameter", e)
             return False
-        if own is None or v.process is own or v.ghost:
+        if own is None or v.process is own or v.ghost or v.is_local:
             return True
         v.written = True
         whose = f"a variable of {v.process.name}" if v.process else "a global variable"
@@ -287,6 +288,8 @@ class Assignments:
             if isinstance(t, Option):
                 option = read_along(v, path, e.span)[-1]
                 t = self.infer.present(unwrap_if_present(option, self.scope.present)).type
+            if t == Set(Unknown()) and isinstance(e, s.Index):  # `{}` is to be a dictionary
+                note_type(self.names, v, path, dict_of(self.infer.expr(e.index).type, Unknown()))
             whole = t
             step, t = self._step(t, e)
             if isinstance(whole, Seq) and isinstance(e, s.Index) and get_negative(e.index):

@@ -29,8 +29,11 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.commute import Commute
 from spectrace.core.spec.language.actions.counters import protect_counter
 from spectrace.core.spec.language.actions.flow import Flow
+from spectrace.core.spec.language.actions.sharing import check_sharing
 from spectrace.core.spec.language.actions.statements import Statements
 from spectrace.core.spec.language.actions.targets import assign_whole_option
+from spectrace.core.spec.language.actions.variables import StoredLocals
+from spectrace.core.spec.language.actions.versions import remove_variables
 from spectrace.core.spec.language.addresses import check_gaps, ranges_of
 from spectrace.core.spec.language.infer import Infer, make_checker
 from spectrace.core.spec.language.names import Procedure, Process
@@ -58,6 +61,7 @@ class ActionReader:
         self.report = types.report
         self.actions: list[m.Action] = []
         self.restarts: dict[str, Block] = {}  # by process
+        self.locals = StoredLocals(self.names)
         self.dialled: dict[str, list[str]] = {}  # likewise
 
     def read(self, tree: s.File) -> None:
@@ -69,9 +73,13 @@ class ActionReader:
         loops = Commute(self.names)
         for procedure, body in procedures:
             flow.check(body, procedure)
-            loops.check_loops(body)
+            check_sharing(self.names, body)
+            loops.check_loops(remove_variables(self.names, body))
         for body in [*(a.body for a in self.actions), *self.restarts.values()]:
             flow.check(body)
+            check_sharing(self.names, body)
+        self.actions = [replace(a, body=self._store(a.body, a.process)) for a in self.actions]
+        self.restarts = {name: self._store(body, name) for name, body in self.restarts.items()}
         # Besides checking the loops, this rewrites their sums that could overflow midway.
         self._rewrite_bodies(loops.check_loops)
         self._rewrite_bodies(
@@ -81,6 +89,10 @@ class ActionReader:
         # A number can lie between the identities of processes only if these have different ranges.
         if len(ranges_of(self.names.processes.values())) > 1:
             self._rewrite_bodies(partial(check_gaps, self.names))
+
+    def _store(self, body: Block, process: str | None) -> Block:
+        owner = self.names.processes[process] if process else None
+        return self.locals.store(remove_variables(self.names, body), owner)
 
     def _rewrite_bodies(self, change: Callable[[Block], Block]) -> None:
         self.actions = [replace(a, body=change(a.body)) for a in self.actions]
@@ -132,7 +144,7 @@ class ActionReader:
         for name, t in b.params:
             infer.declare(name, t, "the parameter")
         # `(b,)` is the stack of procedures that are being inlined, which starts with this one.
-        return Statements(infer, (b,)).body(b.decl.body)
+        return Statements(infer, (b,)).procedure(b)
 
     def _read_action(self, d: s.ActionDecl, process: Process | None) -> None:
         self.report.at = d.name.span

@@ -82,6 +82,9 @@ def run_method(infer: Infer, e: s.Method, out: list[ir.Stmt], is_used: bool) -> 
     if value is None:
         return infer.placeholder(e.span)
     assignments.assign(s.Assign(e.span, e.base, ":=", e), out, value)
+    infer.names.changes[e.span] = e.name.name
+    if e.name.name == "pop" and isinstance(change.result, ir.Local):
+        infer.names.removed.add(change.result.name)
     if is_used and change.result is None:
         text = f"`{e.name.name}` has no result; it changes `{infer.text(e.base)}`"
         return infer.reject("E421", text, e.span, "a statement of its own")
@@ -124,6 +127,7 @@ def _delete_slice(infer: Infer, e: s.Slice, out: list[ir.Stmt]) -> None:
     before = replace(e, low=None, high=e.low or s.Number(at, 0))
     after = replace(e, low=s.Binary(at, "+", measure(before), measure(e)), high=None)
     Assignments(infer).assign(s.Assign(at, e.base, ":=", s.Binary(at, "+", before, after)), out)
+    infer.names.changes[at] = "del"
 
 
 # sequences

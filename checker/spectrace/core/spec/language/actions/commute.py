@@ -164,7 +164,7 @@ class Commute:
         writes = [st for st in inside if isinstance(st, ir.Assign)]
         sums = {}
         for var in dict.fromkeys(w.var for w in writes):
-            if hoisted := self._check_variable(
+            if hoisted := self.check_variable(
                 loop, var, [w for w in writes if w.var == var], inside
             ):
                 sums[var] = hoisted
@@ -253,7 +253,7 @@ class Commute:
 
     # variables
 
-    def _check_variable(
+    def check_variable(
         self, loop: ir.For, var: str, writes: list[ir.Assign], inside: list[ir.Stmt]
     ) -> list[ir.Stmt]:
         """Checks one variable that the loop writes. Returns the statements to hoist, if any.
@@ -308,7 +308,12 @@ class Commute:
         if first == "add":
             refuse_values(self.report, loop.domain)
         # A set, or a number that moves in one direction, leaves its range in all orders or in none.
-        if first != "add" or self.sums.is_monotonic(loop, writes):
+        # A local has no range.
+        if (
+            first != "add"
+            or self.names.by_key[var].is_local
+            or self.sums.is_monotonic(loop, writes)
+        ):
             return []
         try:
             return self.sums.hoist(loop, writes)

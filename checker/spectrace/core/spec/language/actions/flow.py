@@ -15,7 +15,7 @@ from spectrace.core.base.source import Span
 from spectrace.core.spec.language.names import Names, Procedure
 from spectrace.core.spec.language.syntax.trees import statements_in
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.traversal import expressions_of
+from spectrace.core.spec.typed.traversal import expressions_of, is_local
 from spectrace.core.spec.typed.types import Unknown
 
 
@@ -119,7 +119,7 @@ class Flow:
         )
 
     def _assigns_whole(self, st: ir.Assign) -> bool:
-        """Is the whole variable assigned (in a process: the whole entry for `self`)?"""
-        return not st.path or (
-            len(st.path) == 1 and isinstance(st.path[0], ir.Local) and st.path[0].name == "self"
+        """Is a whole variable of the state assigned (in a process: the entry for `self`)?"""
+        return st.var in self.user_name and (
+            not st.path or (len(st.path) == 1 and is_local(st.path[0], "self"))
         )

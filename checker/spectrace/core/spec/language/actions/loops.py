@@ -1,4 +1,4 @@
-"""Translates the head of a `for` statement, which the IR has only over sets.
+"""Translates the head of a `for` or a `while`. The IR has only loops over sets.
 
 A loop over a sequence ranges over its indices. `enumerate`, `zip` and `reversed` only compute with
 the index, and build no sequence. `for i, x in enumerate(q)` becomes:
@@ -13,11 +13,18 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Names
+from spectrace.core.spec.language.rules.methods import fail_unless
 from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import OpenSize
 from spectrace.core.spec.typed.operators.table import apply
 
 Items = Callable[[ir.Expr], ir.Expr]  # gives the item at an index
+MAX_ROUNDS = 10_000  # of a `while`
+GROWTH = 3  # a `while` that lacks rounds asks for so many times more, as each try is a new search
+ONE = ir.Const(types.INT, 1)
 
 
 def index_sequence(names: Names, sequence: ir.Expr, out: list[ir.Stmt]) -> tuple[ir.Expr, Items]:
@@ -48,6 +55,29 @@ def _measure(names: Names, sequence: ir.Expr, out: list[ir.Stmt]) -> tuple[ir.Ex
     assert isinstance(kept.type, types.Seq)
     t = kept.type.elem
     return _compute("len", kept), lambda i: ir.Apply(t, "index", (kept, i))
+
+
+def count_rounds(infer: Infer, loop: s.While) -> tuple[ir.Expr, Items]:
+    """Returns the numbers of the rounds of a `while`, and the check with which each begins.
+
+    How many there may be is an inferred capacity, which the check of the last one overflows. At
+    MAX_ROUNDS, that is an evaluation error.
+    """
+    at = loop.span
+    capacity = OpenSize(types.INT, f"rounds of {infer.names.source.name}:{at.line}", span=at)
+    limit = ir.Const(types.INT, MAX_ROUNDS)
+    last = _compute("min2", capacity, limit)
+
+    def check(i: ir.Expr) -> ir.Expr:
+        text = f"this loop has not ended after {MAX_ROUNDS:,} rounds"
+        is_allowed = fail_unless(infer, apply("lt", last, limit), text, loop)
+        needed = _compute("mul", ir.Const(types.INT, GROWTH), _compute("add", i, ONE))
+        overflow = ir.Fit(types.Int(0, capacity), needed, "the rounds of this loop", span=at)
+        failure = ir.Let(types.INT, infer.names.fresh("allowed"), is_allowed, overflow)
+        return ir.If(types.INT, apply("lt", i, last), i, failure, span=at)
+
+    ends = ir.Const(types.INT, 0), _compute("add", last, ONE)
+    return ir.Apply(types.Set(types.INT), "range", ends, span=at), check
 
 
 def _compute(op: str, *args: ir.Expr) -> ir.Expr:

@@ -25,12 +25,12 @@ def inline_procedure(
     infer: Infer,
     call: s.Call,
     running: list[Procedure],
-    translate: Callable[[list[s.Stmt]], Block],
+    translate: Callable[[Procedure], Block],
 ) -> list[ir.Stmt]:
     """The statements of the definition that is called.
 
     running: the stack of definitions that are being inlined.
-    translate: types a block in the scope of `infer`.
+    translate: types the block of a definition in the scope of `infer`.
     """
     d = _find_callee(infer, call)
     if d is None:
@@ -58,7 +58,7 @@ def inline_procedure(
         for (name, t), value in zip(d.params, args, strict=True)
     ]
     running.append(d)
-    out += translate(d.decl.body)
+    out += translate(d)
     running.pop()
     infer.scope.locals = outer
     del infer.report.warnings[warnings:]  # reported once, at the definition

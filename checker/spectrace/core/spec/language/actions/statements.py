@@ -23,14 +23,32 @@ from spectrace.core.spec.language.actions.entries import (
     split_pair,
 )
 from spectrace.core.spec.language.actions.jumps import end_region
-from spectrace.core.spec.language.actions.loops import Items, index_sequence
+from spectrace.core.spec.language.actions.loops import (
+    Items,
+    count_rounds,
+    index_sequence,
+    keep_value,
+)
 from spectrace.core.spec.language.actions.procedures import inline_procedure
+from spectrace.core.spec.language.actions.results import (
+    has_result,
+    is_true,
+    list_mentioned,
+    never_ends,
+)
+from spectrace.core.spec.language.actions.searches import rewrite_set_loop
 from spectrace.core.spec.language.actions.sends import Sends, reads_network
+from spectrace.core.spec.language.actions.sharing import check_sharing
 from spectrace.core.spec.language.actions.steps import Test, Tested
+from spectrace.core.spec.language.actions.targets import find_present_after
+from spectrace.core.spec.language.actions.variables import Result, make_variable, note_type
+from spectrace.core.spec.language.actions.versions import compute
 from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Procedure
 from spectrace.core.spec.language.rules.comprehensions import is_range
 from spectrace.core.spec.language.rules.connections import check_close
+from spectrace.core.spec.language.rules.definitions import check_definition
+from spectrace.core.spec.language.rules.functions import MAX_TRIALS
 from spectrace.core.spec.language.rules.options import (
     Present,
     find_present,
@@ -39,13 +57,19 @@ from spectrace.core.spec.language.rules.quantifiers import check_elements
 from spectrace.core.spec.language.rules.unpacking import bind_pattern
 from spectrace.core.spec.language.rules.views import is_view
 from spectrace.core.spec.language.scope import LET_NAME, element
-from spectrace.core.spec.language.syntax.trees import is_change
+from spectrace.core.spec.language.syntax.trees import (
+    is_change,
+    list_changed_names,
+    list_targets,
+)
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import Block, assigned_variables, parts
 from spectrace.core.spec.typed.types import (
+    Option,
     Seq,
     Set,
+    Type,
     Unknown,
 )
 
@@ -58,7 +82,6 @@ class Region:
 
     flag: str = ""  # it gets one at its first jump
     present: list[Present] = field(default_factory=list)  # the tested options at each jump
-    set_loops: int = 0  # how many loops over sets a jump from here would leave
 
 
 class Statements:
@@ -82,14 +105,48 @@ class Statements:
         self.report = infer.report
         self.scope = infer.scope
         self.regions: dict[str, Region] = {}  # by the word of the jump that leaves each
+        self.result: Result | None = None  # of the definition that a `return` would leave
+        self.returned: ir.Expr | None = None  # see `procedure`
 
-    def body(self, body: list[s.Stmt]) -> Block:
-        """The statements of a step or a procedure, which a `return` ends."""
-        outer = self.regions
-        self.regions = {"return": Region()}
+    def body(self, body: list[s.Stmt], result: Result | None = None) -> Block:
+        """The statements of a step or a definition, which a `return` ends."""
+        own = self.scope.process.vars if self.scope.process else {}
+        if result or any(
+            x not in own and x not in self.names.vars for x in list_changed_names(body)
+        ):
+            # Each trial can only fill in the type of another `none`, `{}` or `[]`.
+            for _ in range(MAX_TRIALS):
+                known = dict(self.names.local_types)
+                with self._on_trial():
+                    self._run_body(body, result)
+                if known == self.names.local_types:
+                    break
+        return self._run_body(body, result)
+
+    def _run_body(self, body: list[s.Stmt], result: Result | None) -> Block:
+        outer = self.regions, self.result
+        self.regions, self.result = {"return": Region()}, result
+        start = result.declare(self.names) if result else ()
         block = self._end_region("return", self.block(body))
-        self.regions = outer
+        self.regions, self.result = outer
+        return (*start, *block)
+
+    def procedure(self, d: Procedure) -> Block:
+        """The block of a definition. If it has a result, `returned` is that afterwards."""
+        if not has_result(d.decl):
+            return self.body(d.decl.body)
+        block, self.returned = self.function(d.decl.body, d.decl.name, d.result)
         return block
+
+    def function(self, body: list[s.Stmt], name: s.Ident, t: Type | None) -> tuple[Block, ir.Expr]:
+        """The block of a definition with a result, and the expression for that after it."""
+        if not never_ends(body, ("return",)):
+            if not isinstance(t, Option | None):
+                text = f"`{name.written}` may reach the end of its block, where it has no result"
+                self.report.error("E422", text, name.span, "a `return` on every path")
+            body = [*body, s.Jump(name.span, "return")] if isinstance(t, Option | None) else body
+        result = Result(name, t)
+        return self.body(body, result), result.read()
 
     def _end_region(self, word: str, body: Block) -> Block:
         region = self.regions[word]
@@ -101,11 +158,14 @@ class Statements:
         if region is None:
             hint = "`return` ends a step; between steps, it is not indented below the `action`"
             self.report.error("E422", f"`{stmt.word}` outside a loop", stmt.span, "a `for`", hint)
-        elif region.set_loops:
-            text = f"`{stmt.word}` in a `for` over a set, which has no order"
-            hint = "pick an element with `choose`, or order numbers with `sorted(…)`"
-            self.report.error("E410", text, stmt.span, "a sequence or a range", hint)
         else:
+            if self.result and stmt.word == "return":
+                e = stmt.value or s.Literal(stmt.span, "none")
+                value = self._run_effects(e, out) or self.infer.expr(e)
+                out.append(self.result.assign(self.infer, value, e.span))
+            elif stmt.value:
+                text = "a step has no result"
+                self.report.error("E422", text, stmt.value.span, "`return` alone, or a `send`")
             region.flag = region.flag or self.names.fresh("flag") + ir.FLAG
             region.present.append(self.scope.present)
             out.append(ir.SetFlag(region.flag, True, span=stmt.span))
@@ -116,13 +176,29 @@ class Statements:
             return self._block_after_tests(body[0], body[1:])
         outer = dict(self.scope.locals)
         out: list[ir.Stmt] = []
+        changed = list_changed_names(body)
         for stmt in body:
+            self._make_variables(changed, out)
             self._statement(stmt, out)
         for name, local in self.scope.locals.items():
             if outer.get(name) is not local and not local.used and not name.startswith("_"):
                 self.report.warning("W603", f"{local.what} `{name}` is never used", local.span)
         self.scope.locals = outer
         return tuple(out)
+
+    def _make_variables(self, changed: set[str], out: list[ir.Stmt]) -> None:
+        """Turns each local that is to be changed into a variable (variables.py)."""
+        for name, local in list(self.scope.locals.items()):
+            if name in changed and not local.variable:
+                v = make_variable(self.names, name, local.span, local.expr.type)
+                note_type(self.names, v, (), local.expr.type)
+                value = self.infer.fit(local.expr, v.type, f"`{name}`", local.span)
+                out.append(ir.LetStmt(v.key, value, span=local.span))
+                first = ir.Assign(v.key, (), value)
+                self.scope.present = find_present_after(self.names, self.scope.present, first)
+                local.used = True
+                read = ir.Read(v.type, v.key)
+                self.scope.locals[name] = replace(local, expr=read, variable=v)
 
     def _block_after_tests(self, tested: Tested, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
         """The block of a step, which may rely on the conditions that have led to it.
@@ -159,7 +235,7 @@ class Statements:
     def _on_trial(self) -> Iterator[list[Diagnostic]]:
         """What is typed within a `with` block leaves no trace. Yields its errors."""
         regions = self.regions
-        self.regions = {word: Region(set_loops=x.set_loops) for word, x in regions.items()}
+        self.regions = {word: Region() for word in regions}
         sends = [(message, len(message.sends)) for message in self.names.messages.values()]
         with self.infer.nested_scope(), self.report.try_out() as errors:
             yield errors
@@ -199,6 +275,8 @@ class Statements:
                 out.append(self._branch(stmt, 0))
             case s.For():
                 self._loop(stmt, out)
+            case s.While():
+                self._while(stmt, out)
             case s.Send():
                 Sends(self.infer).send(stmt, out)
                 self._forget_network()
@@ -208,15 +286,25 @@ class Statements:
             case s.Run(call=s.Method() as method):
                 run_method(self.infer, method, out, is_used=False)
             case s.Run(call=s.Call() as call):
-                out += inline_procedure(self.infer, call, self.running, self.body)
+                out += inline_procedure(self.infer, call, self.running, self.procedure)
 
     def _run_effects(self, e: s.Expr, out: list[ir.Stmt]) -> ir.Expr | None:
         """Runs a right side that changes something, and returns its value. None for any other."""
-        return run_method(self.infer, e, out, is_used=True) if is_change(e) else None
+        if is_change(e):
+            return run_method(self.infer, e, out, is_used=True)
+        procedures = (self.scope.process or self.names).procedures
+        if isinstance(e, s.Call) and (d := procedures.get(e.name.name)) and has_result(d.decl):
+            block = inline_procedure(self.infer, e, self.running, self.procedure)
+            out += block
+            if not (block and self.returned):
+                return self.infer.placeholder(e.span)
+            return keep_value(self.names, replace(self.returned, span=e.span), out)
+        return None
 
     def _assign(self, stmt: s.Assign, out: list[ir.Stmt]) -> None:
         start = len(out)
         given = self._run_effects(stmt.value, out)
+        new = [x for x in list_targets(stmt.target) if isinstance(x, s.Name) and self._is_new(x)]
         if given and stmt.op != ":=":
             with self._on_trial():
                 read = self.names.reads(self.infer.expr(stmt.target))
@@ -227,6 +315,16 @@ class Statements:
             Assignments(self.infer).assign_several(stmt, out, given)
         else:
             Assignments(self.infer).assign(stmt, out, given)
+        # Each has been reported. As a local, it causes no further errors.
+        for x in new if stmt.op == ":=" else ():
+            with self._on_trial():
+                t = (given or self.infer.expr(stmt.value)).type if x is stmt.target else Unknown()
+            self.infer.declare(s.Ident(x.span, x.name), t, LET_NAME)
+            self.scope.locals[x.name].used = True
+
+    def _is_new(self, e: s.Name) -> bool:
+        is_known = e.name in self.scope.locals or self.names.declares(e.name)
+        return not is_known and "." not in e.name and e.name != "_"
 
     def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
         """Appends one `ir.Choose` for each name. The last gets the condition, which may use them
@@ -256,9 +354,9 @@ class Statements:
         else:
             orelse = self.block(stmt.orelse or [])
         others = [*(x for _, x in stmt.arms[arm + 1 :]), stmt.orelse or []]
-        if all(map(_never_ends, others)):
+        if all(map(never_ends, others)):
             self.scope.present = after_then
-        elif not _never_ends(body):
+        elif not never_ends(body):
             self.scope.present &= after_then
         return ir.IfStmt(test, then, orelse, span=cond.span)
 
@@ -276,6 +374,24 @@ class Statements:
             domain, items = index_sequence(self.names, domain, out)
         domain = self.infer.set_domain(domain, stmt.domain)
         is_ordered = is_range(domain) or isinstance(domain.type, Unknown)
+        self._repeat(stmt, domain, items, is_ordered, out)
+        report_removals(self.infer, stmt.domain, domain, tuple(out[start:]))
+
+    def _while(self, stmt: s.While, out: list[ir.Stmt]) -> None:
+        """A `while` is a `for` over the numbers of its rounds, which ends by `break`."""
+        at = stmt.span
+        test = s.If(at, [(stmt.cond, stmt.body)], [s.Jump(at, "break")])
+        loop = s.For(at, s.Ident(at, "_"), stmt.cond, stmt.body if is_true(stmt.cond) else [test])
+        self._repeat(loop, *count_rounds(self.infer, stmt), True, out)
+
+    def _repeat(
+        self,
+        stmt: s.For,
+        domain: ir.Expr,
+        items: Items | None,
+        is_ordered: bool,
+        out: list[ir.Stmt],
+    ) -> None:
         # Over a set, no round reads what another assigns (commute.py), so earlier tests hold in
         # each. Otherwise only those do that no round can undo.
         while is_ordered and (before := self.scope.present):
@@ -286,14 +402,12 @@ class Statements:
             if kept == before:
                 break
         out += self._run_rounds(stmt, domain, items, is_ordered)
-        report_removals(self.infer, stmt.domain, domain, tuple(out[start:]))
 
     def _run_rounds(
         self, stmt: s.For, domain: ir.Expr, items: Items | None, is_ordered: bool
     ) -> Block:
         outer, names, before = self.regions, dict(self.scope.locals), self.scope.present
-        self.regions = outer | {"break": Region(set_loops=not is_ordered), "continue": Region()}
-        outer["return"].set_loops += not is_ordered
+        self.regions = outer | {"break": Region(), "continue": Region()}
         lets = []
         if items and is_view(stmt.domain, "items") and (pair := split_pair(stmt.name)):
             each = self.infer.declare(pair[0], element(domain.type), LOOP_NAME)
@@ -305,9 +419,12 @@ class Statements:
             lets = bind_pattern(self.infer, stmt.name, items(each) if items else each, LOOP_NAME)
         body = self._end_region("continue", self.block(stmt.body))
         body = (*(replace(let, span=stmt.span) for let in lets), *body)
-        loop = (ir.Loop if is_ordered else ir.ForAll)(each.name, domain, body, span=stmt.span)
-        block = self._end_region("break", (loop,))
-        outer["return"].set_loops -= not is_ordered
+        block: Block = (ir.Loop(each.name, domain, body, span=stmt.span),)
+        if not is_ordered:
+            words = {self.regions[word].flag: word for word in ("break", "return")}
+            loop = ir.ForAll(each.name, domain, body, span=stmt.span)
+            block = rewrite_set_loop(self.names, loop, words)
+        block = self._end_region("break", block)
         self.regions, self.scope.locals = outer, names
         self.scope.present &= before
         return block
@@ -319,11 +436,19 @@ class Statements:
         )
 
 
-def _never_ends(body: list[s.Stmt]) -> bool:
-    """Does every path through a block take a jump?"""
-    return any(
-        all(map(_never_ends, [*(arm for _, arm in x.arms), x.orelse or []]))
-        if isinstance(x, s.If)
-        else isinstance(x, s.Jump)
-        for x in body
-    )
+def check_computed(infer: Infer, e: s.Computed) -> ir.Expr:
+    """Types the block of a definition that only computes its result."""
+    names = infer.names
+    d = names.busy[-1]
+    # What is typed on trial reports no errors, and a definition is typed only once.
+    for name in list_mentioned(e.body):
+        called = [x for x in names.all_defs() if x.name == name and x.state == "new"]
+        for other in called:
+            check_definition(infer, other)
+    params = [x.expr for x in infer.scope.locals.values()]
+    body, result = Statements(infer).function(e.body, d.decl.name, d.result)
+    check_sharing(names, body, params)
+    read = infer.scope.footprint.reads
+    for key in [x for x in read if names.by_key[x].is_local]:
+        del read[key]
+    return replace(compute(names, body, result), span=e.span)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
@@ -15,7 +15,7 @@ from spectrace.core.spec.language.rules.options import (
     unwrap_if_present,
 )
 from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.types import MapOf, Option, Record, Seq, Unknown, is_dict
+from spectrace.core.spec.typed.types import MapOf, Option, Record, Seq, Type, Unknown, is_dict
 
 
 def read_along(v: Variable, path: Sequence[ir.Expr | str], at: Span | None) -> list[ir.Expr]:
@@ -43,12 +43,22 @@ def assign_whole_option(names: Names, stmt: ir.Stmt) -> list[ir.Stmt]:
     """
     if not isinstance(stmt, ir.Assign):
         return [stmt]
+    return [_shorten_path(names, stmt, lambda t: isinstance(t, Option) or is_dict(t))]
+
+
+def assign_whole(names: Names, stmt: ir.Assign) -> ir.Expr:
+    """The value of the whole variable after an assignment."""
+    return _shorten_path(names, stmt, lambda _: True).value
+
+
+def _shorten_path(names: Names, stmt: ir.Assign, is_closed: Callable[[Type], bool]) -> ir.Assign:
+    """An equivalent assignment whose path leads into no value of a type that `is_closed`."""
     at = stmt.span
     *enclosing, target = read_along(names.by_key[stmt.var], stmt.path, at)
     value = stmt.value
     if isinstance(target.type, Option) and isinstance(value, ir.Fit):
         value = replace(value, type=target.type)  # a hoisted sum has the type within the option
-    while any(isinstance(x.type, Option) or is_dict(x.type) for x in enclosing):
+    while any(is_closed(x.type) for x in enclosing):
         whole = enclosing.pop()
         step = stmt.path[len(enclosing)]
         base = unwrap(whole)
@@ -58,7 +68,7 @@ def assign_whole_option(names: Names, stmt: ir.Stmt) -> list[ir.Stmt]:
             op = "with_entry" if is_dict(base.type) else "with_index"
             updated = ir.Apply(base.type, op, (base, step, value), span=at)
         value = ir.Fit(whole.type, updated, "the target", span=at)
-    return [replace(stmt, path=stmt.path[: len(enclosing)], value=value)]
+    return replace(stmt, path=stmt.path[: len(enclosing)], value=value)
 
 
 def find_present_after(names: Names, before: Present, stmt: ir.Assign) -> Present:

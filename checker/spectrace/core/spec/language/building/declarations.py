@@ -111,9 +111,14 @@ class Declarations(Children):
     def define(self, c: list[Any]) -> s.Decl:
         """`def` with a block (a list of statements), or with `= expr` and the line end."""
         params = c[2] if isinstance(c[2], s.Listed) else None
+        result = next((x for x in c if isinstance(x, s.TypeExpr)), None)
         if isinstance(c[-1], list):
-            return s.ProcedureDecl(span_over(c[:2]), self.ident(c[1]), params, c[-1])
-        return s.DefDecl(span_over(c[:-2]), self.ident(c[1]), params, after(c, ":"), c[-2])
+            is_none = isinstance(result, s.Named) and result.name in ("None", "none")
+            name = self.ident(c[1])
+            return s.ProcedureDecl(
+                span_over(c[:2]), name, params, c[-1], None if is_none else result
+            )
+        return s.DefDecl(span_over(c[:-2]), self.ident(c[1]), params, result, c[-2])
 
     def constant(self, c: list[Any]) -> s.Decl:
         name = self.ident(c[1])
@@ -354,15 +359,20 @@ class Declarations(Children):
 
     # ── statements ──
 
-    def block(self, c: list[Any]) -> list[s.Stmt]:
+    def indented(self, c: list[Any]) -> list[s.Stmt]:
         return nodes(c)
+
+    def after_colon(self, c: list[Any]) -> list[s.Stmt]:
+        body: list[s.Stmt] = c[1]
+        return body
 
     def guard(self, c: list[Any]) -> s.Stmt:
         return (s.Require if c[0] == "require" else s.Discard)(head_span(c), c[1])
 
     def assign(self, c: list[Any]) -> s.Stmt:
         at = next(i for i, x in enumerate(c) if isinstance(x, Token) and x.endswith("="))
-        return s.Assign(head_span(c), _as_one(c[:at]), str(c[at]), _as_one(c[at + 1 : -1]))
+        op = ":=" if c[at] == "=" else str(c[at])
+        return s.Assign(head_span(c), _as_one(c[:at]), op, _as_one(c[at + 1 : -1]))
 
     def let(self, c: list[Any]) -> s.Stmt:
         return s.Let(head_span(c), c[1], _as_one(c[3:-1]))
@@ -386,6 +396,12 @@ class Declarations(Children):
 
     def loop(self, c: list[Any]) -> s.Stmt:
         return s.For(span_over(c[:4]), c[1], c[3], c[4])
+
+    def while_(self, c: list[Any]) -> s.Stmt:
+        return s.While(span_over(c[:2]), c[1], c[2])
+
+    def return_(self, c: list[Any]) -> s.Stmt:
+        return s.Jump(head_span(c), "return", _as_one(c[1:-1]) if len(c) > 2 else None)
 
     def jump(self, c: list[Any]) -> s.Stmt:
         return s.Jump(span_of(c[0]), str(c[0]))

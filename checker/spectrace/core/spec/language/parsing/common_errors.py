@@ -24,10 +24,7 @@ SYNONYMS = {
     **dict.fromkeys(["dial", "connect", "connects"], "`dials Server` makes a process a client"),
     **dict.fromkeys(["disconnect", "hangup"], "`close p` closes the current connection to p"),
     **dict.fromkeys(["func", "function", "fn", "let", "pred", "predicate"], did_you_mean("def")),
-    **dict.fromkeys(
-        ["while", "loop"],
-        "`for i in range(n)` with `break` repeats statements; `steps` repeat actions by `while`",
-    ),
+    "loop": "`while` and `for` repeat statements; in `steps`, `while` repeats actions",
     **dict.fromkeys(
         ["VARIABLE", "VARIABLES"], "`var x: T = …` declares a variable with its initial value"
     ),
@@ -107,7 +104,6 @@ IN_STEPS = {  # hints for a wrong first word directly inside `steps`
 FOREIGN_COMMENT = r"//|/\*|\\\*|\(\*|--\s+[a-zA-Z]"
 NEGATION = "`not` negates, and binds less tightly than a comparison"
 NO_COMMENT = "this does not begin a comment", "comments begin with `#`"
-DELETE_COLON = "end the line here; the block is indented"
 
 # Each entry has a regex for the text of the line before the error (its group is underlined too), a
 # regex for the text at the error, the message and the hint. The first entry that matches is used.
@@ -247,14 +243,6 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "`in` comes before it; a type name is the set of its values",
     ),
     (r"", r"(\+\+|--)", "`++` and `--` are not operators", "write `x += 1`"),
-    (
-        r"^\s*(?:if|elif|for|while|action|on|steps|process|single|refines|import|scenario|impossible)\b.*$",
-        r":\s*(#.*)?$",
-        "no `:` is written before a block",
-        DELETE_COLON,
-    ),
-    (r"^\s*def\b[^=]*\)\s*$", r":\s*(#.*)?$", "no `:` is written before a block", DELETE_COLON),
-    (r"^\s*(?:else|either|or)$", r":\s*(#.*)?$", "no `:` is written before a block", DELETE_COLON),
     (r"^\s*else\s+$", r"if\b", "`else if` is one word", "here it is `elif`"),
     (r"^\s*(?:elseif|elsif|elsewhen)\b.*$", r".*", "`else if` is one word", "write `elif`"),
     (r"^\s*let\s+\w+\s*$", r":=", "`let` binds a name and does not assign", "here it is `=`"),
@@ -293,7 +281,6 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         "the result of this comparison is unused",
         "write `:=` to assign, or `require` before it",
     ),
-    (r"^\s*[\w.]+(?:\[.*\])?'?\s*$", r"=(?![=>])", "`=` does not assign", "here it is `:=`"),
     (r":=.*$", r"=(?![=>])", "`=` does not compare", "here it is `==`"),
     (
         r"\b(?:forall|exists)\b[^.]*$",

@@ -220,7 +220,7 @@ def _explain_layout(
     if not above:
         return None
     word = _code(source, above).strip()
-    if word in ("either", "or") and "WHILE" not in accepts:
+    if word in ("either", "or") and "EITHER" not in accepts:
         hint = "`choose` takes any element; `either` belongs inside `steps`"
         return _cannot_begin(word, line_span(source, above), None, hint)
     # Here the parser can neither end a line or block, nor begin a new one.
@@ -255,10 +255,7 @@ def _keyword_hint(token: str, keywords: Sequence[str]) -> str | None:
     if near := get_close_matches(token, keywords, 1, 0.7):
         return did_you_mean(near[0])
     if token == "var":
-        return (
-            "`let` names a value, and `sum`, `max` or a comprehension accumulates one; "
-            "state is declared outside actions"
-        )
+        return "`let` declares a local; state is declared outside actions"
     if token in ("on", "durable"):
         return f"`{token}` belongs inside a `process`"
     if token in STATEMENTS:
@@ -295,7 +292,7 @@ def _explain_other(source: Source, token: Token, at: Span, accepts: frozenset[st
     """Returns the error for an unexpected token that no more specific explanation fits."""
     # `first` matches if only one word precedes the token on its line.
     first = re.match(r"\s*(\w+)\s+$", source.line(at.line)[: at.column - 1])
-    is_target = "FIELD" in accepts and "EQUAL" not in accepts  # `=` follows a name in `refines`
+    is_target = _may_assign(accepts)
     if first and first[1].upper() not in accepts and is_target and token.type in OPERANDS:
         # A misspelt keyword, as in `requre x > 3`, is parsed as a variable.
         word = Span(at.line, first.start(1) + 1, at.line, first.end(1) + 1)
@@ -368,7 +365,7 @@ GROUPS: list[tuple[str, str, str]] = [
         "REQUIRE SEND",
         (
             "REQUIRE LET CHOOSE IF FOR PASS SEND NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB "
-            "RETURN BREAK CONTINUE LBRACE _DEDENT ELIF ELSE"
+            "WHILE DEL RETURN BREAK CONTINUE LBRACE _DEDENT ELIF ELSE"
         ),
     ),
     (
@@ -389,6 +386,7 @@ GROUPS: list[tuple[str, str, str]] = [
     ("an operator", "PLUS STAR", "PLUS MINUS STAR PERCENT __//"),
     ("an item", "FAULT BOUND", "FAULT BOUND VIEW HIDE VOLATILE DURABLE SLOW EXPECT NAME"),
     ("a step as it is printed, `...` or `expect`", "GAP EXPECT", "GAP EXPECT NAME THE BYZANTINE"),
+    ("`:=`", "EQUAL __:=", "EQUAL __:= __+= __-= __*= __//= __%= __|= __&="),
     ("a part of a variable", "FIELD QUOTE", "FIELD QUOTE LSQB"),
 ]
 

@@ -1,6 +1,6 @@
 """Turns the indentation of a spec into tokens, between the lexer and the parser.
 
-Blocks are indented as in Python, but no colon announces them. So an indented line opens a block if
+Blocks are indented as in Python, but the colon is optional. So an indented line opens a block if
 the previous line starts with one of BLOCK_HEADS, or is a `def` without `=`; otherwise it is a
 continuation line. Line breaks inside brackets are ignored.
 
@@ -27,7 +27,7 @@ from spectrace.core.spec.language.syntax.tokens import Token, make_token_at
 # The sets hold names of terminals; that of a keyword is the keyword in capitals. A head is the
 # first token of a line that opens a block.
 STATEMENT_HEADS = frozenset(
-    ["DEF", "ACTION", "ON", "IF", "ELIF", "ELSE", "FOR", "JOINTLY", "STRONGLY", "FAIR"]
+    ["DEF", "ACTION", "ON", "IF", "ELIF", "ELSE", "FOR", "WHILE", "JOINTLY", "STRONGLY", "FAIR"]
 )
 SCENARIO_HEADS = frozenset(["SCENARIO", "IMPOSSIBLE"])
 # between the actions of `steps`
@@ -39,9 +39,7 @@ NAMING_HEADS = STATEMENT_HEADS | SCENARIO_HEADS
 # after these tokens, `always` and `eventually` are names even in a `liveness` declaration
 BEFORE_NAME = frozenset(["LIVENESS", "FIELD", "FORALL", "EXISTS", "FOR", "ENABLED", "SENT"])
 BRACKETS = {"(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1}
-DECLARATION_WORDS = frozenset(
-    w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "either", "while")
-)
+DECLARATION_WORDS = frozenset(w.upper() for w in (*DECLARATIONS, *MEMBERS, "await", "either"))
 
 
 class BadIndent(Exception):

@@ -94,7 +94,8 @@ def format_header(d: s.Decl) -> list[Doc]:
                 f"{_fairness_prefix(d.fair)}{keyword} {d.name.name}", d.params, d
             )
         case s.ProcedureDecl():
-            return _format_signature(f"def {d.name.name}", d.params, d)
+            docs = _format_signature(f"def {d.name.name}", d.params, d)
+            return [*docs, word(f" -> {format_type(d.result)}", d.result)] if d.result else docs
         case s.ActionDecl():
             return _format_signature(f"{_fairness_prefix(d.fair)}action {d.name.name}", d.params, d)
         case s.Handler():
@@ -230,6 +231,8 @@ def format_statement(stmt: s.Stmt) -> list[Doc]:
         case s.Let():
             write = format_expr if isinstance(stmt.name, s.Ident) else _format_unpacked
             return [word(f"let {format_pattern(stmt.name)} = ", stmt), Nest(write(stmt.value))]
+        case s.Jump(value=s.Expr() as value):
+            return [word("return ", stmt), Nest(_format_unpacked(value))]
         case s.Jump():
             return [word(stmt.word, stmt)]
         case s.Choose():

@@ -17,7 +17,12 @@ from operator import is_
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.rules.dictionaries import as_dict, make_dict, map_values, with_entry
+from spectrace.core.spec.language.rules.dictionaries import (
+    as_dict,
+    make_dict,
+    map_values,
+    with_entry,
+)
 from spectrace.core.spec.language.wording import fits
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.subtyping import TypeMismatch, join

@@ -25,6 +25,7 @@ from collections.abc import Iterable
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.actions.results import has_result
 from spectrace.core.spec.language.building.expressions import reserved_word_hint
 from spectrace.core.spec.language.names import Process, Variable, nearest
 from spectrace.core.spec.language.resolve import BUILT_IN
@@ -135,6 +136,9 @@ def check_global(checker: TypeChecker, e: s.Name) -> ir.Expr:
 def report_procedure_as_value(checker: TypeChecker, name: str, at: Span) -> None:
     message = f"`{name}` is a definition with a block and has no value"
     hint = "a line of its own, `f(…)`, runs its statements; a value is `def f(…) = …`"
+    if any(d.name == name and has_result(d.decl) for d in checker.names.all_procedures()):
+        message = f"`{name}` has effects, so it cannot be called within an expression"
+        hint = f"give it a statement of its own: `let x = {name}(…)`"
     checker.report.error("E210", message, at, "a value", hint)
 
 

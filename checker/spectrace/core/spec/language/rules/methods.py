@@ -199,7 +199,12 @@ def _reject_values(call: MethodCall) -> ir.Expr:
     return call.checker.reject("E306", text, call.e.span, expected)
 
 
-COPY: MethodRule[MethodCall] = MethodRule((), lambda call: call.base)
+def _copy(call: MethodCall) -> ir.Expr:
+    call.checker.names.copies.add(call.e.span)
+    return replace(call.base, span=call.e.span)
+
+
+COPY: MethodRule[MethodCall] = MethodRule((), _copy)
 TABLE_METHODS: dict[str, MethodRule[MethodCall]] = {
     "copy": COPY,
     "get": MethodRule(("key", "default?"), get_or_default),

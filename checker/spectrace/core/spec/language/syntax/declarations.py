@@ -145,11 +145,12 @@ class DefDecl(Decl):
 
 @dataclass(slots=True)
 class ProcedureDecl(Decl):
-    """`def` with a block: statements that actions share"""
+    """`def` with a block: statements that actions share, or that compute a result"""
 
     name: Ident
     params: list[Field] | None
     body: list[Stmt]
+    result: TypeExpr | None = None
 
 
 @dataclass(slots=True)

@@ -33,7 +33,7 @@ class Discard(Stmt):
 @dataclass(slots=True)
 class Assign(Stmt):
     target: Expr
-    op: str  # ":=", "+=" or "-="
+    op: str  # ":=", or an operator and "=", as in "+="
     value: Expr
 
 
@@ -74,6 +74,19 @@ class For(Stmt):
 
 
 @dataclass(slots=True)
+class While(Stmt):
+    cond: Expr
+    body: list[Stmt]
+
+
+@dataclass(slots=True)
+class Computed(Expr):
+    """The result of a definition whose block changes nothing (actions/results.py)."""
+
+    body: list[Stmt]
+
+
+@dataclass(slots=True)
 class Pass(Stmt):
     pass
 
@@ -81,6 +94,7 @@ class Pass(Stmt):
 @dataclass(slots=True)
 class Jump(Stmt):
     word: str  # "return", "break" or "continue"
+    value: Expr | None = None  # of a `return`
 
 
 @dataclass(slots=True)

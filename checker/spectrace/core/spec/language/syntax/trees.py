@@ -56,7 +56,7 @@ def statements_in(body: list[s.Stmt]) -> Iterator[s.Stmt]:
         if isinstance(x, s.If):
             for inner in [*(inner for _, inner in x.arms), x.orelse or []]:
                 yield from statements_in(inner)
-        elif isinstance(x, s.For):
+        elif isinstance(x, s.For | s.While):
             yield from statements_in(x.body)
 
 
@@ -79,6 +79,23 @@ def list_changed(x: s.Stmt) -> list[s.Expr]:
     value = x.call if isinstance(x, s.Run) else getattr(x, "value", None)
     targets = list_targets(x.target) if isinstance(x, s.Assign) else []
     return [value.base, *targets] if is_change(value) else targets
+
+
+def list_changed_names(body: list[s.Stmt]) -> set[str]:
+    """The names whose values the statements assign or change, in whole or in part."""
+    names = set()
+    for target in (target for x in statements_in(body) for target in list_changed(x)):
+        while isinstance(target, s.Member | s.Index | s.Slice | s.Method):
+            target = target.base
+        names.add(target.name if isinstance(target, s.Name) else "")
+    return names
+
+
+def list_bound_names(body: list[s.Stmt]) -> set[str]:
+    """The names that the statements declare."""
+    binders = (x for x in statements_in(body) if isinstance(x, s.Let | s.For | s.Choose))
+    patterns = [[c.name for c in x.choices] if isinstance(x, s.Choose) else x.name for x in binders]
+    return {x.name for x in nodes(patterns) if isinstance(x, s.Ident)}
 
 
 class Copy:
