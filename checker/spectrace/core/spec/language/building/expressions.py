@@ -320,8 +320,8 @@ class _PrecedenceClimber:
         if self.at >= len(self.items):
             return "", 0
         t = self.items[self.at]
-        if t == "is" and self.items[self.at + 1] == "not":
-            return "is not", 2
+        if t == "is":
+            return ("!=", 2) if self.items[self.at + 1] == "not" else ("==", 1)
         return ("not in", 2) if t == "not" else (str(t), 1)
 
     def operand(self, min_precedence: int) -> s.Expr:
@@ -343,23 +343,19 @@ class _PrecedenceClimber:
         # `op` is the operator's text and its number of tokens, which is 2 for `not in`.
         while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= min_precedence:
             at = span_over(self.items[self.at : self.at + op[1]])
+            is_identity = self.items[self.at] == "is"
             self.at += op[1]
             # Only `implies` associates to the right, so only it may recur in its right operand.
             right = self.expression(level if op[0] == "implies" else level + 1)
             span = Span(*start_of(left), *end_of(right))
             chained = op[0] in s.COMPARISONS and compared is not None
-            sign = self.read_identity_test(op[0], right, at) if op[0][:2] == "is" else op[0]
+            if is_identity and s.get_word(right) not in s.PYTHON_LITERALS.values():
+                text = "`is` compares objects, and there are only values here"
+                hint = "`==` compares values, and `x in Req` tests which record x is"
+                self.builder.drop(text, at, "`none`, `true` or `false` after it", hint)
             # In the chain `a < b < c`, `left` is `a < b` and `compared` is b, so this builds `b <
             # c`.
-            one = s.Binary(span, sign, compared if chained and compared else left, right, at)
+            one = s.Binary(span, op[0], compared if chained and compared else left, right, at)
             left = s.Binary(span, "and", left, one, at) if chained else one
             compared = right if op[0] in s.COMPARISONS else None
         return left
-
-    def read_identity_test(self, op: str, right: s.Expr, at: Span) -> str:
-        """The comparison that `is` or `is not` stands for."""
-        if s.get_word(right) not in s.PYTHON_LITERALS.values():
-            text = f"`{op}` compares objects, and there are only values here"
-            hint = "`==` compares values, and `x in Req` tests which record x is"
-            self.builder.drop(text, at, "`none`, `true` or `false` after it", hint)
-        return "==" if op == "is" else "!="
