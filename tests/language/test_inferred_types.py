@@ -95,6 +95,7 @@ def test_a_bound_cuts_an_overflow_in_the_map_of_a_process(write):
         ("invariant I: sum(1 for v in values(fill) if v > 0) < 9", 1),
         ("invariant I: sorted(values(fill))[0] < 9", 1),
         ("action Add\n    for v in values(fill)\n        drift += v", 1),
+        ("invariant I: sum(set(values(fill))) < sum(set(fill.values())) + sum(fill.values())", 0),
         ("invariant I: max(values(fill)) < sum({fill[k] for k in keys(fill)})", 0),
     ],
 )

@@ -91,7 +91,7 @@ def prove(spec, **options):
         ("len(sent Item) < 2", 1, 2),
         ("len(sent Item(2)) < 2", 2, None),
         ("forall m in sent Item. m.n < 2", 2, 2),
-        ("sum(m.n for m in sent Item) <= 3", None, None),
+        ("sum(m.n for m in set(sent Item)) <= 3", None, None),
     ],
 )
 def test_sent_as_a_collection(network, claim, steps, steps_in_a_set):

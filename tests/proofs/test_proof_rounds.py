@@ -196,7 +196,7 @@ def test_a_sum_is_refused_if_an_undefined_field_could_match_every_number(tmp_pat
     sends = "for k in 0..1\n            send Ring(max({t for t in tones if t >= k}) + 1)"
     text = CALLS.replace("1..2", "int").replace("send Ring(2)", sends)
     text = text.replace("    action Dial", "    var tones: set[0..2] = {1}\n    action Dial")
-    text += "invariant Soft: sum(m.tone for m in sent Ring) >= 0\n"
+    text += "invariant Soft: sum(m.tone for m in set(sent Ring)) >= 0\n"
     with pytest.raises(spectrace.UnsupportedError, match="a sum over values"):
         prove(write(tmp_path, text))
 
@@ -223,7 +223,7 @@ def test_a_sum_counts_copies(tmp_path, network):
 
 
 def test_the_warning_about_copies_does_not_fail_a_strict_check(tmp_path):
-    file = write(tmp_path, CALLS + "invariant Soft: sum(m.tone for m in sent Ring) <= 2\n")
+    file = write(tmp_path, CALLS + "invariant Soft: sum(m.tone for m in set(sent Ring)) <= 2\n")
     result = spectrace.check(file, engine="python", strict=True)
     assert result.exit == 0 and not result.not_checked
     assert "counts equal messages once" in str(result)

@@ -676,7 +676,8 @@ class Phrases:
         if not text:
             return None
         maps = self.matching(lambda x: isinstance(x, MapOf) and x.val == t.elem)
-        return f"values({self.read(maps[0])})" if maps else f"keys({text})"
+        # A bare `values` is refused where Python would count its duplicates.
+        return f"(values({self.read(maps[0])}) | {{}})" if maps else f"keys({text})"
 
     def _comprehension(self, t: Set, depth: int) -> str:
         x = self.world.fresh("x")

@@ -415,7 +415,7 @@ class Switches(Composer):
         9 int = level
         2 int = `Slot`{" + 0" * 15} + `int`{" + 0" * 15}
         9 map Slot T = {{$x: `T, x: Slot` for $x in range(1 + 1)}}
-        4 int = sum(values({{$x: `int, x: int` for $x in range(top + 1)}}))
+        4 int = sum(values({{$x: `int, x: int` for $x in range(top + 1)}}) | {{0}})
     """)
 
     def _draw_body(self, block: Block) -> list[Line]:

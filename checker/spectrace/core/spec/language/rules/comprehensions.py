@@ -139,7 +139,7 @@ def collect_sequence(
     g, *rest = generators
     with _generator_scope(checker, g) as loop:
         refuse_values(checker.report, loop.domain)
-        refuse_sent(checker, loop.domain, g.domain)
+        refuse_sent(checker, g.domain)
         where = _check_filter(checker, g)
         if not rest:
             return _collect_item((*outer, loop), where, checker.expr(body), at)
@@ -202,7 +202,7 @@ def fold_generators(
             loop.domain = loop.domain.convert(ir.SentCopies, loop.domain.type)
         elif kind == "sum":
             refuse_values(checker.report, loop.domain)
-            refuse_sent(checker, loop.domain, g.domain)
+            refuse_sent(checker, g.domain)
         if rest:
             term = fold_generators(checker, kind, rest, body, at)
         else:
@@ -249,9 +249,9 @@ def _find_copied(checker: TypeChecker, items: s.Expr) -> s.Sent | None:
     return None
 
 
-def refuse_sent(checker: TypeChecker, domain: ir.Expr, items: s.Expr) -> None:
+def refuse_sent(checker: TypeChecker, items: s.Expr) -> None:
     """Refuses to count over messages, of which several equal ones may be in transit."""
-    if isinstance(domain, ir.Sent) and any(kind != "set" for kind in checker.names.networks):
+    if isinstance(items, s.Sent) and any(kind != "set" for kind in checker.names.networks):
         sent = checker.text(items)
         text = f"`{sent}` is a set, so equal messages count once"
         hint = f"a `sum` over `copies({sent})` counts them all, and `set({sent})` has each once"

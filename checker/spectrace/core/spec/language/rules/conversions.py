@@ -46,18 +46,11 @@ def check_conversion(checker: TypeChecker, e: s.Call) -> ir.Expr | None:
     if name == "list":
         return collect_items(checker, x, e.span)
     elements = check_elements(checker, x)
-    # A range has an order, which its set must not keep.
-    return (
-        ir.Let(
-            elements.type,
-            (own := checker.names.fresh("set")),
-            elements,
-            ir.Local(elements.type, own),
-            span=e.span,
-        )
-        if is_range(elements)
-        else elements
-    )
+    if not (is_range(elements) or getattr(elements, "op", "") == "values"):
+        return elements
+    # The `let` hides the order of a range, and that `values` has dropped duplicates.
+    own = ir.Local(elements.type, checker.names.fresh("set"))
+    return ir.Let(own.type, own.name, elements, own, span=e.span)
 
 
 def rewrite_extreme(e: s.Call) -> s.Expr | None:
