@@ -151,7 +151,8 @@ class ExpressionRules(Children):
         return s.Update(span_over(c), key, c[-1])
 
     def member(self, c: list[Any]) -> s.Expr:
-        return s.Member(span_over(c), c[0], self.ident(c[2]))
+        read = self.ident_of_any_word if c[2] in s.METHODS else self.ident  # `discard` is reserved
+        return s.Member(span_over(c), c[0], read(c[2]))
 
     def index(self, c: list[Any]) -> s.Expr:
         """`m[a, b]` is `m[(a, b)]`."""
