@@ -25,6 +25,7 @@ WORDS = {t.pattern.value for t in parser().terminals} | {
     "always",
     "eventually",
     "steps",
+    "while",
     *BUILT_IN,
     *COUNTS,
     *FAULTS,

@@ -20,7 +20,7 @@ from spectrace.core.spec.typed import ir
 # Rules of the grammar, its keywords and signs in quotes, and its other terminals.
 SYNTAX = """
 ALWAYS ENABLED EVENTUALLY FIELD GAP NAME NUMBER STEPS STRING action acts anything arguments asks
-assign assume binder block bound branch call choose choosing collection condition crashes define
+assign assume binder indented bound branch call choose choosing collection condition crashes define
 either enabled enum fair fairness fault field fields flat forges generator group guard handler high
 import_ index instance invoked keyword leads_to let list_of literal liveness loop low map_type
 mapping member message modal name named network network_fault network_item number option_type param
@@ -37,7 +37,7 @@ BREAK CONTINUE pattern "capacity" "choose" "choosing" "crashes" "def" "discard" 
 "of" "on" "or" "param" "pass" "process" "protocol" "quorum" "reachable" "receives" "record"
 "recoverable" "refines" "require" "restart" "restarts" "scenario" "self" "send" "sends" "sent" "seq"
 "set" "single" "sort" "step" "stops" "strongly" "subset" "terminal" "the" "to" "true" "type"
-"unfair" "var" "view" "volatile" "where" "while" "with" "{" "|" "}"
+"unfair" "var" "view" "volatile" "where" WHILE "with" "{" "|" "}"
 """
 DRAWN_SYNTAX = set(SYNTAX.split())
 ONLY_FOR_TEST = "only `spectrace test` reads it"
@@ -47,10 +47,14 @@ CONNECTIONS = """
 breaks connection learns "between" "breaks" "broken" "connection" "is" "learns" "that"
 CLOSE DIALS close dials listens refused "again" "down" "listens"
 """
+BLOCKS = """
+DEL after_colon delete return_ while_ "%=" "&=" "*=" "//=" "|="
+"""
 UNDRAWN_SYNTAX = {
     **dict.fromkeys(["local", "lambda_", "LAMBDA"], COMPOSED),
     **dict.fromkeys(["jump", "RETURN"], "composed/pythonic.py draws it"),
     **dict.fromkeys(CONNECTIONS.split(), "tcp_protocols.py and composed/connections.py draw it"),
+    **dict.fromkeys(BLOCKS.split(), "support/random_blocks.py draws it"),
     "expectation": ONLY_FOR_TEST,
     "count": ONLY_FOR_TEST,
     '"by"': ONLY_FOR_TEST,

@@ -112,6 +112,7 @@ class Sharing:
         self.names = names
         self.params = params
         self.left: dict[str, list[Facts]] = {}  # at the jumps that leave a loop, by their flags
+        self.stored: dict[Span, ir.Expr] = {}  # the value of each assignment
 
     def run(self, body: Block, facts: Facts) -> Facts:
         facts = facts.merge()
@@ -211,6 +212,7 @@ class Sharing:
         found = self._find_links(st.value, facts.links)
         # The new value shares parts with the old one, which is no second name.
         links = [x for x in found if x.root != st.var or (path and not x.part and x.path != path)]
+        self.stored[st.span or NOWHERE] = without_fit(st.value)
         self._spread_change(st, path, is_in_place, facts)
         if not is_in_place:
             self._rebind(st.var, path, facts)
@@ -268,6 +270,9 @@ class Sharing:
         """path: the part of the value that is used."""
         if not facts.stale:
             return
+        if isinstance(e, ir.Apply) and e.op in ("add", "sub"):
+            # After `rows[j].n := row.n + 1`, the same `row.n + 1` is taken for what was stored.
+            facts = Facts(stale=frozenset(x for x in facts.stale if self.stored[x.change] != e))
         if access := _split_access(e):
             whole, steps = access
             self._check_reads(whole, (*steps, *path), facts)
