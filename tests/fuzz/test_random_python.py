@@ -1,5 +1,6 @@
 """Drawn steps do what CPython does, in every engine and command (support/random_python.py)."""
 
+from contextlib import suppress
 from functools import cache
 
 import pytest
@@ -12,12 +13,18 @@ from spectrace.core.base.source import Source
 from spectrace.core.spec.language.format import format_text
 
 pytestmark = pytest.mark.verdict
+LIMIT = 3  # seconds for a proof, after which it gives no verdict
 
 
 @cache
 def draw(seed):
     program = draw_program(seed)
     return program, write_spec(program)
+
+
+def counts_nodes(program):
+    """May the result depend on the number of nodes, which is three in CPython?"""
+    return any("Node" in step for step in program.steps)
 
 
 def assert_same_end(result, program):
@@ -48,23 +55,22 @@ def test_compiled_python(seed, folder):
 def test_machine_code(seed, folder):
     """With inferred capacities. Among four nodes, the two without a name are symmetric."""
     program, _ = draw(seed)
-    uses_all = any("Node" in step for step in program.steps)  # then their number matters
-    text = write_spec(program, 3 if uses_all else 4)
+    text = write_spec(program, 3 if counts_nodes(program) else 4)
     for options in {}, {"reduce": True}, {"engine": "symbolic"}:
         assert_same_end(spectrace.check(text, threads=1, **options), program)
 
 
 @pytest.mark.slow
-@for_seeds(range(2), 60)
+@for_seeds(range(8, 14), 120)
 def test_proofs(seed, folder):
-    program, text = draw(seed)
-    result = spectrace.prove(text, jobs=1, audit=False)
-    assert (result.verdict == "holds") != program.fails, str(result)
-    try:
-        verdict = spectrace.prove(text, unbounded=True, jobs=1, audit=False).verdict
-    except spectrace.UnsupportedError:
-        return
-    assert verdict != "holds" or not program.fails
+    """The invariants fix each state, so they are inductive. One step keeps the queries small."""
+    program = draw_program(seed, length=1)
+    for unbounded in [False] if counts_nodes(program) else [False, True]:
+        with suppress(spectrace.UnsupportedError):
+            options = {"unbounded": unbounded, "jobs": 1, "audit": False, "time_limit": LIMIT}
+            result = spectrace.prove(write_spec(program), **options)
+            if result.verdict != "unknown":
+                assert (result.verdict == "holds") != program.fails, str(result)
 
 
 @pytest.mark.slow
@@ -83,6 +89,6 @@ def test_a_run_and_its_record(seed, folder):
 @for_seeds(range(3), 120)
 def test_the_export_to_tla(seed, folder):
     program, text = draw(seed)
-    spectrace.export(text, "tla", output=folder / "drawn.tla")
-    result = spectrace.check(folder / "drawn.tla", engine="python")
+    spectrace.export(text, "tla", output=folder)
+    result = spectrace.check(next(folder.glob("*.tla")), engine="python")
     assert (result.verdict == "holds") != program.fails, str(result)

@@ -261,6 +261,8 @@ def refuse_sent(checker: TypeChecker, items: s.Expr) -> None:
 def check_sum(checker: TypeChecker, items: s.Expr, at: Span) -> ir.Expr:
     """`sum(items)`"""
     loop, x = make_loop(checker, items, s.Ident(items.span, "x"))
+    if isinstance(items, s.Selection) and not loop.ordered:  # proofs take this, but no sum of pairs
+        return fold_generators(checker, "sum", items.generators, items.body, at)
     refuse_values(checker.report, loop.domain)
     term = _check_operand(checker, "sum", x, items)
     return loop.fold(types.INT, "sum", TRUE, term, at)
