@@ -148,7 +148,9 @@ def write_value(value: object) -> str:
             rest = f"{{y: {write_value(value[NODES[2]])} for y in Node if y != a and y != b}}"
             return f"({rest} | {named})"
         case dict():
-            return f"{{{', '.join(f'{write_value(k)}: {write_value(v)}' for k, v in value.items())}}}"
+            return (
+                f"{{{', '.join(f'{write_value(k)}: {write_value(v)}' for k, v in value.items())}}}"
+            )
         case set() | list() | tuple():
             start, end = {set: "{}", list: "[]", tuple: "()"}[type(value)]
             items = list(map(write_value, value))

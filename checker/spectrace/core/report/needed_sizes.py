@@ -128,6 +128,8 @@ def _find_owners(instance: Instance) -> dict[str, SizedValue]:
 
 
 def _sized_values_of(instance: Instance, var: Var) -> Iterator[SizedValue]:
+    if var.hidden == "local":  # no state shows how much of it was needed
+        return iter(())
     if var.hidden == "connection":
         return iter([SizedValue("the number of connections", (NUMBERS,), _bound_numbers(instance))])
     if var.hidden == "network":

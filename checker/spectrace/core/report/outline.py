@@ -79,7 +79,8 @@ class Outline:
         }
 
     def _variables_of(self, process: str | None) -> list[Json]:
-        return [self._variable_data(v) for v in self.model.vars.values() if v.process == process]
+        declared = (v for v in self.model.vars.values() if not v.local)
+        return [self._variable_data(v) for v in declared if v.process == process]
 
     def _variable_data(self, var: VarDecl) -> Json:
         kind = "var"

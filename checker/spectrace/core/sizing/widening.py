@@ -55,6 +55,7 @@ from spectrace.core.spec.typed.capacities import (
     DEFAULT_KEY,
     LOWER_PREFIX,
     OVERFLOW_TEXT,
+    ROUNDS,
     UNLIMITED_CAPACITIES,
     UPPER_PREFIX,
     capacities_in,
@@ -457,7 +458,8 @@ def _extrapolate(trial: Result) -> dict[str, int]:
 
 def _is_unbounded(name: str, size: int) -> bool:
     is_number = name.startswith((LOWER_PREFIX, UPPER_PREFIX))
-    return abs(size) > (MAX_MAGNITUDE if is_number else MAX_ELEMENTS)
+    limit = MAX_MAGNITUDE if is_number else MAX_ELEMENTS
+    return abs(size) > limit and not name.startswith(ROUNDS)
 
 
 def give_up(result: Result, stopped_by: StopCause, growing: dict[str, int]) -> Result:

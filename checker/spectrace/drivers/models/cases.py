@@ -85,7 +85,10 @@ class _Tracer:
                     self.env[statement.name] = statement.value
                 case ir.Loop():
                     elements = evaluate(statement.domain, self.env, self.scope)
-                    self.run(list(statement.list_rounds(elements)))
+                    for x in sorted(elements):
+                        if any(self.env[flag] for flag in statement.exits):
+                            break
+                        self.run(list(statement.list_rounds([x])))
                 case ir.Assign():
                     self.scope.state[statement.var] = self._try_assignment(statement)
 

@@ -465,7 +465,10 @@ def _run(
                     isinstance(x, ir.Require | ir.SetFlag) for x in statements(s.body)
                 ):
                     if (domain := try_evaluating(s.domain, None)) is not None:
-                        rest = (*s.list_rounds(domain), *body[after:])
+                        numbers = [] if any(env.get(flag) for flag in s.exits) else sorted(domain)
+                        others = replace(s, domain=ir.Const(s.domain.type, numbers[1:]))
+                        rounds = (*s.list_rounds(numbers[:1]), others) if numbers else ()
+                        rest = (*rounds, *body[after:])
                         yield from _run(rest, env, scope, choices, unobserved)
                         return
                     env = {name: x for name, x in env.items() if not name.endswith(ir.FLAG)}

@@ -327,7 +327,7 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
     kinds = _nodes_by_kind(stats, model)
     singles = _single_processes(stats, model)
     for name, v in (model.vars if model else {}).items():
-        if v.ghost:
+        if v.ghost or v.local:
             continue
         # The left side is the variable, or its entry for the line's process or key.
         left = f"{name}[self]" if v.process and v.process in model.sorts else name  # type: ignore[union-attr]

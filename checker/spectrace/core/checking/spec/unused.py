@@ -159,7 +159,7 @@ class _Unseen:
     def __init__(self, model: Model) -> None:
         self.model = model
         self.never_fired = {a.name: a for a in model.actions}
-        self.unread = {(v,) for v in model.vars} | {
+        self.unread = {(v.name,) for v in model.vars.values() if not v.local} | {
             (m.name, name) for m in model.messages.values() for name, _ in m.payload.fields
         }
         self.members: set[tuple[Type, Value]] = {

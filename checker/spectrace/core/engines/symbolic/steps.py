@@ -14,7 +14,7 @@ asking, no analysis has to predict what an action depends on.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any
 
@@ -30,7 +30,12 @@ from spectrace.core.engines.symbolic.reads import (
     order_elements,
 )
 from spectrace.core.spec.semantics import interpreter
-from spectrace.core.spec.semantics.interpreter import Env, EvaluationError, evaluate, list_numbers
+from spectrace.core.spec.semantics.interpreter import (
+    Env,
+    EvaluationError,
+    evaluate,
+    split_first_round,
+)
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.capacities import Capacity
 from spectrace.core.spec.typed.instance import Transition
@@ -234,7 +239,7 @@ class Steps:
                     case ir.SetFlag():
                         run.env = run.env | {s.name: s.value}
                     case ir.Loop():
-                        rest = (*_split_first_round(s, run.env), *rest)
+                        rest = (*split_first_round(s, run.env), *rest)
                     case ir.ForAll():
                         elements = order_elements(evaluate(s.domain, run.env))
                         rest = (*s.list_rounds(elements), *rest)
@@ -379,14 +384,3 @@ def _get_capacity(t: Any) -> int | None:
         return None
     is_ample = isinstance(t, types.Set) and capacity >= types.card(t.elem)
     return None if is_ample else capacity
-
-
-def _split_first_round(loop: ir.Loop, env: Env) -> Block:
-    """The next round and the loop over the other numbers; nothing if the loop is over."""
-    numbers = loop.domain.value if isinstance(loop.domain, ir.Const) else None
-    if not isinstance(numbers, Sequence):
-        numbers = list_numbers(loop.domain, env)
-    if not numbers or any(env[flag] for flag in loop.exits):
-        return ()
-    others = replace(loop, domain=ir.Const(loop.domain.type, numbers[1:]))
-    return (*loop.list_rounds(numbers[:1]), others)

@@ -37,6 +37,7 @@ from spectrace.core.spec.semantics.interpreter import (
     list_arguments,
     list_options,
     list_parameters,
+    split_first_round,
     successors,
 )
 from spectrace.core.spec.typed import ir, types
@@ -122,7 +123,8 @@ def _run_with_arguments(
 
 def run(body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope) -> Iterator[RunEnd]:
     """Runs statements, branching at each `choose`, and yields the end of each run."""
-    for i, statement in enumerate(body):
+    while body:
+        statement, body = body[0], body[1:]
         try:
             match statement:
                 case ir.Require():
@@ -134,18 +136,14 @@ def run(body: tuple[ir.Stmt, ...], env: Env, world: EvaluationScope) -> Iterator
                 case ir.SetFlag():
                     env = {**env, statement.name: statement.value}
                 case ir.Loop():
-                    rounds = statement.list_rounds(evaluate(statement.domain, env, world))
-                    yield from run((*rounds, *body[i + 1 :]), env, world)
-                    return
-                case ir.Assign() | ir.Send() | ir.For():
+                    body = split_first_round(statement, env, world) + body
+                case ir.Assign() | ir.Send() | ir.ForAll():
                     world = execute(statement, env, world)
                 case ir.IfStmt():
                     is_true = evaluate(statement.cond, env, world)
-                    branch = statement.then if is_true else statement.orelse
-                    yield from run(branch + body[i + 1 :], env, world)
-                    return
+                    body = (statement.then if is_true else statement.orelse) + body
                 case ir.Choose():
-                    yield from _run_choices(statement, body[i + 1 :], env, world)
+                    yield from _run_choices(statement, body, env, world)
                     return
         except EvaluationError as error:
             yield RunEnd("fault", statement, env, world, error)

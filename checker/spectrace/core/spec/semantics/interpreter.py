@@ -545,12 +545,23 @@ def _list_rounds(
 ) -> Iterator[ir.Stmt]:
     """The statements that a loop runs until it is left. Raises EvaluationError at once."""
     exits = loop.exits
-    numbers = list_numbers(loop.domain, get_env(), scope)
+    numbers = _list_numbers(loop.domain, get_env(), scope)
     running = takewhile(lambda _: not any(get_env()[flag] for flag in exits), numbers)
     return (s for x in running for s in loop.list_rounds([x]))
 
 
-def list_numbers(domain: ir.Expr, env: Env, scope: EvaluationScope = EMPTY_SCOPE) -> Sequence[int]:
+def split_first_round(
+    loop: ir.Loop, env: Env, scope: EvaluationScope = EMPTY_SCOPE
+) -> tuple[ir.Stmt, ...]:
+    """The next round, and then the loop over the other numbers; nothing if the loop is over."""
+    numbers = _list_numbers(loop.domain, env, scope)
+    if not numbers or any(env[flag] for flag in loop.exits):
+        return ()
+    others = replace(loop, domain=ir.Const(loop.domain.type, numbers[1:]))
+    return (*loop.list_rounds(numbers[:1]), others)
+
+
+def _list_numbers(domain: ir.Expr, env: Env, scope: EvaluationScope) -> Sequence[int]:
     """A set of numbers in ascending order. A long range costs no more than a short one."""
     match domain:
         case ir.Apply(op="range" | "span", args=(first, end)):
@@ -558,8 +569,8 @@ def list_numbers(domain: ir.Expr, env: Env, scope: EvaluationScope = EMPTY_SCOPE
             return range(evaluate(first, env, scope), evaluate(end, env, scope) + stop)
         case ir.Apply(op="all", attr=types.Int(int(low), int(high))):
             return range(low, high + 1)
-        case ir.Const():
-            return _sort_constant(domain.value)
+        case ir.Const(value=numbers):  # `split_first_round` leaves them in order
+            return _sort_constant(numbers) if isinstance(numbers, frozenset) else numbers
     return sorted(evaluate(domain, env, scope))
 
 

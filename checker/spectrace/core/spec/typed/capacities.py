@@ -39,6 +39,7 @@ MAX_MAGNITUDE = 1 << 62  # the limit of numbers with these
 LOWER_PREFIX = "least "  # the lower end of a range
 UPPER_PREFIX = "most "  # the upper end
 DEPTH = "depth of "  # the depth of a recursion
+ROUNDS = "rounds of "  # those of a `while`, which has a limit of its own
 
 MAX_UNSIZED_SET = 128  # a set of more possible elements may be stored as a list, which needs a size
 OVERFLOW_TEXT = "overflow in"  # the beginning of the message of an overflow

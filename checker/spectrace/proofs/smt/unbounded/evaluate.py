@@ -188,7 +188,8 @@ class Evaluator(UnboundedOperators):
                 return self._unroll(e, env)[0]
             case ir.Reduce():
                 hint = "use `sum`, `min` or `max`, or keep the result in a variable"
-                raise NotEncodable("`reduce` has no encoding for any size", hint, node=e)
+                what = "a loop that changes a local" if e.name.startswith("turn#") else "`reduce`"
+                raise NotEncodable(f"{what} has no encoding for any size", hint, node=e)
             case ir.Fold(kind="sort"):
                 hint = "take the next element: `choose x in S where forall y in S. f(x) <= f(y)`"
                 raise NotEncodable("sorting by a key has no encoding for any size", hint, node=e)

@@ -19,6 +19,7 @@ from spectrace.core.interface.spec import (
     FALSE,
     TRUE,
     Model,
+    OpenSize,
     fresh_name,
     ir,
     rewrite_statements,
@@ -46,6 +47,8 @@ def remove_order(model: Model, body: Block) -> Block:
         if isinstance(s, ir.IfStmt):
             s = replace(s, then=remove_order(model, s.then), orelse=remove_order(model, s.orelse))
         elif isinstance(s, ir.For):
+            if any(isinstance(x, OpenSize) for x in walk_with_definitions(model, s.domain)):
+                raise NotEncodable("a `while`", "take each of its rounds in a step of its own", s)
             if any(isinstance(x, ir.SetFlag) for x in statements(s.body)):
                 raise _refuse(s, "has this `break`, `continue` or `return`")
             appends = list(_list_appends(model, s)) if isinstance(s, ir.Loop) else []

@@ -18,7 +18,7 @@ from spectrace.core.spec.language.infer import Infer
 from spectrace.core.spec.language.names import Names
 from spectrace.core.spec.language.rules.methods import fail_unless
 from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.capacities import OpenSize
+from spectrace.core.spec.typed.capacities import ROUNDS, OpenSize
 from spectrace.core.spec.typed.operators.table import apply
 
 Items = Callable[[ir.Expr], ir.Expr]  # gives the item at an index
@@ -64,7 +64,7 @@ def count_rounds(infer: Infer, loop: s.While) -> tuple[ir.Expr, Items]:
     MAX_ROUNDS, that is an evaluation error.
     """
     at = loop.span
-    capacity = OpenSize(types.INT, f"rounds of {infer.names.source.name}:{at.line}", span=at)
+    capacity = OpenSize(types.INT, f"{ROUNDS}{infer.names.source.name}:{at.line}", span=at)
     limit = ir.Const(types.INT, MAX_ROUNDS)
     last = _compute("min2", capacity, limit)
 

@@ -53,15 +53,15 @@ def rewrite_set_loop(names: Names, loop: ir.ForAll, words: dict[str, str]) -> Bl
     return ()
 
 
-def _make_helper(names: Names, loop: ir.ForAll, t: types.Type) -> Variable:
+def _make_helper(names: Names, loop: ir.ForAll, name: str, t: types.Type) -> Variable:
     assert loop.span
-    v = make_variable(names, "found", loop.span, t)
+    v = make_variable(names, name, loop.span, t)
     v.type = v.cell = t  # a loop may have several
     return v
 
 
 def _as_quantifier(names: Names, loop: ir.ForAll, flags: set[str]) -> ir.Stmt | None:
-    found = _make_helper(names, loop, types.BOOL)
+    found = _make_helper(names, loop, "found", types.BOOL)
     flag = names.fresh("flag") + ir.FLAG
     exits: list[Block] = []
 
@@ -120,7 +120,8 @@ def _collect_candidates(names: Names, loop: ir.ForAll) -> Block:
             continue
         (kind,) = kinds
         t = types.Set(old.type if isinstance(kind, str) else types.BOOL)
-        found = ir.Read(t, _make_helper(names, loop, t).key)
+        helper = _make_helper(names, loop, f"candidates for {ir.base_name(key)}", t)
+        found = ir.Read(t, helper.key)
 
         def collect(st: ir.Stmt, old: ir.Read = old, found: ir.Read = found) -> list[ir.Stmt]:
             update = isinstance(st, ir.Assign) and st.var == old.var and _split_update(st, old)

@@ -175,7 +175,7 @@ class StoredLocals:
         """The calls of a definition share the variable, since none is within another."""
         at = local.decl.span
         name = local.decl.name.written
-        key = f"{name} of line {at.line % LINES_PER_MODULE}"
+        key = f"local {name} of line {at.line % LINES_PER_MODULE}"
         while key in self.variables and self.variables[key].span != at:
             key += "'"
         if has_unknown(local.cell):

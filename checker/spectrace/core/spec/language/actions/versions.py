@@ -29,6 +29,7 @@ from spectrace.core.spec.typed.traversal import (
     Block,
     assigned_variables,
     expressions_of,
+    free_names,
     map_expressions,
     reads,
     rename_locals,
@@ -44,10 +45,35 @@ def remove_variables(names: Names, body: Block) -> Block:
     declared = {x for x in list_declared(body) if is_local_variable(names, x)}
     if not declared:
         return body
+    body = _enclose_flags(body, in_set_loop=False)
     versions = Versions(names, declared)
     while kept := versions.find_kept(body, set(), in_set_loop=False) & versions.replaced:
         versions.replaced -= kept
     return versions.translate(body, {}, in_set_loop=False)
+
+
+def _enclose_flags(body: Block, in_set_loop: bool) -> Block:
+    """In a loop over a set, makes one statement of an inner loop and the flag of its `break`.
+
+    The loop is not pure by itself, as it sets that flag.
+    """
+    out: list[ir.Stmt] = []
+    for i, st in enumerate(body):
+        if isinstance(st, ir.IfStmt):
+            then, orelse = (_enclose_flags(x, in_set_loop) for x in (st.then, st.orelse))
+            st = replace(st, then=then, orelse=orelse)
+        elif isinstance(st, ir.For):
+            st = replace(st, body=_enclose_flags(st.body, in_set_loop or isinstance(st, ir.ForAll)))
+            later = (e for x in statements(body[i + 1 :]) for e in expressions_of(x))
+            if (
+                in_set_loop
+                and out
+                and isinstance(flag := out[-1], ir.SetFlag)
+                and not any(flag.name in free_names(e) for e in later)
+            ):
+                st = ir.IfStmt(TRUE, (out.pop(), st), ())
+        out.append(st)
+    return tuple(out)
 
 
 def compute(names: Names, body: Block, result: ir.Expr) -> ir.Expr:
@@ -216,7 +242,7 @@ class Versions:
 
     def _reduce(self, loop: ir.Loop, keys: list[str], result: ir.Expr, values: Values) -> ir.Expr:
         t, number = result.type, element(loop.domain.type)
-        pair = ir.Local(types.Tuple((t, number)), self.names.fresh("round"))
+        pair = ir.Local(types.Tuple((t, number)), self.names.fresh("turn"))
         inner = dict(values)
         lets = self._unpack(keys, ir.Apply(t, "item", (pair,), 0), inner, loop)
         lets.append(ir.LetStmt(loop.name, ir.Apply(number, "item", (pair,), 1)))
