@@ -146,7 +146,7 @@ def test_formatting_keeps_formulas() -> None:
 )
 def test_surprising_precedence_is_pointed_out(written: str, meant: str) -> None:
     source = Source("written", f"liveness L: {written}\n")
-    assert [error.code for error in parse_all(source).ambiguities] == ["E108"]
+    assert [error.code for error in parse_all(source).ambiguities] == ["E110"]
     assert format_text(source) == f"liveness L: {meant}\n"
 
 

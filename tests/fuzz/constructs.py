@@ -50,11 +50,13 @@ CLOSE DIALS close dials listens refused "again" "down" "listens"
 BLOCKS = """
 DEL after_colon delete return_ while_ "%=" "&=" "*=" "//=" "|="
 """
+PYTHON_VALUES = "constant CONST generic GENERIC generated or_none"
 UNDRAWN_SYNTAX = {
     **dict.fromkeys(["local", "lambda_", "LAMBDA"], COMPOSED),
     **dict.fromkeys(["jump", "RETURN"], "composed/pythonic.py draws it"),
     **dict.fromkeys(CONNECTIONS.split(), "tcp_protocols.py and composed/connections.py draw it"),
     **dict.fromkeys(BLOCKS.split(), "support/random_blocks.py draws it"),
+    **dict.fromkeys(PYTHON_VALUES.split(), "test_random_python.py draws it"),
     "expectation": ONLY_FOR_TEST,
     "count": ONLY_FOR_TEST,
     '"by"': ONLY_FOR_TEST,

@@ -1,6 +1,7 @@
 """Conditions, options, lists over sets, defaults and Python's spellings mean what they do in Python."""
 
 from dataclasses import dataclass
+from enum import Enum
 from itertools import product
 from textwrap import indent
 
@@ -17,6 +18,9 @@ from spectrace.core.spec.language.model_cache import model_of
 pytestmark = pytest.mark.verdict
 
 
+Light = Enum("Light", "red green")
+
+
 @dataclass
 class Row:
     n: int
@@ -25,6 +29,7 @@ class Row:
 
 SPEC = """protocol values
 const TOP = 2
+enum Light = red, green
 record Row(n: int, open: bool = True)
 var k: 0..TOP in 0..TOP
 var x: int | None = [None, 0, 2][k]
@@ -56,11 +61,13 @@ NUMBERS = """x or 5; x and 5; k or x; r and r.n; x + 1; -x; 2 * x; abs(x); r.n; 
     max([v % 2 for v in s]); sum(w for w in [1 for v in s]); len(set(v % 2 for v in s));
     len(list(v % 2 for v in s)); len(list()); len(list(q)); len(set(range(k))); max(k, 1, 0);
     max(q, default = 9); min((v for v in s if v), default = None); sum(t); len(t);
-    max(q, key = lambda v: -v, default = 3); Row(x).n; Row(open = False, n = k).n; len({x} | s)"""
+    max(q, key = lambda v: -v, default = 3); Row(x).n; Row(open = False, n = k).n; len({x} | s);
+    sorted(q, reverse = True)[0]; list(range(k, -1, -1))[0]; sum(i * v + w for i, (v, w) in enumerate([t, t]))"""
 TESTS = """x; b; q; s; r; oq; k; not x; q and q[0]; x or q; r and r.open; (q if b else s);
     x is None; r is not None; b is True; b is not False; k in (0, TOP); x in (None, 2); x not in t;
     0 < k < 2; [v for v in s if v > 1]; 1 in [v % 2 for v in s]; 2 in [v for v in s]; all(q);
-    any([v - 2 for v in s]); s <= {2}; s < {2}; s >= {2}; {0, 2} > s; bool(oq); 1 in oq; Row(k).open"""
+    any([v - 2 for v in s]); s <= {2}; s < {2}; s >= {2}; {0, 2} > s; bool(oq); 1 in oq; Row(k).open;
+    [v for v in s if v < 2] == []; [1 for v in s] != []; Light.red != Light.green"""
 EXPRESSIONS = [x.strip() for x in NUMBERS.split(";")]
 EXPRESSIONS += [f"1 if {x.strip()} else 0" for x in TESTS.split(";")]
 
@@ -76,7 +83,9 @@ def check(text):
 def evaluate(expression, k):
     """What CPython makes of it, or the class of its error."""
     try:
-        return eval(expression, INPUTS[k] | {"k": k, "t": (k, 1), "TOP": 2, "Row": Row})
+        return eval(
+            expression, INPUTS[k] | {"k": k, "t": (k, 1), "TOP": 2, "Row": Row, "Light": Light}
+        )
     except (TypeError, AttributeError, IndexError, ValueError) as error:
         return type(error)
 
@@ -229,7 +238,7 @@ def test_a_stored_spec_keeps_the_meaning_that_a_new_one_is_refused_for():
     assert check(stored).distinct_states == 9
     with pytest.raises(spectrace.SpecErrors) as raised:
         model_of(Source("old.spec", MISLEADING))
-    assert [d.code for d in raised.value.diagnostics] == ["E108", "E315"]
+    assert [d.code for d in raised.value.diagnostics] == ["E110", "E315"]
 
 
 def test_a_saved_search_of_such_a_spec_goes_on(tmp_path, monkeypatch):

@@ -58,12 +58,14 @@ CHOICES = {
     "bool": """ok; (not <test>); bool(<test>); (<option> is None); (who is not None);
         (flag is True); <int> in (0, n, 2); who in (a, None); <node> not in (a, who); 0 < n <= TOP;
         <int> in <bag>; all(<bag>); any(x for x in q); (<set> <= s); (s > <set>); (flag or False);
-        s.isdisjoint(q); all(x or ok for x in o.values())""",
+        s.isdisjoint(q); <bag> == []; all(x or ok for x in o.values())""",
     "test": """<bool>; n; q; s; up; d; maybe; flag; who; cur; spare; <option>; <bag>; len(q) - 1;
         (<test> and <test>); (<test> or <test>); (cur and cur.owner); (q and q[0] > 0);
         (<test> if <test> else <test>); (maybe and maybe > 1)""",
     "list": """q[:]; q[1:]; [<int>, 2]; (q[2:] or [3]); list(spare or []); [x for x in q if x];
-        sorted(<bag>); sorted(x % 2 for x in s); list(range(2)); list(); (q[:1] and [2, 2])""",
+        sorted(<bag>); sorted(x % 2 for x in s); list(range(2)); list();
+        sorted(s, reverse = True); list(range(n % 3, -1, -1));
+        [x * k + v for x, (k, v) in enumerate(sorted(d.items()))]; (q[:1] and [2, 2])""",
     "bag": """[x // 2 for x in s]; [x for x in s if x != n]; list(d.values()); list(s);
         [1 for x in Node if x not in up]; [v for k, v in d.items() if k]; [x + v for x in q[:2] for v in s]""",
     "set": "{<small>}; set(); (s - {0} or {3}); set(x % 4 for x in q); s.union({1}); (s & {<small>})",

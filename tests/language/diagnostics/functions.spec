@@ -5,7 +5,7 @@ var log: set[Entry] = {}
 var q: seq[0..3] = []
 def a = sorted(log)  #!
 def b = max(log, key = lambda e: e.job)  #!
-def c = sorted(q, reverse = true)  #!
+def c = sorted(q, reverse = true, key = abs)  #!
 def d = min(q, key = lambda x, y: x)  #!
 def e1 = reduce(lambda n, e: n + e.stamp, log, 0)  #!
 def f = reduce(lambda n, x: n + x, q)  #!

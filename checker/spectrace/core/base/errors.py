@@ -26,8 +26,8 @@ CODES: dict[str, str] = {
     "E105": "missing block",
     "E106": "unmatched bracket",
     "E107": "reserved word as a name",
-    "E108": "brackets are needed",
     "E109": "nested too deeply",
+    "E110": "brackets are needed",
     # E2: names
     "E201": "declared twice",
     "E202": "shadows another name",

@@ -28,6 +28,7 @@ from spectrace.core.spec.language.building.children import (
 )
 from spectrace.core.spec.language.building.temporal import ADD_BRACKETS, build_leads_to, build_modal
 from spectrace.core.spec.language.syntax.tokens import Token
+from spectrace.core.spec.language.syntax.trees import nodes as walk
 
 MAX_DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
 
@@ -209,10 +210,10 @@ class ExpressionRules(Children):
 
     def generator(self, c: list[Any]) -> s.Generator:
         """`for x, y in S`, perhaps followed by `if condition`."""
-        at = next(i for i, x in enumerate(c) if isinstance(x, Token) and x == "in")
-        return s.Generator(
-            span_over(c), self.idents(c[1:at]), c[at + 1], c[at + 3] if len(c) > at + 2 else None
-        )
+        names = [x for x in walk(c[1]) if isinstance(x, s.Ident)]
+        is_nested = isinstance(c[1], s.Unpacking) and len(names) > len(c[1].items)
+        where = c[5] if len(c) > 4 else None
+        return s.Generator(span_over(c), names, c[3], where, c[1] if is_nested else None)
 
     def generated(self, c: list[Any]) -> s.Expr:
         """A generator among several arguments is read as a list."""

@@ -57,7 +57,7 @@ class Parsed:
 
 
 def list_ambiguities(notes: list[Note], source: Source) -> tuple[Diagnostic, ...]:
-    return tuple(Diagnostic("E108", text, at, source, None, hint) for text, at, hint in notes)
+    return tuple(Diagnostic("E110", text, at, source, None, hint) for text, at, hint in notes)
 
 
 def parse_all(

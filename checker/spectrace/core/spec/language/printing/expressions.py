@@ -335,7 +335,8 @@ def _format_generators(generators: Sequence[s.Generator]) -> list[Doc]:
     for g in generators:
         # This is the `open_ended` at the end of the clause, where a bracket or a `for` follows.
         last = ANYTHING if g is generators[-1] else NOTHING
-        docs += [Break(), word(f"for {', '.join(n.name for n in g.names)} in ", g)]
+        names = format_pattern(g.nested or s.Unpacking(g.span, [*g.names]))
+        docs += [Break(), word(f"for {names} in ", g)]
         docs += format_expr(g.domain, TERNARY + 1, NOTHING if g.where else min(last, NO_WITH))
         if g.where:
             docs += [Break(), word("if ", g.where), *format_expr(g.where, TERNARY, last)]

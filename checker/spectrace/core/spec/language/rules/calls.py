@@ -39,7 +39,7 @@ from spectrace.core.spec.language.rules.comprehensions import (
     refuse_values,
 )
 from spectrace.core.spec.language.rules.connections import PAST, check_current_connection
-from spectrace.core.spec.language.rules.conversions import check_conversion, rewrite_extreme
+from spectrace.core.spec.language.rules.conversions import check_conversion, rewrite_builtin
 from spectrace.core.spec.language.rules.definitions import call_definition, check_arity
 from spectrace.core.spec.language.rules.dictionaries import as_keys, make_dict
 from spectrace.core.spec.language.rules.lookup import (
@@ -250,7 +250,7 @@ def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
         return _check_fold(checker, e)
     if name == "reduce":
         return functions.check_reduce(checker, e)
-    if name in ("min", "max") and (rewritten := rewrite_extreme(e)):
+    if rewritten := rewrite_builtin(e):
         return checker.expr(rewritten)
     if name in ("sorted", "min", "max") and any(isinstance(a, s.Keyword) for a in e.args):
         return functions.check_with_key(checker, e)

@@ -18,7 +18,7 @@ the type `Unknown`, for which no further error is reported.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import reduce
 
@@ -291,7 +291,7 @@ def _generator_scope(checker: TypeChecker, g: s.Generator) -> Iterator[Comprehen
     """Binds the names of a `for` within the `with` block."""
     loop, x = make_loop(checker, g.domain, g.names[0])
     with checker.nested_scope():
-        bind_names(checker, g.names, g.domain, x)
+        bind_names(checker, g.nested.items if g.nested else g.names, g.domain, x)
         yield loop
 
 
@@ -351,9 +351,11 @@ def list_loops(checker: TypeChecker, generators: list[s.Generator]) -> list[Comp
         return [loop, *list_loops(checker, generators[1:])]
 
 
-def bind_names(checker: TypeChecker, names: list[s.Ident], domain: s.Node, value: ir.Expr) -> None:
+def bind_names(
+    checker: TypeChecker, names: Sequence[s.Pattern], domain: s.Node, value: ir.Expr
+) -> None:
     """Binds one name to the element, or several names to the components of a tuple."""
-    if len(names) == 1:
+    if len(names) == 1 and isinstance(names[0], s.Ident):
         checker.stands_for(names[0], value, BOUND_NAME)
         return
     for i, (name, t) in enumerate(
@@ -365,14 +367,16 @@ def bind_names(checker: TypeChecker, names: list[s.Ident], domain: s.Node, value
             component = value.args[i]
         else:
             component = ir.Apply(t, "item", (value,), i, span=name.span)
-        checker.stands_for(name, component, BOUND_NAME)
+        bind_names(
+            checker, name.items if isinstance(name, s.Unpacking) else [name], domain, component
+        )
 
 
 def component_types(
-    checker: TypeChecker, pattern: list[s.Ident], source: s.Node, t: types.Type
+    checker: TypeChecker, pattern: Sequence[s.Pattern], source: s.Node, t: types.Type
 ) -> tuple[types.Type, ...]:
     """The types of the names that unpack an element of type t."""
-    names = [n.name for n in pattern]
+    names = [n.name if isinstance(n, s.Ident) else "(…)" for n in pattern]
     if isinstance(t, types.Tuple) and len(t.elems) == len(names):
         return t.elems
     if not isinstance(t, types.Unknown):

@@ -1,4 +1,4 @@
-"""Typing rules for Python's `bool`, `int`, `list` and `set`, and for the further forms of `max`.
+"""Typing rules for Python's `bool`, `int`, `list` and `set`, and for further forms of built-ins.
 
 These are no reserved names, so a declaration of the same name takes precedence.
 """
@@ -53,7 +53,26 @@ def check_conversion(checker: TypeChecker, e: s.Call) -> ir.Expr | None:
     return ir.Let(own.type, own.name, elements, own, span=e.span)
 
 
-def rewrite_extreme(e: s.Call) -> s.Expr | None:
+def rewrite_builtin(e: s.Call) -> s.Expr | None:
+    """Rewrites the further forms that Python has of some built-ins; None for any other call."""
+
+    def call(name: str, *args: s.Expr) -> s.Expr:
+        return s.Call(e.span, replace(e.name, name=name), list(args), built_in=True)
+
+    match e.name.name, e.args:
+        case "sorted", [items, s.Keyword(name=s.Ident(name="reverse"), value=value)] if (
+            s.get_word(value) == "true"
+        ):
+            return call("reversed", call("sorted", items))
+        case "range", [first, end, s.Unary(op="-", operand=s.Number(value=1) as one)]:
+            low, high = (s.Binary(x.span, "+", x, one, x.span) for x in (end, first))
+            return call("reversed", call("range", low, high))
+        case "min" | "max", _:
+            return _rewrite_extreme(e)
+    return None
+
+
+def _rewrite_extreme(e: s.Call) -> s.Expr | None:
     """Rewrites `max(a, b, c)` and `max(items, default = d)`, and `min` alike; else None."""
     if len(e.args) > 2 and not any(isinstance(a, s.Keyword) for a in e.args):
         return replace(e, args=[s.ListOf(e.args[0].span.to(e.args[-1].span), e.args)])

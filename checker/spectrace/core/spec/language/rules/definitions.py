@@ -104,7 +104,7 @@ def check_arity(
         f"`{name}` takes {count}, not {len(args)}",
         e.span,
         f"`{name}({', '.join(params)})`",
-        "write `reversed(range(b + 1, a + 1))` for `range(a, b, -1)`" if name == "range" else None,
+        "its step can only be -1; a comprehension can skip numbers" if name == "range" else None,
     )
     return False
 

@@ -34,7 +34,7 @@ from spectrace.core.spec.typed.traversal import subst
 
 MAX_TRIALS = 5  # each can only fill in the type of another `none`, `{}` or `[]`
 KEYWORD_HINTS = {
-    "reverse": "`reversed(sorted(…))` is in descending order",
+    "reverse": "`reversed(sorted(…))` is in descending order, but also reverses ties",
 }
 
 

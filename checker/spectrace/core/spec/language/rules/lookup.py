@@ -268,6 +268,10 @@ def check_member(checker: TypeChecker, e: s.Member) -> ir.Expr:
     """Types `base.name`: a member of a process, or a field of a record or of a union of records."""
     if isinstance(e.base, s.Name) and is_process_member(checker, e):
         return _check_process_member(checker, checker.names.processes[e.base.name], e)
+    enum = checker.names.members.get(e.name.name)
+    if enum and s.chain(e.base) == [enum.name]:  # `Role.leader`
+        checker.names.use(enum.name, e.base.place)
+        return check_global(checker, s.Name(e.span, e.name.name, inside=e.name.span))
     base = checker.present(checker.expr(e.base))
     t = base.type
     if isinstance(t, Record) and e.name.name in dict(t.fields):

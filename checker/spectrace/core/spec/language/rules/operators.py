@@ -28,6 +28,7 @@ from spectrace.core.spec.language.rules.coercion import retype_empty
 from spectrace.core.spec.language.rules.dictionaries import has_key, merge_dicts
 from spectrace.core.spec.language.rules.options import as_written, unwrap
 from spectrace.core.spec.language.rules.truth import as_number, build_truth, is_always_true
+from spectrace.core.spec.language.rules.unordered import get_entries, is_unordered
 from spectrace.core.spec.language.rules.views import check_collection
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import describe, fits, value_of_type
@@ -77,7 +78,11 @@ def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
     if e.op in s.CONNECTIVES:
         return check_connectives(checker, e, is_condition=e.op == "implies")
     chain = _list_chain(e)
-    operands = [checker.expr(chain[0].left)]
+    is_emptiness_test = e.op in ("==", "!=") and e.right == s.ListOf(e.span, []) and len(chain) == 1
+    operands = [(checker.orderless if is_emptiness_test else checker.expr)(chain[0].left)]
+    if is_unordered(operands[0].type):
+        empty = ir.Const(types.Set(types.Unknown()), frozenset())
+        return _check_comparison(checker, e, get_entries(operands[0]), empty)
     for x in chain:
         is_test = x.op in ("in", "not in")
         operands.append(check_collection(checker, x.right) if is_test else checker.expr(x.right))

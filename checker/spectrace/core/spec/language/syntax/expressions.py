@@ -9,7 +9,7 @@ from dataclasses import field
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
-from spectrace.core.spec.language.syntax.base import NOWHERE, Ident, Node, Pattern, words
+from spectrace.core.spec.language.syntax.base import NOWHERE, Ident, Node, Pattern, Unpacking, words
 
 # Loosest first. Comparisons chain, `implies` associates to the right, and all others to the left.
 PRECEDENCE: dict[str, int] = {
@@ -243,6 +243,7 @@ class Generator(Node):
     names: list[Ident]
     domain: Expr
     where: Expr | None
+    nested: Unpacking | None = None  # the shape of the names, if it is like `i, (k, v)`
 
 
 @dataclass(slots=True)
