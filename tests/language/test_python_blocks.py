@@ -154,6 +154,7 @@ var lists: seq[seq[int]] = [[1]]
 var table: dict[int, seq[int]] = {}
 ghost log: seq[int] = []
 def row_of(p: Node) = rows[p]
+def drop(c: seq[seq[int]]): seq[seq[int]] = drop(c[1:]) if c else c
 def take():
     n += 1
     return q.pop()
@@ -250,6 +251,8 @@ def test_a_mistake_in_a_definition_is_reported(definition, error):
         "let row = rows[a]; rows[a].n += 1; q = row.items",
         "let row = rows[a]; rows[a] = Row(1, []); rows[a].n += 1; n = row.n",
         "let row = rows[a]; rows[a].n = row.n + 1; n = row.n + 1",
+        "let x = (q, lists); q.append(1); let y = x[1]; n = len(y)",
+        "let x = drop(lists); q.append(1); n = len(x)",
         "let old = q; q = q + [1]; n = len(old)",
         "let x = table[1]; table[2].append(1); n = len(x)",
         "let x = q; lists[n] = [1]; n = len(x)",
@@ -290,6 +293,9 @@ def any_node(among: set[Node]) -> Node:
             let unused = 1 // len(among)
         return only(among)
 def twice(k: int): return 2 * k
+def sign(k: int) -> int:
+    if k < 0: return -1
+    else: return 1
 def pop_twice() -> None:
     let k = take()
     q.append(k)
@@ -298,7 +304,7 @@ def indirect():
     return k
 def halves(k: int) -> (int, int): return k // 2, k - k // 2
 invariant Right: twice(factorial(3)) == 12 and all(any_node({p}) == p for p in Node)
-invariant Counted: n in (0, 2) and halves(3) == (1, 2)"""
+invariant Counted: n in (0, 2) and halves(3) == (1, 2) and sign(-2) == -1"""
     result = interpret(write("require q; pop_twice(); indirect()", rest))
     assert (result.exit, result.distinct_states) == (0, 2), str(result)
 
@@ -349,11 +355,17 @@ def test_an_export_that_could_not_be_read_is_refused():
 
 
 def test_a_loop_over_a_set_may_call_a_definition():
-    rest = (
-        "def bump(p: Node)\n    rows[p].n += 1\ninvariant Same: len({rows[p].n for p in Node}) == 1"
-    )
-    result = interpret(write("require rows[a].n < 2; for p in Node:;     bump(p)", rest))
+    rest = """def bump(p: Node, by: 0..1, other: Node?)
+    rows[p].n := (rows[p].n + by) % 3
+invariant Same: len({rows[p].n for p in Node}) == 1"""
+    result = interpret(write("let one = 1; for p in Node:;     bump(p, one, a)", rest))
     assert (result.exit, result.distinct_states) == (0, 3)
+
+
+def test_an_error_is_explained_in_its_round():
+    body = "for i in Small:;     if i == 2: break;     n += i; for x in q:;     n = x // (n - 1)"
+    result = interpret(write(body, "type Small = 0..3"))
+    assert result.exit == 75 and "n - 1 = 0" in str(result)
 
 
 STORED = """protocol stored

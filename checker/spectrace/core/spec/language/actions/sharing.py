@@ -149,10 +149,10 @@ class Sharing:
         name = f"{loop.name} items"
         facts.links[name] = frozenset(self._find_links(items, facts.links))
         # Each round can pass a link on to one more local.
-        for _ in range(2 + sum(isinstance(x, ir.Assign) for x in statements(loop.body))):
+        rounds = 2 + sum(isinstance(x, ir.Assign) for x in statements(loop.body))
+        before = None
+        while facts != before and (rounds := rounds - 1) >= 0:
             before, facts = facts, facts.merge(self.run(loop.body, facts))
-            if facts == before:
-                break
         for x in facts.stale:
             if x.name == name and not x.part and self._is_method(x.change):
                 text = f"this changes `{self._describe(x.root)}` during a `for` over it"

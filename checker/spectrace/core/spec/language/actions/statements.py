@@ -115,12 +115,11 @@ class Statements:
             x not in own and x not in self.names.vars for x in list_changed_names(body)
         ):
             # Each trial can only fill in the type of another `none`, `{}` or `[]`.
-            for _ in range(MAX_TRIALS):
-                known = dict(self.names.local_types)
+            known, trials = None, 0
+            while known != self.names.local_types and trials < MAX_TRIALS:
+                known, trials = dict(self.names.local_types), trials + 1
                 with self._on_trial():
                     self._run_body(body, result)
-                if known == self.names.local_types:
-                    break
         return self._run_body(body, result)
 
     def _run_body(self, body: list[s.Stmt], result: Result | None) -> Block:

@@ -15,7 +15,7 @@ from contextlib import suppress
 from itertools import count
 
 from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.base.source import LINES_PER_MODULE, Span
+from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.names import Names, Process, Variable
 from spectrace.core.spec.language.rules.checker import TypeChecker
@@ -175,9 +175,7 @@ class StoredLocals:
         """The calls of a definition share the variable, since none is within another."""
         at = local.decl.span
         name = local.decl.name.written
-        key = f"local {name} of line {at.line % LINES_PER_MODULE}"
-        while key in self.variables and self.variables[key].span != at:
-            key += "'"
+        key = f"local {name} of line {at.line}"  # the lines of modules have numbers of their own
         if has_unknown(local.cell):
             text = (
                 f"the type of `{name}` is not known: it is that of a part of `none`, `{{}}` or `[]`"
