@@ -51,7 +51,9 @@ BLOCKS = """
 DEL after_colon delete return_ while_ "%=" "&=" "*=" "//=" "|="
 """
 PYTHON_VALUES = "constant CONST generic GENERIC generated or_none"
+DICTIONARIES = "support/random_dictionaries.py draws it"
 UNDRAWN_SYNTAX = {
+    **dict.fromkeys(["DICT", "dict_type"], DICTIONARIES),
     **dict.fromkeys(["local", "lambda_", "LAMBDA"], COMPOSED),
     **dict.fromkeys(["jump", "RETURN"], "composed/pythonic.py draws it"),
     **dict.fromkeys(CONNECTIONS.split(), "tcp_protocols.py and composed/connections.py draw it"),
@@ -77,6 +79,9 @@ NOT_WRITTEN = "binding or lowering makes it; no spec can write it"
 UNDRAWN_OPERATORS = dict.fromkeys(
     ["in_set", "endless", "fits", "inject", "is", "project"], NOT_WRITTEN
 ) | {"reachable": COMPOSED}
+UNDRAWN_OPERATORS |= dict.fromkeys(
+    ["dict", "entry", "has_key", "dict_keys", "with_entry", "without_key"], DICTIONARIES
+)
 
 OUTPUT = "it changes the form of the report, and every trial makes its text and its data"
 OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for

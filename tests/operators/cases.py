@@ -32,6 +32,9 @@ from spectrace.core.spec.typed.types import (
     Union,
     Unknown,
     card,
+    dict_parts,
+    dict_with,
+    pairs_of,
     show,
 )
 
@@ -229,6 +232,24 @@ def _injections() -> Arguments:
     yield from (((v,), u) for u in UNIONS if isinstance(u, Union) for v in u.variants)
 
 
+DICTS = [
+    dict_with(Set(Tuple((key, value)), capacity))
+    for key, value, capacity in [
+        (domains.NODE, BOOL, None),
+        (domains.SMALL, Option(domains.SIGNED), 2),
+        (domains.PAIR, Set(domains.NODE), 2),
+        (Int(-60, 60), domains.COLOUR, 3),
+    ]
+]
+
+
+def _keys() -> Arguments:
+    """Pairs of a dictionary type and a key type, which may be wider."""
+    yield from (((t, dict_parts(t)[0]), None) for t in DICTS)
+    yield (DICTS[0], Option(domains.NODE)), None
+    yield (DICTS[1], domains.SIGNED), None
+
+
 FITS: list[tuple[Type, Type]] = [
     *((a, b) for a in INTS for b in INTS),
     *((a, Option(b)) for a in INTS for b in INTS[:2]),
@@ -341,6 +362,10 @@ ARGUMENTS: dict[str, Callable[[], Arguments]] = {
     **dict.fromkeys(("is", "project"), _variants),
     "index": _index_arguments,
     "with_index": _indexed_with,
+    "dict": lambda: _each(list(map(pairs_of, DICTS))),
+    "dict_keys": lambda: _each(DICTS),
+    **dict.fromkeys(("entry", "has_key", "without_key"), _keys),
+    "with_entry": lambda: (((t, k, dict_parts(t)[1]), None) for (t, k), _ in _keys()),
     "seq": _literals,
     "concat": lambda: _pairs(SEQS),
     "slice": _slices,

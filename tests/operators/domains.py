@@ -27,9 +27,11 @@ from spectrace.core.spec.typed.types import (
     Type,
     Union,
     card,
+    is_dict,
+    pairs_of,
     values,
 )
-from spectrace.core.spec.typed.values import Bag, Map, Rec, Value
+from spectrace.core.spec.typed.values import Bag, Map, Rec, Value, make_dict
 
 COLOUR = Enum("Colour", ("red", "green", "blue"))
 SIDE = Enum("Side", ("left", "right"))
@@ -165,6 +167,8 @@ def pool(t: Type) -> tuple[Value, ...]:
 
     The same in every run.
     """
+    if is_dict(t):
+        return tuple(dict.fromkeys(make_dict(dict(sorted(x, key=repr))) for x in pool(pairs_of(t))))
     if card(t) <= POOL_SIZE:
         return tuple(values(t))
     candidates = dict.fromkeys(

@@ -70,7 +70,9 @@ CHOICES = {
         for x in Node:votes.setdefault(x, false); for x in rows:rows[x].count += 1;
         for x, r in rows.items():votes[x] := r.count > 0; for k in sorted(d):n := (2 * n + k) % 9;
         for x in nested:for k in nested[x]::nested[x][k] := 1; for k in range(2):d[k] := n;
-        for k, v in total.items():o[k] := v; if d:del d[min(d)]""",
+        for k, v in total.items():o[k] := v; if d:del d[min(d)];
+        for r in rows.values():r.count += 2; for x, v in logs.items():v.append(<small>);
+        for k in list(d):del d[k]; d |= <dict>; d := dict((k + 1, v) for k, v in d.items())""",
 }
 OPTIONS = {kind: re.split(r";\s+", text) for kind, text in CHOICES.items()}
 

@@ -392,6 +392,7 @@ class Names:
     # The statements that change a value in place, by their spans, with the method or operator.
     changes: dict[Span, str] = field(default_factory=dict)
     copies: set[Span] = field(default_factory=set)  # the calls of `copy`
+    views: set[Span] = field(default_factory=set)  # each named `d.keys()` and `d.items()`
     removed: set[str] = field(default_factory=set)  # the locals that hold the result of a `pop`
 
     def fresh(self, name: str) -> str:

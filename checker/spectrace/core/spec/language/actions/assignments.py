@@ -32,6 +32,7 @@ from spectrace.core.spec.language.rules.lookup import (
     report_missing_field,
 )
 from spectrace.core.spec.language.rules.operators import (
+    check_merge,
     count_truth,
     report_bare_element,
     resolve_overload,
@@ -132,6 +133,11 @@ class Assignments:
             return self.infer.fit(value, t, what, stmt.value.span)
         old = self.infer.present(unwrap_if_present(self._old(v, path, stmt), self.scope.present))
         kind = old.type if isinstance(t, Option) else t
+        if is_dict(kind) and stmt.op == "|=":
+            merged = check_merge(self.infer, old, self.infer.present(value), stmt.span)
+            self.names.changes[stmt.span] = stmt.op
+            note_type(self.names, v, path, merged.type)
+            return self.infer.fit(merged, t, what, stmt.value.span)
         can_append = isinstance(kind, Seq) and stmt.op == "+="
         if not isinstance(kind, Int | Set | Unknown) and not can_append:
             self.report.error(

@@ -26,6 +26,13 @@ from spectrace.core.spec.language.rules.unordered import (
     is_unordered,
 )
 from spectrace.core.spec.language.rules.views import check_table, get_item, is_view
+from spectrace.core.spec.language.syntax.trees import (
+    Copy,
+    list_changed,
+    list_targets,
+    nodes,
+    statements_in,
+)
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import Block, statements
@@ -41,6 +48,55 @@ def as_copied_view(infer: Infer, e: s.Expr) -> s.Expr:
                 view, base=s.Method(view.base.span, view.base, replace(view.name, name="copy"), [])
             )
     return e
+
+
+class _Substitution(Copy):
+    def __init__(self, name: str, entry: s.Expr) -> None:
+        self.name = name
+        self.entry = entry
+
+    def node(self, x: s.Node) -> s.Node:
+        is_use = isinstance(x, s.Name) and x.name == self.name
+        return replace(self.entry, span=x.span) if is_use else self.copy_fields(x)
+
+
+def _find_root_name(e: s.Expr) -> str:
+    while isinstance(e, s.Index | s.Member):
+        e = e.base
+    return e.name if isinstance(e, s.Name) else ""
+
+
+def inline_changed_value(infer: Infer, loop: s.For) -> s.For:
+    """Puts `d[k]` for v in `for k, v in d.items()`, if the loop changes v in place.
+
+    These are one object in Python, as long as the body assigns none of v, k and d.
+    """
+    view = loop.domain
+    match loop.name:
+        case s.Unpacking(items=[s.Ident() as key, s.Ident() as value]) if is_view(view, "items"):
+            pass
+        case s.Ident() as value if is_view(view, "values"):
+            key = s.Ident(view.name.span, "_")
+        case _:
+            return loop
+    key = replace(key, name=f"the key of {value.written}") if key.name == "_" else key
+    entry = s.Index(view.span, view.base, s.Name(key.span, key.name))
+    inside = list(statements_in(loop.body))
+    changed = {_find_root_name(x) for stmt in inside for x in list_changed(stmt)}
+    assigned = [
+        x for stmt in inside if isinstance(stmt, s.Assign) for x in list_targets(stmt.target)
+    ]
+    procedures = {x.decl.name.name for x in infer.names.all_procedures()}
+    if (
+        value.name not in changed
+        or not _find_root_name(view.base)
+        or any(isinstance(x, s.Name) and x.name == value.name for x in assigned)
+        or any(isinstance(x, s.Name) and x.name in changed for x in nodes(entry))
+        or any(isinstance(x, s.Call) and x.name.name in procedures for x in nodes(loop.body))
+    ):
+        return loop
+    keys = replace(view, name=replace(view.name, name="keys"))
+    return s.For(loop.span, key, keys, _Substitution(value.name, entry).copy(loop.body))
 
 
 def check_head(infer: Infer, e: s.Expr, out: list[ir.Stmt]) -> tuple[ir.Expr, Items | None]:

@@ -97,6 +97,22 @@ def _split_access(e: ir.Expr) -> tuple[ir.Expr, Path] | None:
     return None
 
 
+def _list_values(pairs: ir.Expr) -> list[ir.Expr]:
+    """The expressions that give the values in a set of pairs."""
+    match pairs:
+        case ir.Let():
+            return [ir.Let(x.type, pairs.name, pairs.value, x) for x in _list_values(pairs.body)]
+        case ir.Apply(op="set" | "union"):
+            return [x for part in pairs.args for x in _list_values(part)]
+        case ir.SetOf(body=ir.Local()):
+            return _list_values(pairs.domain)
+        case ir.SetOf() | ir.Fold():
+            return _list_values(pairs.body)
+        case ir.Apply(op="tuple"):
+            return [pairs.args[1]]
+    return [pairs]
+
+
 def _select(links: Iterable[Link], path: Path) -> Iterator[Link]:
     for x in links:
         if _may_overlap(x.part, path):
@@ -178,6 +194,10 @@ class Sharing:
         match e:
             case ir.Read(var=name) | ir.Local(name=name):
                 found = (Link((), name, ()), *known.get(name, ()))
+            case ir.Apply(op="dict_keys" | "field", args=[whole]) if e.span in self.names.views:
+                found = find(whole)  # in Python, it follows the changes of its dictionary
+            case ir.Apply(op="dict", args=[pairs]):
+                found = _enclose((x for v in _list_values(pairs) for x in find(v)), (None,))
             case _ if access := _split_access(e):
                 found = _select(find(access[0]), access[1])
             case ir.If():
@@ -283,6 +303,7 @@ class Sharing:
         else:
             # A change below the elements leaves their number as it is.
             is_shape = isinstance(e, ir.Apply) and e.op in ("len", "indices")
+            is_shape = is_shape and not isinstance(parts(e)[0].type, types.Set)  # as `d.keys()` is
             for part in parts(e):
                 self._check_reads(part, (SHAPE,) if is_shape else (), facts)
 

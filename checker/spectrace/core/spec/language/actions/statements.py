@@ -19,6 +19,7 @@ from spectrace.core.spec.language.actions.changes import delete, run_method
 from spectrace.core.spec.language.actions.entries import (
     as_copied_view,
     check_head,
+    inline_changed_value,
     report_removals,
     split_pair,
 )
@@ -289,6 +290,8 @@ class Statements:
 
     def _run_effects(self, e: s.Expr, out: list[ir.Stmt]) -> ir.Expr | None:
         """Runs a right side that changes something, and returns its value. None for any other."""
+        if is_view(e, "keys", "items"):
+            self.names.views.add(e.span)
         if is_change(e):
             return run_method(self.infer, e, out, is_used=True)
         procedures = (self.scope.process or self.names).procedures
@@ -361,6 +364,7 @@ class Statements:
 
     def _loop(self, stmt: s.For, out: list[ir.Stmt]) -> None:
         start = len(out)
+        stmt = inline_changed_value(self.infer, stmt)
         stmt = replace(stmt, domain=as_copied_view(self.infer, stmt.domain))
         domain, items = check_head(self.infer, stmt.domain, out)
         if isinstance(stmt, s.ForReceivers) and not isinstance(domain.type, Set):

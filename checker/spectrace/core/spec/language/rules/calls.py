@@ -80,7 +80,7 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
         return converted
     is_quantifier = name in QUANTIFIERS and (e.built_in or not checker.names.declares(name))
     if e.generators and not is_quantifier and name not in (*FOLDS, *SET_FUNCTIONS):
-        if name == "sorted":
+        if name in ("sorted", "dict"):
             items = s.Selection(e.span, e.args[0], e.generators)
             return check_call(checker, replace(e, args=[items], generators=None))
         hint = "`[… for …]` is a sequence, and `{… for …}` a set"

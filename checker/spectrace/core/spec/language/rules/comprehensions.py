@@ -308,7 +308,8 @@ def make_loop(
         if not is_placeholder(collection):
             name, table = _name_collection(checker, collection)
             keys = list_keys(table)
-            key = ir.Local(element(keys.type), checker.names.fresh("key"), span=first.span)
+            written = first.name if is_view(items, "items") else f"the key of {first.written}"
+            key = ir.Local(element(keys.type), checker.names.fresh(written), span=first.span)
             loop = ComprehensionLoop(key.name, keys, False, name, collection)
             return loop, get_item(items, table, key)
     else:

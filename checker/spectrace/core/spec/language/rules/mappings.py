@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
 from spectrace.core.spec.language.rules.comprehensions import (
@@ -24,6 +25,8 @@ from spectrace.core.spec.language.rules.comprehensions import (
 from spectrace.core.spec.language.rules.dictionaries import as_dict, get_part, make_dict
 from spectrace.core.spec.language.rules.lookup import all_values
 from spectrace.core.spec.language.rules.options import unwrap
+from spectrace.core.spec.language.rules.unordered import is_unordered
+from spectrace.core.spec.language.rules.views import check_collection
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.typenames import as_expr
 from spectrace.core.spec.language.wording import value_of_type
@@ -57,12 +60,15 @@ def check_dict_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
         return checker.expr(s.SetOf(e.span, []))
     if len(e.args) > 1:
         return checker.reject("E209", "`dict` takes one argument", e.span, "`dict(pairs)`")
-    return check_entries(checker, e.args[0])
+    checker.names.copies.add(e.span)
+    return replace(check_entries(checker, e.args[0]), span=e.span)
 
 
 def check_entries(checker: TypeChecker, e: s.Expr) -> ir.Expr:
     """Types a dictionary, a map, or a collection of pairs, and returns it as a dictionary."""
-    value = as_dict(unwrap(checker.expr(e)), types.Unknown())
+    value = as_dict(unwrap(checker.orderless(e)), types.Unknown())
+    if is_unordered(value.type):
+        value = check_collection(checker, e)
     if types.is_dict(value.type) or is_placeholder(value):
         return value
     match value.type:
