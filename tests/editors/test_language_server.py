@@ -34,17 +34,17 @@ def test_diagnostics_while_typing(spec: File) -> None:
 def test_quick_fixes(spec: File) -> None:
     spec.change(
         MUTEX.replace(
-            "    require c in waiting and free()", "    require c in wating && free()  # 🦀"
+            "    require c in waiting and free()", "    require c in wating and free()  # 🦀"
         )
     )
-    line = spec.at("|wating &&")["line"]
+    line = spec.at("|wating and")["line"]
     actions = spec.ask(
         "codeAction",
         range={k: {"line": line, "character": 0} for k in ("start", "end")},
         context={"diagnostics": []},
     )
     assert [(a["title"], a["edit"]["changes"][spec.uri][0]["newText"]) for a in actions] == [
-        ("Replace `&&` by `and`", "and")
+        ("Replace `wating` by `waiting`", "waiting")
     ]
 
 

@@ -222,11 +222,12 @@ def test_a_sum_counts_copies(tmp_path, network):
     assert [step.action for step in result.trace.steps] == ["Dial", "Dial"]
 
 
-def test_the_warning_about_copies_does_not_fail_a_strict_check(tmp_path):
+def test_a_sum_over_messages_must_say_whether_copies_count(tmp_path):
     file = write(tmp_path, CALLS + "invariant Soft: sum(m.tone for m in set(sent Ring)) <= 2\n")
     result = spectrace.check(file, engine="python", strict=True)
     assert result.exit == 0 and not result.not_checked
-    assert "counts equal messages once" in str(result)
+    with pytest.raises(spectrace.SpecErrors, match="equal messages count once"):
+        spectrace.check(file.read_text().replace("set(sent Ring)", "sent Ring"))
 
 
 @pytest.mark.slow
