@@ -11,6 +11,7 @@ from spectrace.core.base.errors import BindError, SpecErrors
 from spectrace.core.base.source import Source
 from spectrace.core.spec.language.format import format_text
 from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.values import make_dict
 
 pytestmark = pytest.mark.verdict
 
@@ -57,6 +58,21 @@ EFFECTS = {
         "n == 8 and d == {0: 0, 1: 1} and m.items() == d.items() and len(m) == 2",
     ),
     "the last value counts": ("d := {n: 1, 0: 2} | dict([(1, 1), (1, 3)])", "d == {0: 2, 1: 3}"),
+    "a sequence of keys": ("d := {x % 2: x for x in [0, 1, 2]}", "d == {0: 2, 1: 1}"),
+    "update": (
+        "d.update({(4, 1)})\nd.update(dict((k + 4, v) for k, v in d.items()))\ng[1].update(r)",
+        "sorted(d) == [1, 3, 4, 5, 7, 8] and g[1] == {1}",
+    ),
+    "order of values": (
+        "d[0] := 5\nn := max(d.values(), key = lambda v: -v)",
+        "sorted(d.values()) == [2, 2, 5] and n == 2",
+    ),
+    "ranges": (
+        "m := {k: 1 for k in range(1 + 1)}\nd := {k: 1 for k in range(len(Node) + 1)}",
+        "m.items() == {(0, 1), (1, 1)} and len(d) == 3",
+    ),
+    "two at once": ("d, r := {7: 1}, {k: v for k, v in (r | r).items()}", "d == {7: 1} and r"),
+    "untyped values": ("pass", "{1: {2: 3}} != ({k: {} for k in d} | {k: {} for k in r})"),
     "with": ("d := d with [4] = 1", "keys(d) == {1, 3, 4}"),
     "none is a value": ("n := len({1: none})", "n == 1 and {1: none} != {} and {1: {}} != {1: {2: 3}}"),
     "empty ones": (
@@ -119,6 +135,9 @@ def test_an_evaluation_error(body, message):
         ("d := d | {1}", "a union of"),
         ("d := dict(1)", "is a number"),
         ("d := dict(d, d)", "takes one argument"),
+        ("m := {}", "is of type `map"),
+        ("n := int(0 in m)", "for every key"),
+        ("m := {(a, b): 0 for a, b in Node}", "unpacks tuples"),
         ("m := {0: 1}", "is of type `map"),
     ],
 )
@@ -127,6 +146,34 @@ def test_a_mistake_is_refused_once(body, message):
         load_model(Source("t.spec", write_step(body)))
     (error,) = (x for x in raised.value.diagnostics if x.severity == "error")
     assert message in error.message
+
+
+def test_empty_dictionaries_in_machine_code():
+    body = "let e = dict({})\ne.pop(n, 0)\nn := len(e) + int(n in e)\n"
+    body += "n += len({k + 1: 0 for k in ({} if d[1] > 0 else {})})"
+    assert spectrace.check(write_step(body, "n == 0"), audit=False).verdict == "holds"
+
+
+def test_a_dictionary_is_no_record():
+    text = "protocol t\nrecord R(n: int)\ntype D = dict[int, int]\ntype Either = R or D\n"
+    with pytest.raises(SpecErrors, match="is not a record"):
+        load_model(Source("t.spec", text))
+    with pytest.raises(SpecErrors, match="two branches"):
+        load_model(Source("t.spec", write_step("let _x = d if done else Row(0)")))
+
+
+def test_a_scenario_names_a_dictionary():
+    text = """protocol t
+sort Node
+var d: dict[Node, map bool -> bool] = {}
+action Put(x: dict[Node, map bool -> bool])
+    d := x
+scenario one
+    Put({Node1: {false: true, true: false}})
+    expect d[Node1][false]
+instance one: Node = 1
+"""
+    assert check(text).exit == 0
 
 
 def test_a_map_that_may_lack_keys_is_a_dictionary():
@@ -214,6 +261,7 @@ def test_a_counterexample_shows_dictionaries(tmp_path):
     assert "sends Report({70: true})" in str(result)
     state = result.trace.steps[0].state
     assert state["votes"] == {"Node1": None} and state["votes"]["Node1"] is None
+    assert state["flags"] == make_dict({True: 1})
     assert repr(state["flags"]) == "{True: 1}"
     assert pickle.loads(pickle.dumps(state["flags"])) in {state["flags"]}
     written = json.loads(json.dumps(result.data()))["trace"][1]["state"]

@@ -35,15 +35,16 @@ action Drop
 invariant Few: len(sizes) < 2
 instance one: Node = 1
 """
-BINDING = """[[event]]
+BINDING = """instance = "one"
+[[event]]
 when = "event == 'put'"
 do = "Put"
 args = { k = "k" }
-state = { sizes = "sizes" }
+after = { sizes = "sizes" }
 [[event]]
 when = "event == 'drop'"
 do = "Drop"
-state = { sizes = "sizes" }
+after = { sizes = "sizes" }
 """
 
 
@@ -121,6 +122,8 @@ def test_the_export_is_checked_alike(tmp_path):
     text += "action Count\n    for k in sorted(sizes)\n        require k == 0\n"
     text += "action Mark\n    for k in range(min(len(sizes) + 1, min(sizes.keys() | {2})))\n"
     text += "        flags[false] := {n: k % 2 for n in Node}\n"
+    text += "action Clear\n    for b in bool\n        for k in sizes\n            for j in sizes\n"
+    text += "                if b and k == j\n                    pass\n"
     module, _ = spectrace.export(text, "tla", output=tmp_path).written
     exported = spectrace.check(module, engine="python", audit=False)
     own = spectrace.check(text, engine="python", audit=False)
@@ -130,5 +133,6 @@ def test_the_export_is_checked_alike(tmp_path):
 def test_a_growing_dictionary_is_named():
     text = "protocol t\ntype D = dict[int, int]\nvar d: D = {}\naction Add\n    d[len(d)] := 0\n"
     text += "invariant I: 0 not in d.values() or 0 in d\ninstance one:\n    bound len(d) <= 20\n"
-    assert "D = dict[int, int]" in str(spectrace.show(text))
+    shown = str(spectrace.show(text + "record Row(d: D)\n"))
+    assert "D = dict[int, int]" in shown and "Row = (d: dict[int, int])" in shown
     assert spectrace.check(text, audit=False).distinct_states == 21

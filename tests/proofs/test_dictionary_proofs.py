@@ -39,8 +39,13 @@ STEPS = {
         "forall x in kept' - kept. all(x.values()) and x",
         "forall x in kept' - kept. not any(x.values())",
     ),
+    "comprehension": (
+        "g[a] := {k: s | {a} for k, s in g[b].items()}\nd[a] := 0\nd[b] := d[a]",
+        "forall n: Node. all(s or (k, s) in g[n].items() for k, s in g[n]'.items())",
+        "forall n: Node. g[n]'.keys() == g[n].keys()",
+    ),
     "empty": (
-        "d := {}",
+        "d := dict({})",
         "(forall (k, v) in dict({} if true else d).items(). false) and d' == {}",
         "d' != {}",
     ),
@@ -69,6 +74,18 @@ def test_a_false_claim_is_not(name):
     assert prove(write_spec(body, claim), unbounded=True).exit == 12
 
 
+def test_a_dictionary_is_found_without_a_term_for_its_place():
+    head = """protocol t
+sort Node
+var next: map Node -> Node = {n: n for n in Node}
+var g: map Node -> dict[Node, bool] = {n: {} for n in Node}
+var d: dict[Node, bool] = {}
+action Step(a: Node)
+"""
+    text = write_spec("g[a] := {}\nd := g[next[a]]", "exists n: Node. d' == g[n]'", head)
+    assert prove(text, unbounded=True).exit == 0
+
+
 def test_a_loop_that_shares_an_entry_is_refused():
     text = write_spec("g[a][b] := {}\nfor n in Node\n    g[a][b].add(n)", "true")
     with pytest.raises(spectrace.UnsupportedError, match="one entry of a dictionary"):
@@ -85,16 +102,19 @@ def test_the_solver_gives_no_key_two_values(value):
 def test_a_lemma_about_entries_is_found():
     text = """protocol t
 sort Node
+record Entry(by: Node, seen: dict[Node, bool])
+ghost log: set[Entry] = {}
 var asked: dict[Node, bool] = {}
 var granted: dict[Node, bool] = {}
 var served: set[Node] = {}
 action Ask(n: Node)
     asked[n] := true
+    log.add(Entry(n, asked))
 action Allow(n: Node)
     require asked.get(n)
     granted[n] := true
 action Serve(n: Node)
-    require n in granted
+    require n in granted.keys() and n in granted
     served.add(n)
 invariant Asked: all(asked[n] for n in served)
 instance two: Node = 2

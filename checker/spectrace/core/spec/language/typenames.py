@@ -114,10 +114,10 @@ class TypeReader:
                 if t.cap:
                     return kind(elem, self.capacity(t.cap))
                 return kind(elem, self._open(t) if t.kind != "set" and self.stored else None)
-            case s.MapType():
-                return types.MapOf(self.enumerable(t.key), self._read(t.val))
             case s.DictType():
                 return types.dict_of(self._read(t.key), self._read(t.val))
+            case s.MapType():
+                return types.MapOf(self.enumerable(t.key), self._read(t.val))
         raise AssertionError(t)
 
     def _read_union(self, t: s.Either) -> types.Type:

@@ -364,11 +364,10 @@ def count_truth(value: ir.Expr, e: s.Expr) -> ir.Expr:
 
 def check_merge(checker: TypeChecker, old: ir.Expr, new: ir.Expr, at: Span) -> ir.Expr:
     """Types `old | new` for dictionaries."""
+    old, new = checker.present(old), checker.present(new)
     old, new = retype_empty(old, new.type), retype_empty(new, old.type)
     t = _find_common_type(checker, old, new, at, "a union of")
     if not (t and types.is_dict(old.type) and types.is_dict(new.type)):
-        if t and not checker.report.errors:
-            checker.report.error("E303", "one of these may be none", at, "two dictionaries")
         return checker.placeholder(at)
     return merge_dicts(checker.names, old, new, at)
 
