@@ -365,7 +365,7 @@ invariant Same: len({rows[p].n for p in Node}) == 1"""
 def test_an_error_is_explained_in_its_round():
     body = "for i in Small:;     if i == 2: break;     n += i; for x in q:;     n = x // (n - 1)"
     result = interpret(write(body, "type Small = 0..3"))
-    assert result.exit == 75 and "n - 1 = 0" in str(result)
+    assert result.exit == 75 and "(n - 1) = 0" in str(result)
 
 
 STORED = """protocol stored

@@ -64,6 +64,7 @@ REFUSALS = [
     # `x + x` is taken for a number if x is an element of `{}`
     r"(?s)\[E30\d\](?=.*(number|`int`))(?=.*(set|seq)).* [+-] ",
     "cannot determine whether",  # `enabled`, with a condition after a loop or a `send`
+    r"\[E425\]",  # a second name for a value that changes
 ]
 # A sample makes the slow comparisons for one in so many seeds.
 SAMPLED = {"bmc": 10, "induction": 10, "any size": 50}
