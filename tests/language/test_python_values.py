@@ -62,6 +62,7 @@ NUMBERS = """x or 5; x and 5; k or x; r and r.n; x + 1; -x; 2 * x; abs(x); r.n; 
     len(list(v % 2 for v in s)); len(list()); len(list(q)); len(set(range(k))); max(k, 1, 0);
     max(q, default = 9); min((v for v in s if v), default = None); sum(t); len(t);
     max(q, key = lambda v: -v, default = 3); Row(x).n; Row(open = False, n = k).n; len({x} | s);
+    [v + w for v in q for w in [1, k]][-1]; len(({1: 2} if k else None) or {3: 4, 5: 6});
     sorted(q, reverse = True)[0]; list(range(k, -1, -1))[0]; sum(i * v + w for i, (v, w) in enumerate([t, t]))"""
 TESTS = """x; b; q; s; r; oq; k; not x; q and q[0]; x or q; r and r.open; (q if b else s);
     x is None; r is not None; b is True; b is not False; k in (0, TOP); x in (None, 2); x not in t;
@@ -156,6 +157,8 @@ def test_a_statement_takes_these_values(body, claim):
         ("require bool(1, 2)", "E209"),
         ("require Row(open = True).open", "E209"),
         ("require t", "E305"),
+        ("out := len({v: x for v in 0..1})", "E302"),  # none may be meant as an absent key
+        ("out := reduce(lambda u, v: u, {{1}}, 0)", "E306"),
     ],
 )
 def test_what_has_no_such_meaning_is_refused(body, code):
@@ -185,6 +188,11 @@ reachable Told: got[0] and got[1]
         assert [d.code for d in read_text(Source("t.spec", text.replace(right, wrong))).errors] == [
             code
         ]
+
+
+def test_steps_may_repeat_while_true():
+    text = "var n: 0..1 = 0\nsteps run:\n    while True:\n        action Flip:\n            n = 1 - n\n"
+    assert check(text + "invariant Small: n < 2\n").verdict == "holds"
 
 
 def test_a_bag_is_true_unless_it_is_empty():

@@ -73,7 +73,7 @@ def load_resumed(spec: str | Path | Model, folder: Path) -> Model:
     except SpecErrors:
         assert isinstance(spec, str | Path)
         with suppress(SpecErrors):
-            model = model_cache.model_of(replace(spec_files.read(spec), is_stored=True))
+            model = model_cache.model_of(replace(spec_files.read(str(spec)), is_stored=True))
             if checkpoint.read_input_hashes(folder).get(SPEC_HASH) == hash_text(model.source.whole):
                 return model
         raise

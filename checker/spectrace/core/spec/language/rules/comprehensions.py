@@ -165,10 +165,10 @@ def _collect_item(
     if all(x.ordered for x in loops):
         inner = ir.Apply(types.Seq(item.type), "seq", (item,), span=item.span)
         return loop.fold(inner.type, "concat", where, inner, at)
-    origin, *others = (ir.Local(element(x.domain.type), x.name) for x in loops)
-    are_pairs = bool(others) or not (isinstance(item, ir.Local) and item.name == loop.name)
+    origins: list[ir.Expr] = [ir.Local(element(x.domain.type), x.name) for x in loops]
+    are_pairs = len(loops) > 1 or not (isinstance(item, ir.Local) and item.name == loop.name)
     if are_pairs:
-        item = make_pair(reduce(make_pair, others, origin), item)
+        item = make_pair(reduce(make_pair, origins), item)
     entries = ir.SetOf(types.Set(item.type), loop.name, loop.domain, where, item, span=at)
     return make_unordered(loop.wrap(entries), are_pairs)
 

@@ -16,10 +16,8 @@ from spectrace.core.spec.language.rules.truth import as_number
 from spectrace.core.spec.typed import ir, types
 
 
-def find_conversion(checker: TypeChecker, e: s.Expr) -> str | None:
+def find_conversion(checker: TypeChecker, e: s.Call) -> str | None:
     """The name of the conversion that `e` calls, if any."""
-    if not isinstance(e, s.Call):
-        return None
     # In a module, every unknown name has got the module's prefix.
     name = e.name.written if e.span.line > LINES_PER_MODULE else e.name.name
     is_known = name in ("bool", "int", "list", "set", "frozenset")
