@@ -25,7 +25,6 @@ from spectrace.core.engines.results import Result
 from spectrace.core.spec.typed.operators import (
     OperatorRow,
     collections,
-    dictionaries,
     integers,
     logic,
     products,
@@ -47,7 +46,6 @@ OPERATOR_GROUPS = {
     "Sets": sets,
     "Records, tuples and optional values": products,
     "Maps, sequences and bags": collections,
-    "Operators on dictionaries": dictionaries,
 }
 
 

@@ -50,7 +50,7 @@ def test_generated_parts_are_up_to_date(page: str) -> None:
 
 
 def test_the_example_of_every_operator_is_true(tmp_path: Path) -> None:
-    internal = {"in_set", "endless", "fits", "inject", "is", "project"}
+    internal = {"in_set", "endless", "fits", "inject", "is", "project", "without_key"}
     assert {name for name, row in TABLE.items() if not row.example} == internal
     text = specs_in(DOCS / "reference" / "expressions.md")[-1]
     for name in sorted(TABLE.keys() - internal):

@@ -45,7 +45,7 @@ STEPS = {
         "forall n: Node. g[n]'.keys() == g[n].keys()",
     ),
     "empty": (
-        "d := dict({})",
+        "d := dict({})\ng := {n: {} for n in Node}",
         "(forall (k, v) in dict({} if true else d).items(). false) and d' == {}",
         "d' != {}",
     ),

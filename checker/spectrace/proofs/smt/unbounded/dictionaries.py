@@ -40,8 +40,6 @@ def find_entry(theory: Theory, pairs: Members, key: Value) -> Opt:
     """The value of a key, if it is present. That value may be an option itself."""
     if isinstance(pairs, Entries):
         return theory.look_up(pairs, key)
-    if isinstance(pairs.elem, types.Unknown):
-        return ABSENT
     values = Members(
         types.children(pairs.elem)[1], lambda v: theory.contains(pairs, Parts((key, v)))
     )
