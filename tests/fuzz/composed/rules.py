@@ -190,7 +190,7 @@ OPERATORS = parse_rules("""
     .5 set T = {`T, x: S, y: U` for $x in `@S` for $y in `set U, x: S`}
     .5 set T = {`T, x: U, y: V` for $x, $y in `set pair U V`}
     .3 set T = {`T, x: U` for $x, _ in `set pair U V`}
-    2 set T = values(`map K T`)
+    2 set T = (values(`map K T`) | {})
     2 set T = elems(`seq T`)
     .5 set T = union(`set set T`)
     1 set T = union(`set T, x: U` for $x in `set U`)
@@ -360,7 +360,7 @@ COMMON = parse_rules("""
     35 set int = range(`int`)
     25 set int = indices(`seq int`)
     20 set int = elems(`seq int`)
-    20 set int = values(`map Slot int`)
+    20 set int = (values(`map Slot int`) | {})
     10 set int = `record set int`.item
 
     20 seq int = `seq int`[:`int`]
