@@ -253,6 +253,7 @@ def test_a_mistake_in_a_definition_is_reported(definition, error):
         "let row = rows[a]; rows[a].n = row.n + 1; n = row.n + 1",
         "let x = (q, lists); q.append(1); let y = x[1]; n = len(y)",
         "let x = drop(lists); q.append(1); n = len(x)",
+        "let x, y = set(s), list(q); s.add(1); q.clear(); n = len(x) + len(y)",
         "let old = q; q = q + [1]; n = len(old)",
         "let x = table[1]; table[2].append(1); n = len(x)",
         "let x = q; lists[n] = [1]; n = len(x)",

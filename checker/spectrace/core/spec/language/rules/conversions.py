@@ -45,7 +45,8 @@ def check_conversion(checker: TypeChecker, e: s.Call) -> ir.Expr | None:
         return collect_items(checker, x, e.span)
     elements = check_elements(checker, x)
     if not (is_range(elements) or getattr(elements, "op", "") == "values"):
-        return elements
+        checker.names.copies.add(e.span)
+        return replace(elements, span=e.span)
     # The `let` hides the order of a range, and that `values` has dropped duplicates.
     own = ir.Local(elements.type, checker.names.fresh("set"))
     return ir.Let(own.type, own.name, elements, own, span=e.span)
