@@ -9,6 +9,7 @@ from fuzz.compiled_python import check_compiled
 import spectrace
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.refining import lower_refinements
 from spectrace.core.spec.language.format import format_text
 from spectrace.core.spec.language.load import read_text
 
@@ -349,6 +350,13 @@ def test_the_export_of_a_long_loop_can_be_read(tmp_path):
     assert (result.verdict, result.distinct_states) == ("holds", 4)
 
 
+def test_the_export_of_nested_loops_can_be_read(tmp_path):
+    inner = "            for k in range(2):\n                n = (n + k) % 4\n            break"
+    text = SCAN.replace("100000", "40").replace("            n = i % 4\n            break", inner)
+    result = check_export("protocol scan\n" + text, tmp_path)
+    assert (result.verdict, result.distinct_states) == ("holds", 4)
+
+
 def test_an_export_that_could_not_be_read_is_refused():
     lets = "".join(f"    let x{i} = not b\n" for i in range(210))
     with pytest.raises(UsageError, match="too long"):
@@ -398,6 +406,8 @@ def test_an_abstract_spec_may_have_locals(tmp_path):
         text = f"{plain}        n = {value} if b else 0\nrefines stored\ninstance two: Node = 2\n"
         (tmp_path / "plain.spec").write_text(text)
         assert interpret(tmp_path / "plain.spec").exit == code
+        lowered = lower_refinements(spectrace.load(tmp_path / "plain.spec"), "two")
+        assert interpret(lowered).exit == code
 
 
 def test_a_module_may_have_methods_and_be_called_like_one(tmp_path):

@@ -139,7 +139,7 @@ class ActionTranslator:
                 return self._if(statement, rest, scope)
             case ir.For() if _is_too_wide(statement):
                 return self._continue_after(statement, rest, scope)
-            case ir.For():
+            case ir.For():  # pragma: no branch (no other kind is left)
                 return self._block((*self._unroll(statement), *rest), scope)
         raise AssertionError(statement)
 
@@ -342,7 +342,7 @@ class ActionTranslator:
             case ir.IfStmt():
                 then, orelse = compute(statement.then, scope), compute(statement.orelse, scope)
                 return f"IF {translate(statement.cond)} THEN {then} ELSE {orelse}"
-            case ir.For():
+            case ir.For():  # pragma: no branch (no other kind is left)
                 return compute((*self._unroll(statement), *rest), scope)
         raise AssertionError(statement)
 

@@ -572,7 +572,7 @@ class Binder:
                     then = self.block(s.then, env)
                     orelse = self.block(s.orelse, env)
                     out.append(replace(s, cond=cond, then=then, orelse=orelse))
-                case ir.For():
+                case ir.For():  # pragma: no branch (no other kind is left)
                     d = self.expr(s.domain, env)
                     if _is_untyped_empty(d):
                         # The loop never runs. An empty `if` keeps the errors of its domain.
