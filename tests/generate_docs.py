@@ -22,6 +22,7 @@ from tempfile import TemporaryDirectory
 
 from spectrace import check
 from spectrace.core.engines.results import Result
+from spectrace.core.spec.language.syntax import words
 from spectrace.core.spec.typed.operators import (
     OperatorRow,
     collections,
@@ -52,6 +53,13 @@ OPERATOR_GROUPS = {
 # ── expressions.md ──
 
 
+# These need no row: their results and their errors are those of Python.
+AS_IN_PYTHON = words(
+    "not eq ne gt le ge add sub mul div mod neg abs min2 max2 inter diff set minset maxset field "
+    "tuple item reversed sorted enumerate zip seq concat"
+)
+
+
 def describe_operator(row: OperatorRow) -> tuple[str, str, str]:
     syntax, meaning = row.reference.split(": ", 1)
     return syntax, meaning, f"`{row.example}`"
@@ -61,8 +69,14 @@ def operators() -> str:
     """Tables of the operators: what each does, when it fails, and an example."""
     parts = []
     for title, module in OPERATOR_GROUPS.items():
-        rows = [describe_operator(row) for row in module.ROWS if row.example]
-        parts += [f"### {title}", format_table(("operator", "meaning", "example"), rows)]
+        known = [describe_operator(row)[0] for row in module.ROWS if row.name in AS_IN_PYTHON]
+        others = [row for row in module.ROWS if row.example and row.name not in AS_IN_PYTHON]
+        parts.append(f"### {title}")
+        if known:
+            parts.append(f"As in Python: {', '.join(known)}.")
+        if others:
+            rows = list(map(describe_operator, others))
+            parts.append(format_table(("operator", "meaning", "example"), rows))
     return "\n\n".join(parts) + "\n"
 
 
