@@ -9,19 +9,26 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from spectrace.core.interface.spec import ir, types
-from spectrace.proofs.smt.unbounded.terms.formula import FALSE, TRUE, both
+from spectrace.proofs.smt.unbounded.terms.formula import FALSE, TRUE, Formula, both
 from spectrace.proofs.smt.unbounded.terms.shapes import Entries, Env, Members, Opt, Parts, Value
 from spectrace.proofs.smt.unbounded.theories.choice import choose_element
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
-if TYPE_CHECKING:
-    from spectrace.proofs.smt.unbounded.evaluate import Evaluator
-
 ABSENT = Opt(FALSE, None)
 Lookup = Callable[[Value], Opt]
+
+
+class Evaluator(Protocol):
+    """What this module needs of the evaluator of expressions."""
+
+    @property
+    def theory(self) -> Theory: ...
+    def value(self, e: ir.Expr, env: Env) -> Value: ...
+    def formula(self, e: ir.Expr, env: Env) -> Formula: ...
+    def membership(self, collection: ir.Expr, env: Env) -> Callable[[Value], Formula]: ...
 
 
 def make_dictionary(theory: Theory, t: types.Type, look_up: Lookup) -> Parts:
@@ -67,7 +74,7 @@ def encode_lookup(evaluator: Evaluator, pairs: ir.Expr, env: Env) -> Lookup:
             return partial(_search, theory, [evaluator.value(x, env) for x in pairs.args])
         case ir.SetOf(body=ir.Local(name=name)) if name == pairs.name:
             return partial(_filter, evaluator, pairs, env)
-        case ir.SetOf(body=ir.Apply(op="tuple", args=(ir.Local(name=name), value))) if (
+        case ir.SetOf(body=ir.Apply(op="tuple", args=(ir.Local(key_type, name), value))) if (
             name == pairs.name
         ):
             in_domain = evaluator.membership(pairs.domain, env)
@@ -77,7 +84,7 @@ def encode_lookup(evaluator: Evaluator, pairs: ir.Expr, env: Env) -> Lookup:
                 is_present = both(in_domain(key), evaluator.formula(pairs.where, inner))
                 return Opt(is_present, evaluator.value(value, inner))
 
-            return partial(theory.narrow_key, pairs.body.args[0].type, compute)
+            return partial(theory.narrow_key, key_type, compute)
     return partial(find_entry, theory, evaluator.value(pairs, env))
 
 

@@ -202,7 +202,8 @@ def has_valid_dicts(e: Expr) -> Expr:
             return either(apply("eq", e, Const(t, None)), has_valid_dicts(apply("the", e)))
         case types.Union():
             tests = ((apply("is", e, attr=r.name), Fit(r, e)) for r in t.variants)
-            return reduce(both, (If(types.BOOL, c, has_valid_dicts(x), TRUE) for c, x in tests))
+            cases: list[Expr] = [If(types.BOOL, c, has_valid_dicts(x), TRUE) for c, x in tests]
+            return reduce(both, cases)
         case types.MapOf():
             return for_elements(apply("all", attr=t.key), lambda k: apply("index", e, k))
         case types.Seq():
