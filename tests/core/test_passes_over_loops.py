@@ -117,9 +117,12 @@ def test_a_sum_over_the_messages_of_a_loop_is_proved():
     text = """protocol notes
 network bag
 message Note(i: 0..1)
-action Go
-    for i in 0..1
-        send Note(i)
+single process P
+    action Go
+        for i in 0..1
+            send Note(i)
+    on Note(_)
+        pass
 invariant Some: sum(m.i for m in copies(sent Note)) >= 0
 """
     assert spectrace.prove(text, unbounded=True, jobs=1, audit=False).verdict == "holds"

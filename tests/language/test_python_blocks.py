@@ -101,7 +101,7 @@ BODIES = {
             out.append(count)
         n = take(1)""",
     "functions": """
-        out = [find(q, 1), digits(5 + len(q)), first(q) or 9, spread(s.union(q))[1]]
+        out = [find(q, 1), digits(2 + len(q)), first(q) or 9, spread(s.union(q))[1]]
         flag = covers(s.union(q), 1)""",
     "loops over sets": """
         s.update(q)

@@ -35,15 +35,7 @@ from spectrace.core.spec.language.scope import Scope
 from spectrace.core.spec.language.typenames import TypeReader
 from spectrace.core.spec.typed import ir
 
-
-def _check_computed(checker: TypeChecker, e: s.Computed) -> ir.Expr:
-    # Statements and expressions contain each other.
-    from spectrace.core.spec.language.actions.statements import check_computed
-
-    assert isinstance(checker, Infer)
-    return check_computed(checker, e)
-
-
+# actions/statements.py adds the rule for a block, since statements are a layer above.
 RULES: dict[type[s.Expr], Callable[[TypeChecker, Any], ir.Expr]] = {
     s.Name: lookup.check_name,
     s.Argument: arguments.check_argument,
@@ -66,7 +58,6 @@ RULES: dict[type[s.Expr], Callable[[TypeChecker, Any], ir.Expr]] = {
     s.Keyword: calls.check_keyword,
     s.Call: calls.check_call,
     s.Method: methods.check_method,
-    s.Computed: _check_computed,
     s.TupleOf: literals.check_tuple,
     s.SetOf: literals.check_set,
     s.ListOf: literals.check_list,

@@ -120,6 +120,5 @@ class Flow:
 
     def _assigns_whole(self, st: ir.Assign) -> bool:
         """Is a whole variable of the state assigned (in a process: the entry for `self`)?"""
-        return st.var in self.user_name and (
-            not st.path or (len(st.path) == 1 and is_local(st.path[0], "self"))
-        )
+        is_own = all(isinstance(x, ir.Expr) and is_local(x, "self") for x in st.path)
+        return st.var in self.user_name and len(st.path) < 2 and is_own

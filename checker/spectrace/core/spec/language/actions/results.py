@@ -9,6 +9,7 @@ from __future__ import annotations
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.syntax.trees import (
+    has_result,
     list_bound_names,
     list_changed_names,
     nodes,
@@ -17,11 +18,6 @@ from spectrace.core.spec.language.syntax.trees import (
 )
 
 EFFECTS = (s.Require, s.Discard, s.Choose, s.Send, s.Close)
-
-
-def has_result(d: s.ProcedureDecl) -> bool:
-    returns = (x for x in statements_in(d.body) if isinstance(x, s.Jump))
-    return d.result is not None or any(x.value for x in returns)
 
 
 def never_ends(

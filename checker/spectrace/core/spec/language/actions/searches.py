@@ -128,10 +128,9 @@ def _collect_candidates(names: Names, loop: ir.ForAll) -> Block:
             if not update:
                 return [st]
             kind, operand = update
-            is_extreme = isinstance(kind, str)
-            one = ir.Apply(found.type, "set", (operand if is_extreme else TRUE,))
+            one = ir.Apply(found.type, "set", (operand if isinstance(kind, str) else TRUE,))
             add = ir.Assign(found.var, (), apply("union", found, one), span=st.span)
-            if is_extreme or operand == TRUE:
+            if isinstance(kind, str) or operand == TRUE:
                 return [add]
             return [ir.IfStmt(both(apply("ne", old, kind), operand), (add,), ())]
 

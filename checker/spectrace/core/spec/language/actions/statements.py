@@ -32,7 +32,6 @@ from spectrace.core.spec.language.actions.loops import (
 )
 from spectrace.core.spec.language.actions.procedures import inline_procedure
 from spectrace.core.spec.language.actions.results import (
-    has_result,
     is_true,
     list_mentioned,
     never_ends,
@@ -44,8 +43,9 @@ from spectrace.core.spec.language.actions.steps import Test, Tested
 from spectrace.core.spec.language.actions.targets import find_present_after
 from spectrace.core.spec.language.actions.variables import Result, make_variable, note_type
 from spectrace.core.spec.language.actions.versions import compute
-from spectrace.core.spec.language.infer import Infer
+from spectrace.core.spec.language.infer import RULES, Infer
 from spectrace.core.spec.language.names import Procedure
+from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.comprehensions import is_range
 from spectrace.core.spec.language.rules.connections import check_close
 from spectrace.core.spec.language.rules.definitions import check_definition
@@ -59,6 +59,7 @@ from spectrace.core.spec.language.rules.unpacking import bind_pattern
 from spectrace.core.spec.language.rules.views import is_view
 from spectrace.core.spec.language.scope import LET_NAME, element
 from spectrace.core.spec.language.syntax.trees import (
+    has_result,
     is_change,
     list_changed_names,
     list_targets,
@@ -439,8 +440,9 @@ class Statements:
         )
 
 
-def check_computed(infer: Infer, e: s.Computed) -> ir.Expr:
+def check_computed(infer: TypeChecker, e: s.Computed) -> ir.Expr:
     """Types the block of a definition that only computes its result."""
+    assert isinstance(infer, Infer)
     names = infer.names
     d = names.busy[-1]
     # What is typed on trial reports no errors, and a definition is typed only once.
@@ -455,3 +457,6 @@ def check_computed(infer: Infer, e: s.Computed) -> ir.Expr:
     for key in [x for x in read if names.by_key[x].is_local]:
         del read[key]
     return replace(compute(names, body, result), span=e.span)
+
+
+RULES[s.Computed] = check_computed

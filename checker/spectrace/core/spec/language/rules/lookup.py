@@ -25,13 +25,13 @@ from collections.abc import Iterable
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.actions.results import has_result
 from spectrace.core.spec.language.building.expressions import reserved_word_hint
 from spectrace.core.spec.language.names import Process, Variable, nearest
 from spectrace.core.spec.language.resolve import BUILT_IN
 from spectrace.core.spec.language.rules.access import may_read, report_not_local, sees_everything
 from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.definitions import call_definition
+from spectrace.core.spec.language.syntax.trees import has_result
 from spectrace.core.spec.language.wording import describe, value_of_type
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.model import CONNECTION, NetworkKind

@@ -60,6 +60,12 @@ def statements_in(body: list[s.Stmt]) -> Iterator[s.Stmt]:
             yield from statements_in(x.body)
 
 
+def has_result(d: s.ProcedureDecl) -> bool:
+    """Does a definition with a block declare or return a result?"""
+    returns = (x for x in statements_in(d.body) if isinstance(x, s.Jump))
+    return d.result is not None or any(x.value for x in returns)
+
+
 def list_targets(target: s.Expr) -> list[s.Expr]:
     """The places that an assignment writes: `a` and `b[i]` for `a, b[i] := …`."""
     if isinstance(target, s.TupleOf):
