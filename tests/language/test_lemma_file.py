@@ -121,6 +121,7 @@ REFUSED = {
     DRAW + "if n > 0\n            send Ticket(0)": "change what a step does",
     DRAW + "seen := 0": "assign `seen`",
     DRAW + "1 := 2": "assign this",
+    DRAW + "let x = seen.pop()": "assign `seen`",
     DRAW + "reset()": "run `reset`",
     "def after_step()\n    require false": "change what a step does",
     "process Node\n    fair action Draw\n        pass": "add fairness",

@@ -142,6 +142,7 @@ def test_a_step_does_what_python_does(name):
     text, states = drawn.write_passing(step)
     result = interpret(reformat(text))
     assert (result.verdict, result.distinct_states) == ("holds", states) and states > 4, str(result)
+    assert name != "functions" or check_compiled(text).verdict == "holds"
 
 
 HEAD = """protocol t
@@ -443,3 +444,10 @@ def test_a_proof_for_any_size_follows_a_local():
 def test_a_proof_for_any_size_names_the_loop_that_it_cannot_take(text, reason):
     with pytest.raises(spectrace.Error, match=reason):
         spectrace.prove(text + "\n", unbounded=True, jobs=1)
+
+
+def test_a_lemma_file_cannot_run_a_block_of_its_spec(tmp_path):
+    (tmp_path / "t.spec").write_text(write("take()"))
+    (tmp_path / "t.lemmas.spec").write_text("action Step(a: Node)\n    let x = take()\n")
+    with pytest.raises(spectrace.SpecErrors, match="has effects"):
+        spectrace.prove(tmp_path / "t.spec", lemmas=tmp_path / "t.lemmas.spec")

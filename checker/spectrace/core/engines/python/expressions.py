@@ -318,7 +318,8 @@ class ExpressionWriter(FunctionWriter):
         pair = self.name(e.name)
         index = self.name("i")
         lines, value = self._nest.capture_body(e.name, pair, lambda: self.expr(e.body))
-        body = [f"{pair} = {result}, {index}", *lines, f"{result} = {value}"]
+        tests = [f"if {result}[{i}]: break" for i in e.exits]
+        body = [*tests, f"{pair} = {result}, {index}", *lines, f"{result} = {value}"]
         self.add_block(f"for {index} in sorted({numbers}):", body)
         return result
 

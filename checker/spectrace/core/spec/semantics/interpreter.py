@@ -197,7 +197,10 @@ def _evaluate_collection(e: ir.Expr, env: Env, scope: EvaluationScope) -> Value:
         return _fold(e, _select(e, domain, env, scope))
     if type(e) is ir.Reduce:
         result = evaluate(e.value, env, scope)
-        for number in sorted(evaluate(e.domain, env, scope)):
+        exits = e.exits
+        for number in _list_numbers(e.domain, env, scope):
+            if any(result[i] for i in exits):
+                break
             result = evaluate(e.body, {**env, e.name: (result, number)}, scope)
         return result
     if type(e) is ir.Mapping:

@@ -219,6 +219,31 @@ class Reduce(Expr):
     domain: Expr
     body: Expr
 
+    @property
+    def exits(self) -> list[int]:
+        """The components of the result that, once true, make each further round keep it."""
+
+        def is_so_far(e: Expr) -> bool:
+            if isinstance(e, Fit):
+                return is_so_far(e.value)
+            is_first = isinstance(e, Apply) and (e.op, e.attr) == ("item", 0)
+            pair = e.args[0] if isinstance(e, Apply) and is_first else None
+            return isinstance(pair, Local) and pair.name == self.name
+
+        positions: list[int] = []
+        body = self.body
+        while True:
+            match body:
+                case Fit(value=inner):
+                    body = inner
+                case If(_, Apply(op="item", args=[whole], attr=i), kept, rest) if all(
+                    map(is_so_far, (whole, kept))
+                ):
+                    positions.append(i)
+                    body = rest
+                case _:
+                    return positions
+
 
 @dataclass(frozen=True)
 class Recursion(Expr):

@@ -173,7 +173,7 @@ def _check_position(c: Change) -> ir.Expr:
 
 
 def _insert(c: Change) -> ir.Expr:
-    i = c.keep(c.apply("max2", _check_position(c), ZERO))
+    i = c.apply("max2", _check_position(c), ZERO)
     return _splice(c, i, i, _enclose(c, "seq", c.check_argument(1)))
 
 
@@ -184,7 +184,7 @@ def _pop_at(c: Change) -> ir.Expr:
 
 
 def _remove_first(c: Change) -> ir.Expr:
-    i = c.keep(c.find_first(c.keep(c.old), c.keep(c.check_argument(0))))
+    i = c.keep(c.find_first(c.old, c.keep(c.check_argument(0))))
     return _splice(c, i, c.apply("add", i, ONE))
 
 

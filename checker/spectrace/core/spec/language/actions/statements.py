@@ -295,7 +295,9 @@ class Statements:
             self.names.views.add(e.span)
         if is_change(e):
             return run_method(self.infer, e, out, is_used=True)
-        procedures = (self.scope.process or self.names).procedures
+        # A lemma file must not run the blocks of its spec.
+        is_lemma = self.report.source.lemma_file_of(e.span.line) is not None
+        procedures = {} if is_lemma else (self.scope.process or self.names).procedures
         if isinstance(e, s.Call) and (d := procedures.get(e.name.name)) and has_result(d.decl):
             block = inline_procedure(self.infer, e, self.running, self.procedure)
             out += block

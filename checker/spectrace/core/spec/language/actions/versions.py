@@ -244,9 +244,12 @@ class Versions:
         t, number = result.type, element(loop.domain.type)
         pair = ir.Local(types.Tuple((t, number)), self.names.fresh("turn"))
         inner = dict(values)
-        lets = self._unpack(keys, ir.Apply(t, "item", (pair,), 0), inner, loop)
+        so_far = ir.Apply(t, "item", (pair,), 0)
+        lets = self._unpack(keys, so_far, inner, loop)
         lets.append(ir.LetStmt(loop.name, ir.Apply(number, "item", (pair,), 1)))
         body = _nest(lets, self.evaluate(loop.body, inner, result))
+        for flag in loop.exits if len(keys) > 1 else ():  # in the form of `Reduce.exits`
+            body = ir.If(t, ir.Apply(types.BOOL, "item", (so_far,), keys.index(flag)), so_far, body)
         first, domain = self._read(values, result), self._read(values, loop.domain)
         return ir.Reduce(t, pair.name, first, domain, body, span=loop.span)
 
