@@ -5,6 +5,7 @@ import pickle
 from textwrap import indent
 
 import pytest
+from fuzz.compiled_python import check_compiled
 
 import spectrace
 from spectrace.core.base.errors import BindError, SpecErrors
@@ -146,6 +147,12 @@ def test_a_mistake_is_refused_once(body, message):
         load_model(Source("t.spec", write_step(body)))
     (error,) = (x for x in raised.value.diagnostics if x.severity == "error")
     assert message in error.message
+
+
+def test_compiled_python_tests_what_is_stored():
+    head = HEAD + "var small: dict[int, 0..1] = {}\n"
+    assert check_compiled(write_step("small[0] := 1", "small", head)).verdict == "holds"
+    assert check_compiled(write_step("small := d", "small", head)).verdict == "spec_fault"
 
 
 def test_empty_dictionaries_in_machine_code():

@@ -42,7 +42,7 @@ STEPS = {
     "comprehension": (
         "g[a] := {k: s | {a} for k, s in g[b].items()}\nd[a] := 0\nd[b] := d[a]",
         "forall n: Node. all(s or (k, s) in g[n].items() for k, s in g[n]'.items())",
-        "forall n: Node. g[n]'.keys() == g[n].keys()",
+        "any(v == 1 for v in d'.values())",
     ),
     "empty": (
         "d := dict({})\ng := {n: {} for n in Node}",

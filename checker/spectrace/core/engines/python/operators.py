@@ -77,6 +77,9 @@ def format_type_test(
             return f"({x} is not None and {format_type_test(x, old, target, module)})"
         case _, types.Option(new):
             return format_type_test(x, source, new, module)
+        case _ if types.is_dict(target):  # mostly only the number of its pairs needs a test
+            pairs = types.pairs_of(source), types.pairs_of(target)
+            return format_type_test(f"{x}.values[0]", *pairs, module)
         case types.Int(), types.Int(int(lo), int(hi)):
             return f"({lo} <= {x} <= {hi})"
         case (types.Seq(old, _), types.Seq(new, int(capacity))) | (
