@@ -448,6 +448,11 @@ def test_a_proof_for_any_size_names_the_loop_that_it_cannot_take(text, reason):
 
 def test_a_lemma_file_cannot_run_a_block_of_its_spec(tmp_path):
     (tmp_path / "t.spec").write_text(write("take()"))
-    (tmp_path / "t.lemmas.spec").write_text("action Step(a: Node)\n    let x = take()\n")
+    (tmp_path / "t.lemmas").write_text("action Step(a: Node)\n    let x = take()\n")
     with pytest.raises(spectrace.SpecErrors, match="has effects"):
-        spectrace.prove(tmp_path / "t.spec", lemmas=tmp_path / "t.lemmas.spec")
+        spectrace.prove(tmp_path / "t.spec")
+
+
+def test_an_explanation_names_the_whole_pattern():
+    text = "var pairs: set[(int, int)] = {(1, 2)}\ninvariant I: all(a == b for a, b in pairs)\n"
+    assert "false for (a, b) = (1, 2)" in str(interpret(text))

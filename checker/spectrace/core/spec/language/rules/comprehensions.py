@@ -289,7 +289,10 @@ def _check_filter(checker: TypeChecker, g: s.Generator) -> ir.Expr:
 @contextmanager
 def _generator_scope(checker: TypeChecker, g: s.Generator) -> Iterator[ComprehensionLoop]:
     """Binds the names of a `for` within the `with` block."""
-    loop, x = make_loop(checker, g.domain, g.names[0])
+    first = g.names[0]
+    if len(g.names) > 1 and not is_view(g.domain, "items"):  # explanations name the whole tuple
+        first = replace(first, name=f"({', '.join(x.written for x in g.names)})")
+    loop, x = make_loop(checker, g.domain, first)
     with checker.nested_scope():
         bind_names(checker, g.nested.items if g.nested else g.names, g.domain, x)
         yield loop
