@@ -62,7 +62,9 @@ invariant Total: total == sum(h.size for h in holds)
 def draw_payments(pick, vary):
     weight = pick(["{}", "({} + 1)", "({} if {} else 0)", "1"]).format
     address = pick([" to p", ""])
-    messages = vary("copies(sent Pay(_, _) to p)", "set(sent Pay to p)", "copies(sent Pay(1, _) to p)")
+    messages = vary(
+        "copies(sent Pay(_, _) to p)", "set(sent Pay to p)", "copies(sent Pay(1, _) to p)"
+    )
     gain = f"({weight('v', 'fast')} if {vary('q == p', 'true') if address else vary('true', 'q == p')} else 0)"
     return f"""network {pick(["bag", "fifo"])}
 message Pay(amount: {pick(["int", "1..n"])}, fast: bool)
