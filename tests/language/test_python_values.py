@@ -157,6 +157,7 @@ def test_a_statement_takes_these_values(body, claim):
         ("require bool(1, 2)", "E209"),
         ("require Row(open = True).open", "E209"),
         ("require t", "E305"),
+        ("out := reduce(lambda u, v: u + v, s, 0)", "E306"),
         ("out := len({v: x for v in 0..1})", "E302"),  # none may be meant as an absent key
         ("out := reduce(lambda u, v: u, {{1}}, 0)", "E306"),
     ],
