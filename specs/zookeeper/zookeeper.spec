@@ -648,8 +648,8 @@ action SelfAck(l: Server)                           # the leader's disk
 action Ack(l: Server, f: Server)
     let c = conn[l][f]
     require role[l] == leading and c.stage >= ready and c.acks < c.written
-    conn[l][f].acks := c.acks + 1
     logged[f] := max(logged[f], min(c.acks + 1, written[f]))
+    conn[l][f].acks := c.acks + 1
 
 action UptodateAck(l: Server, f: Server)            # which nobody needs
     let c = conn[l][f]

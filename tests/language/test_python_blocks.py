@@ -11,7 +11,7 @@ from spectrace.core.base.errors import UsageError
 from spectrace.core.base.source import Source
 from spectrace.core.spec.instantiate.refining import lower_refinements
 from spectrace.core.spec.language.format import format_text
-from spectrace.core.spec.language.load import read_text
+from spectrace.core.spec.language.load import load_model, read_text
 
 pytestmark = pytest.mark.verdict
 
@@ -223,6 +223,7 @@ def test_what_python_raises_is_an_evaluation_error(body):
         ("rows[a].items = q; q.clear()", "E425 in Python"),
         ("for x in lists:;     x.append(1)", "E425 in Python"),
         ("let x = q; for i in range(2):;     n += len(x);     q.append(1)", "E425 `x`"),
+        ("let row = rows[a]; rows[a].n = row.n + 1; n = row.n + 1", "E425 `row`"),
         ("for x in q:;     q.remove(x)", "E425 this changes `q` during a `for` over it"),
         ("for x in s:;     s.discard(x)", "E425 this changes `s` during a `for` over it"),
     ],
@@ -230,6 +231,11 @@ def test_what_python_raises_is_an_evaluation_error(body):
 def test_a_mistake_gives_one_error_with_its_reason(body, error):
     errors = list_errors(write(body))
     assert len(errors) == 1 and errors[0].startswith(error), errors
+
+
+def test_stored_data_with_a_second_name_still_opens():
+    text = write("let row = rows[a]; rows[a].n += 1; n = row.n")
+    assert list_errors(text) and load_model(Source.unpack("stored.spec", text))
 
 
 @pytest.mark.parametrize(
@@ -252,7 +258,6 @@ def test_a_mistake_in_a_definition_is_reported(definition, error):
     [
         "let row = rows[a]; rows[a].n += 1; q = row.items",
         "let row = rows[a]; rows[a] = Row(1, []); rows[a].n += 1; n = row.n",
-        "let row = rows[a]; rows[a].n = row.n + 1; n = row.n + 1",
         "let x = (q, lists); q.append(1); let y = x[1]; n = len(y)",
         "let x = drop(lists); q.append(1); n = len(x)",
         "let x, y = set(s), list(q); s.add(1); q.clear(); n = len(x) + len(y)",

@@ -67,7 +67,8 @@ class Facts:
 def check_sharing(names: Names, body: Block, params: Iterable[ir.Expr] = ()) -> None:
     """params: those of a definition of a value, whose caller would see a change."""
     changes = (x for x in statements(body) if isinstance(x, ir.Assign))
-    if any(x.path or x.span in names.changes for x in changes):
+    # Releases have accepted such texts, so stored data may have them.
+    if not names.report.is_stored and any(x.path or x.span in names.changes for x in changes):
         outer = {x.name for x in params if isinstance(x, ir.Local)}
         Sharing(names, outer).run(body, Facts())
 
@@ -128,7 +129,6 @@ class Sharing:
         self.names = names
         self.params = params
         self.left: dict[str, list[Facts]] = {}  # at the jumps that leave a loop, by their flags
-        self.stored: dict[Span, ir.Expr] = {}  # the value of each assignment
 
     def run(self, body: Block, facts: Facts) -> Facts:
         facts = facts.merge()
@@ -232,7 +232,6 @@ class Sharing:
         found = self._find_links(st.value, facts.links)
         # The new value shares parts with the old one, which is no second name.
         links = [x for x in found if x.root != st.var or (path and not x.part and x.path != path)]
-        self.stored[st.span or NOWHERE] = without_fit(st.value)
         self._spread_change(st, path, is_in_place, facts)
         if not is_in_place:
             self._rebind(st.var, path, facts)
@@ -290,9 +289,6 @@ class Sharing:
         """path: the part of the value that is used."""
         if not facts.stale:
             return
-        if isinstance(e, ir.Apply) and e.op in ("add", "sub"):
-            # After `rows[j].n := row.n + 1`, the same `row.n + 1` is taken for what was stored.
-            facts = Facts(stale=frozenset(x for x in facts.stale if self.stored[x.change] != e))
         if access := _split_access(e):
             whole, steps = access
             self._check_reads(whole, (*steps, *path), facts)
