@@ -52,6 +52,9 @@ Next == x' = (x + 1) % 3
 Small == x < 2
 ====
 """
+SERIALIZE = (
+    'Serialize("42", "@", [format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"CREATE">>])'
+)
 FILES = {
     "lamp.spec": SPEC,
     "lamp.txt": SPEC,  # only its being an input protects it
@@ -376,13 +379,18 @@ def test_printed_values_replace_only_printed_values(cli: Command) -> None:
         ('CSVWrite("%1$s", <<42>>, "@")', "out.csv", "header\n", True),
         ('CSVWrite("%1$s", <<42>>, "@")', "out.rows", "42\n43\n", True),
         ('CSVWrite("%1$s", <<42>>, "@")', "conftest.py", "import os\n", False),
+        (SERIALIZE, "out.txt", "41", True),
+        (SERIALIZE, "out.log", "41", False),
+        (SERIALIZE, "Gen.tla", "42\nedited", False),
+        (SERIALIZE, "Gen.tla", "", True),
+        ('JsonSerialize("@", <<JsonDeserialize("@")>>)', "in.json", "[1]", False),
     ],
 )
 def test_what_a_spec_may_change(cli: Command, call, name, old, is_written) -> None:
     Path(name).write_text(old)
     Path("Writer.cfg").write_text("INIT Init NEXT Next")
     Path("Writer.tla").write_text(
-        "---- MODULE Writer ----\nEXTENDS Json, CSV\nVARIABLE x\nNext == x' = x\n"
+        "---- MODULE Writer ----\nEXTENDS Json, CSV, IOUtils\nVARIABLE x\nNext == x' = x\n"
         f"Init == x = {call.replace('@', name)}\n===="
     )
     assert (cli("tlc", "Writer").code == 0) == is_written == (Path(name).read_text() != old)

@@ -55,7 +55,7 @@ def test_a_small_module(tmp_path, command, claim, code):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("flags", "avoided", "most"), [([], NOT_FOR_SMALL, 160), (["--engine", "compiled"], [], 232)]
+    ("flags", "avoided", "most"), [([], NOT_FOR_SMALL, 160), (["--engine", "compiled"], [], 233)]
 )
 def test_a_small_spec_that_was_checked_before(tmp_path, flags, avoided, most):
     (tmp_path / "small.spec").write_text(SPEC)

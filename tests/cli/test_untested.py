@@ -183,3 +183,13 @@ def test_a_scenario_that_the_only_sizes_lack_is_a_gap():
 def test_an_invariant_that_a_command_has_not_evaluated_is_a_gap():
     entries = list_omitted_properties(spectrace.bind(LAMP), checked=["Shines"])
     assert [(x.title, x.weight) for x in entries] == [("property Known", "gap")]
+
+
+def test_a_parameter_that_keeps_its_default_is_a_remark():
+    module = "protocol part\nparam top: int = 1\nvar n: 0..top = 0\n"
+    main = (
+        "protocol whole\nsingle process P\n    var top: 0..2 = 1\n    import part\nterminal: true\n"
+    )
+    write({"part.spec": module, "whole.spec": main})
+    result = spectrace.check("whole.spec")
+    assert [x.weight for x in result.not_checked if x.subject == "W607"] == ["remark"]

@@ -2,6 +2,7 @@
 
 import json
 import re
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -76,9 +77,10 @@ def validate(lines, binding=BINDING, spec="shelf.spec", more=()):
 
 
 def find_fix(result):
-    return "".join(
-        f"{line}\n" for fix in dict.fromkeys(x.fix for x in result.gaps) for line in fix.lines
-    )
+    """The indented lines below the first lead-in of the report's end."""
+    lead_in, *lines = result.format_declarations()
+    assert not lead_in.startswith("exit code")
+    return "".join(f"{line[2:]}\n" for line in takewhile(lambda x: x.startswith("  "), lines))
 
 
 def find_declaration(result):

@@ -6,6 +6,7 @@ from unittest.mock import MagicMock, Mock
 import pytest
 import z3
 
+import spectrace
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.proofs import api
 from spectrace.proofs.smt.unbounded.fixed import cti
@@ -77,3 +78,8 @@ def test_no_search_follows_a_proof_whose_initial_states_only_the_solver_can_list
     )
     assert api._audit(Mock(), Mock(), None, "") is None
     assert not search.called
+
+
+def test_a_report_of_the_quantifiers_is_no_claim_to_search_behind():
+    text = "protocol p\nvar on: bool = true\ninvariant On: on\n"  # it deadlocks at once
+    assert spectrace.prove(text, unbounded=True, show="epr").exit == 0

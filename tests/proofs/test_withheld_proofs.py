@@ -129,7 +129,9 @@ def test_a_deadlock_that_the_audit_shows_is_the_verdict(declared):
 
 
 def test_a_proof_without_a_property_is_no_pass():
-    result = prove(ONCE.replace("invariant Small: n <= 1", "reachable One: n == 1"), unbounded=True)
+    text = ONCE.replace("invariant Small: n <= 1", "reachable One: n == 1")
+    assert prove(text, unbounded=True).exit == 11  # the search for deadlocks is no audit
+    result = prove(text, unbounded=True, deadlock=False)
     assert (result.verdict, result.exit) == ("unknown", 20)
     assert result.lines()[1].startswith("unknown: ") and result.data()["verdict"] == "unknown"
 

@@ -165,7 +165,7 @@ def test_the_search_without_a_symmetry_is_limited_by_its_size(check, monkeypatch
     monkeypatch.setattr(merged_states, "GROWTH", 1)
     assert check(OWNER % "TRUE", f"{NODES} Single").exit == 0
     stopped = check(OWNER % "TRUE", f"{NODES} Single", max_states=20)
-    assert stopped.exit == 20 and find_pasted(stopped) == "spectrace check Test.tla --no-symmetry"
+    assert stopped.exit == 20 and find_pasted(stopped) == "--no-symmetry"
 
 
 def test_a_harmless_draw_does_not_keep_a_symmetry_from_being_tested(check):

@@ -185,7 +185,7 @@ def test_the_configurations_declare_what_they_leave_out(prove, monkeypatch):
 
 def test_a_file_of_the_user_is_not_replaced(prove):
     Path("M_inductive.cfg").write_text("INIT Mine")
-    result = prove(COUNTER, "CONSTANT N = 2", write=True, audit=False)
+    result = prove(COUNTER, "CONSTANT N = 2 CHECK_DEADLOCK FALSE", write=True, audit=False)
     assert (result.exit, result.tlc_files) == (0, [])
     assert "would replace M_inductive.cfg" in result.warnings[0]
     assert Path("M_inductive.cfg").read_text() == "INIT Mine"

@@ -248,6 +248,6 @@ def test_a_witness_notices_a_mistake_in_loading(prove, monkeypatch, module, conf
     Path("M_lemmas.tla").write_text("---- MODULE M_lemmas ----\nEXTENDS M\nLemma1 == TRUE\n====")
     assert prove(module, config).verdict == verdict
     undo(monkeypatch)
-    assert prove(module, config, audit=False).verdict == "holds"
+    assert prove(module, config, audit=False, deadlock=False).verdict == "holds"
     with pytest.raises(AuditError):
         prove(module, config)

@@ -341,8 +341,10 @@ def test_a_counterexample_must_satisfy_an_unused_assumption(prove):
 def test_properties_are_proved_or_listed(prove):
     module = COUNTER + r"Grows == [][x' > x]_x Ends == [](x >= 0) /\ <>(x < 0)"
     assert prove(module, claim="PROPERTY Grows Ends").exit == 13
+    assert prove(module, claim="PROPERTY Grows Ends", audit=False).exit == 13
+    module = module.replace("<>(x < 0)", "<>(x >= 0)")
     result = prove(module, claim="PROPERTY Grows Ends", audit=False)
-    assert (result.provisional, result.verdict) == ("holds", "unknown")
+    assert (result.verdict, result.exit) == ("holds", 0)
     assert (result.theorem.properties, result.theorem.left_out) == (["Grows"], ["Ends"])
     with pytest.raises(UnsupportedError, match="nothing to prove"):
         prove(module, claim="PROPERTY Ends")

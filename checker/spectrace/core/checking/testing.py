@@ -231,9 +231,8 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     case.view = checked.view
     case.caveat = checked.caveat
     # untested.py sees to the properties that are left to other instances.
-    case.not_checked = [
-        x for x in checked.not_checked if not (x.cause is Cause.OTHER_INSTANCE and x.is_excused)
-    ]
+    left = [x for x in checked.not_checked if x.cause is Cause.OTHER_INSTANCE and not x.is_declared]
+    case.not_checked = [x for x in checked.not_checked if not (x in left and x.is_excused)]
     if checked.has_failed:  # a counterexample needs no further actions or properties
         needless = (Unchecked.ACTION, Unchecked.PROPERTY)
         case.not_checked = [entry for entry in case.not_checked if entry.kind not in needless]

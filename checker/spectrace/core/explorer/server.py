@@ -194,7 +194,7 @@ class ExplorerHandler(BaseHTTPRequestHandler):
                 case "/view":
                     return render_view(explorer)
                 case "/reach":
-                    reached = explorer.reach(str(request.get("goal")), SEARCH_SECONDS)
+                    reached = explorer.reach(str(request.get("goal", "")), SEARCH_SECONDS)
                     return render_view(explorer) | {"reached": reached}
                 case "/save":
                     return {"text": explorer.itf()}
