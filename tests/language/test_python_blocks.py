@@ -268,6 +268,7 @@ def test_a_mistake_in_a_definition_is_reported(definition, error):
         "for i, x in enumerate(q):;     q[i] = x + 1",
         "lists[0] = q; q += [1]",
         "log.append(len(log))",
+        "let row = rows[a].copy(); rows[a].n += 1; n = row.n",
     ],
 )
 def test_a_second_name_is_accepted_if_python_would_agree_or_a_variable_has_it(body):

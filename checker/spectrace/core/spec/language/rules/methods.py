@@ -231,4 +231,5 @@ READING: dict[type | str, dict[str, MethodRule[MethodCall]]] = {
     types.MapOf: TABLE_METHODS,
     types.DICT: TABLE_METHODS,
     types.BagOf: {"copy": COPY},
+    types.Record: {"copy": COPY},
 }
