@@ -68,6 +68,8 @@ B_SENDS_TWO = process("B", "action Tell; require not b1; b1 := true; send M; sen
 
 # The lines of a spec, its verdict, and the fault that changes this. Only for "deadlock" are
 # deadlocks checked.
+# Else the search for late deliveries would find what a fault of the reduction has lost.
+NEVER_LATE = 'instance i: not_checked "discard M"'
 CASES: dict[str, tuple[list[str], str, Fault]] = {
     "an invariant reads it": ([A, B, "invariant I: not a1"], "violated", overlooking("a1")),
     "enabled reads it": ([A, B, "invariant I: not enabled Second"], "violated", overlooking("a1")),
@@ -152,6 +154,7 @@ CASES: dict[str, tuple[list[str], str, Fault]] = {
         [
             "message M",
             process("A", SETS_A1, "on M; discard not a1; a2 := true"),
+            NEVER_LATE,
             B_SENDS,
             "invariant I: not a2",
         ],
@@ -169,6 +172,7 @@ CASES: dict[str, tuple[list[str], str, Fault]] = {
             process("A", SETS_A1, "on M; discard a3 and not a1; a2 := a3"),
             B_SENDS,
             "action Close\n    require b1\n    a3 := true",
+            NEVER_LATE,
             "invariant I: not a2",
         ],
         "violated",
@@ -373,7 +377,7 @@ def test_a_message_is_removed_before_its_discard_ends(fault: Fault) -> None:
     tells = "action Tell; require not a3; a3 := true; send M"
     receiver = process("A", tells, closes, reopens, "on M; discard a1; require a2; late := true")
     lines = ["message M\nghost late: bool = false", receiver, B, "invariant I: not late"]
-    lines.append("reachable R: a2")
+    lines += ["reachable R: a2", NEVER_LATE]
     with always_macro_steps(tables=False) as patch:
         assert check(lines).verdict == "holds"
         fault(patch)
