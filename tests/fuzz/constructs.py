@@ -50,7 +50,9 @@ CLOSE DIALS close dials listens refused "again" "down" "listens"
 BLOCKS = """
 DEL after_colon delete return_ while_ "%=" "&=" "*=" "//=" "|="
 """
-PYTHON_VALUES = "constant CONST generic GENERIC generated or_none"
+PYTHON_VALUES = """
+constant CONST generic GENERIC generated or_none ASSERT assert_ DOCSTRING docstring REST
+"""
 DICTIONARIES = "support/random_dictionaries.py draws it"
 UNDRAWN_SYNTAX = {
     **dict.fromkeys(["DICT", "dict_type"], DICTIONARIES),

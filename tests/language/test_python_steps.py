@@ -125,7 +125,7 @@ def load(body, head="var q: seq[0..2] = []\nvar m: map bool -> int? = {b: none f
         "q := [q[-1]]",
         "let i = -1\nq := [1]\nq += [q[i]]",
         "q := q[0 - 1:]",
-        "q := [0, 1, 2][2:1]",
+        "q := [0, 1, 2][1 + 1:1]",
         "m[true] := 1\nfor _x in range(2)\n    q := [m[true]]\n    m[true] := none",
     ],
 )

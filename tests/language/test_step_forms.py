@@ -116,7 +116,7 @@ ERRORS = {
     "sum leaves its range midway": ("for x in [-3, 3]\n    d += x", "true"),
     "any over a set": ("pass", "any(2 // (1 - x) == 2 for x in {0, 1})"),
     "any before it is decided": ("pass", "any(2 // x == 1 for x in q)"),
-    "ends in the wrong order": ("pass", "q[2:1] == []"),
+    "ends in the wrong order": ("pass", "q[1 + 1:1] == []"),
     "computed negative start": ("pass", "q[n - 1:] != []"),
 }
 

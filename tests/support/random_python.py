@@ -65,9 +65,11 @@ CHOICES = {
     "list": """q[:]; q[1:]; [<int>, 2]; (q[2:] or [3]); list(spare or []); [x for x in q if x];
         sorted(<bag>); sorted(x % 2 for x in s); list(range(2)); list();
         sorted(s, reverse = True); list(range(n % 3, -1, -1));
-        [x * k + v for x, (k, v) in enumerate(sorted(d.items()))]; (q[:1] and [2, 2])""",
+        [x * k + v for x, (k, v) in enumerate(sorted(d.items()))]; (q[:1] and [2, 2]);
+        [n] * (n % 4 - 1); 2 * q[:2]; q[2:1]; [k * x for k, x in enumerate(q, start = n)]""",
     "bag": """[x // 2 for x in s]; [x for x in s if x != n]; list(d.values()); list(s);
-        [1 for x in Node if x not in up]; [v for k, v in d.items() if k]; [x + v for x in q[:2] for v in s]""",
+        [1 for x in Node if x not in up]; [v for k, v in d.items() if k]; [x + v for x in q[:2] for v in s];
+        (list(s) + q[:2]); ([n] + [x // 2 for x in s] + list(s))""",
     "set": "{<small>}; set(); (s - {0} or {3}); set(x % 4 for x in q); s.union({1}); (s & {<small>})",
     "statement": """n = <int>; n = <int>; n = need(<option>); n += <bool>; maybe = <option>;
         maybe = <int>; maybe += 1; maybe = None; flag = <bool>; flag = None; ok = bool(<test>);
@@ -78,7 +80,8 @@ CHOICES = {
         s.remove(<small>); s.discard(<small>); up.add(need(who)); up = up | {need(who)};
         up = {x for x in Node if x not in up}; n, maybe = <int>, n; pairs[<node>, <key>] = <small>;
         for x in <bag>:n += x; for x in (n, 2):q.append(x); for k in list(d):del d[k];
-        for k, v in list(d.items()):if v > k::del d[k]; for x in s:if x::n += clamp(x)""",
+        for k, v in list(d.items()):if v > k::del d[k]; for x in s:if x::n += clamp(x);
+        assert <test>; n, *q = <list>; q.append(q.pop(0)); d = dict.fromkeys(s, 1)""",
 }
 OPTIONS = {
     kind: 2 * re.split(r";\s+", CHOICES[kind]) if kind in CHOICES else []
@@ -97,6 +100,7 @@ BLOCKS = [
     "let # = 0\nfor #x in <list>:\n    if not #x:\n        continue\n    # = max(#, #x)\nn += #",
     "let # = <bag>\n…\nif #:\n    n += sum(#) + len(#)",
     "let # = <list>\n#.append(n)\n…\nq = q[:1] + #[:2]",
+    '"""Says nothing."""\nlet #: list[int] = []\n#.append(q.pop())\n…\nn += sum(#)',
     "while q and <test>:\n    let # = q.pop(0)\n    n += #",
 ]
 # What a spec may refuse: an unread value, a dependence on an order, and a second name.
@@ -141,7 +145,7 @@ def run_in_python(code: str, before: dict) -> dict | None:
     step = f"def step():\n    global {', '.join(VARIABLES)}\n{indent(code, '    ')}\nstep()"
     try:
         exec(re.sub(r"\b(let|const) ", "", "\n".join([*DEFINITIONS.values(), step])), names)
-    except LookupError, ValueError, TypeError, AttributeError:
+    except LookupError, ValueError, TypeError, AttributeError, AssertionError:
         return None
     return {name: names[name] for name in VARIABLES}
 

@@ -9,6 +9,8 @@ action Add(n: 0..2, is_urgent: bool)
     queue := queue + [(n, is_urgent)]
 
 action Take
+    """Takes the first numbers."""
+    assert len(queue) <= 3, "too long"
     taken := []
     for n, is_urgent in queue
         if n == 0

@@ -15,7 +15,7 @@ action Go(k: 0..1 = 0)  #!
     require n in (1, true)  #!
     match n  #!
     try  #!
-    assert n > 0  #!
+    assert n > 0, n  #!
     print(n, "x")  #!
     q := [*q, 1]  #!
     n := 1.5  #!

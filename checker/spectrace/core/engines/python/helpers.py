@@ -21,6 +21,7 @@ from spectrace.core.spec.semantics.interpreter import (
 )
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators import TABLE, Undefined
+from spectrace.core.spec.typed.operators.collections import describe_bad_index
 from spectrace.core.spec.typed.operators.logic import compare, sort_key
 from spectrace.core.spec.typed.sequences import record_prefix
 from spectrace.core.spec.typed.values import Bag, Map, Rec, Sparse
@@ -44,7 +45,7 @@ def raise_misfit(node: ir.Node, value: Any, target: str) -> None:
 
 
 def raise_out_of_range(node: ir.Node, index: Any, length: int) -> None:
-    raise EvaluationError(node, f"index {index} of a sequence of length {length}")
+    raise EvaluationError(node, describe_bad_index(index, length))
 
 
 def find_extreme(node: ir.Fold, candidates: list[Any]) -> Any:

@@ -32,6 +32,7 @@ from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
 from spectrace.core.spec.typed.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
 from spectrace.core.spec.typed.model import CONNECTION
 from spectrace.core.spec.typed.operators import TABLE, Undefined
+from spectrace.core.spec.typed.operators.collections import describe_bad_index
 from spectrace.core.spec.typed.operators.logic import sort_key
 from spectrace.core.spec.typed.operators.sets import require_affordable
 from spectrace.core.spec.typed.traversal import free_names
@@ -652,7 +653,7 @@ def _update(
         field = _update(s, old.values[at], path[1:], new, env, scope)
         return Rec(old.name, (*old.values[:at], field, *old.values[at + 1 :]))
     if not (isinstance(key, int) and 0 <= key < len(old)):
-        raise EvaluationError(s, f"index {key} of a sequence of length {len(old)}")
+        raise EvaluationError(s, describe_bad_index(key, len(old)))
     return (*old[:key], _update(s, old[key], path[1:], new, env, scope), *old[key + 1 :])
 
 

@@ -253,7 +253,7 @@ class ActionReader:
         `discard c` says that the message is useless to its receiver for good if c is true. So
         `not c` becomes the first guard of the body.
         """
-        first = h.body[0]
+        first, *rest = [x for x in h.body if not isinstance(x, s.Docstring)] or h.body
         if not isinstance(first, s.Discard):
             return None, Statements(infer).body(h.body)
         if self.names.network != "set":
@@ -265,7 +265,7 @@ class ActionReader:
         useless = infer.boolean(first.cond, "the condition of `discard`")
         guard = ir.Require(ir.Apply(BOOL, "not", (useless,)), span=first.span)
         infer.assume(guard.cond)
-        return useless, (guard, *Statements(infer).body(h.body[1:]))
+        return useless, (guard, *Statements(infer).body(rest))
 
     def _declare_fields(self, h: s.Handler, infer: Infer) -> list[str]:
         """Declares the names that a handler gives to its message's fields, and returns them.

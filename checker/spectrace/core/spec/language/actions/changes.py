@@ -6,9 +6,11 @@ that of `q.pop()`, is kept in a `let` before the assignment.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.source import Span
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.assignments import Assignments
 from spectrace.core.spec.language.actions.loops import keep_value
@@ -29,6 +31,8 @@ from spectrace.core.spec.language.rules.methods import (
 )
 from spectrace.core.spec.language.rules.operators import check_merge
 from spectrace.core.spec.language.rules.options import unwrap
+from spectrace.core.spec.language.rules.repetition import make_name
+from spectrace.core.spec.language.scope import LET_NAME, LocalName
 from spectrace.core.spec.language.syntax.trees import is_change
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.build import elem
@@ -70,6 +74,9 @@ def run_method(infer: Infer, e: s.Method, out: list[ir.Stmt], is_used: bool) -> 
         return infer.placeholder(e.span)
     if is_change(e.base) and e.base.name.name == "setdefault" and e.base.args:
         e = replace(e, base=_run_set_default(infer, e.base, out))
+    if len(e.args) == 1 and is_change(inner := e.args[0]) and not e.generators:
+        with name_value(infer, _run_argument(infer, e.base, inner, out), inner.span) as argument:
+            return run_method(infer, replace(e, args=[argument]), out, is_used)
     assignments = Assignments(infer)
     root = assignments.find_root(e.base)
     if root is None:
@@ -89,6 +96,27 @@ def run_method(infer: Infer, e: s.Method, out: list[ir.Stmt], is_used: bool) -> 
         text = f"`{e.name.name}` has no result; it changes `{infer.text(e.base)}`"
         return infer.reject("E421", text, e.span, "a statement of its own")
     return change.result or value
+
+
+@contextmanager
+def name_value(infer: Infer, value: ir.Expr, at: Span) -> Iterator[s.Name]:
+    """Gives a typed value a name, for use in generated syntax within a `with` block."""
+    name = make_name("value", at)
+    infer.scope.locals[name.name] = LocalName(value, LET_NAME, name.span)
+    yield s.Name(at, name.name)
+    del infer.scope.locals[name.name]
+
+
+def _run_argument(infer: Infer, base: s.Expr, e: s.Method, out: list[ir.Stmt]) -> ir.Expr:
+    """Runs `q.pop()` in `base.add(q.pop())`. Python finds the object first, so it must stay."""
+    start = len(out)
+    value = run_method(infer, e, out, is_used=True)
+    with infer.report.try_out():
+        read = infer.names.reads(infer.expr(base))
+    if not isinstance(base, s.Name) and read & assigned_variables(out[start:]):
+        text = f"`{e.name.name}` may change what `{infer.text(base)}` refers to"
+        infer.report.error("E421", text, e.span, "a `let` for the argument")
+    return value
 
 
 def _run_set_default(infer: Infer, e: s.Method, out: list[ir.Stmt]) -> s.Expr:

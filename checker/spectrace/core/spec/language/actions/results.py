@@ -23,11 +23,13 @@ EFFECTS = (s.Require, s.Discard, s.Choose, s.Send, s.Close)
 def never_ends(
     body: list[s.Stmt], jumps: tuple[str, ...] = ("return", "break", "continue")
 ) -> bool:
-    """Does every path through a block take one of these jumps, or stay in a loop?"""
+    """Does every path through a block take one of these jumps, fail, or stay in a loop?"""
     for x in body:
         match x:
             case s.Jump():
                 return x.word in jumps
+            case s.Assert() if s.get_word(x.cond) == "false":
+                return True
             case s.If() if all(
                 never_ends(b, jumps) for b in (*(b for _, b in x.arms), x.orelse or [])
             ):

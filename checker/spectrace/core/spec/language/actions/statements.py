@@ -15,7 +15,7 @@ from spectrace.core.base.errors import Diagnostic
 from spectrace.core.base.fast_dataclass import dataclass, field, replace
 from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.actions.assignments import Assignments
-from spectrace.core.spec.language.actions.changes import delete, run_method
+from spectrace.core.spec.language.actions.changes import delete, name_value, run_method
 from spectrace.core.spec.language.actions.entries import (
     as_copied_view,
     check_head,
@@ -45,11 +45,12 @@ from spectrace.core.spec.language.actions.variables import Result, make_variable
 from spectrace.core.spec.language.actions.versions import compute
 from spectrace.core.spec.language.infer import RULES, Infer
 from spectrace.core.spec.language.names import Procedure
-from spectrace.core.spec.language.rules.checker import TypeChecker
-from spectrace.core.spec.language.rules.comprehensions import is_range
+from spectrace.core.spec.language.rules.checker import TypeChecker, is_placeholder
+from spectrace.core.spec.language.rules.comprehensions import as_sequence, is_range
 from spectrace.core.spec.language.rules.connections import check_close
 from spectrace.core.spec.language.rules.definitions import check_definition
 from spectrace.core.spec.language.rules.functions import MAX_TRIALS
+from spectrace.core.spec.language.rules.methods import fail_unless
 from spectrace.core.spec.language.rules.options import (
     Present,
     find_present,
@@ -64,10 +65,13 @@ from spectrace.core.spec.language.syntax.trees import (
     list_changed_names,
     list_targets,
 )
+from spectrace.core.spec.language.wording import value_of_type
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import Block, assigned_variables, parts
 from spectrace.core.spec.typed.types import (
+    BOOL,
+    INT,
     Option,
     Seq,
     Set,
@@ -257,12 +261,20 @@ class Statements:
                     stmt.span,
                     "`require not …`",
                 )
+            case s.Assert():
+                self._assert(stmt, out)
+            case s.Assign(has_rest=True) | s.Let(has_rest=True):
+                self._unpack_sequence(stmt, out)
             case s.Assign():
                 self._assign(stmt, out)
             case s.Delete():
                 delete(self.infer, stmt, out)
             case s.Let():
-                value = self._run_effects(stmt.value, out) or self.infer.orderless(stmt.value)
+                check = self.infer.expr if stmt.type else self.infer.orderless
+                value = self._run_effects(stmt.value, out) or check(stmt.value)
+                if stmt.type:
+                    t = self.infer.types.read(stmt.type, stored=False)
+                    value = self.infer.fit(value, t, "the local", stmt.value.span)
                 lets = bind_pattern(self.infer, stmt.name, value, LET_NAME)
                 out += [replace(let, span=stmt.span) for let in lets]
             case s.Jump():
@@ -288,6 +300,35 @@ class Statements:
                 run_method(self.infer, method, out, is_used=False)
             case s.Run(call=s.Call() as call):
                 out += inline_procedure(self.infer, call, self.running, self.procedure)
+
+    def _assert(self, stmt: s.Assert, out: list[ir.Stmt]) -> None:
+        if any(d.decl.name.written == "assert" for d in self.names.all_procedures()):
+            text = "`assert` is both a statement and a definition of this spec"
+            self.report.error("E202", text, stmt.span, "`assert(…)` without a space, for a call")
+        cond = self.infer.boolean(stmt.cond, "the condition of `assert`")
+        text = f"the assertion fails: {stmt.text or self.infer.text(stmt.cond)}"
+        keep_value(self.names, fail_unless(self.infer, cond, text, stmt), out)
+        self.infer.assume(cond)
+
+    def _unpack_sequence(self, stmt: s.Assign | s.Let, out: list[ir.Stmt]) -> None:
+        """`a, *rest = q` is `a, rest = q[0], q[1:]`, if q is long enough."""
+        targets = stmt.target if isinstance(stmt, s.Assign) else stmt.name
+        assert isinstance(targets, s.TupleOf | s.Unpacking)
+        count, at = len(targets.items) - 1, stmt.value.span
+        value = self._run_effects(stmt.value, out) or self.infer.expr(stmt.value)
+        value = as_sequence(self.infer.present(value))
+        if not (isinstance(value.type, Seq) or is_placeholder(value)):
+            text = f"this unpacks a sequence, but gets {value_of_type(value.type)}"
+            value = self.infer.reject("E306", text, at, "a sequence")
+        value = keep_value(self.names, value, out)
+        length = ir.Apply(INT, "len", (value,))
+        is_long = ir.Apply(BOOL, "ge", (length, ir.Const(INT, count)))
+        text = "there are not enough elements to unpack"
+        keep_value(self.names, fail_unless(self.infer, is_long, text, stmt), out)
+        with name_value(self.infer, value, at) as q:
+            first = [s.Index(at, q, s.Number(at, i)) for i in range(count)]
+            items = s.TupleOf(at, [*first, s.Slice(at, q, s.Number(at, count), None)])
+            self._statement(replace(stmt, value=items, has_rest=False), out)
 
     def _run_effects(self, e: s.Expr, out: list[ir.Stmt]) -> ir.Expr | None:
         """Runs a right side that changes something, and returns its value. None for any other."""

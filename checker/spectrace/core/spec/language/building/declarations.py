@@ -372,10 +372,21 @@ class Declarations(Children):
     def assign(self, c: list[Any]) -> s.Stmt:
         at = next(i for i, x in enumerate(c) if isinstance(x, Token) and x.endswith("="))
         op = ":=" if c[at] == "=" else str(c[at])
-        return s.Assign(head_span(c), _as_one(c[:at]), op, _as_one(c[at + 1 : -1]))
+        return s.Assign(head_span(c), _as_one(c[:at]), op, _as_one(c[at + 1 : -1]), _has_rest(c))
 
     def let(self, c: list[Any]) -> s.Stmt:
-        return s.Let(head_span(c), c[1], _as_one(c[3:-1]))
+        pattern = c[1]
+        if _has_rest(c):
+            first = pattern.items if isinstance(pattern, s.Unpacking) else [pattern]
+            pattern = s.Unpacking(span_over(c[1:4]), [*first, self.ident(c[3])])
+        value = _as_one(all_after(c, "=")[:-1])
+        return s.Let(head_span(c), pattern, value, after(c, ":"), _has_rest(c))
+
+    def assert_(self, c: list[Any]) -> s.Stmt:
+        return s.Assert(head_span(c), c[1], c[3][1:-1] if len(c) > 3 else None)
+
+    def docstring(self, c: list[Any]) -> s.Stmt:
+        return s.Docstring(span_of(c[0]), str(c[0]))
 
     def choose(self, c: list[Any]) -> s.Stmt:
         names = [i for i, x in enumerate(c) if isinstance(x, Token) and x.type == "NAME"]
@@ -422,6 +433,10 @@ class Declarations(Children):
         args = self.message_fields(c)
         span = Span(*start_of(c[0]), *end_of(c[-2]))
         return s.Send(span, self.ident(c[1]), args, after(c, "to"), after(c, "on"))
+
+
+def _has_rest(c: list[Any]) -> bool:
+    return any(isinstance(x, Token) and x.type == "REST" for x in c)
 
 
 def _as_one(c: list[Any]) -> s.Expr:

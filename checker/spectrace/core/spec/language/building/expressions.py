@@ -19,6 +19,7 @@ from spectrace.core.spec.language import syntax as s
 from spectrace.core.spec.language.building.children import (
     Children,
     Note,
+    Problem,
     after,
     end_of,
     nodes,
@@ -351,13 +352,14 @@ class _PrecedenceClimber:
             right = self.expression(level if op[0] == "implies" else level + 1)
             span = Span(*start_of(left), *end_of(right))
             chained = op[0] in s.COMPARISONS and compared is not None
-            if is_identity and s.get_word(right) not in s.PYTHON_LITERALS.values():
-                text = "`is` compares objects, and there are only values here"
-                hint = "`==` compares values, and `x in Req` tests which record x is"
-                self.builder.drop(text, at, "`none`, `true` or `false` after it", hint)
+            is_identity = is_identity and s.get_word(right) not in s.PYTHON_LITERALS.values()
+            if is_identity:  # a spec's types decide on it, but a lone expression may have none
+                self.builder.losses.append(Problem("E103", s.IDENTITY, at, None, s.IDENTITY_HINT))
             # In the chain `a < b < c`, `left` is `a < b` and `compared` is b, so this builds `b <
             # c`.
-            one = s.Binary(span, op[0], compared if chained and compared else left, right, at)
+            one = s.Binary(
+                span, op[0], compared if chained and compared else left, right, at, is_identity
+            )
             left = s.Binary(span, "and", left, one, at) if chained else one
             compared = right if op[0] in s.COMPARISONS else None
         return left

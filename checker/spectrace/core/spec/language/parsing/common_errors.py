@@ -82,7 +82,6 @@ PYTHON_STATEMENTS = {
         ["try", "except", "finally", "raise"],
         "an evaluation error ends the check; test for it first, with `if` or `require`",
     ),
-    "assert": "it could state a property or a guard, which are `invariant` and `require` here",
     "class": "`record` declares a value with fields, `enum` names values, and `process` has state",
     **dict.fromkeys(["global", "nonlocal"], "a step assigns declared variables without it"),
     **dict.fromkeys(["yield", "async"], "a step is atomic; `steps` has actions in order"),
@@ -137,10 +136,22 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
     (r"^\s*send .+ $", r"if\b", "a message is not a value", "`send` one in each branch of an `if`"),
     (r"", r"\?\.\w", "`?.` is not an operator", "`x and x.f` is none if x is"),
     (
-        r"[(\[{,]\s*$",
+        r"",
+        r'"""',
+        "a docstring is one line among statements",
+        "elsewhere, begin each line with `#`",
+    ),
+    (
+        r"^\s*assert\b.*,\s*$",
+        r"\S",
+        "the message of `assert` is plain text",
+        'as in `assert n > 0, "empty"`',
+    ),
+    (
+        r"(?:[(\[{,]|^\s*let)\s*$",
         r"\*",
-        "`*` does not unpack",
-        "`+` joins sequences, and `|` sets or dictionaries",
+        "`*` does not unpack here",
+        "the statement `a, *rest = q` splits a sequence; `+` joins sequences, and `|` sets",
     ),
     (
         r"\(\s*\w+\s*$",
@@ -245,7 +256,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
     (r"", r"(\+\+|--)", "`++` and `--` are not operators", "write `x += 1`"),
     (r"^\s*else\s+$", r"if\b", "`else if` is one word", "here it is `elif`"),
     (r"^\s*(?:elseif|elsif|elsewhen)\b.*$", r".*", "`else if` is one word", "write `elif`"),
-    (r"^\s*let\s+\w+\s*$", r":=", "`let` binds a name and does not assign", "here it is `=`"),
+    (r"^\s*let\s+\w+\s*(:)$", r"=", "`let` binds a name and does not assign", "here it is `=`"),
     (
         r"^\s*(?:param|type|enum|var|durable|ghost|def)\b.*$",
         r":=",

@@ -92,6 +92,7 @@ def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
         "CONST",
         "GENERIC",
         "IS",
+        "REST",
     }
 
 
@@ -141,6 +142,7 @@ def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
         return python
     # The first word of a line, outside brackets.
     is_code = not re.match(FOREIGN_COMMENT, source.line(line)[column - 1 :])
+    is_code = is_code and not source.line(line).startswith('"""', column - 1)
     if is_first and is_code and token.type not in ("_NL", "$END") and not open_before(source, line):
         at = Span(line, column, line, token.end_column or column + 1)
         misplaced = _explain_layout(source, token, at, accepts)
@@ -236,6 +238,8 @@ def _explain_first_word(token: Token, at: Span, accepts: frozenset[str]) -> Prob
     """The error for a line that starts with an unexpected word."""
     if {"WHILE", "EITHER"} <= accepts:
         hint: str | None = IN_STEPS.get(token) or "statements belong inside an `action` or `on`"
+    elif token == "else" and "REQUIRE" in accepts:
+        hint = "`else` follows only the block of an `if`; for a loop, set a local before `break`"
     else:
         words = DECLARATIONS if at.column == 1 else (*MEMBERS, *STATEMENTS)
         keywords = [word for word in words if word.upper() in accepts]
@@ -365,7 +369,7 @@ GROUPS: list[tuple[str, str, str]] = [
         "REQUIRE SEND",
         (
             "REQUIRE LET CHOOSE IF FOR PASS SEND NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB "
-            "WHILE DEL RETURN BREAK CONTINUE LBRACE _DEDENT ELIF ELSE"
+            "ASSERT DOCSTRING WHILE DEL RETURN BREAK CONTINUE LBRACE _DEDENT ELIF ELSE"
         ),
     ),
     (

@@ -98,6 +98,8 @@ def _join_chunks(part: list[tuple[int, list[str]]]) -> str:
 
 def _without_follow_ups(source: Source, diagnostics: list[Diagnostic]) -> list[Diagnostic]:
     """Drops follow-up errors: each use of a reserved word that was declared as a name."""
+    # A repair may leave the parser at the same error again.
+    diagnostics = list({(d.span, d.message): d for d in diagnostics}.values())
     # E107 is a reserved word in the place of a name, and E103 the general syntax error.
     names = {source.snippet(d.span) for d in diagnostics if d.code == "E107"}
 

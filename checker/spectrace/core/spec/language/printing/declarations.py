@@ -222,6 +222,15 @@ def format_statement(stmt: s.Stmt) -> list[Doc]:
             return [word("require ", stmt), Nest(format_expr(stmt.cond))]
         case s.Discard():
             return [word("discard ", stmt), Nest(format_expr(stmt.cond))]
+        case s.Assert():
+            text = [] if stmt.text is None else [word_after(f', "{stmt.text}"', stmt.cond)]
+            cond = format_expr(stmt.cond, TERNARY, NO_WITH) if text else format_expr(stmt.cond)
+            return [word("assert ", stmt), Nest(cond), *text]
+        case s.Docstring():
+            return [word(stmt.text, stmt)]
+        case s.Assign(target=s.TupleOf(items=[*first, rest]), has_rest=True):
+            head = f"{flatten(_format_bare(first, POSTFIX))}, *{_format_inline(rest)} := "
+            return [word(head, stmt), Nest(format_expr(stmt.value))]
         case s.Assign(target=s.TupleOf(items=[_, _, *_] as targets), op=":="):
             sign = word_after(" := ", stmt.target)
             return [*_format_bare(targets, POSTFIX), sign, Nest(_format_unpacked(stmt.value))]
@@ -230,7 +239,10 @@ def format_statement(stmt: s.Stmt) -> list[Doc]:
             return [*target, word_after(f" {stmt.op} ", stmt.target), Nest(format_expr(stmt.value))]
         case s.Let():
             write = format_expr if isinstance(stmt.name, s.Ident) else _format_unpacked
-            return [word(f"let {format_pattern(stmt.name)} = ", stmt), Nest(write(stmt.value))]
+            names = format_pattern(stmt.name)
+            names = ", *".join(names.rsplit(", ", 1)) if stmt.has_rest else names
+            names += f": {format_type(stmt.type)}" if stmt.type else ""
+            return [word(f"let {names} = ", stmt), Nest(write(stmt.value))]
         case s.Jump(value=s.Expr() as value):
             return [word("return ", stmt), Nest(_format_unpacked(value))]
         case s.Jump():

@@ -136,7 +136,8 @@ def _format_binary(e: s.Binary, open_ended: int) -> list[Doc]:
     if level == s.PRECEDENCE["=="]:
         left = format_expr(e.left, level + 1, NOTHING)
         right = format_expr(e.right, level + 1, open_ended)
-        return [*left, Text(f" {e.op} ", e.at.line), *right]
+        op = {"==": "is", "!=": "is not"}[e.op] if e.is_identity else e.op
+        return [*left, Text(f" {op} ", e.at.line), *right]
     if e.op == "..":
         return [
             *format_expr(e.left, level + 1, NOTHING),

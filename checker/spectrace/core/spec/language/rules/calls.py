@@ -50,6 +50,7 @@ from spectrace.core.spec.language.rules.lookup import (
 from spectrace.core.spec.language.rules.mappings import check_dict_call
 from spectrace.core.spec.language.rules.options import as_written
 from spectrace.core.spec.language.rules.queries import check_byzantine, check_enabled
+from spectrace.core.spec.language.rules.repetition import check_from_keys
 from spectrace.core.spec.language.rules.unordered import get_entries, has_pairs, is_unordered
 from spectrace.core.spec.language.rules.views import (
     check_collection,
@@ -67,6 +68,7 @@ FOLDS = ("sum", "min", "max")
 QUANTIFIERS = ("all", "any")
 SET_FUNCTIONS = ("only", "union", "intersection")  # `f(e for x in S)` is `f({e for x in S})`
 PYTHON_HINTS = {
+    "assert": "the statement `assert` needs a space after it",
     "tuple": "`(a, b)` is a tuple, and `list(c)` a sequence of any length",
     **dict.fromkeys(["map", "filter"], "`[f(x) for x in q if c]` maps and filters a sequence"),
 }
@@ -104,6 +106,8 @@ def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
         return check_enabled(checker, e, e.args[0])
     if name == "dict" and not checker.names.declares(name):
         return check_dict_call(checker, e)
+    if name == "dict.fromkeys" and not checker.names.imports(name):
+        return check_from_keys(checker, e)
     if name in ("connection", *PAST) and not checker.names.declares(name):
         return check_current_connection(checker, e)
     if name in checker.names.symbols and checker.names.symbols[name].kind == "record":

@@ -12,6 +12,7 @@ from spectrace.core.spec.language.rules.checker import TypeChecker
 from spectrace.core.spec.language.rules.comprehensions import collect_items, is_range
 from spectrace.core.spec.language.rules.definitions import check_arity
 from spectrace.core.spec.language.rules.quantifiers import check_elements
+from spectrace.core.spec.language.rules.repetition import enumerate_from
 from spectrace.core.spec.language.rules.truth import as_number
 from spectrace.core.spec.typed import ir, types
 
@@ -66,6 +67,8 @@ def rewrite_builtin(e: s.Call) -> s.Expr | None:
         case "range", [first, end, s.Unary(op="-", operand=s.Number(value=1) as one)]:
             low, high = (s.Binary(x.span, "+", x, one, x.span) for x in (end, first))
             return call("reversed", call("range", low, high))
+        case "enumerate", [_, s.Keyword(name=s.Ident(name="start"), value=start) | start]:
+            return enumerate_from(e, start)
         case "min" | "max", _:
             return _rewrite_extreme(e)
     return None

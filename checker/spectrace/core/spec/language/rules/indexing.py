@@ -118,7 +118,11 @@ def check_slice(checker: TypeChecker, e: s.Slice) -> ir.Expr:
     low, high = check_end(e.low) if e.low else zero, check_high()
     # An end that counts from the back may pass the other, as in `q[1:-1]` for one item.
     are_numbers = isinstance(low.type, types.Int) and isinstance(high.type, types.Int)
-    if e.low and e.high and are_numbers and (get_negative(e.low) or get_negative(e.high)):
+    is_empty = (
+        isinstance(e.low, s.Number) and isinstance(e.high, s.Number) and e.low.value > e.high.value
+    )
+    may_pass = is_empty or get_negative(e.low) or get_negative(e.high)
+    if e.low and e.high and are_numbers and may_pass:
         low = ir.Apply(types.INT, "min2", (low, check_high()))
     parts = [e.base, e.low or e, e.high or e]
     return checker.apply("slice", [base, low, high], e, parts, label="a slice")

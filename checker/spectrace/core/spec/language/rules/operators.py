@@ -25,10 +25,16 @@ from spectrace.core.spec.language.rules.checker import (
     suggest_dictionary,
 )
 from spectrace.core.spec.language.rules.coercion import retype_empty
-from spectrace.core.spec.language.rules.dictionaries import has_key, merge_dicts
+from spectrace.core.spec.language.rules.dictionaries import has_key, make_pair, merge_dicts
 from spectrace.core.spec.language.rules.options import as_written, unwrap
+from spectrace.core.spec.language.rules.repetition import check_repetition, is_immutable
 from spectrace.core.spec.language.rules.truth import as_number, build_truth, is_always_true
-from spectrace.core.spec.language.rules.unordered import get_entries, is_unordered
+from spectrace.core.spec.language.rules.unordered import (
+    get_element,
+    get_entries,
+    is_unordered,
+    make_unordered,
+)
 from spectrace.core.spec.language.rules.views import check_collection
 from spectrace.core.spec.language.scope import element
 from spectrace.core.spec.language.wording import describe, fits, value_of_type
@@ -79,6 +85,9 @@ def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
         return check_connectives(checker, e, is_condition=e.op == "implies")
     chain = _list_chain(e)
     is_emptiness_test = e.op in ("==", "!=") and e.right == s.ListOf(e.span, []) and len(chain) == 1
+    if all(x.op == "+" for x in chain):
+        terms = map(checker.orderless, [chain[0].left, *(x.right for x in chain)])
+        return _combine(checker, chain, list(terms))
     operands = [(checker.orderless if is_emptiness_test else checker.expr)(chain[0].left)]
     if is_unordered(operands[0].type):
         empty = ir.Const(types.Set(types.Unknown()), frozenset())
@@ -194,6 +203,10 @@ def _check_comparison(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
             checker, e, left, right
         )
     t = _find_common_type(checker, left, right, e.at, f"`{e.op}` between", e)
+    inner = t.elem if isinstance(t, types.Option) else t
+    if e.is_identity and not isinstance(inner, types.Enum | types.Unknown | None):
+        expected = "`none`, `true`, `false` or a member of an enum after it"
+        checker.report.error("E103", s.IDENTITY, e.at, expected, s.IDENTITY_HINT)
     if t is not None and e.op not in ("==", "!=") and not is_ordered(t):
         checker.report_unordered(t, e.at, _order_hint(t))
     return ir.Apply(types.BOOL, COMPARE[e.op], (left, right), span=e.span)
@@ -346,6 +359,10 @@ def _check_arithmetic(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
     if e.op == "subset" and (trivial := _reject_trivial_subset(checker, e, left, right)):
         return trivial
     left, right = checker.present(left), checker.present(right)
+    if is_unordered(left.type) or is_unordered(right.type):
+        return _join_unordered(checker, e, left, right)
+    if e.op == "*" and any(isinstance(x.type, types.Seq) for x in (left, right)):
+        return check_repetition(checker, e, left, right)
     if e.op in ("+", "-", "*") and not any(
         isinstance(x.type, types.Set | types.Seq) for x in (left, right)
     ):
@@ -355,6 +372,36 @@ def _check_arithmetic(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: i
     op = "span" if e.op == ".." else resolve_overload(e.op, left.type, right.type)
     placeholder = report_bare_element(checker, e, e.op, left, right) if op != "span" else None
     return placeholder or checker.apply(op, [left, right], e, [e.left, e.right], label=f"`{e.op}`")
+
+
+def _join_unordered(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
+    """Types `+` between lists of which one has no order. Each entry notes the side it is from."""
+    if is_placeholder(left) or is_placeholder(right):
+        return checker.placeholder(e.span)
+    sides = []
+    for i, (x, written) in enumerate([(left, e.left), (right, e.right)]):
+        kept = ir.Local(x.type, checker.names.fresh("items"))
+        if is_unordered(x.type):
+            domain = get_entries(kept)
+            entry = ir.Local(element(domain.type), checker.names.fresh("entry"))
+            item = get_element(x.type, entry)
+        elif isinstance(x.type, types.Seq):
+            domain = ir.Apply(types.Set(types.INT), "indices", (kept,))
+            entry = ir.Local(types.INT, checker.names.fresh("i"))
+            item = ir.Apply(x.type.elem, "index", (kept, entry))
+        else:
+            return checker.reject("E302", "`+` joins a list only with a list", written.span, None)
+        if not is_immutable(item.type):  # the check for second names does not follow sets
+            text = "`+` joins a list that has no order only if no element can be changed in place"
+            return checker.reject("E306", text, e.span, "numbers, identities or tuples of these")
+        origins = [make_pair(entry, TRUE), ir.Const(types.Option(types.Unknown()), None)]
+        pair = make_pair(make_pair(origins[i], origins[1 - i]), item)
+        entries = ir.SetOf(types.Set(pair.type), entry.name, domain, TRUE, pair, span=e.span)
+        sides.append((item, ir.Let(entries.type, kept.name, x, entries, span=e.span)))
+    items, sets = zip(*sides, strict=True)
+    if _find_common_type(checker, items[0], items[1], e.at, "`+` between lists of") is None:
+        return checker.placeholder(e.span)
+    return make_unordered(checker.apply("union", list(sets), e, [e], label="`+`"), True)
 
 
 def count_truth(value: ir.Expr, e: s.Expr) -> ir.Expr:
@@ -381,7 +428,8 @@ def report_bare_element(
     """
     for a, b, node in ((left.type, right.type, e.right), (right.type, left.type, e.left)):
         if (
-            isinstance(a, types.Set | types.Seq)
+            op[0] != "*"
+            and isinstance(a, types.Set | types.Seq)
             and not isinstance(b, types.Set | types.Seq | types.Unknown)
             and fits(b, a.elem)
         ):

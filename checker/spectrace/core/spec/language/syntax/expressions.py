@@ -42,6 +42,8 @@ WORDS = words(
 PYTHON_LITERALS = {"None": "none", "True": "true", "False": "false"}
 MODALS = words("always eventually")  # keywords only in a `liveness` declaration
 CONNECTIVES = words("not and or implies")  # these also combine temporal formulas
+IDENTITY = "`is` compares objects, and there are only values here"
+IDENTITY_HINT = "`==` compares values, and `x in Req` tests which record x is"
 CHANGING_METHODS = words(
     "add append clear difference_update discard extend insert intersection_update pop popitem "
     "remove reverse setdefault sort symmetric_difference_update update"
@@ -104,6 +106,7 @@ class Binary(Expr):
     left: Expr
     right: Expr
     at: Span = field(compare=False, repr=False, default=NOWHERE)  # the operator
+    is_identity: bool = False  # written with `is`, before something other than a literal
 
 
 @dataclass(slots=True)

@@ -7,7 +7,7 @@ from dataclasses import field
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
 from spectrace.core.spec.language.syntax.base import Ident, Node, Pattern, words
-from spectrace.core.spec.language.syntax.expressions import Call, Expr, Method
+from spectrace.core.spec.language.syntax.expressions import Call, Expr, Method, TypeExpr
 
 # the keywords that begin a statement
 STATEMENTS = words("require discard let choose if elif else for pass send")
@@ -35,12 +35,21 @@ class Assign(Stmt):
     target: Expr
     op: str  # ":=", or an operator and "=", as in "+="
     value: Expr
+    has_rest: bool = False  # the last target has a `*`
 
 
 @dataclass(slots=True)
 class Let(Stmt):
     name: Pattern
     value: Expr
+    type: TypeExpr | None = None
+    has_rest: bool = False  # the last name has a `*`
+
+
+@dataclass(slots=True)
+class Assert(Stmt):
+    cond: Expr
+    text: str | None
 
 
 @dataclass(slots=True)
@@ -89,6 +98,11 @@ class Computed(Expr):
 @dataclass(slots=True)
 class Pass(Stmt):
     pass
+
+
+@dataclass(slots=True)
+class Docstring(Pass):
+    text: str  # with its quotes
 
 
 @dataclass(slots=True)

@@ -84,7 +84,10 @@ def list_changed(x: s.Stmt) -> list[s.Expr]:
         return x.targets
     value = x.call if isinstance(x, s.Run) else getattr(x, "value", None)
     targets = list_targets(x.target) if isinstance(x, s.Assign) else []
-    return [value.base, *targets] if is_change(value) else targets
+    while is_change(value):
+        targets.insert(0, value.base)
+        value = value.args[0] if len(value.args) == 1 else None
+    return targets
 
 
 def list_changed_names(body: list[s.Stmt]) -> set[str]:

@@ -59,9 +59,17 @@ def _index(args: Args, _: Any) -> types.Type:
     raise TypeMismatch("a map or sequence", 0, types.show(t))
 
 
+def describe_bad_index(index: Any, length: int) -> str:
+    """A negative literal has already been added to the length, so its number is not repeated."""
+    if index < 0:
+        text = f"an index {-index} before the start of a sequence of length {length}"
+        return f"{text}; only a negative literal counts from the end"
+    return f"index {index} of a sequence of length {length}"
+
+
 def _at(n: Apply, c: Any, i: Any) -> Any:
     if type(n.args[0].type) is not types.MapOf and not 0 <= i < len(c):
-        raise Undefined(f"index {i} of a sequence of length {len(c)}")
+        raise Undefined(describe_bad_index(i, len(c)))
     return c[i]
 
 
