@@ -392,8 +392,10 @@ class Names:
     # The statements that change a value in place, by their spans, with the method or operator.
     changes: dict[Span, str] = field(default_factory=dict)
     copies: set[Span] = field(default_factory=set)  # the calls of `copy`
-    views: set[Span] = field(default_factory=set)  # each named `d.keys()` and `d.items()`
-    removed: set[str] = field(default_factory=set)  # the locals that hold the result of a `pop`
+    views: set[Span] = field(default_factory=set)  # each `d.keys()` and `d.items()`
+    # The locals that hold the result of a `pop`, with the variable that it changes.
+    removed: dict[str, str] = field(default_factory=dict)
+    defaults: set[str] = field(default_factory=set)  # the parameters that got their default
 
     def fresh(self, name: str) -> str:
         """Returns a name for a bound variable that is unique in the model, such as `x#7`."""

@@ -39,7 +39,7 @@ def no_method(name: str) -> str:
     """The hint for a call of an unknown method."""
     if name in ("size", "length", "len", "cardinality"):
         return "`len(s)` is the number of elements"
-    return "`x in s`, `s | {x}`, `s - {x}`, `q + [x]`, `m[k]`, `{f(x) for x in s if c}`"
+    return "`x in s`, `s.add(x)`, `s.remove(x)`, `q.append(x)`, `m[k]`, `{f(x) for x in s if c}`"
 
 
 def has_int(t: types.Type) -> bool:

@@ -91,7 +91,7 @@ def run_method(infer: Infer, e: s.Method, out: list[ir.Stmt], is_used: bool) -> 
     assignments.assign(s.Assign(e.span, e.base, ":=", e), out, value)
     infer.names.changes[e.span] = e.name.name
     if e.name.name == "pop" and isinstance(change.result, ir.Local):
-        infer.names.removed.add(change.result.name)
+        infer.names.removed[change.result.name] = root[0].key
     if is_used and change.result is None:
         text = f"`{e.name.name}` has no result; it changes `{infer.text(e.base)}`"
         return infer.reject("E421", text, e.span, "a statement of its own")
@@ -176,7 +176,11 @@ def _append(c: Change) -> ir.Expr:
 def _extend(c: Change) -> ir.Expr:
     e = c.e
     items = s.Selection(e.span, e.args[0], e.generators) if e.generators else e.args[0]
-    return c.apply("concat", c.base, as_sequence(unwrap(c.checker.expr(items))))
+    more = as_sequence(unwrap(c.checker.expr(items)))
+    if isinstance(more.type, types.Set):
+        text = "`extend` would take the order of a set, which has none"
+        return c.checker.reject("E410", text, items.span, "a sequence, such as `sorted(…)`")
+    return c.apply("concat", c.base, more)
 
 
 def _splice(c: Change, end: ir.Expr, start: ir.Expr, *between: ir.Expr) -> ir.Expr:

@@ -53,10 +53,12 @@ def inline_procedure(
     outer = infer.scope.locals
     infer.scope.locals = {}
     warnings = len(infer.report.warnings)
-    out: list[ir.Stmt] = [
-        ir.LetStmt(infer.declare(name, t, "the parameter").name, value, span=call.span)
-        for (name, t), value in zip(d.params, args, strict=True)
-    ]
+    out: list[ir.Stmt] = []
+    for (name, t), a, value in zip(d.params, given, args, strict=True):
+        local = infer.declare(name, t, "the parameter").name
+        out.append(ir.LetStmt(local, value, span=call.span))
+        if isinstance(a, s.Default):
+            infer.names.defaults.add(local)  # in Python, all calls share this object
     running.append(d)
     out += translate(d)
     running.pop()

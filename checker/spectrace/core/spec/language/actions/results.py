@@ -8,9 +8,12 @@ from __future__ import annotations
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.rules.views import is_view
 from spectrace.core.spec.language.syntax.trees import (
+    find_root_name,
     has_result,
     list_bound_names,
+    list_changed,
     list_changed_names,
     nodes,
     statements_in,
@@ -82,9 +85,25 @@ def list_mentioned(body: list[s.Stmt]) -> list[str]:
     return [x.name if isinstance(x, s.Name) else x.name.name for x in uses]
 
 
+def _list_changed_in_place(body: list[s.Stmt]) -> set[str]:
+    """Also has the d of `for v in d.values()`, if the loop changes v in place."""
+    names = set()
+    for x in statements_in(body):
+        targets = (
+            t for t in list_changed(x) if not isinstance(x, s.Assign) or type(t) is not s.Name
+        )
+        names |= set(map(find_root_name, targets))
+        if isinstance(x, s.For) and is_view(view := x.domain, "values", "items"):
+            bound = list_bound_names([replace(x, body=[])])
+            if bound & _list_changed_in_place(x.body):
+                names.add(find_root_name(view.base))
+    return names
+
+
 def _has_effects(d: s.ProcedureDecl) -> bool:
     own = list_bound_names(d.body) | {f.name.name for f in d.params or []}
-    return not list_changed_names(d.body) <= own or any(
+    changed = list_changed_names(d.body) | _list_changed_in_place(d.body)
+    return not changed <= own or any(
         isinstance(x, EFFECTS) or (isinstance(x, s.Run) and isinstance(x.call, s.Call))
         for x in statements_in(d.body)
     )

@@ -332,8 +332,6 @@ class Statements:
 
     def _run_effects(self, e: s.Expr, out: list[ir.Stmt]) -> ir.Expr | None:
         """Runs a right side that changes something, and returns its value. None for any other."""
-        if is_view(e, "keys", "items"):
-            self.names.views.add(e.span)
         if is_change(e):
             return run_method(self.infer, e, out, is_used=True)
         # A lemma file must not run the blocks of its spec.

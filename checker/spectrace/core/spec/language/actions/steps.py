@@ -39,6 +39,7 @@ from spectrace.core.spec.language.names import Report
 from spectrace.core.spec.language.syntax.trees import (
     Copy,
     declared_names,
+    list_changed_names,
     list_targets,
     nodes,
     statements_in,
@@ -405,6 +406,9 @@ class Steps:
         """Adds a step to `generated`, with a guard on the counter and a jump to `following`."""
         at = empty_span_after(_ident(x).span)
         params = self.d.params or []
+        for own in sorted(list_changed_names(x.body) & {p.name.name for p in params}):
+            text = f"this step changes `{own}`, which says whose step it is"
+            self.report.error("E409", text, _ident(x).span, "a `let` with another name")
         now = s.Binary(at, "==", self._counter(at), s.Name(at, self.labels[id(x)]), at)
         if isinstance(following, str):
             last = self._jump(following, at)

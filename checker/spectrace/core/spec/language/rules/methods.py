@@ -199,6 +199,11 @@ def _reject_values(call: MethodCall) -> ir.Expr:
     return call.checker.reject("E306", text, call.e.span, expected)
 
 
+def _view(call: MethodCall, elements: ir.Expr) -> ir.Expr:
+    call.checker.names.views.add(call.e.span)
+    return replace(elements, span=call.e.span)
+
+
 def _copy(call: MethodCall) -> ir.Expr:
     call.checker.names.copies.add(call.e.span)
     return replace(call.base, span=call.e.span)
@@ -208,8 +213,8 @@ COPY: MethodRule[MethodCall] = MethodRule((), _copy)
 TABLE_METHODS: dict[str, MethodRule[MethodCall]] = {
     "copy": COPY,
     "get": MethodRule(("key", "default?"), get_or_default),
-    "items": MethodRule((), lambda call: replace(list_items(call.base), span=call.e.span)),
-    "keys": MethodRule((), lambda call: replace(list_keys(call.base), span=call.e.span)),
+    "items": MethodRule((), lambda call: _view(call, list_items(call.base))),
+    "keys": MethodRule((), lambda call: _view(call, list_keys(call.base))),
     "values": MethodRule((), _reject_values),
 }
 READING: dict[type | str, dict[str, MethodRule[MethodCall]]] = {

@@ -92,12 +92,14 @@ def list_changed(x: s.Stmt) -> list[s.Expr]:
 
 def list_changed_names(body: list[s.Stmt]) -> set[str]:
     """The names whose values the statements assign or change, in whole or in part."""
-    names = set()
-    for target in (target for x in statements_in(body) for target in list_changed(x)):
-        while isinstance(target, s.Member | s.Index | s.Slice | s.Method):
-            target = target.base
-        names.add(target.name if isinstance(target, s.Name) else "")
-    return names
+    return {find_root_name(target) for x in statements_in(body) for target in list_changed(x)}
+
+
+def find_root_name(e: s.Expr) -> str:
+    """The name of which an expression selects a part, or the empty string."""
+    while isinstance(e, s.Member | s.Index | s.Slice | s.Method):
+        e = e.base
+    return e.name if isinstance(e, s.Name) else ""
 
 
 def list_bound_names(body: list[s.Stmt]) -> set[str]:
