@@ -46,6 +46,7 @@ def list_errors(text):
 def assert_result_of_python(body, rest=""):
     scope = {"E": make_dataclass("E", ["k", "n"], order=True)}
     code = f"{DEFINITIONS}{rest}\n{VARIABLES}{body}".replace("; ", "\n")
+    code = re.sub(r"choose (\w+) in (.*)", r"(\1,) = \2", code)
     exec(re.sub(r"\b(let|var) ", "", code), scope)
     state = " and ".join(f"{x} == {scope[x]}" for x in "rqdlg")
     text = write(body, rest) + f"invariant Same: not done or ({re.sub('[kn]=', '', state)})\n"
@@ -80,6 +81,8 @@ def assert_result_of_python(body, rest=""):
         "let a = g.keys() if done else s; g[7] = [1]; r = len(a)",
         "for x in l:;     l[2] = 10;     r += x",
         "for x, y in zip(l, q):;     l += [4]",
+        "for pair in zip(l, l):;     l += [pair[0]]",
+        "let t = [(q[0], 1)]; q[0].n += 1; r = t[0][0].n",
         "for x in s:;     s |= {x + 10}",
         "for e in q:;     r += e.n;     q[1].n += 1",
         "let e = q[1]; q.reverse(); q[0].n += 1; r = e.n",
@@ -162,7 +165,8 @@ def draw_body(seed):
     for i in range(pick([2, 3, 4, 5])):
         kind, xs = pick(range(9)), pick(lists)
         if kind < 2:
-            lines.append(f"let e{i} = {record()}")
+            chosen = f"choose e{i} in [{record()}]"
+            lines.append(pick([chosen, f"let e{i} = {record()}", f"let e{i} = {record()}"]))
             records.append(f"e{i}")
         elif kind < 5 or xs == "q":
             lines.append(f"let t{i} = {sequence()}")

@@ -185,8 +185,8 @@ class Links:
                 if e.name in self.calling:  # it may return a part of any variable
                     state = (ir.Read(v.type, key) for key, v in self.names.by_key.items())
                     return self._mix(e, [*e.args, *state], known)
-                pairs = zip(e.args, dict(d.locals), strict=False)
-                given = {x: self.find(a, known) for a, x in pairs}
+                arguments = zip(d.locals, e.args, strict=False)
+                given = {x: self.find(a, known) for (x, _), a in arguments}
                 self.calling.append(e.name)
                 result = self._find_with(d.body, known, given)
                 self.calling.pop()

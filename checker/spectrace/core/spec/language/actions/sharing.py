@@ -60,7 +60,6 @@ class Stale(NamedTuple):
     part: Path
     change: Span
     root: str  # what was changed
-    path: Path  # and where
 
 
 @dataclass
@@ -200,12 +199,9 @@ class Sharing:
         self._bind(name, self.finder.find(loop.domain, facts.links), facts)
         lets = (x for x in statements(loop.body) if isinstance(x, ir.LetStmt))
         sequences = dict(item for x in lets if x.span == loop.span for item in _find_items(x.value))
-        table = parts(loop.domain)[0] if getattr(loop.domain, "op", "") == "dict_keys" else None
 
         def is_past(x: Stale) -> bool:
             """Is it the item of this round, which no later one reads?"""
-            if isinstance(table, ir.Local) and x.name == table.name:
-                return any(isinstance(k, ir.Local) and k.name == loop.name for k in x.path)
             return x.name in sequences and x.part[:1] == (sequences[x.name],)
 
         # Each round can pass a link on to one more local.
@@ -235,11 +231,6 @@ class Sharing:
     def _resolve(self, e: ir.Expr) -> ir.Expr:
         """Follows the names of an index, as from `i` in `enumerate` to the loop's own."""
         e = without_fit(e)
-        if isinstance(e, ir.Apply) and e.op == "item":
-            whole = e.args[0]
-            whole = self.values.get(whole.name, whole) if isinstance(whole, ir.Local) else whole
-            if isinstance(whole, ir.Apply) and whole.op == "tuple":
-                return whole.args[e.attr]
         if isinstance(e, ir.Local) and e.name in self.values:
             value = self._resolve(self.values[e.name])
             return value if isinstance(value, ir.Local) else e
@@ -299,15 +290,15 @@ class Sharing:
             if x.root == root and is_within(changed, x.path)
             if name != st.var or not i or root in repeated
         ]
-        for root, changed in sorted(others, key=lambda x: x[0]):
-            if self._is_outer(root) and is_strict:
-                text = f"in Python, this would also change `{self._describe(root)}`"
-                expected = "one name for a value that changes"
-                hint = "change it where it is stored, or work on a `.copy()` or a new record"
-                self.names.report.error("E425", text, at, expected, hint)
-            elif not self._is_outer(root) or (root == st.var and repeated):
+        if is_strict and (outer := [root for root, _ in others if self._is_outer(root)]):
+            text = f"in Python, this would also change `{self._describe(min(outer))}`"
+            hint = "change it where it is stored, or work on a `.copy()` or a new record"
+            self.names.report.error("E425", text, at, "one name for a value that changes", hint)
+            return []
+        for root, changed in others:
+            if not self._is_outer(root) or (root == st.var and repeated):
                 part = tuple(self._resolve(x) if isinstance(x, ir.Expr) else x for x in changed)
-                facts.stale |= {Stale(root, part, at, st.var, path)}
+                facts.stale |= {Stale(root, part, at, st.var)}
         return [(st.var, path), *others]
 
     def _is_method(self, change: Span) -> bool:
@@ -359,7 +350,7 @@ class Sharing:
     def _check_name(self, name: str, at: Span | None, path: Path, facts: Facts) -> None:
         if not self._is_written(name):
             return
-        for x in sorted(facts.stale, key=lambda x: x.change.line):
+        for x in sorted(facts.stale, key=lambda x: (x.change.line, x.root)):
             is_below = path[-1:] == (SHAPE,) and len(x.part) >= len(path)
             if at and x.name == name and may_overlap(x.part, path) and not is_below:
                 line = x.change.line % LINES_PER_MODULE
