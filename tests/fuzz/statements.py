@@ -230,6 +230,8 @@ class Statements:
         scope = scope.plus(Value(element, item))
         if t.kind == "set":
             update = Line(f"{name} += {{{self.expressions.draw(t.item, scope, 0)}}}")
+            if name == domain:  # a set must not change during a loop over it
+                domain += ".copy()"
             return [Line(f"for {element} in {domain}", [update])]
         if item.kind not in KEY_KINDS:  # the sum could exceed the declared capacity
             raise Impossible

@@ -249,6 +249,9 @@ class Body:
         sets = [p for p in self.writable if isinstance(p.type, Set)]
         with self.phrases.in_scope():
             lines = self._loop_body(d.upto(2), name, of, own, sets)
+        roots = {p.text.split("[")[0] for p in sets if any(p.text in line for line in lines)}
+        if domain.split("[")[0] in roots:
+            domain = f"({domain}).copy()"  # a set must not change during a loop over it
         return [f"for {name} in {domain}", *indent(lines)]
 
     def _loop_body(

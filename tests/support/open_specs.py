@@ -476,7 +476,8 @@ class Writer:
             line = f"{v.text} {self.pick(['+=', '+=', '-='])} {{{self.value(v.type.parts[0], 1)}}}"
         finally:
             self.scope = before
-        return [f"for {name} in {self.domain(k)}", f"    {line}"]
+        domain = self.domain(k)
+        return [f"for {name} in {domain}{'.copy()' * (domain == v.text)}", f"    {line}"]
 
     def domain(self, k: T) -> str:
         sets = [x.text for x in self.scope if x.type.kind == "set" and x.type.parts[0] == k]
