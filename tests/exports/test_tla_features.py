@@ -37,7 +37,7 @@ INSTANCES = [
 ]
 BASES = {s.Node, s.Decl, s.Item, s.TypeExpr, s.Stmt, s.Expr}
 # `import` makes the first two, and the checking of statements the others.
-NOT_PARSED = {s.Argument, s.ArgumentDecl, s.ForReceivers, s.Finally}
+NOT_PARSED = {s.Argument, s.ArgumentDecl, s.ForReceivers, s.Finally, s.Computed, s.Default}
 # Scenarios, and declarations of what is not checked, have no counterpart in TLA+.
 NOT_EXPORTED = {s.ScenarioDecl, s.Event, s.Who, s.NotCheckedItem}
 # operators that only the lowering generates

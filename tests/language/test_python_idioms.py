@@ -4,6 +4,7 @@ from enum import Enum
 from textwrap import indent
 
 import pytest
+from fuzz.compiled_python import check_compiled
 
 import spectrace
 from spectrace.core.base.source import Source
@@ -96,11 +97,13 @@ def test_a_step_does_what_cpython_does(body):
     [
         ("assert n > 2", "the assertion fails: n > 2"),
         ("n = find(7)", "the assertion fails: no {such} element"),
+        ("q[n - 4] = 0", "an index 2 before the start"),
         ("n = q[-4]", "an index 1 before the start of a sequence of length 3"),
     ],
 )
 def test_an_evaluation_error_says_why(body, text):
     assert text in str(check(write(body)))
+    assert text in str(check_compiled(write(body)))
 
 
 @pytest.mark.parametrize(
@@ -121,7 +124,7 @@ def test_an_evaluation_error_says_why(body, text):
         ("let t: bool = q\nrequire t", "the local is of type"),
         ("let t: list[int] = q\nq.append(1)\nn = len(t)", "second name"),
         ("let a, *_ = rows\nrows[0].append(1)\nn = len(a)", "second name"),
-        ("for i, row in enumerate(rows, 1):\n    row.append(i)", "would also change `rows`"),
+        ("let i, row = enumerate(rows, 1)[0]\nrow.append(i)", "would also change `rows`"),
         ("n = len([[x] for x in s] + rows)", "changed in place"),
         ('"""One line, which does not end.', "a docstring is one line"),
         ("for x in q:\n    pass\nelse:\n    pass", "follows only the block of an `if`"),

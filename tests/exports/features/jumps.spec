@@ -24,6 +24,14 @@ action Take
     if first == 0 or is_urgent
         queue := queue[1:]
 
+def count_down(start: int, stop: int = 0) -> int
+    let left: int = start
+    while left > stop
+        left -= 1
+    return left
+
+invariant Ends: count_down(len(taken)) == 0
+
 invariant NoZero: all(n != 0 for n in taken)
 
 terminal: true
