@@ -228,9 +228,9 @@ class Sharing:
         facts.stale = frozenset(x for x in facts.stale if x.name != name)
         return facts.merge(*(x for flag in own for x in self.left.pop(flag)))
 
-    def _resolve(self, e: ir.Expr) -> ir.Expr:
+    def _resolve(self, index: ir.Expr) -> ir.Expr:
         """Follows the names of an index, as from `i` in `enumerate` to the loop's own."""
-        e = without_fit(e)
+        e: ir.Expr = without_fit(index)
         if isinstance(e, ir.Local) and e.name in self.values:
             value = self._resolve(self.values[e.name])
             return value if isinstance(value, ir.Local) else e
