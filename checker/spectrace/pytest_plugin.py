@@ -92,7 +92,7 @@ class SpecFile(pytest.File):
         limits = _read_limits(self.config)
         pluscal = self.config.getoption("spectrace_pluscal")
         loaded = testing.load_tests(str(self.path), limits, LoadOptions(pluscal=pluscal))
-        if isinstance(loaded, testing.Case):
+        if not isinstance(loaded, list):
             yield SpecTest.from_parent(self, name=WHOLE, line=loaded.line, run=lambda: loaded)
             return
         slow = self.config.getoption("spectrace_slow")

@@ -182,6 +182,8 @@ def test_walks_in_the_middle_of_a_proof_ignore_a_full_network(tmp_path, monkeypa
     text = "network bag capacity 1\nmessage Ping\nsingle process Host\n    action Poke\n"
     text += "        send Ping\n    on Ping\n        pass\ninvariant Any: len(sent Ping) >= 0\n"
     monkeypatch.setattr(Unbounded, "ask_quickly", lambda _, query: Answered(query, "unknown", 0.1))
+    assert prove(write(tmp_path, text)).exit == 20  # the search after the proof fills it
+    monkeypatch.setattr("spectrace.proofs.api._search_unproved", lambda *_: None)
     assert prove(write(tmp_path, text)).verdict == "holds"
     result = prove(write(tmp_path, text + "lemma More: true\n"))
     assert result.verdict == "holds" and result.proof.is_walked

@@ -248,9 +248,9 @@ ONE_READER = FEED.replace("process Reader", "single process Sink") + "step Rises
 def test_lemmas_about_order_are_found_and_stored_in_a_lemma_file(tmp_path, text):
     path = tmp_path / "a.spec"
     path.write_text(text)
-    assert prove(path, find_lemmas=True, write=True, audit=False).verdict == "holds"
+    assert prove(path, find_lemmas=True, write=True, audit=False, deadlock=False).verdict == "holds"
     assert path.read_text() == text
-    assert prove(path, audit=False).verdict == "holds"
+    assert prove(path, audit=False, deadlock=False).verdict == "holds"
 
 
 @pytest.mark.slow

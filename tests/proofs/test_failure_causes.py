@@ -92,7 +92,7 @@ def write(folder, text, lemmas=""):
 def test_a_negative_parameter_asks_for_an_assumption(tmp_path, find_lemmas):
     result = spectrace.prove(write(tmp_path, FEES), find_lemmas=find_lemmas, **OPTIONS)
     assert result.verdict == "violated" and "`assume fee >= 0`" in result.lines()[2]
-    repaired = write(tmp_path, FEES + "assume fee >= 0\n")
+    repaired = write(tmp_path, FEES + "assume fee >= 0\nterminal: true\n")
     assert spectrace.prove(repaired, **OPTIONS).verdict == "holds"
 
 

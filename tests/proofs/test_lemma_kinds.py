@@ -73,7 +73,7 @@ def test_each_kind_of_lemma_is_found(name, part):
 
 
 def find_lemmas(name):
-    result = spectrace.prove(FOLDER / name, **OPTIONS)
+    result = spectrace.prove(FOLDER / name, **OPTIONS | {"deadlock": False})  # the designs end
     assert result.verdict == "holds"
     return " ".join(result.data()["found_lemmas"])
 

@@ -700,7 +700,7 @@ def _audit(
     if claim is None:
         return None
     try:
-        audit = budget and audit_claim(claim, budget, options.end, options.max_memory)
+        audit = audit_claim(claim, budget, options.end, options.max_memory) if budget else None
         if not has_large_start(requested):
             _search_unproved(result, claim, budget or Budget())
         return audit

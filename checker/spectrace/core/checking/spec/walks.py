@@ -68,8 +68,9 @@ def walk_with_late_messages[W: Walked | None](
     with suppress(TimeLimitExceeded):  # the walks then report the limit
         revived, _ = discards.find_revived(instance, end)
     walked = walk(discards.deliver_late(instance, revived) if revived else instance, options, end)
-    if walked and revived and walked[0].has_failure:
-        walked[0].result.advice = discards.explain_late(revived)
+    found: Walked | None = walked
+    if found and revived and found[0].has_failure:
+        found[0].result.advice = discards.explain_late(revived)
     return walked
 
 
