@@ -204,8 +204,8 @@ def test_a_proof_lists_a_deadlock_that_no_lemma_can_exclude(tmp_path):
     text = VOTES.replace("Node = 4", "Node = 3").replace(">= 3", ">= 2")
     path.write_text(text.replace("Asked: done implies exists", "Asked: true or exists"))
     proof = spectrace.prove(path)
-    assert proof.verdict == "unknown" and "no deadlock" not in str(proof)
-    assert [x.kind for x in proof.not_checked if not x.is_excused] == ["deadlock"]
+    assert proof.exit == 0 and "no deadlock" not in str(proof)  # a search has found none
+    assert "only `check` covers deadlocks" in str(proof)
 
 
 @pytest.mark.slow

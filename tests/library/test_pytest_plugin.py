@@ -316,6 +316,13 @@ def test_a_gap_fails_a_spec_and_a_remark_fails_a_strict_test(project: pytest.Pyt
 
 
 @pytest.mark.verdict
+def test_a_spec_with_an_error_is_one_failing_test(project: pytest.Pytester) -> None:
+    (project.path / "torn.spec").write_text("protocol torn\nvar x: bool = y\n")
+    _, _, failed = project.inline_run("torn.spec").listoutcomes()
+    assert [report.nodeid for report in failed] == ["torn.spec::(the spec)"]
+
+
+@pytest.mark.verdict
 def test_a_spec_whose_instances_are_all_slow_fails(project: pytest.Pytester) -> None:
     (project.path / "idle.spec").write_text(
         "protocol idle\nvar x: bool = true\ninstance long: slow\n"

@@ -49,7 +49,7 @@ def test_errors_stay_with_their_text() -> None:
     def error_lines(broken: bool) -> list[int]:
         good = "".join(f"def d{i} = {i} < 5\n" for i in range(40))
         try:
-            parse(Source("t.spec", good + ("def e = 1 < 2 > 3 == 4\n" if broken else "") + good))
+            parse(Source("t.spec", good + ("def e = 1 < > 4\n" if broken else "") + good))
         except spectrace.SpecErrors as errors:
             return [d.span.line for d in errors.diagnostics]
         return []

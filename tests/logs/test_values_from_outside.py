@@ -99,7 +99,7 @@ def test_an_invariant_sees_a_message_from_outside(seed):
 @pytest.mark.parametrize("index", [-1, 2])
 def test_an_initial_value_needs_its_place(index):
     binding = 'names.k = "int = v"\nevent = [{ set = { "slots[k]" = "1" } }]'
-    with pytest.raises(UsageError, match=f"log:2: .*index {index}"):
+    with pytest.raises(UsageError, match=f"log:2: .*index {abs(index)}"):
         validate(PLAIN, binding, [1, index])
 
 

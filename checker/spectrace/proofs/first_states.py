@@ -27,6 +27,7 @@ from spectrace.core.interface.search import (
     Refuted,
     Result,
     Verdict,
+    capacities_of,
     deadline,
     explore,
     find_errors,
@@ -35,11 +36,19 @@ from spectrace.core.interface.search import (
     with_lowered_refinements,
     with_unlimited_capacities,
 )
-from spectrace.core.interface.spec import Instance, SpecReport, ir, present_instance
+from spectrace.core.interface.spec import (
+    LOWER_PREFIX,
+    UPPER_PREFIX,
+    Instance,
+    SpecReport,
+    ir,
+    present_instance,
+)
 from spectrace.proofs import shares, walks
 from spectrace.proofs.audit import Claim, ClaimSearch
 from spectrace.proofs.proof import Settings
 
+MAX_WORDS = 40  # of a state that may still grow; steps in long queues cost more than is counted
 MAX_ROUNDS = 10_000  # of the loops of a refinement in one step of a walk
 
 
@@ -75,7 +84,7 @@ def find_unclaimed_failure(claim: Claim, units: float, settings: Settings) -> Sp
     if claim.max_depth is not None:
         return None
     lowered = with_lowered_refinements(bare, MAX_ROUNDS, skips_cuts=True)
-    walked = walks.walk(lowered, settings, walks.HANG_WORK)
+    walked = walks.walk(lowered, settings, walks.HANG_WORK, MAX_WORDS)
     return walked if walked is not None and _is_unclaimed(walked.result) else None
 
 
@@ -90,7 +99,9 @@ def _explore(instance: Instance, search: ClaimSearch, settings: Settings) -> Res
     with suppress(BindError, UnsupportedError):
         seconds = seconds_left(shares.FIRST_STATES.end_before(settings.end))
         limits = Limits(settings.max_states, search.max_depth, settings.memory, seconds)
-        limits = limit_first_states(limits, search.expanded, search.costs, search.depth)
+        sizes = capacities_of(instance)
+        may_grow = any(not name.startswith((LOWER_PREFIX, UPPER_PREFIX)) for name in sizes)
+        limits = limit_first_states(limits, search.expanded, search.costs, search.depth, may_grow)
         result = explore(instance, limits, deadlock=settings.deadlock, audit=False)
         raise_if_stopped(result.stopped_by)
         return result

@@ -9,6 +9,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import replace
 from itertools import pairwise
+from math import inf
 
 from spectrace.core.interface.errors import BindError, UnsupportedError
 from spectrace.core.interface.reports import find_declared
@@ -70,7 +71,9 @@ def find_hang(instance: Instance, settings: Settings) -> SpecReport | None:
     return report if is_hang else None
 
 
-def walk(instance: Instance, settings: Settings, work: int) -> SpecReport | None:
+def walk(
+    instance: Instance, settings: Settings, work: int, max_words: float = inf
+) -> SpecReport | None:
     """Returns the first failure. Raises TimeLimitExceeded, MemoryLimitExceeded."""
     from spectrace.core.interface.search import CountedSwarm, restore_refinements
 
@@ -78,6 +81,7 @@ def walk(instance: Instance, settings: Settings, work: int) -> SpecReport | None
         end = shares.WALKS.end_before(settings.end)
         seconds_left(end)
         swarm = CountedSwarm(instance, 0, work, settings.deadlock, end)
+        swarm.max_words = max_words
         result = swarm.run()
         if result.trace is not None:
             shown = restore_refinements(swarm.instance, result)

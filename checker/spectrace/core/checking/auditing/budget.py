@@ -91,11 +91,16 @@ def _parse_text(text: str) -> Budget | None:
 
 
 def limit_first_states(
-    limits: Limits, states: Sequence[object], costs: Sequence[float], depth: int
+    limits: Limits,
+    states: Sequence[object],
+    costs: Sequence[float],
+    depth: int,
+    may_grow: bool = False,
 ) -> Limits:
     """Narrows limits to those of a brief search in machine code.
 
     costs: the interpreter's work for the steps of each of the first `states`, down to `depth`.
+    may_grow: a collection has no declared capacity, whatever these states show.
     """
     count = max(1, int(NATIVE_UNITS * len(costs) / max(sum(costs), 1)))
     limits = replace(limits, max_states=min(count, limits.max_states or count))
@@ -103,7 +108,7 @@ def limit_first_states(
     half = len(costs) // 2
     is_growing = len(repr(states[len(costs) - 1])) > len(repr(states[half])) + GROWTH_CHARACTERS
     is_growing |= sum(costs[len(costs) - half :]) > GROWTH_FACTOR * sum(costs[:half])
-    if is_growing and limits.max_depth is None:
+    if (is_growing or may_grow) and limits.max_depth is None:
         return replace(limits, max_depth=max(MIN_GROWING_DEPTH, 4 * depth))
     return limits
 

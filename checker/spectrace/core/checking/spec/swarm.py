@@ -296,6 +296,7 @@ class CountedSwarm(InstanceSwarm):
         super().__init__(self._adapt(instance), options, Pace(end=end))
         self.work = work
         self.skips_choices = False  # has an action more choices than a walk tries?
+        self.max_words = inf  # a larger state is not widened
 
     def run(self, on_draft: Callable[[Result], None] | None = None) -> Result:
         """Like that of any swarm, but raises KeyboardInterrupt."""
@@ -359,7 +360,8 @@ class CountedSwarm(InstanceSwarm):
         spent = self._widenings * COMPILING_WORK * len(self.instance.actions)
         # Walks that close for ever would fill any room, and each step would get slower.
         is_endless = self.instance.limits_backlog and NUMBERS in needed
-        return spent <= self.work and not is_endless and super()._widen(needed)
+        is_large = self.space is not None and self.space.words > self.max_words
+        return spent <= self.work and not (is_endless or is_large) and super()._widen(needed)
 
     @property
     def _max_steps(self) -> int:
