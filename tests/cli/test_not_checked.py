@@ -258,3 +258,12 @@ def test_an_entry_that_cannot_be_declared_must_be_checked(weight: Weight, start:
     assert format_declarations([entry]) == [
         f"{start} code 20, until these are checked: property Low"
     ]
+
+
+def test_the_printed_declaration_of_some_states_covers_no_others() -> None:
+    def make(cause: Cause) -> NotChecked:
+        return NotChecked(Unchecked.STATES, "states", "", "", Weight.GAP, cause)
+
+    entries = [make(Cause.LIMIT), make(Cause.LOST)]
+    marked = mark_intended(entries, [entries[0].declaration])
+    assert [entry.is_excused for entry in marked] == [True, False]

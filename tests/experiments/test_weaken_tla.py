@@ -69,7 +69,7 @@ def test_an_infinite_mutant_is_undecided(cli: Command) -> None:
     module = write(TANK, "INVARIANT Trivial")
     outcome = cli("weaken", module, "--kinds", "require", "--max-states", "20", "--strict")
     assert outcome.code == 20 and "Fill: without `Room`" in outcome.out
-    assert outcome.out.endswith("\\* not_checked: states\n")
+    assert outcome.out.endswith("\\* not_checked: states [limit]\n")
 
 
 @pytest.mark.slow

@@ -90,7 +90,15 @@ def check_records(
             check = skip_check(plan, "the records cannot be checked", VALIDATE)
             remedy = getattr(why, "hint", None) or VALIDATE
             check.not_checked.append(
-                NotChecked(Unchecked.EVENT, MISSING, str(why), remedy, Weight.GAP, Cause.LOST)
+                NotChecked(
+                    Unchecked.EVENT,
+                    MISSING,
+                    str(why),
+                    remedy,
+                    Weight.GAP,
+                    Cause.LOST,
+                    seen="unreadable",
+                )
             )
             return check
     return skip_check(plan, reason, VALIDATE)

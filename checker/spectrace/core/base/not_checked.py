@@ -190,7 +190,9 @@ class NotChecked:
     @property
     def declaration(self) -> str:
         """The narrowest one that covers the entry."""
-        return narrow_title(self.title, self.seen) if self.seen else self.title
+        # A title that is only a kind, such as `states`, would cover every entry of that kind.
+        seen = self.seen or (self.cause.value if self.subject == self.kind else "")
+        return narrow_title(self.title, seen) if seen else self.title
 
     @property
     def is_gap(self) -> bool:

@@ -151,11 +151,18 @@ class RecoveringPlayer(SimulationPlayer):
                 "shorten the code's timers",
                 Weight.GAP,
                 Cause.STALL,
+                seen="cut short",
             )
         elif self.mistake:
             remedy = "correct the settings"
             yield NotChecked(
-                Unchecked.DEADLOCK, "stall", self.mistake, remedy, Weight.GAP, Cause.STALL
+                Unchecked.DEADLOCK,
+                "stall",
+                self.mistake,
+                remedy,
+                Weight.GAP,
+                Cause.STALL,
+                seen="settings",
             )
         elif self.bounds:
             # The size may have nothing to do with the goal. To declare it excuses no other stall.

@@ -106,6 +106,7 @@ class Seen(JudgedResult):
                     "see `spectrace docs watch`",
                     Weight.GAP,
                     Cause.LOST,
+                    seen=why,
                 )
             )
         if not self.steps:
@@ -239,7 +240,15 @@ def _describe_silence(handlers: Sequence[logging.Handler], is_gap: bool) -> NotC
                 reason += logging.getLevelName(level)
                 remedy = "lower its level with `setLevel`"
     weight = Weight.GAP if is_gap else Weight.REMARK
-    return NotChecked(Unchecked.STATES, "steps", reason, remedy, weight, Cause.NOTHING_STATED)
+    return NotChecked(
+        Unchecked.STATES,
+        "steps",
+        reason,
+        remedy,
+        weight,
+        Cause.NOTHING_STATED,
+        seen="none reported",
+    )
 
 
 def _add_bounded(counts: Counter[str], name: str, count: int) -> str:

@@ -78,7 +78,15 @@ def check_progress(cluster: Simulator) -> Progress:
     except FAILURES as why:
         reason = f"the recovery after the run was cut short: {why}"
         outcome.omissions.append(
-            NotChecked(Unchecked.DEADLOCK, STALL, reason, "run for longer", Weight.GAP, Cause.STALL)
+            NotChecked(
+                Unchecked.DEADLOCK,
+                STALL,
+                reason,
+                "run for longer",
+                Weight.GAP,
+                Cause.STALL,
+                seen="cut short",
+            )
         )
     return progress
 
