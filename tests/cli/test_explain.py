@@ -126,3 +126,14 @@ def test_a_flag_of_a_process_is_not_shown_as_a_map():
     """
     (blocked,) = spectrace.check(spec).data()["reason"]["blocked"]
     assert blocked["why"].endswith("`ready` is false")
+
+
+def test_a_literal_in_pythons_spelling_is_not_given_a_value(cli, tmp_path):
+    spec = tmp_path / "owner.spec"
+    spec.write_text(
+        "protocol owner\nvar owner: int | None = None\naction Take:\n    owner = 1\n"
+        "invariant Free: owner == None\n"
+    )
+    outcome = cli("check", spec)
+    assert outcome.code == 12 and "owner = 1" in outcome.out
+    assert "None = none" not in outcome.out

@@ -253,6 +253,11 @@ def test_a_mistake_in_a_definition_is_reported(definition, error):
     assert errors and errors[0].startswith(error), errors
 
 
+def test_a_return_that_does_not_parse_is_not_missed_as_well():
+    errors = list_errors(write("pass", "def f(x: seq[int]) -> seq[int]:\n    return [*x]"))
+    assert [error[:4] for error in errors] == ["E103"]
+
+
 @pytest.mark.parametrize(
     "body",
     [

@@ -260,7 +260,8 @@ class Explainer:
         value_text = self.display.value(value, e.type)
         # A literal is recognised by having the text of its value, in any order if it is a set.
         is_same_set = isinstance(value, frozenset) and _tokens(text) == _tokens(value_text)
-        if text and text != value_text and not is_same_set:
+        is_python_literal = text in ("None", "True", "False")
+        if text and text != value_text and not (is_same_set or is_python_literal):
             yield text, value_text
 
     def place(self, e: ir.Expr, env: Env, world: EvaluationScope) -> Iterator[Pair]:

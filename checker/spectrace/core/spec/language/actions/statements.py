@@ -146,7 +146,8 @@ class Statements:
     def function(self, body: list[s.Stmt], name: s.Ident, t: Type | None) -> tuple[Block, ir.Expr]:
         """The block of a definition with a result, and the expression for that after it."""
         if not never_ends(body, ("return",)):
-            if not isinstance(t, Option | None):
+            # A `return` may be in a line that did not parse.
+            if not isinstance(t, Option | None) and "return" not in self.report.unparsed_names:
                 text = f"`{name.written}` may reach the end of its block, where it has no result"
                 self.report.error("E422", text, name.span, "a `return` on every path")
             body = [*body, s.Jump(name.span, "return")] if isinstance(t, Option | None) else body

@@ -151,7 +151,7 @@ COMMON_ERRORS: list[tuple[str, str, str, str]] = [
         r"(?:[(\[{,]|^\s*let)\s*$",
         r"\*",
         "`*` does not unpack here",
-        "the statement `a, *rest = q` splits a sequence; `+` joins sequences, and `|` sets",
+        "`a, *rest = q` splits a sequence; `+` joins sequences, and `|` sets or dictionaries",
     ),
     (
         r"\(\s*\w+\s*$",
