@@ -61,7 +61,7 @@ def test_tools() -> None:
             }
             response = await ask("check", spec=SPEC + "instance one:\n    expect violates Small\n")
             assert response["verdict"] == "violated" and "2  Up" in response["lines"]
-            failed = await client.call_tool("check", {"spec": SPEC.replace("n < 3", "nn < 3")})
+            failed = await client.call_tool("check", {"spec": SPEC.replace("n < 3", "N < 3")})
             assert (
                 failed.is_error
                 and failed.structured_content["error"]["diagnostics"][0]["fix"] == "n"
