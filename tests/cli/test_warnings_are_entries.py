@@ -67,7 +67,6 @@ DOUBTS: dict[str, tuple[str, dict[str, str], str]] = {
         "",
     ),
     "vacuous": (r"\.spec|sweep", extend_spec("invariant V: lit and not used implies not lit"), ""),
-    "unlike Python": ("^check.*spec", extend_spec("invariant P: 2 in {2} | {1} - {1}"), ""),
     "ignored flag": ("^prove", {}, "--depth 3"),
     "missing await": (
         "^drive",

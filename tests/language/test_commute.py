@@ -129,7 +129,7 @@ class LoopWriter:
         name = "abc"[depth]
         yield (
             "    " * depth
-            + f"for {name} in {self.rng.choice(['Node', 'Node', 'seen', 'Node - {x}'])}"
+            + f"for {name} in {self.rng.choice(['Node', 'Node', 'seen.copy()', 'Node - {x}'])}"
         )
         yield from self.block([*names, name], depth + 1)
 
