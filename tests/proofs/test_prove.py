@@ -121,7 +121,7 @@ def test_the_text_has_the_verdict_then_its_scope_and_details_only_on_request(pro
     assert title == "two_phase_commit · three (RM = 3)"
     assert verdict == "holds: in all reachable states of this instance, by induction with 5 lemmas"
     assert proved == "  proved: Consistent, Stable; no evaluation errors; no deadlock"
-    assert re.fullmatch(r"  55 queries, (\d+ min )?[\d.]+ s", cost)
+    assert re.fullmatch(r"  55 queries,( [\d.]+ (h|min|s))+", cost)
     assert omitted[0].startswith("  only `check` covers Committed")
     verbose = prove("two_phase_commit", "-v").out
     assert "encoded in" in verbose and "audited: the reference interpreter agrees" in verbose
