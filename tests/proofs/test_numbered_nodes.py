@@ -94,8 +94,8 @@ def test_the_audit_notices_the_wrong_extreme(monkeypatch):
         lambda theory, members, _: choose_element(theory, members, "min"),
     )
     monkeypatch.setattr("spectrace.proofs.audit._plan_searches", lambda *_: ())
-    # On a busy machine, a small instance would refute the claim before the solver has proved it.
-    monkeypatch.setattr("spectrace.proofs.smt.unbounded.small.Small.refutes", lambda *_: False)
+    # If the short try ran out of time, a finite instance would refute the claim before any audit.
+    monkeypatch.setattr("spectrace.proofs.smt.unbounded.induction.QUICK_TIMEOUT", 60.0)
     with pytest.raises(spectrace.AuditError, match="in the encoding"):
         spectrace.prove(load(best="max(bids)", claim=LEAST), unbounded=True, jobs=1)
 
