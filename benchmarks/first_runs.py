@@ -69,7 +69,14 @@ def measure_series(command: list[str], folder: Path) -> list[Measurement]:
 
 
 def print_case(name: str, options: argparse.Namespace, folder: Path) -> None:
-    command = [*spectrace_command(), "check", *shlex.split(CASES[name]), "--json"]
+    command = [
+        *spectrace_command(),
+        "check",
+        *shlex.split(CASES[name]),
+        "--rivals",
+        "off",
+        "--json",
+    ]
     if options.threads:
         command += ["--threads", str(options.threads)]
     is_tla = CASES[name].startswith(TLA)  # its configuration decides on symmetry

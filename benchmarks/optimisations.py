@@ -7,7 +7,7 @@ take short turns, so that changes in the speed of the machine affect all alike. 
 shows the noise that remains.
 
 This does not show the gain in a first check, for which `lanes` and `filter_tables` are kept. To see
-that, delete their code and time `spectrace check --threads 1 --no-swarm` with an empty cache, on
+that, delete their code and time `spectrace check --threads 1 --no-swarm --rivals off`, uncached, on
 `lamport_paxos -D max_ballot=3` and `raft -i four_terms -D max_term=6`.
 """
 
@@ -82,7 +82,7 @@ def time_search(case: str, replacements: dict[str, object], results: Any) -> Non
     patch(f"{NATIVE}.jit.program_cache.get_cache_key", lambda _: None).start()
     for name, value in replacements.items():
         patch(f"{NATIVE}.codegen.{name}", value).start()
-    result = spectrace.check(**CASES[case], threads=1, audit=False, swarm=False)
+    result = spectrace.check(**CASES[case], threads=1, audit=False, swarm=False, rivals="off")
     results[1] = result.distinct_states
 
 

@@ -314,6 +314,7 @@ def build_spectrace(job: Job) -> list[str]:
         flags += RAFT_INSTANCE
     if not job.symmetry:
         flags.append("--no-symmetry")
+    flags += ["--rivals", "off"]  # all tools must search the same states
     return [*spectrace_command(), "check", spec, *flags, "--threads", "1", "--json"]
 
 

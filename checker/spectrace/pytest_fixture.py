@@ -85,6 +85,10 @@ class Checker:
         loading = LoadOptions(instance, **tla)
         declared = None if sizes else choose_loader(spec, loading).read_expectation()
         expect = declared or Expect("holds")
+        if result.swarm and expect.verdict != "holds" and find_mismatches(expect, result):
+            # The walks were faster with another failure, and the clock must not decide a test.
+            options["swarm"] = False
+            result = spectrace.check(spec, instance, sizes, **options)
         wrong = find_mismatches(expect, result)
         if wrong or result.internal_errors or result.blocking:
             pytest.fail("\n".join([*wrong, str(result)]))

@@ -298,14 +298,6 @@ def test_the_forecast_allows_for_code_that_is_about_to_be_optimised(seconds, sta
     assert walks.model.pack.called == starts
 
 
-@pytest.mark.verdict
-def test_they_do_not_start_once_a_rival_has_found_that_all_holds():
-    walks = make_walks(Mock(spec=[], pack=pytest.fail))
-    walks.scheduler.has_passed = True
-    walks.watch(at_level([1000] * 50))
-    assert Method.WALKS not in walks.scheduler.planned
-
-
 def at_level(levels: list[int]) -> Progress:
     """A search with 100,000 states a second that has finished these levels."""
     states = sum(levels)
@@ -342,7 +334,7 @@ instance tall: top = 30
 @pytest.mark.usefixtures("patient_search")
 @pytest.mark.parametrize("top", [30, 11])
 def test_their_lasso_is_the_result_unless_the_search_has_one(top: int) -> None:
-    result = check(LIFT, {"top": top}, max_states=100_000)
+    result = check(LIFT, {"top": top}, max_states=100_000, rivals="off")
     assert (result.property, result.exit) == ("Arrives", 13)
     assert bool(result.data()["swarm"]) == (top == 30) and "stutter" in str(result)
 
@@ -350,7 +342,7 @@ def test_their_lasso_is_the_result_unless_the_search_has_one(top: int) -> None:
 @pytest.mark.verdict
 @SLOW
 @pytest.mark.usefixtures("patient_search")
-@pytest.mark.parametrize("rivals", ["first", "announce"])
+@pytest.mark.parametrize("rivals", ["first", "off"])
 def test_their_hang_is_shown_at_once(rivals, monkeypatch):
     monkeypatch.setattr(background_walks, "ENDLESS_SECONDS", math.inf)
     notes = []
@@ -360,7 +352,7 @@ def test_their_hang_is_shown_at_once(rivals, monkeypatch):
     assert "safety is not decided" in str(result) and result.data()["safety"] is None
     assert (result.distinct_states < 100_000) == (rivals == "first")
     announced = [note for note in notes if note.startswith("Arrives is violated")]
-    assert len(announced) == (rivals == "announce")
+    assert len(announced) == (rivals == "off")
 
 
 @pytest.mark.verdict
@@ -371,14 +363,16 @@ def test_they_never_change_the_verdict_on_a_random_spec(seed: int, monkeypatch) 
     monkeypatch.setattr(background_walks, "SETUP_SECONDS", 2.0)
     monkeypatch.setattr(background_walks, "LEAST_SECONDS", 2.0)
     text = FairProtocol(seed).text()
-    alone, beside = (check(text, {}, swarm=swarm, strict=True) for swarm in (False, True))
+    alone, beside = (
+        check(text, {}, swarm=swarm, strict=True, rivals="off") for swarm in (False, True)
+    )
     assert (beside.verdict, beside.property, beside.exit) == (
         alone.verdict,
         alone.property,
         alone.exit,
     )
     # The first verdict may be another failure, but then it leaves safety open.
-    first = check(text, {}, strict=True, rivals="first")
+    first = check(text, {}, strict=True)
     if first.exit != alone.exit:
         assert first.exit == 13 and "safety is not decided" in str(first)
         assert alone.trace is not None

@@ -1,5 +1,6 @@
 """The race of a search with other methods: the winner changes nothing but the counts."""
 
+from contextlib import suppress
 from math import inf
 from types import SimpleNamespace
 
@@ -145,12 +146,13 @@ def make_race(instance, **options):
     return plain_race.PlainRace(instance, options, None)
 
 
-def test_a_search_that_finishes_keeps_its_counts():
-    seen = []
+@pytest.mark.parametrize(
+    ("options", "engine"), [({}, "symbolic"), ({"rivals": "off"}, "native")], ids=["default", "off"]
+)
+def test_the_first_verdict_ends_a_check_in_the_library(options, engine):
     with winning(Method.DIAGRAMS):
-        result = spectrace.check(DIALS.format(RETURNS), progress=seen.append)
-    assert (result.engine, result.transitions) == ("native", 18)
-    assert [x.note[:29] for x in seen if x.note] == ["holds: all 9 reachable states"]
+        result = spectrace.check(DIALS.format(RETURNS), **options)
+    assert (result.exit, result.engine) == (0, engine)
 
 
 @pytest.mark.parametrize(
@@ -158,7 +160,8 @@ def test_a_search_that_finishes_keeps_its_counts():
 )
 def test_a_limit_leaves_what_a_rival_has_shown(kinds, verdict):
     def run_out_of_time(options):
-        options.scheduler.watch(spectrace.Progress(1, 1, 1, 1, 9.0, 0))
+        with suppress(SearchAbandoned):
+            options.scheduler.watch(spectrace.Progress(1, 1, 1, 1, 9.0, 0))
         return SpecConclusion(Result(Verdict.UNKNOWN, stopped_by="time"), instance)
 
     instance = spectrace.bind(DIALS.format(RETURNS))
@@ -177,37 +180,39 @@ def test_a_pass_that_strict_does_not_take_still_shows_safety(monkeypatch):
 
     monkeypatch.setattr("spectrace.core.checking.spec.search.run_search", run_out_of_time)
     with winning(Method.REDUCTION):
-        result = spectrace.check(DIALS.format(VACUOUS), strict=True, rivals="first")
+        result = spectrace.check(DIALS.format(VACUOUS), strict=True)
     assert result.exit == 20 and "safety holds (Odd, Low" in str(result)
 
 
-def stop_at_the_news(stop):
-    def watch(progress):
-        if progress.note:
-            raise stop
+def stop_as_the_verdict_comes(monkeypatch, stop):
+    def poll(race):
+        if not race.rivals:
+            race._start_rivals()
+        raise stop
 
-    return watch
+    monkeypatch.setattr(plain_race.PlainRace, "poll", poll)
 
 
 @pytest.mark.parametrize(
     "stop", [KeyboardInterrupt(), SearchAbandoned(Method.WALKS)], ids=["ctrl_c", "walks"]
 )
-def test_an_announced_violation_is_not_lost(stop):
-    text = DIALS.format("invariant Early: position[1] < 2")
+def test_the_violation_of_a_rival_is_not_lost(stop, monkeypatch):
+    stop_as_the_verdict_comes(monkeypatch, stop)
     with winning(Method.DIAGRAMS):
-        result = spectrace.check(text, progress=stop_at_the_news(stop))
+        result = spectrace.check(DIALS.format("invariant Early: position[1] < 2"))
     assert (result.exit, len(result.trace), result.is_from_rival) == (12, 2, True)
 
 
-def test_a_counterexample_to_an_announced_pass_is_a_bug():
+def test_a_counterexample_to_the_pass_of_a_rival_is_a_bug(monkeypatch):
+    stop_as_the_verdict_comes(monkeypatch, SearchAbandoned(Method.WALKS))
     with winning(Method.DIAGRAMS), pytest.raises(Disagreement):
-        spectrace.check(DIALS.format(""), progress=stop_at_the_news(SearchAbandoned(Method.WALKS)))
+        spectrace.check(DIALS.format(""))
 
 
 def test_a_rival_ends_the_search_for_cycles(monkeypatch):
     monkeypatch.setattr(Scheduler, "watch", lambda *_: None)
     with winning(Method.DIAGRAMS):
-        assert spectrace.check(DIALS.format(RETURNS), rivals="first").is_from_rival
+        assert spectrace.check(DIALS.format(RETURNS)).is_from_rival
 
 
 def test_states_that_could_never_be_stored_end_the_search(monkeypatch):
@@ -218,33 +223,30 @@ def test_states_that_could_never_be_stored_end_the_search(monkeypatch):
 
 @pytest.mark.verdict
 @pytest.mark.parametrize(
-    ("flags", "is_terminal", "has_won"),
+    ("flags", "has_won"),
     [
-        ([], True, True),
-        ([], False, False),
-        (["--rivals", "first"], False, True),
-        (["--rivals", "first", "--engine", "native"], False, True),
-        (["--rivals", "announce"], True, False),
-        (["--rivals", "off"], True, False),
-        (["--rivals", "off", "--reduce"], True, False),
-        (["--reduce", "--engine", "native"], False, True),
-        (["--engine", "native"], True, False),
-        (["--max-states", "99"], True, False),
-        (["--max-depth", "99"], True, False),
-        (["--crosscheck"], True, False),
-        (["--save", "saved"], True, False),
+        ([], True),
+        (["--json"], True),
+        (["--rivals", "first"], True),
+        (["--rivals", "first", "--engine", "native"], True),
+        (["--rivals", "off"], False),
+        (["--rivals", "off", "--reduce"], False),
+        (["--reduce", "--engine", "native"], True),
+        (["--engine", "native"], False),
+        (["--max-states", "99"], False),
+        (["--max-depth", "99"], False),
+        (["--crosscheck"], False),
+        (["--save", "saved"], False),
     ],
 )
-def test_the_first_verdict_ends_a_check_in_a_terminal(
-    flags, is_terminal, has_won, cli, tmp_path, monkeypatch
-):
+def test_the_first_verdict_ends_a_check_in_a_script(flags, has_won, cli, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("spectrace.core.commands.check.is_terminal", lambda _: is_terminal)
     (tmp_path / "dials.spec").write_text(DIALS.format(RETURNS))
     with winning(Method.DIAGRAMS):
         run = cli("check", "dials.spec", "-v", *flags)
-    assert "holds" in run.out
-    assert ("searched on decision diagrams" in run.out) == has_won
+    assert run.code == 0 and "holds" in run.out
+    sign = '"engine":"symbolic"' if "--json" in flags else "searched on decision diagrams"
+    assert (sign in run.out) == has_won
 
 
 @pytest.mark.parametrize(
@@ -255,30 +257,6 @@ def test_the_first_verdict_ends_a_check_in_a_terminal(
 def test_rivals_that_cannot_start_are_refused(flags, cli):
     run = cli("check", "die_hard", "--rivals", "first", *flags)
     assert run.code == 1 and f"--rivals first cannot be combined with {flags[0]}" in run.err
-
-
-@pytest.mark.parametrize(
-    ("mode", "cores", "searched", "least", "most"),
-    [
-        ("announce", 2, 5, 0.2, 0.5),
-        ("announce", 2, 9000, 0.05, 0.15),
-        ("first", 2, 5, 1, 1.3),
-        ("first", 2, 9000, 1, 1.3),
-        ("announce", 4, 5, inf, inf),
-    ],
-)
-def test_the_share_of_the_rivals(mode, cores, searched, least, most, monkeypatch):
-    monkeypatch.setattr(child.Child, "start", lambda _: None)
-    monkeypatch.setattr(plain_race, "count_cores", lambda: cores)
-    race = make_race(spectrace.bind(DIALS.format("")), rivals=mode)
-    race.scheduler.clock = SimpleNamespace(cpu=searched, elapsed=searched)
-    race.poll()
-    allowances = [each.allowance() for each in race.rivals]
-    assert len(allowances) == 2 and least <= sum(allowances) / searched <= most
-    race.rivals[0].has_given_up = True
-    assert mode == "first" or race.rivals[1].allowance() >= least * searched
-    race.scheduler.has_stopped = True
-    assert all(10 <= each.allowance() <= max(10, searched) for each in race.rivals)
 
 
 @pytest.mark.parametrize(
@@ -297,30 +275,11 @@ def test_the_forecast_starts_the_rivals(more, levels, is_due, monkeypatch):
 
 
 @pytest.mark.verdict
-@pytest.mark.parametrize(
-    ("step", "stop", "code"),
-    [("", "time", 0), ("impossible ", "time", 12), ("", "interrupt", 0)],
-)
-def test_scenarios_are_checked_when_a_verdict_is_announced(step, stop, code, monkeypatch):
-    def use_up_the_time(instance, options, _):
-        options.progress(spectrace.Progress(1, 1, 1, 1, 9.0, 0))
-        monkeypatch.setattr("spectrace.core.models.spec.scenarios.check_scenarios", pytest.fail)
-        return SpecConclusion(Result(Verdict.UNKNOWN, stopped_by=stop), instance)
-
-    monkeypatch.setattr("spectrace.core.checking.spec.search.run_search", use_up_the_time)
+@pytest.mark.parametrize(("step", "code"), [("", 0), ("impossible ", 12)])
+def test_scenarios_are_checked_after_the_verdict_of_a_rival(step, code):
     with winning(Method.DIAGRAMS):
         result = spectrace.check(DIALS.format(f"{step}scenario turn\n    _: Turn"))
     assert (result.exit, result.is_from_rival) == (code, True)
-
-
-def test_scenarios_that_have_passed_are_not_checked_again(monkeypatch):
-    def forbid_them(progress):
-        if progress.note:
-            monkeypatch.setattr("spectrace.core.models.spec.scenarios.check_scenarios", pytest.fail)
-
-    with winning(Method.DIAGRAMS):
-        result = spectrace.check(DIALS.format("scenario turn\n    _: Turn"), progress=forbid_them)
-    assert (result.exit, result.is_from_rival) == (0, False)
 
 
 @pytest.mark.verdict
@@ -330,8 +289,13 @@ def test_scenarios_that_have_passed_are_not_checked_again(monkeypatch):
 def test_a_test_takes_the_first_verdict_unless_it_expects_counts(
     counts, states, tmp_path, monkeypatch
 ):
-    seen = []
-    monkeypatch.setattr(plain_race.PlainRace, "note", lambda _, result: seen.append(result))
+    seen, receive = [], rival.Race.receive
+
+    def note_and_receive(race, kind, content):
+        seen.append(kind)
+        receive(race, kind, content)
+
+    monkeypatch.setattr(plain_race.PlainRace, "receive", note_and_receive)
     spec = tmp_path / "dials.spec"
     spec.write_text(DIALS.format(f"instance two: n = 2\n    expect holds{counts}"))
     with winning(Method.DIAGRAMS):

@@ -17,8 +17,11 @@ from spectrace.core.base.limits import PROGRAM_BYTES
 from spectrace.core.checking import background_walks, child, early_liveness, scheduler
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, Share
-from spectrace.core.checking.spec import plain_race
+from spectrace.core.checking.spec import plain_race, rival
+from spectrace.core.checking.spec.conclusion import SpecConclusion
+from spectrace.core.checking.spec.rival_process import pack_conclusion
 from spectrace.core.engines.native.searching import running
+from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.report.text.terminal import _format_progress
 
 MB = 1 << 20
@@ -55,7 +58,7 @@ def begun(monkeypatch):
     monkeypatch.delenv("SPECTRACE_DIAGRAMS")
     monkeypatch.setattr(running, "PROGRESS_SECONDS", 0.0)
     monkeypatch.setattr(plain_race, "LONG_SECONDS", 0)
-    monkeypatch.setattr(plain_race, "ALONE_SECONDS", 0)
+    monkeypatch.setattr(rival, "ALONE_SECONDS", 0)
     monkeypatch.setattr(background_walks, "LEAST_SECONDS", 0)
     monkeypatch.setattr(background_walks, "NEAR_END_SECONDS", 0)
     monkeypatch.setattr(background_walks, "CROWDED_SECONDS", 0)
@@ -101,7 +104,7 @@ def begun(monkeypatch):
     ids=["pass", "deep_bug", "lasso"],
 )
 def test_all_methods_together_decide_what_no_search_can(spec, code, name):
-    result = spectrace.check(spec, rivals="first", disk=True, audit=0.01)
+    result = spectrace.check(spec, disk=True, audit=0.01)
     assert (result.exit, result.property) == (code, name), str(result)
     assert code or result.distinct_states == 41 * 3**30
 
@@ -122,7 +125,7 @@ def test_ctrl_c_ends_all_methods_and_all_searches(begun):
             assert _format_progress(progress, 79).endswith("walks, liveness")
             signal.raise_signal(signal.SIGINT)
 
-    result = spectrace.check(HOPELESS, rivals="first", every=True, progress=press_ctrl_c)
+    result = spectrace.check(HOPELESS, every=True, progress=press_ctrl_c)
     assert (result.exit, result.stopped_by, result.others) == (130, "interrupt", ())
 
 
@@ -150,8 +153,8 @@ def test_the_rivals_get_room_once_the_memory_is_full(disk, monkeypatch):
     """They may start only then, as if the search had filled it in its first seconds."""
     monkeypatch.delenv("SPECTRACE_DIAGRAMS")
     monkeypatch.setattr(plain_race.PlainRace, "_is_due", lambda x: x.scheduler.progress.disk)
-    monkeypatch.setattr(plain_race, "ALONE_SECONDS", inf)
-    result = spectrace.check(PARTS, max_memory=200 * MB, disk=disk, rivals="first", audit=0.01)
+    monkeypatch.setattr(rival, "ALONE_SECONDS", inf)
+    result = spectrace.check(PARTS, max_memory=200 * MB, disk=disk, audit=0.01)
     assert (result.verdict, result.distinct_states) == ("holds", 3**24)
 
 
@@ -205,14 +208,80 @@ def test_a_search_on_disk_leaves_memory_only_while_it_is_wanted(monkeypatch):
     assert [*left, shared.leave_memory(500 * MB) // MB] == [244, 372, 500]
 
 
-@pytest.mark.parametrize(("cores", "threads", "left"), [(2, 2, 2), (4, 4, 2), (8, 8, 6), (8, 3, 3)])
+@pytest.mark.parametrize(
+    ("cores", "threads", "left"), [(2, 2, 2), (4, 4, 4), (7, 7, 7), (8, 8, 6), (8, 3, 3), (8, 9, 6)]
+)
 def test_with_many_cores_each_rival_has_one(cores, threads, left, monkeypatch):
-    shared = make_scheduler(monkeypatch, None, Method.WALKS, Method.DIAGRAMS, Method.REDUCTION)
-    monkeypatch.setattr(scheduler, "count_cores", lambda: cores)
+    shared = make_race(monkeypatch, 5, cores, threads=threads).scheduler
+    child.Child(shared, Method.WALKS, pytest.fail, lambda: 1.0, pytest.fail)
     assert shared.leave_threads(threads) == threads
     for each in shared.children:
         each.is_running = True
     assert shared.leave_threads(threads) == left
+
+
+def make_race(monkeypatch, seconds, cores=2, spec="two_phase_commit", **options):
+    """A race whose search has had so many seconds, and whose rivals have no threads."""
+    monkeypatch.delenv("SPECTRACE_DIAGRAMS")
+    for module in (scheduler, rival):
+        monkeypatch.setattr(module, "count_cores", lambda: cores)
+    options = SearchOptions(scheduler=make_scheduler(monkeypatch, None), **options)
+    kind = rival.Race if options.reduce else plain_race.PlainRace
+    race = kind(spectrace.bind(spec), options, None)
+    race.scheduler.clock = SimpleNamespace(cpu=seconds, elapsed=seconds)
+    race._start_rivals()
+    return race
+
+
+@pytest.mark.parametrize("seconds", [5, 9000])
+@pytest.mark.parametrize(
+    ("options", "count"),
+    [
+        ({}, 2),
+        ({"cores": 4, "threads": 4}, 2),
+        ({"reduce": True, "threads": 2}, 1),
+        ({"spec": PARTS}, 1),
+    ],
+    ids=["plain", "four_cores", "reduce", "no_processes"],
+)
+def test_the_rivals_get_at_most_a_third_of_the_time(options, count, seconds, monkeypatch):
+    race = make_race(monkeypatch, seconds, **options)
+    share = sum(each.allowance() for each in race.rivals)
+    assert len(race.rivals) == count and seconds / 5 < share < seconds / 3
+    first, *others = race.rivals
+    first.seconds, first.has_given_up = 0.5, True
+    assert all(each.allowance() == pytest.approx(share - 0.5) for each in others)
+    race.scheduler.has_stopped = True
+    assert first.allowance() == (inf if "reduce" in options else max(10, seconds))
+
+
+@pytest.mark.parametrize("options", [{"cores": 4, "threads": 2}, {"reduce": True}])
+@pytest.mark.parametrize(("seconds", "allowance"), [(1, 0), (5, inf)])
+def test_on_spare_cores_the_rivals_run_freely_once_the_search_is_long(
+    seconds, allowance, options, monkeypatch
+):
+    race = make_race(monkeypatch, seconds, **options)
+    assert {each.allowance() for each in race.rivals} == {allowance}
+
+
+@pytest.mark.parametrize(
+    ("engine", "options", "factor"),
+    [
+        ("symbolic", {}, 100),
+        ("symbolic", {"symmetry": False}, 600),
+        ("symbolic", {"reduce": True, "threads": 2}, 1),
+        ("native", {}, 1),
+    ],
+)
+def test_the_count_of_the_diagrams_earns_them_the_share_of_the_whole_search(
+    engine, options, factor, monkeypatch
+):
+    race = make_race(monkeypatch, 5, **options)  # whose sort has 6 permutations
+    race.scheduler.progress = spectrace.Progress(10, 0, 0, 3, 5.0, 0)
+    before = race.rivals[0].allowance()
+    counted = Result(Verdict.HOLDS, engine=engine, distinct_states=6000)
+    race.receive("safety", pack_conclusion(SpecConclusion(counted, race.instance)))
+    assert race.rivals[0].allowance() == pytest.approx(factor * before)
 
 
 def spin(connection):

@@ -66,7 +66,7 @@ def observe(result) -> dict:
 
 def compare_winners(spec, **options) -> int:
     """Returns how many rivals have won. Raises Finding."""
-    options = {"strict": True, "audit": 0.003, "rivals": "first"} | options
+    options = {"strict": True, "audit": 0.003} | options
     with winning(None):
         expected = observe(spectrace.check(spec, **options))
     wins = 0

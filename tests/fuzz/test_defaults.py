@@ -1,6 +1,7 @@
 """The public functions, with their default options, on every type nested in every other.
 
-Nothing is patched here. registers.py has the models, and computes their answers.
+Only the rivals are off, since the clock would decide whose counts are compared.
+registers.py has the models, and computes their answers.
 """
 
 import json
@@ -18,7 +19,6 @@ pytestmark = pytest.mark.verdict
 @pytest.fixture(autouse=True)
 def default_environment(monkeypatch, tmp_path):
     monkeypatch.delenv("SPECTRACE_SWARM")
-    monkeypatch.delenv("SPECTRACE_DIAGRAMS")
     monkeypatch.delenv("COLUMNS")
     monkeypatch.chdir(tmp_path)
 

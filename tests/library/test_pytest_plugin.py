@@ -5,11 +5,14 @@ from __future__ import annotations
 import os
 import shutil
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
 import spectrace
 from spectrace.core.base import spec_files
+from spectrace.core.engines.results import Verdict
+from spectrace.pytest_fixture import Checker
 
 pytest_plugins = ["pytester"]
 
@@ -110,6 +113,26 @@ def test_rejected(spectrace, tmp_path):
     outcome.stdout.fnmatch_lines([">*Client*3*", "E*violates Exclusive*", "E*1  Take(Client1)"])
     outcome.stdout.fnmatch_lines([">*spectrace.validate*", "E*REJECT*"])
     assert "__tracebackhide__" not in outcome.stdout.str()
+
+
+@pytest.mark.parametrize("instance", ["careless", "careful"])
+def test_walks_that_are_faster_with_another_failure_fail_only_an_expected_pass(
+    instance, tmp_path, monkeypatch
+):
+    check = spectrace.check
+
+    def find_a_hang(*arguments, swarm=True):
+        result = check(*arguments, engine="python")
+        hang = {"verdict": Verdict.VIOLATED, "property": "Ends", "swarm": Mock()}
+        return result.with_(**hang, reporter=None) if swarm else result
+
+    monkeypatch.setattr(spectrace, "check", find_a_hang)
+    (tmp_path / "lock.spec").write_text(LOCK)
+    if instance == "careless":
+        assert Checker(tmp_path).check("lock.spec", instance).property == "Exclusive"
+    else:
+        with pytest.raises(pytest.fail.Exception, match="Ends"):
+            Checker(tmp_path).check("lock.spec", instance)
 
 
 def test_projects_that_do_not_enable_it(project: pytest.Pytester) -> None:

@@ -64,7 +64,7 @@ def check(
     on_print: Callable[[str], None] | None = None,
     depth_first: bool = False,
     strict: bool = False,
-    rivals: Literal["off", "announce", "first"] = "announce",
+    rivals: Literal["off", "first"] = "first",
     **tla: Unpack[TlaKeywords],
 ) -> Result:
     """Explores every reachable state of an instance.
@@ -81,8 +81,7 @@ def check(
     - audit: How long the reference interpreter tries to refute `holds`: seconds, "full" or False.
     - progress: Called now and then during the search.
     - on_print: Called with each line that a TLA+ module prints.
-    - rivals: With "announce", the verdict of a reduced or symbolic search goes to `progress`, and
-      is the result only if the plain search cannot finish.
+    - rivals: With "off", the counts are those of the plain search, however long it takes.
 
     The other keywords are like the flags of `spectrace check --help`, with times in seconds and
     memory in bytes.

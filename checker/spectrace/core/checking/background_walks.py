@@ -11,8 +11,8 @@ code; and there they cannot disturb its results.
    ("minimised"). A failure that the reference interpreter confirms is a `Discovery`.
 4. The search goes on, since it would find a shortest counterexample. It is abandoned only if the
    growth of its levels predicts that it cannot reach that depth (reach.py).
-5. A violation of liveness, or *hang*, is announced at once. The search would need all states to
-   find one, so it is abandoned if the first verdict is wanted. Otherwise safety gets some time.
+5. A violation of liveness, or *hang*, ends the search, which would need all states to find one.
+   With `--rivals off`, it is only announced, and safety gets some time.
 
 If the search ends without a failure of its own, `conclude` returns the discovery.
 """
@@ -114,7 +114,7 @@ class BackgroundWalks:
     def watch(self, progress: Progress) -> None:
         """Raises SearchAbandoned if the search cannot reach the depth of a counterexample."""
         self._is_safe |= progress.is_safe
-        if self.scheduler.has_passed or (progress.is_safe and not self._finds_hangs):
+        if progress.is_safe and not self._finds_hangs:
             self.scheduler.planned.discard(Method.WALKS)
             if self._child:
                 stop_children([self._child])
@@ -205,7 +205,7 @@ class BackgroundWalks:
         if not discovery.is_hang:  # this ends the checks of early_liveness.py, for shorter lassos
             self.scheduler.found = self.scheduler.found or found
         elif not known and self.options.rivals != "first":
-            self.scheduler.announce(f"{found}: found by walks; --rivals first would stop here")
+            self.scheduler.announce(f"{found}: found by walks; the search goes on")
 
     def _start(self) -> None:
         from spectrace.core.checking.child import Child

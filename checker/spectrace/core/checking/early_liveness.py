@@ -131,7 +131,7 @@ class EarlyLiveness[C: Conclusion]:
         start = SAFETY_SECONDS if self._is_safety_first else self._share.rule.start
         if seconds < start or progress.distinct < self._next_states:
             return False
-        if self.scheduler.found or self.scheduler.has_passed:  # a violation of safety comes first
+        if self.scheduler.found:  # a violation of safety comes first
             return False
         is_long = seconds + estimate_seconds_to_end(progress) >= NEAR_END_SECONDS
         return is_long and self._share.available > self._expected

@@ -127,8 +127,8 @@ class SearchOptions:
     single_steps: bool = False
     """`reduce` must join no steps, so that a counterexample is a shortest one."""
 
-    rivals: Literal["off", "announce", "first"] | None = None
-    """What becomes of the verdict of other methods. With None, only `reduce` has a rival."""
+    rivals: Literal["off", "first"] | None = None
+    """Does any method's verdict end the check? With None, only `reduce` has a rival."""
 
     def __post_init__(self) -> None:
         if self.ray:

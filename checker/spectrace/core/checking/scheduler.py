@@ -53,22 +53,21 @@ class Share(NamedTuple):
     until: float = inf
     """After so many seconds, the fraction is `later`."""
     later: float = 0.0
-    racing: float = 0.0
-    """The lasting fraction of a rival, if the first verdict ends the check."""
 
     def earn(self, seconds: float) -> float:
         early = min(seconds, self.until)
         return self.first * early + self.later * (seconds - early)
 
 
-# In a race on two cores, each rival then has about half a core, and the search most of the other.
+# A search that wins must be at most a third slower for its rivals. Their shares add up to less,
+# since they also compete with it for the caches, and overrun a slice while they compile.
 SHARES = {
     Method.WALKS: Share(start=2.0, first=0.2, until=35.0, later=0.05),
     Method.LIVENESS: Share(start=5.0, first=0.15),
-    Method.DIAGRAMS: Share(start=2.5, first=0.28, until=45.0, later=0.07, racing=0.65),
-    Method.REDUCTION: Share(start=2.5, first=0.14, until=45.0, later=0.04, racing=0.6),
+    Method.DIAGRAMS: Share(start=2.5, first=0.14),
+    Method.REDUCTION: Share(start=2.5, first=0.12),
 }
-MANY_CORES = 4  # from this many on, each rival has a core of its own
+RIVALS = (Method.DIAGRAMS, Method.REDUCTION)
 CHILD_BYTES = 64 << 20  # the room that a child needs to start
 # A search on disk leaves each child so many bytes, or this share of its budget if that is more.
 RESERVED_BYTES = 128 << 20
@@ -146,8 +145,8 @@ class Scheduler:
         self.progress = Progress(0, 0, 0, 0, 0.0, 0)  # the last counts of the search
         self.found = ""  # what the walks have found, for the progress line
         self.cause: Method | StopCause | None = None  # who has ended the search, if not itself
-        self.has_passed = False  # has a rival found that all holds, so that only counts are open?
         self.has_stopped = False  # has the search run out of room, so that others may have it all?
+        self.has_spare_cores = False  # does each rival get a core instead of a share?
         self.watchers: list[Callable[[Progress], None]] = []
         self.planned: set[Method] = set()  # those that have a child, or may get one
         self.children: list[Account] = []
@@ -247,9 +246,9 @@ class Scheduler:
 
     def leave_threads(self, threads: int) -> int:
         """Returns how many of its threads the search may use now."""
-        rivals = sum(method is not Method.WALKS for method in self._list_running())
-        if rivals and (cores := count_cores()) >= MANY_CORES:
-            return min(threads, cores - rivals)
+        rivals = sum(method in RIVALS for method in self._list_running())
+        if rivals and self.has_spare_cores:
+            return min(threads, count_cores() - rivals)
         return threads
 
     def leave_memory(self, budget: int) -> int:

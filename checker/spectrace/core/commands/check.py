@@ -7,7 +7,6 @@ flags.py, and passes their values as `keywords`.
 
 from __future__ import annotations
 
-import sys
 import time
 from functools import partial
 from typing import Any
@@ -26,7 +25,6 @@ from spectrace.core.commands.flags import (
 from spectrace.core.commands.printing import Printer
 from spectrace.core.report.output import process_seconds
 from spectrace.core.report.text import ProgressLine
-from spectrace.core.system.files import is_terminal
 
 NEED_STATES = ("save", "resume", "ray", "profile", "crosscheck", "max_states", "max_depth")
 FLAGS: list[Flag | str] = [
@@ -68,9 +66,8 @@ FLAGS: list[Flag | str] = [
     "Beside a long search",
     Flag(
         "--rivals MODE",
-        "A long check of a .spec also runs a reduced and a symbolic search. If one of them, or "
-        "a random walk, has a verdict sooner: `first` takes it (default in a terminal), "
-        "`announce` prints it and goes on (default elsewhere), and `off` runs neither search.",
+        "A long check of a .spec also runs a reduced and a symbolic search. With `first` "
+        "(default), the first verdict ends the check. `off` gives the counts of the plain search.",
         default=None,
     ),
     Flag("--no-swarm", "Run no random walks beside a long search."),
@@ -102,8 +99,6 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
         _refuse_rivals(keywords)
     elif "engine" in keywords and not keywords.get("reduce"):
         keywords["rivals"] = "off"
-    elif is_terminal(sys.stdout):
-        keywords.setdefault("rivals", "first")
     describes_engine = printer.json or printer.verbose or printer.html
     keywords.setdefault("engine", "native" if describes_engine else "auto")
 
@@ -134,9 +129,8 @@ def _refuse_rivals(keywords: dict[str, Any]) -> None:
         raise UsageError("--rivals is only for .spec files")
     given = [name for name in NEED_STATES if keywords.get(name, False) is not False]
     given += ["disk"] * (not isinstance(keywords["disk"], bool))
-    given += ["reduce"] * (keywords["rivals"] == "announce" and bool(keywords.get("reduce")))
     flags = [f"--{name.replace('_', '-')}" for name in given]
     if keywords.get("engine", "auto") not in ("auto", "native"):
         flags.append(f"--engine {keywords['engine']}")
     if flags:
-        raise UsageError(f"--rivals {keywords['rivals']} cannot be combined with {flags[0]}")
+        raise UsageError(f"--rivals first cannot be combined with {flags[0]}")

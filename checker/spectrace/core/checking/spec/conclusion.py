@@ -33,8 +33,6 @@ class SpecConclusion(Conclusion):
     """The instance of the counterexample, if that needs other capacities or hidden variables."""
     end: float | None = None
     """The time limit, which also applies to the explanation."""
-    completed: Result | None = None
-    """The result with the scenarios, if they were checked while the search went on."""
 
     @property
     def has_failure(self) -> bool:
