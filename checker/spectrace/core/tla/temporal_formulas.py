@@ -13,6 +13,8 @@ The search uses this for the fairness conditions and the temporal properties of 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from spectrace.core.base.errors import BindError
 from spectrace.core.base.temporal import formulas
 from spectrace.core.base.temporal.formulas import (
@@ -26,6 +28,7 @@ from spectrace.core.base.temporal.formulas import (
     Or,
 )
 from spectrace.core.tla.language.constants import quote_value
+from spectrace.core.tla.safety import Instance, value_on_stuttering
 from spectrace.core.tla.semantics import terms
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.printing import show
@@ -52,9 +55,23 @@ class Translator:
         """The values of the quantifiers around the first use of each atom."""
         self._atoms: dict[Term, Atom] = {}
         self._strip = terms.location_stripper()
+        self._instances: Sequence[Instance] | None = None
 
     def term_of(self, atom: Atom) -> Term:
         return (self.action_terms if atom.is_action else self.state_terms)[atom.number]
+
+    def translate_instances(
+        self, term: Term, location: Location, instances: Sequence[Instance]
+    ) -> Formula:
+        """Translates a safety property without the values that none of these instances has.
+
+        All its quantifiers act as `\\A`, so what violates the result violates the property.
+        """
+        self._instances = instances
+        try:
+            return self.translate(term, location)
+        finally:
+            self._instances = None
 
     def translate(self, term: Term, location: Location, bindings: Bindings = ()) -> Formula:
         """Translates a term into a temporal formula over numbered atoms.
@@ -117,7 +134,7 @@ class Translator:
 
     def _number_step(self, term: Term, location: Location) -> Atom:
         """The atom for an action that a stuttering step must not satisfy."""
-        if _on_stuttering(term) is not False:
+        if value_on_stuttering(term) is not False:
             raise _refuse(location, "`[]` or `<>` is applied to a plain action", ACTION_HINT)
         return self._number(term, is_action=True)
 
@@ -146,8 +163,11 @@ class Translator:
             )
         parts = []
         for value in self.evaluator.elements(self.evaluator.evaluate(domain)):
-            case = terms.substitute(body, {term.data: quote_value(value, self.evaluator, location)})
-            parts.append(self.translate(case, location, (*bindings, (term.data.data.text, value))))
+            inner = (*bindings, (term.data.data.text, value))
+            if self._instances is None or any(each.issuperset(inner) for each in self._instances):
+                quoted = quote_value(value, self.evaluator, location)
+                case = terms.substitute(body, {term.data: quoted})
+                parts.append(self.translate(case, location, inner))
         return And(tuple(parts)) if term.kind is Kind.FORALL else Or(tuple(parts))
 
     def _translate_fairness(self, term: Term, location: Location, bindings: Bindings) -> Fair:
@@ -166,39 +186,6 @@ class Translator:
 
 def _if(test: Formula, then: Formula, otherwise: Formula) -> Formula:
     return And((formulas.implies(test, then), Or((test, otherwise))))
-
-
-def _on_stuttering(term: Term) -> bool | None:
-    """The value of an action on every stuttering step; None if its form does not tell."""
-    if term.kind is Kind.BOOLEAN:
-        return bool(term.data)
-    if term.kind is Kind.EQUAL:
-        return _are_equal_unprimed(*term.operands) or None
-    if term.kind not in (Kind.NOT, Kind.AND, Kind.OR):
-        return None
-    values = [_on_stuttering(operand) for operand in term.operands]
-    if term.kind is Kind.NOT:
-        return None if values[0] is None else not values[0]
-    # One true operand decides a disjunction, and one false operand a conjunction.
-    decisive = term.kind is Kind.OR
-    if decisive in values:
-        return decisive
-    return None if None in values else not decisive
-
-
-def _are_equal_unprimed(first: Term, second: Term) -> bool:
-    """Do two terms differ only in primes?"""
-    if first is second:
-        return True
-    if {first.kind, second.kind} == {Kind.VARIABLE, Kind.NEXT}:
-        return first.data is second.data
-    if first.kind is not second.kind or len(first.operands) != len(second.operands):
-        return False
-    # a recursive definition has a copy for the next state
-    has_same_data = first.data == second.data or (
-        first.kind is Kind.CALL and first.data.name == second.data.name
-    )
-    return has_same_data and all(map(_are_equal_unprimed, first.operands, second.operands))
 
 
 def _refuse(location: Location, text: str, hint: str) -> BindError:

@@ -27,7 +27,7 @@ from spectrace.core.base.temporal.tableau import FormulaTooLarge
 from spectrace.core.checking.early_liveness import GRACE_SECONDS, OVERRUN, TimeShare, shorten_end
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.graphs import ModelGraph, PartialGraph, ReferenceGraph
-from spectrace.core.checking.tla.temporal import TemporalCheck, TemporalOutcome
+from spectrace.core.checking.tla.temporal import Claims, TemporalCheck, TemporalOutcome
 from spectrace.core.checking.walk_options import WalkOptions
 from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.core.engines.python.tla import TlaSearchResult
@@ -36,7 +36,6 @@ from spectrace.core.report.units import format_count
 from spectrace.core.tla.replay import Behaviour, ReplayError
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
-from spectrace.core.tla.semantics.model import Formula as Property
 from spectrace.core.tla.semantics.values import State
 from spectrace.core.tla.vacuity.fairness import is_safety, list_doubtful_fairness
 
@@ -61,7 +60,12 @@ class PartialCheck(TemporalCheck):
     accepted_stops = ("states", "depth", "exit")
 
     def __init__(
-        self, evaluator: Evaluator, limits: Limits, end: float | None, reports_errors: bool = False
+        self,
+        evaluator: Evaluator,
+        limits: Limits,
+        end: float | None,
+        reports_errors: bool = False,
+        is_for_walks: bool = False,
     ) -> None:
         super().__init__(evaluator, limits, threads=1)
         self.end = end
@@ -76,7 +80,8 @@ class PartialCheck(TemporalCheck):
             self._within_limits(),
             self.evaluator.session(),
         ):
-            self._fairness, self._properties = self._translate_all()
+            translate = self._translate_all if is_for_walks else self._translate_liveness
+            self._fairness, self._properties = translate()
             self.is_possible = True
 
     def search_first_states(self, may_compile: bool) -> TlaConclusion | None:
@@ -137,12 +142,12 @@ class PartialCheck(TemporalCheck):
         return failure is not None and (self._reports_errors or failure.kind == "temporal_property")
 
     def _find_lasso(
-        self, built: ModelGraph, fairness: Formula, properties: list[tuple[Property, Formula]]
+        self, built: ModelGraph, fairness: Formula, properties: Claims
     ) -> TemporalOutcome:
         """Returns the first failure of a property that is to be reported, or an empty outcome."""
         graph = PartialGraph(built, self.translator)
         finder = FormulaSearch(graph, fairness)
-        for each, formula in properties:
+        for each, formula in self._list_formulas(built, properties):
             self.current = each
             try:
                 with suppress(FormulaTooLarge, EvaluationError), self._within_limits():
@@ -189,7 +194,9 @@ class WalkLiveness:
         self.is_interrupted = False
         self._share = TimeShare()
         first_end = shorten_end(end, OVERRUN * LEAST_SECONDS)
-        self._check = PartialCheck(evaluator, options.limits, first_end, options.full_liveness)
+        self._check = PartialCheck(
+            evaluator, options.limits, first_end, options.full_liveness, is_for_walks=True
+        )
         # `full_liveness` is for `spectrace tlc`. With a number of walks, it checks all of them,
         # however long that takes.
         self.checks_all = options.full_liveness and options.traces is not None

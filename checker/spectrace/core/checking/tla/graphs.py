@@ -91,9 +91,6 @@ class PartialGraph:
         self.targets = graph.targets
         self.initial = graph.initial
         self.state = graph.state
-        # For the state atom n, the atom `_first_total + 2 * n` says that it is false without an
-        # error, and the next one that it is true without an error.
-        self._first_total = len(translator.state_terms)
 
     def strengthen(self, formula: Formula, is_positive: bool = True) -> Formula:
         """Returns a formula that implies this one, whatever values its undefined state atoms had.
@@ -104,7 +101,7 @@ class PartialGraph:
         """
         match formula:
             case Atom(number, is_action=False):
-                has_value = Atom(self._first_total + 2 * number + is_positive)
+                has_value = Atom(~(2 * number + is_positive))  # negative numbers are free
                 return has_value if is_positive else Not(has_value)
             case Not(body):
                 return Not(self.strengthen(body, not is_positive))
@@ -115,8 +112,8 @@ class PartialGraph:
         return formula
 
     def state_truth(self, atom: int, states: Array) -> Array:
-        if atom >= self._first_total:
-            number, wanted = divmod(atom - self._first_total, 2)
+        if atom < 0:
+            number, wanted = divmod(~atom, 2)
             return self._has_value(number, states, bool(wanted))
         try:
             return self.graph.state_truth(atom, states)

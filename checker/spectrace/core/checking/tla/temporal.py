@@ -1,4 +1,4 @@
-"""Checks the temporal properties of a TLA+ model after its whole search.
+r"""Checks the temporal properties of a TLA+ model after its whole search.
 
 A property is violated if the graph of states has a *lasso*, a path into a cycle, that satisfies the
 fairness but not the property. The check has four steps:
@@ -10,6 +10,10 @@ fairness but not the property. The check has four steps:
 3. Look for a lasso in machine code (core/engines/native/liveness/).
 4. Replay the lasso with the *reference evaluator*, the plain Python that defines what TLA+ means,
    and evaluate the formulas on it again. Only a violation that is confirmed so is reported.
+
+A safety property such as `\A n : [](P => []Q)` is not translated at first. A pass over the graph
+finds the instances that a finite path violates (core/tla/safety.py). Without any it holds, and
+otherwise steps 1 and 3 begin with a few of them.
 
 CONSTRAINT and VIEW are treated as by TLC. A VIEW merges states, so a lasso of the graph may be no
 behaviour. If its replay fails, the verdict is unknown.
@@ -30,9 +34,10 @@ from __future__ import annotations
 
 import math
 import random
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, suppress
 from functools import cache
+from operator import itemgetter
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.deadline import (
@@ -70,6 +75,7 @@ from spectrace.core.report.tla.vacuity import describe_unfair
 from spectrace.core.system.memory import UNLIMITED, address_space_left, available_memory
 from spectrace.core.tla.effects import DRAWS, EffectRule
 from spectrace.core.tla.replay import Behaviour, Failure, Inspector, ReplayError
+from spectrace.core.tla.safety import BadPrefix, list_bad_prefixes
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.model import Formula as Property
@@ -85,6 +91,7 @@ if TYPE_CHECKING:  # `confirm_temporal` needs neither NumPy nor LLVM
     from spectrace.core.spec.semantics.lasso import Lasso
 
 MAX_REFERENCE_STATES = 2_000  # for more, compiling the second search pays
+FIRST_INSTANCES = 8  # of a safety property, in which a lasso is looked for before all others
 MAX_REPLAYS = 200  # of a lasso, if several steps lead to the same VIEW; of a step with chance
 
 VIEW_CYCLE_CAVEAT = "The cycle returns to a state with the same VIEW, not to the same state."
@@ -94,6 +101,9 @@ VIEW_UNKNOWN_CAVEAT = (
 )
 UNDEFINED_CAVEAT = "{}: a condition has no value in some states, but {} does not depend on it."
 SYMMETRY_CAVEAT = "Temporal properties were checked without SYMMETRY, on {:,} states."
+
+Claims = Sequence[tuple[Property, Formula | None]]
+"""Properties with their formulas. That of a safety property may be left for later."""
 
 
 @dataclass(frozen=True)
@@ -132,7 +142,7 @@ def check_temporal(
     if not (check.model.temporal_properties and (is_recorded or check.rule.has_fixed_graph)):
         return TemporalOutcome()
     outcome = check.catch_stops(lambda: check.run(searched, may_compile))
-    return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
+    return replace(outcome, caveats=(*dict.fromkeys(check.caveats), *outcome.caveats))
 
 
 def confirm_temporal(
@@ -213,6 +223,7 @@ class TemporalCheck:
         self.resources = ExitStack()
         self.caveats: list[str] = []
         self.current: Property | None = None  # the property that is being checked
+        self._bad_prefixes: dict[Property, list[BadPrefix]] = {}  # of those left for later
 
     @phase("liveness")
     def catch_stops(self, check: Callable[[], TemporalOutcome]) -> TemporalOutcome:
@@ -233,12 +244,15 @@ class TemporalCheck:
 
     def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
         """Builds the graph, from the first search or by a second one, and checks the properties."""
-        fairness, properties = self._translate_all()
-        # After a reference search, machine code pays only for a large second search.
+        fairness, properties = self._translate_liveness()
+        # After a reference search, machine code pays only for a large second search. But safety
+        # properties always get it: its pass meets fewer errors, which must not depend on the size.
         is_native = True
         if isinstance(searched, TlaSearchResult):
             most_states = searched.distinct * self.max_orbit
-            is_native = may_compile and self.has_symmetry and most_states > MAX_REFERENCE_STATES
+            is_large = self.has_symmetry and most_states > MAX_REFERENCE_STATES
+            is_whole = self.rule.has_fixed_graph and searched.stopped_by is None
+            is_native = may_compile and (is_large or (is_whole and bool(self._bad_prefixes)))
         if is_native:
             from spectrace.core.engines.native.tla.heap import NotCompilable
 
@@ -284,11 +298,51 @@ class TemporalCheck:
         self.current = None
         return fairness, properties
 
+    def _translate_liveness(self) -> tuple[Formula, Claims]:
+        """Like `_translate_all`, but leaves the safety properties to `_list_formulas`."""
+        fairness = And(tuple(map(self._translate, self.model.fairness)))
+        properties: list[tuple[Property, Formula | None]] = []
+        for each in self.model.temporal_properties:
+            if prefixes := list_bad_prefixes(each.term):
+                self._bad_prefixes[each] = prefixes
+            properties.append((each, None if prefixes else self._translate(each)))
+        self.current = None
+        return fairness, properties
+
+    def _list_formulas(
+        self, built: ModelGraph, properties: Claims
+    ) -> Iterator[tuple[Property, Formula]]:
+        """Yields the formulas in which to look for a lasso, each with its property."""
+        for each, formula in properties:
+            if formula is None:
+                parts = self._narrow(built, each, self._bad_prefixes[each])
+                yield from ((each, part) for part in parts)
+            else:
+                yield each, formula
+
+    def _narrow(
+        self, built: ModelGraph, each: Property, prefixes: list[BadPrefix]
+    ) -> Iterator[Formula]:
+        """Yields parts of a safety property that include all instances with one of the prefixes.
+
+        The first has only those that end earliest, since one violation is enough.
+        """
+        from spectrace.core.engines.native.tla.safety import SafetyGraph, Undecided
+
+        self.current = each
+        if isinstance(built, SafetyGraph):
+            with suppress(Undecided):
+                with self._within_limits():
+                    found = [x for prefix in prefixes for x in built.find_instances(prefix)]
+                first = [x for _, x in sorted(found, key=itemgetter(0))[:FIRST_INSTANCES]]
+                if first:
+                    yield self.translator.translate_instances(each.term, each.location, first)
+                if len(first) == len(found):
+                    return
+        yield self._translate(each)
+
     def _check_all(
-        self,
-        built: ModelGraph,
-        fairness: Formula,
-        properties: list[tuple[Property, Formula]],
+        self, built: ModelGraph, fairness: Formula, properties: Claims
     ) -> TemporalOutcome:
         """Looks for a lasso for each property in turn, and stops at the first failure.
 
@@ -303,9 +357,10 @@ class TemporalCheck:
         # `ends` has one entry more than the graph has states.
         self.caveats = [SYMMETRY_CAVEAT.format(len(graph.ends) - 1)] if self.has_symmetry else []
         formula_search = FormulaSearch(graph, fairness)
-        self._prepare(formula_search, [formula for _, formula in properties])
+        self._prepare(formula_search, [formula for _, formula in properties if formula])
         unconfirmed = []  # caveats for lassos whose replay has failed because of the VIEW
-        for self.current, formula in properties:
+        formulas = self._list_formulas(built, properties)
+        for self.current, formula in formulas:
             try:
                 with name_formula(self.current.name), self._within_limits():
                     outcome = self._check(graph, formula_search, fairness, formula)
@@ -319,8 +374,8 @@ class TemporalCheck:
             if outcome is not None:
                 return outcome
         if unconfirmed:
-            return TemporalOutcome(None, StopCause.VIEW, tuple(unconfirmed))
-        return TemporalOutcome(unfair=tuple(self._list_unfair(formula_search, properties)))
+            return TemporalOutcome(None, StopCause.VIEW, tuple(dict.fromkeys(unconfirmed)))
+        return TemporalOutcome(unfair=tuple(self._list_unfair(built, formula_search, properties)))
 
     def _prepare(self, finder: FormulaSearch, formulas: list[Formula]) -> None:
         """Lets several threads work ahead. An error is left to the property that has it."""
@@ -336,7 +391,7 @@ class TemporalCheck:
             finder.prepare(formulas, self.threads, room // 2)
 
     def _list_unfair(
-        self, finder: FormulaSearch, properties: list[tuple[Property, Formula]]
+        self, built: ModelGraph, finder: FormulaSearch, properties: Claims
     ) -> Iterator[NotChecked]:
         """Yields the properties that hold vacuously, such as `P ~> Q` if `P ~> FALSE` holds too."""
         from spectrace.core.checking.tla.graphs import UndefinedAtom
@@ -350,12 +405,21 @@ class TemporalCheck:
             return
         is_violated = cache(finder.is_violated)
         names = [each.name for each in self._all_properties]
+
+        def is_vacuous(each: Property, formula: Formula | None) -> bool:
+            if formula is None:  # a few instances that are triggered mostly show that it is not
+                starts = [x._replace(stages=x.stages[:-1]) for x in self._bad_prefixes[each]]
+                part = next(self._narrow(built, each, starts), None)
+                if part and is_violated(drop_goal(part)):
+                    return False
+                formula = self._translate(each)
+            return bool(list(atoms_of(formula))) and not is_violated(drop_goal(formula))
+
         try:
-            with suppress(UndefinedAtom, FormulaTooLarge), self._within_limits():
+            with suppress(UndefinedAtom, EvaluationError, FormulaTooLarge), self._within_limits():
                 is_unfair = may_lack_fair and not is_violated(FALSE)
                 for each, formula in properties:
-                    is_doubtful = each in doubtful and list(atoms_of(formula))
-                    if is_unfair or (is_doubtful and not is_violated(drop_goal(formula))):
+                    if is_unfair or (each in doubtful and is_vacuous(each, formula)):
                         # The conjuncts of a property share its name. FALSE is violated if the
                         # model has any fair behaviour.
                         is_whole = names.count(each.name) == 1
@@ -408,7 +472,13 @@ class TemporalCheck:
         if self.has_symmetry or searched is None or isinstance(searched, TlaSearchResult):
             searched = self._explore_natively()
         assert searched.search
-        return searched.build_graph(translator.state_terms, translator.action_terms)
+        atoms = translator.state_terms, translator.action_terms
+        if self._bad_prefixes:
+            from spectrace.core.engines.native.tla.safety import SafetyGraph
+
+            prefixes = [prefix for own in self._bad_prefixes.values() for prefix in own]
+            return SafetyGraph(searched, *atoms, prefixes)
+        return searched.build_graph(*atoms)
 
     def _explore_natively(self) -> TlaExploration:
         """The second search, in machine code. Raises _SearchStopped."""

@@ -31,6 +31,7 @@ The modules, from values to searches:
 - registers.py, chance.py: `TLCSet` and random values. walker.py, simulator.py: random walks.
 - machine.py: all of these for one model.
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
+- safety.py: finds in that graph the finite paths that violate a temporal property.
 - witnesses.py: finds the predicates that no stored state satisfies. profiling.py: `--profile`.
 - lookahead.py: walks ahead of a search, to try the guards of `--reduce`.
 - sequential.py: the search that goes depth first, or gives the spec exact statistics.
