@@ -113,15 +113,19 @@ def test_edges_count_against_the_memory_limit() -> None:
         )
 
 
-def test_ctrl_c_in_the_last_component_gives_no_verdict(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("kernel", ["components", "mark_fair"])
+def test_ctrl_c_in_the_last_component_gives_no_verdict(
+    kernel: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """Halted actions have no valid successors, and the kernel may end without noticing."""
 
     def interrupt(*_: object) -> int:
         signal.raise_signal(signal.SIGINT)
         return 0
 
-    monkeypatch.setattr(lassos.CYCLE_KERNELS, "mark_fair", interrupt)
-    assert result(TRAPS["something has to"][0], "native").stopped_by == "interrupt"
+    monkeypatch.setattr(lassos.CYCLE_KERNELS, kernel, interrupt)
+    cycle = "var x: 0..2 = 0\nfair action Flip\n    x := 1 - x\nliveness L: eventually x == 2"
+    assert result(cycle, "native").stopped_by == "interrupt"
 
 
 @pytest.mark.parametrize("module", [chunks, lassos])

@@ -104,7 +104,7 @@ def test_renamings_are_tracked(text: str, holds: bool) -> None:
 
 @pytest.mark.slow(drafts=True)
 def test_too_many_identities_to_track() -> None:
-    """The states are then searched again, without symmetry."""
+    """They need not be tracked around a cycle, since there is none."""
     text = (
         "sort N\nvar x: N? = none\nfair action Take(n: N)\n    require x == none\n    x := n\n"
         "terminal: true\n"

@@ -13,6 +13,7 @@ evaluate the fairness conditions once for each distinct one.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from operator import attrgetter
 from typing import Any
 
@@ -21,13 +22,15 @@ import numpy as np
 from spectrace.core.base.deadline import enforce_deadline
 from spectrace.core.engines.liveness import conclude_liveness, mark_unfinished, remaining_limits
 from spectrace.core.engines.native.kernels.liveness import graph_fields as g
-from spectrace.core.engines.native.liveness.edges import LivenessGraph
+from spectrace.core.engines.native.liveness.edges import LivenessGraph, TooManyPermutations
+from spectrace.core.engines.native.liveness.graph import Array
 from spectrace.core.engines.native.liveness.lassos import LassoFinder
 from spectrace.core.engines.native.refinement import RefinementChecker, RefinementFunctions
 from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.native.traces import unpack_row
 from spectrace.core.engines.refinement import report_refinement_violation, run_refinement_check
 from spectrace.core.engines.results import Limits, Result, Trace
+from spectrace.core.spec.semantics.interpreter import State
 from spectrace.core.spec.semantics.liveness import FairnessCondition
 from spectrace.core.spec.semantics.refinement import AbstractFairness
 from spectrace.core.spec.typed.instance import BoundRefinement, Instance
@@ -40,22 +43,28 @@ def check_abstract_fairness(
     """Checks the fairness of the abstract specs after a search that found no violation.
 
     A fairness condition may refer to a single identity, so the states are needed without symmetry
-    reduction.
+    reduction, unless those in which behaviours end show that all conditions are met.
     """
+    refinements = [
+        refinement
+        for refinement in exploration.instance.refinements
+        if any(action.fair for action in refinement.abstract.actions)
+    ]
     plain = exploration
-    if exploration.symmetry:
-        plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
 
     def check() -> Result:
+        nonlocal plain
+        if exploration.symmetry:
+            if _ends_fairly(exploration, refinements):
+                return conclude_liveness(result)
+            plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
         searched = result if plain is exploration else plain.run(remaining_limits(result, limits))
         if searched.stopped_by is not None:
             return mark_unfinished(result, searched.stopped_by)
         assert plain.search
         with enforce_deadline(plain.end), plain.search.halting():
             edges = LivenessGraph(plain)
-            for refinement in exploration.instance.refinements:
-                if not any(action.fair for action in refinement.abstract.actions):
-                    continue
+            for refinement in refinements:
                 trace = AbstractFairnessChecker(edges, refinement).counterexample()
                 if trace is not None:
                     return report_refinement_violation(plain.instance, result, refinement, trace)
@@ -66,6 +75,34 @@ def check_abstract_fairness(
     finally:
         if plain is not exploration:
             plain.close()
+
+
+def _ends_fairly(exploration: Exploration, refinements: list[BoundRefinement]) -> bool:
+    """Does every fair behaviour end in a state whose images enable no abstract fairness condition?
+
+    A condition that is disabled from some point on is met, whether it is weak or strong. The
+    mapping commutes with renamings, so one state of each orbit suffices.
+    """
+    assert exploration.search
+    with enforce_deadline(exploration.end), exploration.search.halting():
+        edges = LivenessGraph(exploration)
+        with suppress(TooManyPermutations):
+            ends = np.flatnonzero(edges.idle)
+            return not LassoFinder(edges).has_fair_cycle and not any(
+                any(map(AbstractFairness(each).possible, _map_states(edges, each, ends)[0]))
+                for each in refinements
+            )
+    return False
+
+
+def _map_states(
+    edges: LivenessGraph, refinement: BoundRefinement, states: Array
+) -> tuple[list[State], Array]:
+    """Returns the distinct images of some stored states, and the index among them for each."""
+    check = RefinementChecker(edges.exploration, refinement)
+    images = check.images(edges.partition, RefinementFunctions(check), states)
+    rows, indices = np.unique(images, axis=0, return_inverse=True)
+    return [unpack_row(check.abstract.layout, row) for row in rows], indices.reshape(-1)
 
 
 def _drop_symmetric(
@@ -87,15 +124,11 @@ class AbstractFairnessChecker:
     def __init__(self, edges: LivenessGraph, refinement: BoundRefinement) -> None:
         self.edges = edges
         self.conditions = AbstractFairness(refinement)
-        check = RefinementChecker(edges.exploration, refinement)
-        functions = RefinementFunctions(check)
-        images = check.images(edges.partition, functions, np.arange(edges.count, dtype=np.int64))
-        rows, self.image = np.unique(images, axis=0, return_inverse=True)
-        self.image = self.image.reshape(-1)
-        self.states = [unpack_row(check.abstract.layout, row) for row in rows]
+        stored = np.arange(edges.count, dtype=np.int64)
+        self.states, self.image = _map_states(edges, refinement, stored)
         sources = self.image[edges.sources]
         self.pairs, self.pair = np.unique(
-            sources * len(rows) + self.image[edges.targets], return_inverse=True
+            sources * len(self.states) + self.image[edges.targets], return_inverse=True
         )
 
     def counterexample(self) -> Trace | None:

@@ -52,7 +52,7 @@ from spectrace.core.spec.typed.renaming import close_under_renamings
 from spectrace.core.spec.typed.values import Id, Rec
 
 DEGREE = types.Int(0, 2)  # the type of FAIR: no fairness, weak or strong
-MAX_ELEMENTS = 255  # identities that can be tracked from state to state
+MAX_ELEMENTS = 255  # identities that can be tracked around a cycle
 MAX_LABELS = 50_000  # including their images under renaming
 
 
@@ -130,7 +130,7 @@ class LivenessGraph:
 
         without_faults: leave out the steps of faults, such as crashes. `recoverable` needs that.
 
-        Raises TooManyPermutations, MemoryLimitExceeded, TimeLimitExceeded.
+        Raises MemoryLimitExceeded, TimeLimitExceeded.
         """
         assert exploration.search and exploration.outcome
         self.exploration = exploration
@@ -147,8 +147,6 @@ class LivenessGraph:
         if without_faults:
             actions = tuple(action for action in self.program.actions if action.is_own)
             program = replace(program, actions=actions)
-        if len(self.elements) > MAX_ELEMENTS:
-            raise TooManyPermutations
         self.size = self.peak = 0  # bytes of the edges; the most bytes in use at one time
         # This is the address of the machine code that writes the labelled successors of a state.
         expand = exploration.compile_further(program, self.row_layout).addresses["expand"]
@@ -296,8 +294,10 @@ class LivenessGraph:
         """All labels with their renamings, and a table of what the swaps do to them.
 
         `table[i, j]` is the index of label i after the swap `neighbours[j]`. So if `send(n1)`
-        occurs, the list has `send(n2)` too. Raises TooManyPermutations beyond MAX_LABELS.
+        occurs, the list has `send(n2)` too. Raises TooManyPermutations beyond the limits.
         """
+        if len(self.elements) > MAX_ELEMENTS:
+            raise TooManyPermutations
         labels, numbers = close_under_renamings(
             map(self.label, self.labels.rows[: self.labels.count]), self.neighbours, MAX_LABELS
         )

@@ -123,14 +123,22 @@ class LassoFinder:
         n = len(zone)
         if n > MAX_NODES:
             raise MemoryLimitExceeded
-        exchanged, orbit_count = delegate(lambda: self._exchanged)
-        strong = any(f.strong for _, f in edges.kinds)
-        tracks_identities = orbit_count < len(exchanged)
+        edges.reserve_memory(NODE_BYTES * n)
         # A component has at least two nodes, unless a renaming gives a node an edge to itself.
         bounds = np.empty(n // (1 if edges.symmetric else 2) + 2, np.int64)
         found = Components(zone, np.zeros(n, np.int32), np.empty(n, np.int32), bounds)
         pending, path, indices = (np.empty(n, np.int32) for _ in range(3))
         stack = Stack(pending, path, indices, next_edges=np.empty(n, np.int64))
+        graph = edges.make_graph(targets, moves)
+        todo = np.flatnonzero(zone == 1).astype(np.int32)
+        generation = 1
+        count = CYCLE_KERNELS.components(graph, found, stack, generation, todo)
+        if not count:  # without a cycle, the labels need not be tracked, however many they are
+            delegate(self.search.check_halt, True)
+            return
+        exchanged, orbit_count = delegate(lambda: self._exchanged)
+        strong = any(f.strong for _, f in edges.kinds)
+        tracks_identities = orbit_count < len(exchanged)
         width = 1 + len(edges.elements) if tracks_identities else 1
         edges.reserve_memory((NODE_BYTES + width) * n)
         memory = Region(n * width, n * width, scattered=is_paging())
@@ -144,16 +152,12 @@ class LassoFinder:
             queue=pending,
             scratch=edges.scratch,
         )
-        graph = edges.make_graph(targets, moves)
         labels = edges.labels
         caller = edges.make_caller()
         caller.enlarge(int(edges.caller.q[g.CAP]))  # which has room for the successors of any state
         steps = Steps(edges.partition.p, caller.q, labels.rows, labels.slots, strong)
-        todo = np.flatnonzero(zone == 1).astype(np.int32)
-        generation = 1
         at = np.zeros(g.AT_FIELDS, np.int64)
-        while len(todo):
-            count = CYCLE_KERNELS.components(graph, found, stack, generation, todo)
+        while count:
             unresolved = np.empty(len(todo), np.int32)
             at[g.AT] = at[g.REMAINING] = 0
             while status := CYCLE_KERNELS.mark_fair(
@@ -164,6 +168,17 @@ class LassoFinder:
             delegate(self.search.check_halt, True)  # the kernel misses a halt in its last steps
             todo = unresolved[: at[g.REMAINING]]
             generation += 1
+            count = CYCLE_KERNELS.components(graph, found, stack, generation, todo)
+
+    @cached_property
+    def has_fair_cycle(self) -> bool:
+        """Can a fair behaviour change its state forever? If not, each ends in an `idle` state.
+
+        A step to a renamed copy of a state is an edge, and so a cycle. Raises TooManyPermutations.
+        """
+        marks = np.full(self.edges.count, g.VISITS, np.uint8)
+        self.mark_fair(marks, np.ones(len(marks), np.int32), self.edges.targets, NO_MOVES)
+        return bool((marks & g.RECURRENT).any())
 
     # ── stems ──
 

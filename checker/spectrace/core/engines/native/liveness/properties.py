@@ -8,8 +8,9 @@ formulas need an automaton (nested.py).
 
 A *case* is one choice of values for the outer `forall`. With symmetry, an edge renames the
 identities, such as n1 and n2, and so may turn one case into another. These cases are checked
-together, and `moves[perm, case]` is the case after an edge with that permutation. If tracking the
-renamings costs too much, the states are searched again without symmetry.
+together, and `moves[perm, case]` is the case after an edge with that permutation. Inner quantifiers
+over identities are not tracked, but the states in which behaviours end may decide them
+(end_states.py). If not, or if tracking costs too much, a second search has no symmetry.
 
 `recoverable` says that a condition can be reached from every state without the steps of faults.
 That needs only a backward search from the condition.
@@ -22,6 +23,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 from functools import cache, cached_property, partial
 
 import numpy as np
@@ -32,6 +34,7 @@ from spectrace.core.base.temporal.formulas import Atom
 from spectrace.core.base.temporal.tableau import FormulaTooLarge, name_formula
 from spectrace.core.engines.liveness import (
     conclude_liveness,
+    confirm_fair_lasso,
     mark_unfinished,
     remaining_limits,
     report_liveness_violation,
@@ -42,7 +45,13 @@ from spectrace.core.engines.native.kernels.fields import NO_PARENT
 from spectrace.core.engines.native.kernels.liveness import graph_fields as g
 from spectrace.core.engines.native.liveness.chunks import run_in_chunks
 from spectrace.core.engines.native.liveness.edge_collector import CYCLE_KERNELS, GRAPH_KERNELS
-from spectrace.core.engines.native.liveness.edges import LivenessGraph, TooManyPermutations
+from spectrace.core.engines.native.liveness.edges import (
+    MAX_ELEMENTS,
+    MAX_LABELS,
+    LivenessGraph,
+    TooManyPermutations,
+)
+from spectrace.core.engines.native.liveness.end_states import strengthen
 from spectrace.core.engines.native.liveness.graph import NO_MOVES, Array
 from spectrace.core.engines.native.liveness.helpers import count_helpers, delegate, work_ahead
 from spectrace.core.engines.native.liveness.lassos import LassoFinder
@@ -55,7 +64,7 @@ from spectrace.core.engines.results import Result, Trace
 from spectrace.core.spec.lower.layout import Slot, layout
 from spectrace.core.spec.lower.lowering import Lowering
 from spectrace.core.spec.lower.packing import StateLayout, pack, state_layout
-from spectrace.core.spec.semantics.formulas import ExpandedProperty
+from spectrace.core.spec.semantics.formulas import ExpandedProperty, is_violated_on_lasso
 from spectrace.core.spec.semantics.lasso import Lasso
 from spectrace.core.spec.semantics.liveness import SHAPES, Env, quantifier_cases
 from spectrace.core.spec.typed import ir
@@ -109,6 +118,7 @@ class LivenessChecker:
         self.exploration = exploration
         self.search = exploration.search
         self.instance = exploration.instance
+        self.properties = self.instance.temporal
         # For each property's name, the index of its first condition among those of all properties.
         # `_truths` fills it.
         self._first_bits: dict[str, int] = {}
@@ -116,7 +126,7 @@ class LivenessChecker:
     def check(self, result: Result) -> Result:
         started = perf_counter()
         with self.search.halting():
-            for prop in self.instance.temporal:
+            for prop in self.properties:
                 with name_formula(prop.name):
                     trace = self.counterexample(prop)
                 if trace is not None:
@@ -130,7 +140,12 @@ class LivenessChecker:
     def counterexample(self, prop: Temporal) -> Trace | None:
         if prop.kind == "recoverable":
             return self._find_unrecoverable(prop)
-        return self._find_lasso(prop)
+        try:
+            return self._find_lasso(prop)
+        except TooManyPermutations:
+            if not _inner_binders(prop) or self.lassos.has_fair_cycle:
+                raise
+        return self._find_ending_lasso(prop)
 
     @cached_property
     def edges(self) -> LivenessGraph:
@@ -160,7 +175,7 @@ class LivenessChecker:
         slots = dict(base.slots)
         types = dict(base.types)
         conditions: list[ir.Expr] = []
-        for prop in self.instance.temporal:
+        for prop in self.properties:
             names: dict[str, ir.Expr] = {}
             for name, domain in (*prop.binders, *_inner_binders(prop)):
                 kind = domain.type.elem  # type: ignore[attr-defined]
@@ -255,6 +270,8 @@ class LivenessChecker:
                 yield [env], NO_MOVES
             return
         envs = {tuple(env.values()): env for env in quantifier_cases(prop)}
+        if len(self.edges.elements) > MAX_ELEMENTS and len(envs) > MAX_LABELS:
+            raise TooManyPermutations  # each case would be renamed by each swap
         # `neighbours` are the swaps of two adjacent identities. `numbers[n][i]` is the index in
         # `valuations` of case n after swap i. `exchanged` is the same with positions in the orbit,
         # and `rename_all` fills `moves` by composing each permutation from such swaps.
@@ -279,6 +296,26 @@ class LivenessChecker:
         lasso, walk = min(violations, key=lambda x: len(x[0].stem) + len(x[0].cycle))
         return walk.trace(lasso)
 
+    def _find_ending_lasso(self, prop: Temporal) -> Trace | None:
+        """Does the same for a formula with inner quantifiers, if no fair cycle exists.
+
+        Every counterexample also violates the stronger formula. So the shortest one of that is the
+        answer if it violates the property too. Otherwise this raises TooManyPermutations.
+        """
+        assert prop.formula
+        stronger = replace(prop, formula=strengthen(prop.formula))
+        checker = LivenessChecker(self.exploration)
+        checker.properties, checker.edges, checker.lassos = (stronger,), self.edges, self.lassos
+        trace = checker.counterexample(stronger)
+        if trace is None:
+            return None
+        assert trace.loop is not None
+        instance = self.exploration.traced
+        states = confirm_fair_lasso(instance, prop.name, trace)
+        if not is_violated_on_lasso(instance, prop, states, trace.loop):
+            raise TooManyPermutations
+        return trace
+
     @cached_property
     def _found_ahead(self) -> dict[tuple[str, int], Found]:
         """What helpers (helpers.py) have found, by the property's name and the group of cases."""
@@ -295,7 +332,7 @@ class LivenessChecker:
         count = partial(count_helpers, part.pool.threads, room, edges=len(edges.targets))
         if count(edges.count) < 2:
             return found
-        asked = [prop for prop in self.instance.temporal if prop.kind != "recoverable"]
+        asked = [prop for prop in self.properties if prop.kind != "recoverable"]
         # An error is left to the property that has it, since an earlier one may be violated.
         with suppress(TooManyPermutations, FormulaTooLarge, MemoryLimitExceeded):
             tasks = [(p, n, group) for p in asked for n, group in enumerate(self.cases(p))]
