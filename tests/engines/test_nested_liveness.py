@@ -14,6 +14,7 @@ import spectrace
 from spectrace.core.base.source import Source
 from spectrace.core.engines.liveness import report_liveness_violation
 from spectrace.core.engines.native.liveness import product
+from spectrace.core.engines.native.liveness.lassos import LassoFinder
 from spectrace.core.engines.python.graph_checks import check_liveness
 from spectrace.core.engines.replay import Disagreement
 from spectrace.core.engines.results import Result, Verdict
@@ -98,6 +99,19 @@ def test_known_verdicts(formula: str, holds: bool, tmp_path: Path) -> None:
         result = spectrace.check(file, engine=engine)
         assert result.exit == (0 if holds else 13), engine
         assert result.lines()
+
+
+@pytest.mark.verdict
+@pytest.mark.parametrize(("kept", "exit_code"), [("x >= n", 0), ("x < 3", 13), ("x != 2", 13)])
+def test_safety_needs_cycles_only_if_a_path_violates_it(kept, exit_code, tmp_path, monkeypatch):
+    file = tmp_path / "up.spec"
+    file.write_text(
+        "protocol up\nvar x: 0..3 = 0\nfair action Up\n    require x < 3\n    x += 1\n"
+        f"liveness L: forall n in 1..3. always (x == n implies always {kept})\n"
+    )
+    if not exit_code:
+        monkeypatch.delattr(LassoFinder, "mark_fair")
+    assert spectrace.check(file, engine="compiled", deadlock=False).exit == exit_code
 
 
 @pytest.mark.verdict

@@ -25,6 +25,7 @@ from spectrace.core.base.temporal.formulas import (
     Not,
     Or,
     is_proposition,
+    operands_of,
 )
 
 
@@ -83,6 +84,12 @@ def ignores_prefix(formula: Formula) -> bool:
         case And() | Or():
             return all(map(ignores_prefix, formula.operands))
     return False
+
+
+def is_shown_by_prefix(formula: Formula) -> bool:
+    """Does a finite path make a formula in normal form true, whatever follows, if anything does?"""
+    is_lasting = isinstance(formula, Always | Fair)
+    return not is_lasting and all(map(is_shown_by_prefix, operands_of(formula)))
 
 
 def _flatten(kind: type[And | Or], operands: Iterable[Formula]) -> tuple[Formula, ...]:

@@ -20,8 +20,8 @@ from functools import partial
 
 import numpy as np
 
-from spectrace.core.base.temporal.formulas import Atom, Formula
-from spectrace.core.base.temporal.normal_form import split_violations
+from spectrace.core.base.temporal.formulas import And, Atom, Formula
+from spectrace.core.base.temporal.normal_form import is_shown_by_prefix, split_violations
 from spectrace.core.base.temporal.tableau import Ending, Tableau
 from spectrace.core.engines.native.kernels.fields import NO_PARENT
 from spectrace.core.engines.native.kernels.liveness import graph_fields as g
@@ -55,7 +55,15 @@ class NestedSearch:
         for violation in split_violations(formula):
             tableau = Tableau(violation)
             product = self._explore(tableau)
-            for ending, tableau_nodes in delegate(tableau.endings).items():
+            endings = delegate(tableau.endings).items()
+            # A violation of safety stays one if the behaviour stops after it. So unless it can do
+            # that somewhere, fairly or not, there is none, and no cycles are needed.
+            if is_shown_by_prefix(violation) and not any(
+                (product.reached(nodes) & self._evaluate(And((ending.stay, *ending.visits)))).any()
+                for ending, nodes in endings
+            ):
+                continue
+            for ending, tableau_nodes in endings:
                 best = self._improve(best, product, ending, tableau_nodes)
         return None if best is None else (without_visits(best), self.walk)
 
