@@ -171,8 +171,7 @@ def test_conditions_without_a_value(tmp_path, engine, claim, exit_code, steps):
         ("(x' > x) ~> x = 0", "action"),
         (r"\A n \in 0..x : <>(x = n)", "depends on a variable"),
         (r"\A n \in 0..x : [](x >= n)", "depends on a variable"),
-        ("~<>(x' > x)", "action"),
-        ("[](x = 1 => [](x' > x))", "action"),
+        ("[](x = 1 => [][x' > x]_(ENABLED Next))", "action"),
     ],
 )
 def test_formulas_that_tlc_refuses(tmp_path, claim, message):

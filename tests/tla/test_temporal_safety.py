@@ -54,6 +54,7 @@ def no_lassos(monkeypatch: pytest.MonkeyPatch) -> None:
         r"\A k \in 1..2, v \in 0..40 : [](f[k] = v => [](f[k] # v - 1))",
         r"[](\A v \in 1..3 : f[1] = v => [](6 \div f[1] > 1))",
         r"(t = 2 => [](f[1] = 0)) /\ ~<>(\E v \in 0..3 : f[1] = v /\ <><<f'[1] < v>>_f)",
+        r"[](f[1] = 3 => [][FALSE]_(f[1]))",
         r"[](IF f[1] = 3 THEN [](f[1] = 3) ELSE [](t < 3) \/ [](t > 3))",
         r"\A v \in 0..70 : [](Sum(2) = v => [](ENABLED Up(1) \/ Sum(2) >= v))",
     ],
@@ -101,11 +102,22 @@ def test_verdicts(tmp_path, claim, fairness, exit_code):
     assert check(tmp_path, claim, DROP, fairness).verdict_exit == exit_code
 
 
+def test_the_instances_of_the_first_states_are_not_taken_for_all(tmp_path, monkeypatch):
+    monkeypatch.setattr(safety, "FIRST_ROUND", 2)
+    claim = r"\A v \in {0, 3} : [](f[1] = v => [](f[1] # v \/ t # v \div 3))"
+    assert check(tmp_path, claim, fairness=r"~<>(f[1] = 0 /\ t = 0)").exit == 13
+
+
 @pytest.mark.parametrize(("trigger", "is_vacuous"), [("f[2] = 2", True), ("f[2] = 1", False)])
 def test_a_property_that_no_fair_behaviour_triggers_is_reported(tmp_path, trigger, is_vacuous):
     claim = rf"\A v \in 0..1 : [](f[1] = v /\ {trigger} => [](f[1] >= v))"
     result = check(tmp_path, claim, fairness="[]<>(f[2] = 1)")
     assert ("Claim" in [x.subject for x in result.not_checked]) == is_vacuous
+
+
+def test_a_claim_about_the_first_state_beside_doubtful_fairness(tmp_path):
+    claim = r"\A v \in 0..70 : t = v => (f[1] = 0 /\ [](f[1] >= 0))"
+    assert check(tmp_path, claim, fairness="[]<>(f[2] = 1)").exit == 0
 
 
 def test_under_a_view_a_step_is_judged_by_its_real_successor(tmp_path):
@@ -170,6 +182,7 @@ def test_the_pass_agrees_with_the_search_for_lassos(tmp_path, monkeypatch, seeds
     """The reference engine translates each instance, and searches for lassos in it."""
     monkeypatch.setattr(temporal, "FIRST_INSTANCES", 2)
     monkeypatch.setattr(safety, "SMALL_CACHE", 2)
+    monkeypatch.setattr(safety, "FIRST_ROUND", 2)
     monkeypatch.setattr(safety, "UNOPTIMISED_SECONDS", -1)
     for seed in seeds:
         draw = RandomClaim(seed)

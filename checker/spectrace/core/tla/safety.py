@@ -45,6 +45,9 @@ class BadPrefix(NamedTuple):
     Only the last can be an action, and is then false on stuttering steps.
     """
 
+    def drop_last_stage(self) -> BadPrefix:
+        return BadPrefix(self.binders, (*self.stages[:-1], TRUE))
+
 
 class _NotSafety(Exception):
     """The form of a formula does not show that it is a safety property."""

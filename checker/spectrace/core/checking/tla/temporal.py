@@ -37,7 +37,6 @@ import random
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, suppress
 from functools import cache
-from operator import itemgetter
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.deadline import (
@@ -91,7 +90,7 @@ if TYPE_CHECKING:  # `confirm_temporal` needs neither NumPy nor LLVM
     from spectrace.core.spec.semantics.lasso import Lasso
 
 MAX_REFERENCE_STATES = 2_000  # for more, compiling the second search pays
-FIRST_INSTANCES = 8  # of a safety property, in which a lasso is looked for before all others
+FIRST_INSTANCES = 4  # of a safety property, in which a lasso is looked for before all others
 MAX_REPLAYS = 200  # of a lasso, if several steps lead to the same VIEW; of a step with chance
 
 VIEW_CYCLE_CAVEAT = "The cycle returns to a state with the same VIEW, not to the same state."
@@ -333,11 +332,10 @@ class TemporalCheck:
         if isinstance(built, SafetyGraph):
             with suppress(Undecided):
                 with self._within_limits():
-                    found = [x for prefix in prefixes for x in built.find_instances(prefix)]
-                first = [x for _, x in sorted(found, key=itemgetter(0))[:FIRST_INSTANCES]]
-                if first:
+                    found, is_complete = built.find_instances(prefixes)
+                if first := found[:FIRST_INSTANCES]:
                     yield self.translator.translate_instances(each.term, each.location, first)
-                if len(first) == len(found):
+                if is_complete and first == found:
                     return
         yield self._translate(each)
 
@@ -408,7 +406,7 @@ class TemporalCheck:
 
         def is_vacuous(each: Property, formula: Formula | None) -> bool:
             if formula is None:  # a few instances that are triggered mostly show that it is not
-                starts = [x._replace(stages=x.stages[:-1]) for x in self._bad_prefixes[each]]
+                starts = [x.drop_last_stage() for x in self._bad_prefixes[each]]
                 part = next(self._narrow(built, each, starts), None)
                 if part and is_violated(drop_goal(part)):
                     return False

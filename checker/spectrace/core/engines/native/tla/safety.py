@@ -14,6 +14,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import partial
+from itertools import batched
+from operator import itemgetter
 
 import numpy as np
 
@@ -44,6 +46,9 @@ CACHE_COLUMNS = 5
 FIRST_ROUND = 512  # states
 NO_IDS = np.zeros((1, 0), np.int64)  # one instance without names
 SAMPLE_STRIDE = 251  # of the states in which an induction is tried first
+FIRST_PARTS = 256, 16  # of the states, in which a violation is looked for before all are
+
+Batch = Sequence[tuple[Value, ...]]  # for each bit of a mask, the values of the bound names
 
 
 class Undecided(Exception):
@@ -71,6 +76,7 @@ class SafetyGraph(TlaGraph):
             exploration.machine, exploration.search, [], actions, exploration._searched
         )
         self._growing_atoms = state_atoms, action_atoms
+        self._optimises_from = time.process_time() + UNOPTIMISED_SECONDS
 
     def state_truth(self, atom: int, states: Numbers) -> Array:
         self._update_atoms()
@@ -88,28 +94,36 @@ class SafetyGraph(TlaGraph):
         self._first_action = len(predicates)
 
     @with_deep_stack
-    def find_instances(self, prefix: BadPrefix) -> list[tuple[int, Instance]]:
-        """The instances that have this prefix, each after the first state in which it can end.
+    def find_instances(self, prefixes: Sequence[BadPrefix]) -> tuple[list[Instance], bool]:
+        """Returns instances that have one of the prefixes, and whether these are all.
+
+        Those that end in earlier states come first. The list is empty only if there are none.
 
         Raises Undecided.
         """
-        names = [name for name, _ in prefix.binders]
+        total = len(self._rows)
         try:
-            instances = list_instances(prefix, self._machine.fallback.evaluator)
-            # Induction takes one pass for all instances. Under a VIEW, it would be about the
-            # arrivals, and not about the stored states that the paths pass.
-            may_induce = len(instances) > MASK_BITS and not self._machine.model.view
-            if may_induce and any(map(self._hold_everywhere, list_inductions(prefix))):
-                return []
-            for name, domain in prefix.binders:  # flat code guesses a name's shape from its set
-                count_uses(self._machine.units.uses, make(Kind.FORALL, domain, TRUE, data=name))
-            return [
-                (state, {(x.data.text, value) for x, value in zip(names, values, strict=True)})
-                for first in range(0, len(instances), MASK_BITS)
-                for state, values in self._follow(prefix, instances[first : first + MASK_BITS])
-            ]
+            batches = [batch for prefix in prefixes for batch in self._list_batches(prefix)]
+            counts = [total // part for part in FIRST_PARTS if total // part >= FIRST_ROUND]
+            for count in (*counts, total):
+                if found := [x for batch in batches for x in self._follow(*batch, count)]:
+                    return [x for _, x in sorted(found, key=itemgetter(0))], count == total
         except EvaluationError, Unrepresentable:
             raise Undecided from None
+        return [], True
+
+    def _list_batches(self, prefix: BadPrefix) -> Iterator[tuple[BadPrefix, Batch]]:
+        """Yields the instances of a prefix in batches, unless an induction rules it out."""
+        instances = list_instances(prefix, self._machine.fallback.evaluator)
+        # Induction takes one pass for all instances. Under a VIEW, it would be about the arrivals,
+        # and not about the stored states that the paths pass.
+        may_induce = len(instances) > MASK_BITS and not self._machine.model.view
+        if may_induce and any(map(self._hold_everywhere, list_inductions(prefix))):
+            return
+        for name, domain in prefix.binders:  # flat code guesses a name's shape from its set
+            count_uses(self._machine.units.uses, make(Kind.FORALL, domain, TRUE, data=name))
+        for batch in batched(instances, MASK_BITS, strict=False):
+            yield prefix, batch
 
     def _hold_everywhere(self, conditions: list[Term]) -> bool:
         with suppress(Undecided):
@@ -124,16 +138,19 @@ class SafetyGraph(TlaGraph):
         return False
 
     def _follow(
-        self, prefix: BadPrefix, instances: list[tuple[Value, ...]]
-    ) -> Iterator[tuple[int, tuple[Value, ...]]]:
-        """Does the work of `find_instances` for as many instances as a mask has bits."""
+        self, prefix: BadPrefix, instances: Batch, count: int
+    ) -> Iterator[tuple[int, Instance]]:
+        """Yields the instances that have the prefix within the first `count` states.
+
+        Each comes after the first state in which that can end.
+        """
+        names = [name for name, _ in prefix.binders]
         with self._machine.borrow() as context:
             encode = partial(self._machine.heap.encode, context=context)
             ids = np.array([list(map(encode, values)) for values in instances], np.int64)
-        count = len(self._rows)
         masks = np.zeros(count, np.int64)
         all_bits = (1 << len(instances)) - 1
-        masks.view(np.uint64)[self.initial] = all_bits
+        masks.view(np.uint64)[: len(self.initial)] = all_bits
         entries = SMALL_CACHE if len(instances) <= FEW_INSTANCES else LARGE_CACHE
         is_full = True  # have the stages so far kept all bits?
         for position, stage in enumerate(prefix.stages):
@@ -143,13 +160,13 @@ class SafetyGraph(TlaGraph):
                 ring = np.empty(count, np.int32), np.zeros(count, np.uint8)
                 KERNELS.spread_masks(self.ends, self.targets, masks, *ring)
             if stage is not TRUE:
-                self._filter(masks, stage, [name for name, _ in prefix.binders], ids, entries)
+                self._filter(masks, stage, names, ids, entries)
                 is_full = False
         np.bitwise_or.accumulate(masks, out=masks)
         for bit, values in enumerate(instances):
             first = bisect_left(masks, 1, key=lambda mask: mask >> bit & 1)
             if first < count:
-                yield first, values
+                yield first, {(x.data.text, value) for x, value in zip(names, values, strict=True)}
 
     def _filter(
         self, masks: Array, term: Term, names: list[Term], ids: Array, entries: int
@@ -192,5 +209,5 @@ class SafetyGraph(TlaGraph):
                 self._end_round(0)
                 if done < states.stop:
                     raise Undecided
-                if time.thread_time() - self._started > UNOPTIMISED_SECONDS:
+                if time.process_time() > self._optimises_from:
                     machine.optimise()

@@ -102,7 +102,7 @@ def spread_masks(ends, targets, masks, queue, is_queued):
 
     It visits the states in their order, which most edges follow, and then the earlier ones whose
     masks have grown. `queue` is a ring for these, with an entry for each state like `is_queued`,
-    which must be zero.
+    which must be zero. Only the states that have a mask belong to the graph.
     """
     count = len(masks)
     visited = head = tail = 0
@@ -117,6 +117,8 @@ def spread_masks(ends, targets, masks, queue, is_queued):
         mask = masks[state]
         for edge in range(ends[state], ends[state + 1] if mask else 0):
             target = targets[edge]
+            if target >= count:
+                continue
             old = masks[target]
             masks[target] = old | mask
             if target < visited and mask & ~old and not is_queued[target]:

@@ -1,4 +1,4 @@
-; made from 0bbad6ef9a568d1aee9f242b4f95258964b1fccbda431d698ee2048ae386d9cd
+; made from 746a6a94a5ec2635273496014ac6eeee725716880a78e5f5d8b932bf168101fa
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
@@ -376,26 +376,26 @@ define i64 @filter_masks(i64 %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %
 }
 define noundef i64 @spread_masks(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, ptr %8, i64 %9) nounwind {
   %11 = icmp sgt i64 %5, 0
-  br i1 %11, label %17, label %110
+  br i1 %11, label %17, label %112
 12:
-  %13 = phi i64 [ %19, %44 ], [ %59, %58 ]
+  %13 = phi i64 [ %19, %44 ], [ %67, %66 ]
   %14 = icmp slt i64 %27, %5
   %15 = icmp slt i64 %25, %13
   %16 = select i1 %14, i1 true, i1 %15
-  br i1 %16, label %17, label %110
+  br i1 %16, label %17, label %112
 17:
   %18 = phi i1 [ %14, %12 ], [ true, %10 ]
   %19 = phi i64 [ %13, %12 ], [ 0, %10 ]
   %20 = phi i64 [ %25, %12 ], [ 0, %10 ]
   %21 = phi i64 [ %27, %12 ], [ 0, %10 ]
-  br i1 %18, label %22, label %61
+  br i1 %18, label %22, label %69
 22:
   %23 = add nsw i64 %21, 1
   br label %24
 24:
-  %25 = phi i64 [ %20, %22 ], [ %74, %61 ]
-  %26 = phi i64 [ %21, %22 ], [ %73, %61 ]
-  %27 = phi i64 [ %23, %22 ], [ %21, %61 ]
+  %25 = phi i64 [ %20, %22 ], [ %82, %69 ]
+  %26 = phi i64 [ %21, %22 ], [ %81, %69 ]
+  %27 = phi i64 [ %23, %22 ], [ %21, %69 ]
   %28 = icmp slt i64 %26, 0
   %29 = select i1 %28, i64 %5, i64 0
   %30 = getelementptr i64, ptr %4, i64 %26
@@ -418,80 +418,83 @@ define noundef i64 @spread_masks(ptr readonly %0, i64 %1, ptr readonly %2, i64 %
   %45 = phi i64 [ %43, %38 ], [ 0, %24 ]
   %46 = sub i64 %45, %36
   %47 = icmp slt i64 %46, 1
-  br i1 %47, label %12, label %79
+  br i1 %47, label %12, label %87
 48:
-  %49 = xor i64 %95, -1
-  %50 = and i64 %32, %49
-  %51 = icmp eq i64 %50, 0
-  br i1 %51, label %58, label %52
-52:
-  %53 = select i1 %91, i64 %9, i64 0
-  %54 = getelementptr i8, ptr %8, i64 %53
-  %55 = getelementptr i8, ptr %54, i64 %90
-  %56 = load i8, ptr %55, align 1
-  %57 = icmp eq i8 %56, 0
-  br i1 %57, label %98, label %58
-58:
-  %59 = phi i64 [ %80, %48 ], [ %109, %98 ], [ %80, %79 ], [ %80, %52 ]
-  %60 = icmp samesign ugt i64 %81, 1
-  br i1 %60, label %79, label %12
-61:
-  %62 = srem i64 %20, %5
-  %63 = xor i64 %62, %5
-  %64 = icmp slt i64 %63, 0
-  %65 = select i1 %64, i64 %5, i64 0
-  %66 = add i64 %65, %62
-  %67 = freeze i64 %66
-  %68 = icmp slt i64 %67, 0
-  %69 = select i1 %68, i64 %7, i64 0
-  %70 = getelementptr i32, ptr %6, i64 %67
-  %71 = getelementptr i32, ptr %70, i64 %69
-  %72 = load i32, ptr %71, align 4
-  %73 = sext i32 %72 to i64
-  %74 = add nsw i64 %20, 1
-  %75 = icmp slt i32 %72, 0
-  %76 = select i1 %75, i64 %9, i64 0
-  %77 = getelementptr i8, ptr %8, i64 %76
-  %78 = getelementptr i8, ptr %77, i64 %73
-  store i8 0, ptr %78, align 1
+  %49 = icmp slt i32 %97, 0
+  %50 = select i1 %49, i64 %5, i64 0
+  %51 = getelementptr i64, ptr %4, i64 %50
+  %52 = getelementptr i64, ptr %51, i64 %98
+  %53 = load i64, ptr %52, align 8
+  %54 = or i64 %53, %32
+  store i64 %54, ptr %52, align 8
+  %55 = icmp sgt i64 %27, %98
+  br i1 %55, label %56, label %66
+56:
+  %57 = xor i64 %53, -1
+  %58 = and i64 %32, %57
+  %59 = icmp eq i64 %58, 0
+  br i1 %59, label %66, label %60
+60:
+  %61 = select i1 %49, i64 %9, i64 0
+  %62 = getelementptr i8, ptr %8, i64 %61
+  %63 = getelementptr i8, ptr %62, i64 %98
+  %64 = load i8, ptr %63, align 1
+  %65 = icmp eq i8 %64, 0
+  br i1 %65, label %100, label %66
+66:
+  %67 = phi i64 [ %88, %87 ], [ %88, %56 ], [ %111, %100 ], [ %88, %48 ], [ %88, %60 ]
+  %68 = icmp samesign ugt i64 %89, 1
+  br i1 %68, label %87, label %12
+69:
+  %70 = srem i64 %20, %5
+  %71 = xor i64 %70, %5
+  %72 = icmp slt i64 %71, 0
+  %73 = select i1 %72, i64 %5, i64 0
+  %74 = add i64 %73, %70
+  %75 = freeze i64 %74
+  %76 = icmp slt i64 %75, 0
+  %77 = select i1 %76, i64 %7, i64 0
+  %78 = getelementptr i32, ptr %6, i64 %75
+  %79 = getelementptr i32, ptr %78, i64 %77
+  %80 = load i32, ptr %79, align 4
+  %81 = sext i32 %80 to i64
+  %82 = add nsw i64 %20, 1
+  %83 = icmp slt i32 %80, 0
+  %84 = select i1 %83, i64 %9, i64 0
+  %85 = getelementptr i8, ptr %8, i64 %84
+  %86 = getelementptr i8, ptr %85, i64 %81
+  store i8 0, ptr %86, align 1
   br label %24
-79:
-  %80 = phi i64 [ %59, %58 ], [ %19, %44 ]
-  %81 = phi i64 [ %83, %58 ], [ %46, %44 ]
-  %82 = phi i64 [ %84, %58 ], [ %36, %44 ]
-  %83 = add nsw i64 %81, -1
-  %84 = add i64 %82, 1
-  %85 = icmp slt i64 %82, 0
-  %86 = select i1 %85, i64 %3, i64 0
-  %87 = getelementptr i32, ptr %2, i64 %82
-  %88 = getelementptr i32, ptr %87, i64 %86
-  %89 = load i32, ptr %88, align 4
-  %90 = sext i32 %89 to i64
-  %91 = icmp slt i32 %89, 0
-  %92 = select i1 %91, i64 %5, i64 0
-  %93 = getelementptr i64, ptr %4, i64 %92
-  %94 = getelementptr i64, ptr %93, i64 %90
-  %95 = load i64, ptr %94, align 8
-  %96 = or i64 %95, %32
-  store i64 %96, ptr %94, align 8
-  %97 = icmp sgt i64 %27, %90
-  br i1 %97, label %48, label %58
-98:
-  store i8 1, ptr %55, align 1
-  %99 = srem i64 %80, %5
-  %100 = xor i64 %99, %5
-  %101 = icmp slt i64 %100, 0
-  %102 = select i1 %101, i64 %5, i64 0
-  %103 = add i64 %102, %99
-  %104 = freeze i64 %103
-  %105 = icmp slt i64 %104, 0
-  %106 = select i1 %105, i64 %7, i64 0
-  %107 = getelementptr i32, ptr %6, i64 %104
-  %108 = getelementptr i32, ptr %107, i64 %106
-  store i32 %89, ptr %108, align 4
-  %109 = add nsw i64 %80, 1
-  br label %58
-110:
+87:
+  %88 = phi i64 [ %67, %66 ], [ %19, %44 ]
+  %89 = phi i64 [ %91, %66 ], [ %46, %44 ]
+  %90 = phi i64 [ %92, %66 ], [ %36, %44 ]
+  %91 = add nsw i64 %89, -1
+  %92 = add i64 %90, 1
+  %93 = icmp slt i64 %90, 0
+  %94 = select i1 %93, i64 %3, i64 0
+  %95 = getelementptr i32, ptr %2, i64 %90
+  %96 = getelementptr i32, ptr %95, i64 %94
+  %97 = load i32, ptr %96, align 4
+  %98 = sext i32 %97 to i64
+  %99 = icmp sgt i64 %5, %98
+  br i1 %99, label %48, label %66
+100:
+  store i8 1, ptr %63, align 1
+  %101 = srem i64 %88, %5
+  %102 = xor i64 %101, %5
+  %103 = icmp slt i64 %102, 0
+  %104 = select i1 %103, i64 %5, i64 0
+  %105 = add i64 %104, %101
+  %106 = freeze i64 %105
+  %107 = icmp slt i64 %106, 0
+  %108 = select i1 %107, i64 %7, i64 0
+  %109 = getelementptr i32, ptr %6, i64 %106
+  %110 = getelementptr i32, ptr %109, i64 %108
+  store i32 %97, ptr %110, align 4
+  %111 = add nsw i64 %88, 1
+  br label %66
+112:
   ret i64 0
 }
 declare i64 @llvm.smin.i64(i64, i64)
