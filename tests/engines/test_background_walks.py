@@ -238,6 +238,15 @@ def test_a_hang_does_not_end_a_check_between_its_two_searches() -> None:
     assert walks.scheduler.cause is Method.WALKS
 
 
+@pytest.mark.parametrize("rivals", ["first", "off"])
+def test_a_hang_is_announced_if_the_search_goes_on(rivals) -> None:
+    hang = background_walks.Discovery(None, "Ends is violated", 50, is_hang=True)
+    walks = make_walks(Mock(spec=[], confirm_walk=lambda _: hang), rivals=rivals)
+    walks.scheduler.announce = Mock()
+    walks._receive("found", Mock())
+    assert walks.scheduler.announce.called == (rivals == "off")
+
+
 def test_the_first_verdict_also_ends_the_search_for_cycles() -> None:
     walks = make_walks(Mock(spec=[]), rivals="first")
     walks.scheduler.watch(at_level([2] * 50))

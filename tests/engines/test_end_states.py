@@ -45,6 +45,7 @@ fair action Pass(q: P)
 instance main: P = 2
 """
 BUSY = "(forall p: P. always eventually at[p] != 1)"
+BEGUN = "(forall p: P. (at[p] == 0 leads_to at[p] > 0))"
 DONE = "(forall p: P. eventually always at[p] == 2)"
 
 
@@ -61,8 +62,8 @@ def searches(monkeypatch) -> list[bool]:
     return seen
 
 
-def check(spec):
-    return spectrace.check(spec, engine="compiled", audit=False)
+def check(spec, **options):
+    return spectrace.check(spec, engine="compiled", audit=False, **options)
 
 
 def draw_properties(rng: random.Random, conditions: list[str], count: int) -> str:
@@ -103,11 +104,12 @@ def test_the_stronger_formula_fails_in_each_ending_counterexample():
     ("text", "formula", "code", "is_enough"),
     [
         (WORKERS.format("", "{}", 30), f"{BUSY} implies {DONE}", 0, True),
+        (WORKERS.format("", "{}", 2), f"{BEGUN} and eventually exists p: P. at[p] == 1", 0, True),
         (WORKERS.format("", "{}", 2), f"always {DONE}", 13, True),
         (WORKERS.format("", "{}", 2), "exists p: P. eventually at[p] == 1", 0, False),
         (TOKEN, "exists p: P. eventually always holder == p", 13, False),
     ],
-    ids=["premise", "violated", "on_the_way", "renamed_copy"],
+    ids=["premise", "outer_part", "violated", "on_the_way", "renamed_copy"],
 )
 def test_inner_quantifiers(text, formula, code, is_enough, searches):
     result = check(text.replace("{}", f"liveness L: {formula}"))
@@ -138,14 +140,21 @@ def test_too_many_identities_to_track(text, formula, is_enough, searches, monkey
     assert (result.exit, all(searches)) == (13 if text == TOKEN else 0, is_enough)
 
 
-@pytest.mark.parametrize(("fair", "size", "code"), [("fair ", 12, 0), ("", 2, 13)])
+def test_many_cases_of_few_identities_are_tracked(searches, monkeypatch):
+    monkeypatch.setattr(properties, "MAX_LABELS", 2)
+    formula = "liveness L: forall p, q: P. eventually at[p] == at[q]"
+    assert (check(WORKERS.format("fair ", formula, 2)).exit, all(searches)) == (0, True)
+
+
+@pytest.mark.parametrize(("fair", "size", "code"), [("fair ", 6, 0), ("", 2, 13)])
 def test_the_fairness_of_an_abstract_spec(fair, size, code, searches, tmp_path):
     (tmp_path / "abstract.spec").write_text(WORKERS.format("fair ", "", size))
     (tmp_path / "own.spec").write_text(WORKERS.format(fair, 'refines "abstract.spec"', size))
     assert (check(tmp_path / "own.spec").exit, all(searches)) == (code, code == 0)
+    assert check(tmp_path / "own.spec", sizes={"P": 2}, symmetry=False).exit == code
 
 
-@pytest.mark.parametrize("limit", [1, pytest.param(255, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("limit", [1, 255])
 def test_a_step_to_a_renamed_copy_can_be_unfair_in_the_abstract_spec(limit, tmp_path, monkeypatch):
     monkeypatch.setattr(edges, "MAX_ELEMENTS", limit)
     stop = "var is_done: bool = false\n"

@@ -29,6 +29,16 @@ def test_a_stopped_search_takes_over_what_a_rival_has_passed():
     assert own.result.safety is not None
 
 
+@pytest.mark.parametrize(
+    ("only_safety", "scenarios", "is_shown"),
+    [(False, (), True), (True, (), False), (False, "s", False)],
+)
+def test_ctrl_c_shows_the_verdict_of_a_rival_unless_work_remains(only_safety, scenarios, is_shown):
+    race = Mock(_has_other_failure=False, _needs_only_safety=only_safety)
+    race.scheduler.cause, race.instance.scenarios = StopCause.INTERRUPT, scenarios
+    assert rival.Race._gives_way(race, Mock(), Mock()) == is_shown
+
+
 def test_a_reduced_failure_after_safety_is_that_of_the_plain_search():
     failure = violate().with_(reduced=True, safety=Result(Verdict.HOLDS))
     assert rival_process._is_same(Mock(), SearchOptions(), failure)

@@ -250,16 +250,6 @@ def test_the_first_verdict_ends_a_check_in_a_script(flags, has_won, cli, tmp_pat
 
 
 @pytest.mark.parametrize(
-    "flags",
-    [["--save", "x"], ["--max-depth", "0"], ["--disk", "x"], ["--engine", "compiled"]],
-    ids=["save", "depth", "disk", "engine"],
-)
-def test_rivals_that_cannot_start_are_refused(flags, cli):
-    run = cli("check", "die_hard", "--rivals", "first", *flags)
-    assert run.code == 1 and f"--rivals first cannot be combined with {flags[0]}" in run.err
-
-
-@pytest.mark.parametrize(
     ("more", "levels", "is_due"),
     [("", (9, 90, 900), True), ("", (900, 90, 9), False), (RETURNS, (900, 90, 9), True)],
     ids=["growing", "ending", "liveness"],

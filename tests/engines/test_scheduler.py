@@ -249,6 +249,7 @@ def test_the_rivals_get_at_most_a_third_of_the_time(options, count, seconds, mon
     share = sum(each.allowance() for each in race.rivals)
     assert len(race.rivals) == count and seconds / 5 < share < seconds / 3
     first, *others = race.rivals
+    race.rivals[-1].seconds = 0.1
     first.seconds, first.has_given_up = 0.5, True
     assert all(each.allowance() == pytest.approx(share - 0.5) for each in others)
     race.scheduler.has_stopped = True
@@ -282,6 +283,16 @@ def test_the_count_of_the_diagrams_earns_them_the_share_of_the_whole_search(
     counted = Result(Verdict.HOLDS, engine=engine, distinct_states=6000)
     race.receive("safety", pack_conclusion(SpecConclusion(counted, race.instance)))
     assert race.rivals[0].allowance() == pytest.approx(factor * before)
+
+
+@pytest.mark.parametrize(
+    "flags",
+    [["--save", "x"], ["--max-depth", "0"], ["--disk", "x"], ["--engine", "compiled"]],
+    ids=["save", "depth", "disk", "engine"],
+)
+def test_rivals_that_cannot_start_are_refused(flags, cli):
+    run = cli("check", "die_hard", "--rivals", "first", *flags)
+    assert run.code == 1 and f"--rivals first cannot be combined with {flags[0]}" in run.err
 
 
 def spin(connection):
