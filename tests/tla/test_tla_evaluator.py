@@ -175,7 +175,7 @@ def test_deep_recursion_and_shared_definitions_are_cheap() -> None:
 def test_a_huge_set_is_enumerated_one_by_one_and_metered() -> None:
     assert value_of("CHOOSE f \\in [1..40 -> 0..1] : f[40] = 1") == (0,) * 39 + (1,)
     with pytest.raises(WorkLimitExceeded), Meter(1000).running():
-        value_of("\\A f \\in [1..40 -> 0..1] : f[1] < 2")
+        value_of("\\A f \\in [1..40 -> 0..1] : f[1] + f[2] < 3")
 
 
 def test_steps_have_their_action_and_arguments_in_tlcs_order() -> None:

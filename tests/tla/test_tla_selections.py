@@ -1,10 +1,12 @@
 """Selections from large sets give the states, counts and errors of the reference, and of TLC.
 
-The sets here are small, and the thresholds of the rules are lowered instead.
+The sets here are small, and the thresholds of the rules are lowered instead. Unless a test lowers
+its own threshold too, the reference lists them whole, and so uses none of the rules.
 """
 
 from __future__ import annotations
 
+import math
 import random
 import re
 import signal
@@ -21,14 +23,13 @@ from tla_text import module_text
 import spectrace
 from spectrace.core.base.deadline import ACTIVE_LIMITS
 from spectrace.core.base.meter import Meter
-from spectrace.core.checking.tla.narrowing import replaying
-from spectrace.core.engines.native.tla import selecting
+from spectrace.core.engines.native.tla import expressions, selecting
 from spectrace.core.engines.native.tla.machine import Tuning
 from spectrace.core.engines.python.tla import TlaSearchOptions, search
 from spectrace.core.tla.replay import Inspector
+from spectrace.core.tla.semantics import candidates, listing, sets
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
-from spectrace.core.tla.semantics.terms import Kind, make, number
 
 pytestmark = pytest.mark.verdict
 
@@ -60,6 +61,12 @@ FORMS = {
         r"(\A i \in 1..3 : \A j \in 1..3 : <<9, 0>>[j] > f[i])",
         r"(f[1] >= 0 => \A i \in 1..3 : f[i] > f[i + 1] \div 2 /\ i < 2)",
         "f # <<0, 1, 2>>",
+        r"~(\E i \in <keys> : <test of entry>)",
+        "f[2] # <number>",
+        "f[turn] > 0",
+        "Len(f) > 1 => f[2] = <number>",
+        r"(\A i \in 1..2 : \A j \in i..3 : f[j] >= i)",
+        "Len(f) # <number>",
         "turn # <number>",
     ],
     "nested": [
@@ -79,7 +86,16 @@ FORMS = {
         r"(\E e \in f : e > Cardinality(f))",
         r"(\A e \in f : e > 1 \/ e < 3)",
         r"<number> \in f",
-        r"f \subseteq {1, 2, 3}",
+        r"f \subseteq {1, 2, <number>}",
+        r"f \in SUBSET (<number>..3)",
+        r"f \cap {<number>, 3} = {}",
+        r"<number> \notin f",
+        r"{<number>, 3} \subseteq f",
+        r"~(\E e \in f : 2 \div (e - <number>) = 2)",
+        r"(\E e \in 1..2 : e \in f /\ Cardinality(f) = 2)",
+        r"Cardinality(f) \in f",
+        r'turn < 2 \/ "a" \in f',
+        "f # {}",
         "turn # <number>",
     ],
     "record": [
@@ -88,6 +104,8 @@ FORMS = {
         r"2 \div (f.a + <last>) > 0",
         "f.a > 1 => f.d",
         "f = f",
+        "f.b > <number>",
+        "turn # <number>",
     ],
     "tuple": ["f[1] < f[2]", "f[3] # <number>", r"2 \div (f[1] + <last>) > 0", "Len(f) = 3"],
 }
@@ -97,6 +115,12 @@ SETS = [
     (r"[1..0 -> {2 \div <last>}]", "function"),
     ("[1..3 -> 3..<last>]", "function"),
     (r"UNION {[1..n -> 0..<last>] : n \in 0..3}", "function"),
+    ("BoundedSeq(0..<last>, 3)", "function"),
+    ("SeqOf(0..2, <last>)", "function"),
+    (r"[2..3 -> 0..2]", "function"),
+    (r"{f \in [1..3 -> 0..2] : <function>}", "function"),
+    (r"{f \in SUBSET (0..3) : <subset>}", "subset"),
+    ("SUBSET (1..(2 * turn))", "subset"),
     ("[1..2 -> [1..2 -> 0..1]]", "nested"),
     *[("SUBSET (1..4)", "subset"), (r"SUBSET ((0..3) \ {<number>})", "subset")] * 2,
     (r"[c : 0..1, a : 0..2, b : 1..(2 \div <last>)]", "record"),
@@ -111,11 +135,20 @@ STEPS = [
     r"\E f \in S : P /\ x' = f",
     r"(\E f \in S : P) /\ x' = x",
     r"x' \in S /\ LET f == x' IN P",
+    r"x' = Cardinality({f \in S : P})",
+    r"x' = IF \A f \in S : (P) => turn > 1 THEN 1 ELSE 0",
+    r"x' = IF \A f \in S : ~(P) THEN 1 ELSE 0",
+    r"x' = IF \A f \in S : P THEN 1 ELSE 0",
+    r"(\A f \in S : (P) => (turn < 1 \/ turn = 2)) /\ x' = x",
     r"x' = ENABLED (\E f \in S : P /\ x' = f)",
 ]
 HOLE = re.compile("<(" + "|".join(FORMS) + ")>")
 # In these, TLC may fail in a part of a false `\A` that cannot change the answer.
-NEEDLESS_ERROR = re.compile(r"<<9, 0>>|ENABLED.*f\[1\] >= 0 =>")
+NEEDLESS_ERROR = re.compile(r"<<9, 0>>|ENABLED.*f\[1\] >= 0 =>|\(\\E f .*\\A.*\\A.* i < 2")
+# This TLC has no Community modules.
+SEQUENCES = r"""
+SeqOf(T, n) == UNION {[1..k -> T] : k \in 0..n}
+BoundedSeq(T, n) == SeqOf(T, n)"""
 CONFIG = "INIT Init NEXT Next CHECK_DEADLOCK FALSE"
 
 
@@ -134,13 +167,16 @@ def draw_model(rng: random.Random) -> str:
         body = f"Init == turn \\in 0..1 /\\ {initial}\nNext == UNCHANGED <<turn, x>>"
     else:
         body = f"Init == turn = 0 /\\ x = 0\nNext == turn < 3 /\\ turn' = turn + 1 /\\ {step}"
-    return module_text(f"VARIABLES turn, x\n{fill(body, rng)}")
+    body = fill(body, rng)
+    extended = "Integers, Sequences, FiniteSets, TLC" + ", SequencesExt" * ("Seq" in body)
+    return module_text(f"VARIABLES turn, x\n{body}", extended)
 
 
 @pytest.fixture
 def low_thresholds(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(selecting, "MANY", 0)
     monkeypatch.setattr(selecting, "FEW", 0)
+    monkeypatch.setattr(selecting, "FEW_ITEMS", 0)
 
 
 def compare_seeds(seeds: range) -> None:
@@ -148,33 +184,35 @@ def compare_seeds(seeds: range) -> None:
         rng = random.Random(seed)
         module = draw_model(rng)
         compare(module, CONFIG, Tuning(busy_runs=0) if seed % 4 == 0 else None)
-        if "turn" in module.partition("[1..")[2].partition("]")[0]:
+        if re.search(r"(\[|SUBSET \()1\.\.[^]:]*turn", module):
             # The size is known only at run time, and lies on either side of these.
-            with mock.patch.multiple(selecting, MANY=30, FEW=5):
+            with mock.patch.multiple(selecting, MANY=30, FEW=5, FEW_ITEMS=4):
                 compare(module, CONFIG, Tuning(busy_runs=0) if seed % 2 else None)
 
 
-def describe_search(evaluator: Evaluator) -> object:
+def describe_search(evaluator: Evaluator) -> tuple:
     found = search(evaluator, TlaSearchOptions(keep_graph=True))
     return found.states, found.generated, found.outcome, found.error and found.error.text
 
 
-@pytest.mark.usefixtures("low_thresholds")
 @pytest.mark.parametrize(
-    "seeds", [range(10), pytest.param(range(10, 300), marks=pytest.mark.slow)], ids=str
+    "seeds", [range(80), pytest.param(range(80, 300), marks=pytest.mark.slow)], ids=str
 )
-def test_a_replay_has_the_steps_and_errors_of_the_reference(seeds: range) -> None:
+def test_candidates_give_the_steps_and_errors_of_the_whole_set(seeds: range) -> None:
     for seed in seeds:
         module = draw_model(random.Random(seed))
-        evaluator = evaluator_for(module, CONFIG)
-        with replaying(evaluator):
-            found = describe_search(evaluator)
-        assert found == describe_search(evaluator_for(module, CONFIG)), module
+        expected = describe_search(evaluator_for(module, CONFIG))
+        with mock.patch.object(sets, "LARGE", 0):
+            assert describe_search(evaluator_for(module, CONFIG)) == expected, module
+            if expected[2] == "complete":  # a huge set may lose an error, but nothing else
+                with mock.patch.object(candidates, "HUGE", 0):
+                    assert describe_search(evaluator_for(module, CONFIG)) == expected, module
 
 
 LARGE_STEPS = {
     "functions": r"x' \in [1..9 -> 1..9] /\ \A i \in 1..9 : x'[i] \in {9, 10 - i} \ {2, 3, 4, 5}",
     "subsets": r"\E s \in SUBSET (1..28) : Cardinality(s) = 27 /\ x' = s",
+    "named": r"\E s \in SUBSET (1..28) : Take(s)",
     "subseteq": r"x' \subseteq 1..28 /\ Cardinality(x') = 27",
     "choose": r"x' = CHOOSE f \in [1..20 -> 1..9] : \A i \in 1..20 : f[i] > 7",
     "filter": r"x' \in {s \in SUBSET (1..28) : \A e \in s : e > 25}",
@@ -182,12 +220,14 @@ LARGE_STEPS = {
 
 
 @pytest.mark.parametrize("name", LARGE_STEPS)
-def test_a_step_is_replayed_without_listing_the_set(name: str) -> None:
-    body = f"VARIABLE x\nInit == x = 0\nNext == {LARGE_STEPS[name]}"
+def test_the_reference_takes_a_step_without_listing_the_set(name: str) -> None:
+    take = r"Take(s) == Cardinality(s) = 1 /\ x' = s"
+    body = f"VARIABLE x\n{take}\nInit == x = 0\nNext == {LARGE_STEPS[name]}"
     evaluator = evaluator_for(module_text(body), CONFIG)
-    with replaying(evaluator), Meter(20_000).running():
+    with Meter(20_000).running():
         steps = evaluator.successors((0,))
     expected = {"functions": 2**4, "subsets": 28, "subseteq": 28, "choose": 1, "filter": 8}
+    expected["named"] = 28
     assert len({step.state for step in steps}) == expected[name]
 
 
@@ -197,9 +237,13 @@ def test_a_step_is_replayed_without_listing_the_set(name: str) -> None:
     [
         r"x' = CHOOSE f \in [1..3 -> 0..2] : \A i \in 1..3 : f[i] >= i - 1",
         r"x' \in {f \in [1..2 -> [1..2 -> 0..1]] : \A i \in 1..2 : \A j \in 1..2 : f[i][j] < i}",
+        r"x' \in {s \in UNION {[1..n -> 0..1] : n \in 0..3} : \A i \in DOMAIN s : s[i] < i}",
+        r"x' \in {r \in [a : 1..3, b : 1..3] : r.a < r.b}",
+        r"x' \in {s \in {t \in SUBSET (1..3) : ENABLED (x' = t)} : 1 \in s}",
+        r"x' = <<ENABLED (x' \subseteq DOMAIN x), ENABLED (\E s \in SUBSET DOMAIN x : x' = s)>>",
         r"x' \in {f \in [1..2 -> SUBSET (1..3)] : \A i \in 1..2 : Cardinality(f[i]) = i}",
     ],
-    ids=["choose", "functions of functions", "functions of subsets"],
+    ids=lambda text: re.sub(r"\W+", "-", text),
 )
 def test_selections_of_functions_have_the_states_of_the_reference(step: str) -> None:
     assert compare(module_text(f"VARIABLE x\nInit == x = <<>>\nNext == {step}"), CONFIG)
@@ -218,9 +262,8 @@ UNUSUAL_STEPS = {
 
 
 @pytest.mark.parametrize("name", UNUSUAL_STEPS)
-def test_a_replay_lists_all_where_no_rule_applies(name: str, monkeypatch) -> None:
+def test_the_reference_lists_all_where_no_rule_applies(name: str) -> None:
     """The large sets are replaced by small ones for the reference."""
-    monkeypatch.setattr(selecting, "MANY", 5 if name == "a small set" else 2)
     step = UNUSUAL_STEPS[name] + ("" if "y'" in UNUSUAL_STEPS[name] else " /\\ y' = y")
     module = module_text(f"VARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == {step}")
 
@@ -231,19 +274,10 @@ def test_a_replay_lists_all_where_no_rule_applies(name: str, monkeypatch) -> Non
             return error.text
 
     evaluator = evaluator_for(module, CONFIG)
-    with replaying(evaluator), Meter(200_000).running():
+    large = 5 if name == "a small set" else 2
+    with mock.patch.object(sets, "LARGE", large), Meter(200_000).running():
         found = list_steps(evaluator)
     assert found == list_steps(evaluator_for(module.replace("1..28", "1..3"), CONFIG))
-
-
-@pytest.mark.usefixtures("low_thresholds")
-def test_a_wrong_rule_cannot_give_a_replay_a_step(monkeypatch) -> None:
-    body = "VARIABLE x\nInit == x = 0\nNext == x' \\in {s \\in SUBSET {1} : s # {}}"
-    wrong = make(Kind.SET, make(Kind.SET, number(1)), make(Kind.SET, number(2)))
-    monkeypatch.setattr(selecting, "_rewrite", lambda term: wrong)
-    evaluator = evaluator_for(module_text(body), CONFIG)
-    with replaying(evaluator):
-        assert len(evaluator.successors((0,))) == 1
 
 
 @pytest.mark.parametrize(
@@ -281,7 +315,7 @@ def test_a_replay_obeys_the_time_limit(tmp_path: Path, monkeypatch: pytest.Monke
 
 @pytest.mark.usefixtures("low_thresholds")
 def test_some_random_selections() -> None:
-    compare_seeds(range(1, 4))
+    compare_seeds(range(1, 25))
 
 
 @pytest.mark.slow
@@ -301,7 +335,8 @@ def test_random_selections_beside_tlc(
     module = tmp_path / "Test.tla"
     module.with_suffix(".cfg").write_text("INIT Init NEXT Next")
     for seed in seeds:
-        module.write_text(text := draw_model(random.Random(seed)))
+        text = draw_model(random.Random(seed)).replace(", SequencesExt", SEQUENCES)
+        module.write_text(text)
         expected = tlc.printed(module, "-deadlock").replace("<< >>", "<<>>")
         run = spectrace.tlc(["-nowarning", "-deadlock", module])
         if "Error:" in expected and not run.exit and NEEDLESS_ERROR.search(text):
@@ -355,6 +390,102 @@ def test_rejected_elements_are_not_built(initial: str) -> None:
         assert (outcome.kind, outcome.search.distinct) == (None, LARGE[initial])
         assert exploration.machine.heap.count_objects() < 70_000
         assert not exploration.machine.fallback.doubts
+
+
+def write_module(folder: Path, initial: str, assumption: str = "TRUE") -> Path:
+    module = folder / "Test.tla"
+    body = f"VARIABLE x\nASSUME {assumption}\nInit == {initial}\nNext == UNCHANGED x"
+    module.write_text(module_text(body, LIBRARY))
+    module.with_suffix(".cfg").write_text(CONFIG)
+    return module
+
+
+HUGE = {
+    r"x \in {E \in SUBSET SUBSET (1..5) : \A e \in E : Cardinality(e) = 2}": 2**10,
+    r"x \in 1..Max(CHOOSE s \in SUBSET (1..41) : 2 * Cardinality(s) > 41)": 21,
+    r"x \in 1..Len(CHOOSE s \in SeqOf({1, 2}, 30) : SumFunction(s) = 7)": 4,
+    r"x \in 1..(Cardinality({s \in SUBSET (1..60) : Cardinality(s) = 9 /\ 1 \in s /\ 2 \in s}) % 97)": (
+        math.comb(58, 7) % 97
+    ),
+    r"x \in [1..12 -> 0..9] /\ x[1] + x[2] > 0 /\ \A i \in 3..12 : x[i] = 0 \/ x[i] = 10": 99,
+    r"\E s \in SUBSET (1..40), n \in 1..2 : SumSet(s) = n + 3 /\ s \subseteq 1..4 /\ x = s": 4,
+    r"\E r \in [a : 1..999, b : SUBSET (1..30)] : r.a < 3 /\ Cardinality(r.b) = 1 /\ x = r": 60,
+    r"x \in 1..9 /\ \A s \in SUBSET (1..40) : s \subseteq {1, x} => SumSet(s) < 6": 4,
+    r"x \in 1..9 /\ TRUE = \A s \in SUBSET (x..40) : Cardinality(s) < 2 => x + SumSet(s) < 44": 3,
+    r"x \in {s \in UNION {[1..n -> 1..9] : n \in 0..20} : Len(s) < 3 /\ s # <<>>}": 90,
+    r"x \in 1..9 /\ TRUE = \E s \in {t \in SUBSET (1..40) : t \subseteq 1..3} : SumSet(s) = x": 6,
+}
+
+
+@pytest.mark.parametrize("engine", ["python", "compiled"])
+@pytest.mark.parametrize("initial", HUGE, ids=lambda text: re.sub(r"\W+", "-", text))
+def test_a_huge_set_is_not_listed(initial: str, engine: str, tmp_path: Path) -> None:
+    result = spectrace.check(write_module(tmp_path, initial), engine=engine, threads=1)
+    assert (result.verdict, result.exit, result.distinct_states) == ("holds", 0, HUGE[initial])
+
+
+@pytest.mark.parametrize("engine", ["python", "compiled"])
+@pytest.mark.parametrize(("size", "code"), [(17, 75), (25, 0)])
+def test_only_a_huge_set_loses_the_error_of_a_rejected_element(
+    size: int, code: int, engine: str, tmp_path: Path
+) -> None:
+    initial = rf"x \in SUBSET (1..{size}) /\ 1 \div SumSet(x) = 1 /\ 1 \in x /\ x \subseteq {{1}}"
+    module = write_module(tmp_path, initial)
+    assert spectrace.check(module, engine=engine, threads=1).exit == code
+
+
+def test_an_error_shows_a_large_filter_by_its_set(tmp_path: Path) -> None:
+    module = write_module(tmp_path, r"x = 1 + {s \in SUBSET (1..2000) : SumSet(s) = 1}")
+    result = spectrace.check(module, engine="python")
+    assert result.exit == 75
+    assert r"{x \in SUBSET (1..2000) : ...}" in str(result)
+
+
+def test_a_listing_is_named_only_to_a_listener(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr(listing, "NOTE_SECONDS", 0)
+    assert spectrace.check(write_module(tmp_path, r"x = CHOOSE n \in 1..99999 : TRUE")).exit == 0
+
+
+NOTES = {
+    "python": [
+        (r"\E r \in [a : 1..70000] : r.a = 5", "70,000", "1..70000"),
+        (r"\E s \in SUBSET (1..40) : SumSet(s) = 3", "1,099,511,627,776", "SUBSET (1..40)"),
+        (r"\E f \in [1..20 -> 0..9] : f[19] < f[20]", "at least 10^20", "[1..20 -> 0..9]"),
+        (
+            r"{} # {n \in (1..40000) \cup (2..40000) : n = 1}",
+            "79,999",
+            r"(1..40000) \cup (2..40000)",
+        ),
+    ],
+    "compiled": [
+        (r"\E s \in SUBSET (1..20) : Cardinality(s) = 2 /\ SumSet(s) > x", "190", "SUBSET (1..20)"),
+        (r"\E s \in SUBSET (1..7) : SumSet(s) = x", "128", "SUBSET (1..7)"),
+        (r"\E s \in SUBSET (x..8) : SumSet(s) = x", "256", "SUBSET (x..8)"),
+        (r"\E s \in SUBSET (x..40) : SumSet(s) = x", "1,099,511,627,776", "SUBSET (x..40)"),
+        (
+            r"\E s \in SeqOf({1, 2}, 30) : TLCEval(ENABLED (s # <<>>))",
+            "2,147,483,647",
+            "SeqOf({1, 2}, 30)",
+        ),
+    ],
+}
+
+
+@pytest.mark.parametrize(("engine", "case"), [(key, x) for key in NOTES for x in NOTES[key]])
+def test_a_long_listing_is_named(engine: str, case, tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr(listing, "NOTE_SECONDS", 0)
+    monkeypatch.setattr(expressions, "NOTED", 100)
+    formula, size, text = case
+    if engine == "python":
+        module, line = write_module(tmp_path, "x = 1", formula), 4
+    else:
+        module, line = write_module(tmp_path, rf"x = 1 /\ TRUE = {formula}"), 5
+    notes: list[str] = []
+    result = spectrace.check(module, engine=engine, progress=lambda x: notes.append(x.note))
+    assert (result.exit, result.distinct_states) == (0, 1)
+    assert [x for x in notes if x] == [
+        f"note: listing {size} elements of `{text}` at {module}:{line}"
+    ]
 
 
 @pytest.mark.slow

@@ -40,7 +40,7 @@ from spectrace.core.checking.tla.liveness import confirm_liveness
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.searching.worker import Rows
 from spectrace.core.engines.native.tla.heap import STEPS
-from spectrace.core.engines.native.tla.units import Mode
+from spectrace.core.engines.native.tla.units import LISTING, Mode
 from spectrace.core.engines.results import Limits, Result
 from spectrace.core.models.machine import ModelError, State
 from spectrace.core.models.search import Path
@@ -140,8 +140,10 @@ class TlaEngine:
         # Here a "unit" is a compiled term, which may be left to the reference evaluator. Such code
         # is never switched to memos. They save calls of the reference, which are charged, so the
         # clock would decide how far the budget goes.
-        units = machine.units.by_number.values()
-        if is_recursive or any(unit.mode is Mode.REFERENCE and unit.term.free for unit in units):
+        left = [
+            unit.term for unit in machine.units.by_number.values() if unit.mode is Mode.REFERENCE
+        ]
+        if is_recursive or any(term.free and term.data != LISTING for term in left):
             self._seconds_left = math.inf
 
         self.flag_names = ["an invariant"]

@@ -10,7 +10,10 @@ slow, and `\* expect states 288` pins its number of states.
 
 from __future__ import annotations
 
+import math
+import os
 import re
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -19,6 +22,7 @@ from spectrace.core.base import arguments
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.lazy import compile_on_use
+from spectrace.core.base.limits import Progress
 from spectrace.core.base.not_checked import describe_saved_search
 from spectrace.core.base.source import Source, decode_text
 from spectrace.core.base.spec_files import find_configs, has_own_config, load_bytes
@@ -36,6 +40,7 @@ if TYPE_CHECKING:
     from spectrace.core.checking.walk_options import WalkOptions
     from spectrace.core.models.tla.presenter import TlaPresenter
     from spectrace.core.spec.typed.model import Expect
+    from spectrace.core.tla.semantics.terms import Location
 
 EXPECT_LINE = compile_on_use(r"\s*\\\*\s*(?:expect\b\s*:?(.*)|(states\s+[0-9,_]+\s*(?:by .*)?))")
 EXPECTATION = compile_on_use(
@@ -46,6 +51,7 @@ EXPECT_WORDS = ("holds", "deadlock", "fault", "violates", "states", "orbits", "t
 MAX_EXPECT_WORDS = 4  # as in "violation of the invariant"
 EXPECT_HINT = "write `holds`, `violates NAME`, `deadlock`, `fault` or `states N`, one for each line"
 SLOW_LINE = compile_on_use(r"^\s*\\\*\s*slow\s*$", re.M)
+LONGEST_SIZE = 15  # digits
 UNRECORDED_DATA = (
     "the saved search does not record the data files and environment variables that the spec has "
     "read: the verdict is valid only if they have not changed"
@@ -68,6 +74,8 @@ class TlaLoader(ModelLoader):
         watched = {text: opened.parse(text) for text in options.watch}
         if options.resume is not None and opened.model.may_read_data:
             _adapt_to_released(opened, Path(options.resume))
+        if options.progress:
+            _note_listings(opened, options.progress)
         check_assumptions(opened, options.limits, may_compile=options.engine != "python")
         return TlaModel(opened, watched)
 
@@ -146,6 +154,24 @@ class TlaLoader(ModelLoader):
             evaluated={x.text for x in (*invariants, *decided)},
             intended=parsed.intended,
         )
+
+
+def _note_listings(opened: OpenModel, report: Callable[[Progress], None]) -> None:
+    """Reports each set that takes long to list, once. It may be why there is no progress."""
+    process = os.getpid()
+    noted: set[str] = set()
+
+    def note(location: Location, size: int) -> None:
+        if str(location) not in noted and os.getpid() == process:  # a fork would repeat it
+            noted.add(str(location))
+            count = (
+                f"{size:,}" if size < 10**LONGEST_SIZE else f"at least 10^{int(math.log10(size))}"
+            )
+            text = f"note: listing {count} elements of `{location.text}` at {location.place}"
+            report(Progress(0, 0, 0, 0, 0.0, 0, note=text))
+
+    context = opened.evaluator.context
+    context.options = replace(context.options, on_listing=note)
 
 
 def _adapt_to_released(opened: OpenModel, folder: Path) -> None:

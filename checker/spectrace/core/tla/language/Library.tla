@@ -45,6 +45,8 @@ Colexical(k, s) ==
     ELSE LET fewer == Colexical(k - 1, Front(s))
          IN Colexical(k, Front(s)) \o [i \in DOMAIN fewer |-> fewer[i] \cup {Last(s)}]
 FiniteSetsExt_kSubset_in_order(k, S) == CASE IsFiniteSet(S) -> Colexical(k, SetToSeq(S))
+FiniteSetsExt_kSubset_with(k, S, R) ==
+    IF R = {} THEN kSubset(k, S) ELSE {s \cup R : s \in kSubset(k, S)}
 TLC_Permutations(S) ==
     LET at == AntiFunction(SetToSeq(S))
     IN {[k \in S |-> SetToSeq(S)[p[at[k]]]] : p \in SetToSeqs(1..Cardinality(S))}

@@ -26,6 +26,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
+from itertools import islice
 
 from spectrace.core.tla.semantics import sets
 from spectrace.core.tla.semantics.closures import (
@@ -40,6 +41,7 @@ from spectrace.core.tla.semantics.errors import EvaluationError, IncompleteState
 from spectrace.core.tla.semantics.expressions import Expressions
 from spectrace.core.tla.semantics.operands import expand
 from spectrace.core.tla.semantics.terms import (
+    TRUE,
     Kind,
     Level,
     Term,
@@ -77,6 +79,9 @@ class Actions:
     `_condition`, `_elements`, `_order_choices` and `_solve_body` are there to be overridden: to
     trace failures (misses.py), to choose at random (sampling.py), or to follow a log.
     """
+
+    may_narrow = True
+    """May the elements of a large set be left out if they have no way (listing.py)?"""
 
     def __init__(self, expressions: Expressions, assigned: Kind) -> None:
         self._expressions = expressions
@@ -182,18 +187,32 @@ class Actions:
 
     def _elements(self, term: Term, collection: Term) -> Callable[[Environment], Iterable[Value]]:
         r"""Returns code that lists the choices of a quantifier, `x' \in S` or `x' \subseteq S`."""
+        if term.kind is Kind.SUBSETEQ:
+            collection = make(Kind.POWERSET, collection, location=term.location)
         code = self._expressions.value(collection)
-        is_powerset = term.kind is Kind.SUBSETEQ
-        order = self._context.elements if term.kind is Kind.FORALL else self._order_choices
+        order = self._order_all if term.kind is Kind.FORALL else self._order_choices
+        if self.may_narrow:
+            binder = term
+            if term.kind in (Kind.IN, Kind.SUBSETEQ):
+                parts = collection, term.data or TRUE
+                binder = make(Kind.EXISTS, *parts, data=term.operands[0], location=term.location)
+            code = self._expressions.narrow(binder, code, self._assigned)
 
         def elements(env: Environment) -> Iterable[Value]:
             try:
-                value = code(env)
-                return order(sets.PowerSet(value) if is_powerset else value)
+                return order(code(env))
             except FAILURES as error:
                 raise locate(error, term) from None
 
         return elements
+
+    def _order_all(self, collection: Value) -> Iterable[Value]:
+        r"""Lists the set of a `\A`. Its first element decides the order, so it is always kept."""
+        listed = self._context.elements(collection)
+        if type(collection) is not sets.Narrowed:
+            return listed
+        first = list(islice(self._context.elements(collection.base), 1))
+        return first + [element for element in listed if [element] != first]
 
     # Formulas that branch
 
@@ -217,11 +236,16 @@ class Actions:
         """Chains the conjuncts, from the last to the first. Adjacent steps share one loop."""
         solver: Solver | None = None
         steps: list[Test] = []
-        for part in reversed(conjuncts(term)):
+        parts = conjuncts(term)
+        for position, part in reversed(list(enumerate(parts))):
             step = self._step(part)
             if step is not None:
                 steps.insert(0, step)
                 continue
+            # As its data, `x' \in S` gets the conjuncts after it, which may narrow S.
+            if part.kind in (Kind.IN, Kind.SUBSETEQ):
+                later = make(Kind.AND, *parts[position + 1 :])
+                part = make(part.kind, *part.operands, data=later, location=part.location)
             rest = _after_steps(steps, solver) if steps else solver
             solver = self.solver(part) if rest is None else _then(self.solver(part), rest)
             steps = []

@@ -184,6 +184,10 @@ OVERRIDDEN = frozenset(
 # The keys of internal operators. No spec can name them: they appear when terms are rewritten.
 SUBSETS_IN_ORDER = "FiniteSetsExt!kSubset in order"
 """The elements of a `kSubset` as a sequence, in TLC's order."""
+SUBSETS_WITH = "FiniteSetsExt!kSubset with"
+"""For k, S and a set R that is disjoint from S, `{s \\cup R : s \\in kSubset(k, S)}`."""
+FUNCTIONS_FROM = "Functions!functions from"
+"""For a function to sets, the functions that choose an element of each."""
 ENVIRONMENT_ENTRY = "IOUtils!IOEnv entry"
 """`IOEnv`, restricted to the one environment variable that its argument names."""
 APPLY_OPERATOR = "Folds!apply operator"

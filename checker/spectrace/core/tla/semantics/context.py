@@ -17,6 +17,7 @@ from spectrace.core.base.meter import Meter
 from spectrace.core.tla.semantics import sets
 from spectrace.core.tla.semantics.model import Model
 from spectrace.core.tla.semantics.order import Order
+from spectrace.core.tla.semantics.terms import Location, Term
 from spectrace.core.tla.semantics.values import Function, State, Value
 
 
@@ -36,6 +37,8 @@ class EvaluatorOptions:
     """Skip printing and writing, because this evaluation repeats an earlier one."""
     writes_below: tuple[Path, ...] = ()
     """If there are any, the spec may write only below these folders."""
+    on_listing: Callable[[Location, int], None] | None = None
+    """Gets the place and the size of a set that takes long to list, perhaps repeatedly."""
 
 
 @dataclass
@@ -92,6 +95,8 @@ class Context:
         """The states in the middle of `A \\cdot B` so far, which TLC counts as generated."""
         self.meter: Meter | None = None
         """If the work is limited: counts it, and raises an exception at the limit."""
+        self.find_location: Callable[[Term], Location | None] = lambda _: None
+        """Gives the place of a term that the compiler has rewritten."""
 
     def elements(self, collection: Value) -> Iterable[Value]:
         """The elements of a set, least first. Each is a unit of work."""
@@ -105,6 +110,11 @@ class Context:
     def spend(self, units: int) -> None:
         if self.meter is not None:
             self.meter.spend(units)
+
+    def note_listing(self, term: Term, collection: Value) -> None:
+        """Tells the user that a large set is being listed for a term."""
+        if self.options.on_listing and (location := term.location or self.find_location(term)):
+            self.options.on_listing(location, sets.max_size(collection))
 
     def note_string(self, text: str) -> str:
         """Gives a string that was just computed its place in the order, and returns it.

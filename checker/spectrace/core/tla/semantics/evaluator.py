@@ -67,7 +67,7 @@ class Evaluator:
         self.context = Context(model, options or EvaluatorOptions(), self.order)
         self.expressions = Expressions(self.context, self.search_test)
         self._initial = Actions(self.expressions, Kind.VARIABLE)
-        self._actions: Actions = Actions(self.expressions, Kind.NEXT)
+        self._actions = Actions(self.expressions, Kind.NEXT)
         self.unprimed = [make(Kind.VARIABLE, data=variable) for variable in model.variables]
         self.primed = [make(Kind.NEXT, data=variable) for variable in model.variables]
         self._next_targets = frozenset(self.primed)
@@ -111,18 +111,6 @@ class Evaluator:
                 yield
         finally:
             self._in_session = outer
-
-    @contextmanager
-    def translating(self, expressions: Expressions, actions: type[Actions]) -> Iterator[None]:
-        """Uses other translators in a `with` block."""
-        outer = self.expressions, self._initial, self._actions
-        self.expressions = expressions
-        self._initial = actions(expressions, Kind.VARIABLE)
-        self._actions = actions(expressions, Kind.NEXT)
-        try:
-            yield
-        finally:
-            self.expressions, self._initial, self._actions = outer
 
     def search_test(self, term: Term) -> Test:
         r"""Translates ENABLED and `\cdot` for the expressions."""

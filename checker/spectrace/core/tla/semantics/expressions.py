@@ -32,7 +32,7 @@ import operator
 from collections.abc import Callable
 from contextlib import suppress
 from functools import cached_property, partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.tla.semantics import operators, sets
 from spectrace.core.tla.semantics.closures import (
@@ -60,12 +60,16 @@ from spectrace.core.tla.semantics.values import (
     TRUE,
     Function,
     LazyFunction,
+    LazySet,
     ModelValue,
     Value,
     boolean,
     is_set,
     make_function,
 )
+
+if TYPE_CHECKING:
+    from spectrace.core.tla.semantics.listing import Lister
 
 _MEMO_COST = 24
 """A term with this many operators has a memo. A loop counts as that many."""
@@ -302,9 +306,30 @@ class Expressions:
 
     # Binders
 
-    def binder_set(self, binder: Term) -> Code:
-        """The code for a binder's set. A replay may narrow it (checking/tla/narrowing.py)."""
-        return self.value(binder.operands[0])
+    def _binder_set(self, binder: Term) -> Code:
+        whole = self.value(binder.operands[0])
+        # A function keeps its set as its domain.
+        return whole if binder.kind is Kind.FUNCTION else self.narrow(binder, whole)
+
+    def narrow(self, binder: Term, whole: Code, assigned: Kind | None = None) -> Code:
+        """Wraps the code for a binder's set, so that a large one lists only its candidates.
+
+        assigned: if the binder is solved as a part of an action, the kind of its variables.
+        """
+
+        def narrowed(env: Environment) -> Value:
+            base = whole(env)
+            if isinstance(base, LazySet) and base.is_finite() and base.max_size() >= sets.LARGE:
+                return self._lister.narrow(binder, assigned, base, env)
+            return base
+
+        return narrowed
+
+    @cached_property
+    def _lister(self) -> Lister:
+        from spectrace.core.tla.semantics.listing import Lister  # few models need it
+
+        return Lister(self.context, self.value)
 
     def _search(self, term: Term, wanted: bool) -> Code:
         """Returns code that finds the first element of a binder's set whose body is `wanted`.
@@ -313,7 +338,7 @@ class Expressions:
         always picks the same one.
         """
         name = term.data
-        collection = self.binder_set(term)
+        collection = self._binder_set(term)
         test = self.test(term.operands[1])
         elements = self.context.elements
 
@@ -356,7 +381,7 @@ class Expressions:
         must not run within another; `_lazy_function` is for that case.
         """
         name = term.data
-        collection = self.binder_set(term)
+        collection = self._binder_set(term)
 
         def over_set(env: Environment) -> Value:
             inner = env.copy()

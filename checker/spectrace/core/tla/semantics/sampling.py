@@ -86,6 +86,8 @@ def is_guard(term: Term, missing: Iterable[Term]) -> bool:
 class RandomActions(Actions):
     """Gives the ways to satisfy a formula in random order."""
 
+    may_narrow = False  # compiled code draws from the whole set
+
     def __init__(self, expressions: Expressions, assigned: Kind) -> None:
         super().__init__(expressions, assigned)
         self._in_order = Actions(expressions, assigned)

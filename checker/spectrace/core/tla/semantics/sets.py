@@ -31,7 +31,7 @@ from spectrace.core.tla.semantics.comparison import (
     require_insertable,
 )
 from spectrace.core.tla.semantics.errors import SetTooLarge
-from spectrace.core.tla.semantics.operands import as_number, as_set, wrong_operand
+from spectrace.core.tla.semantics.operands import as_finite_set, as_number, as_set, wrong_operand
 from spectrace.core.tla.semantics.order import Order, active_order
 from spectrace.core.tla.semantics.values import (
     Function,
@@ -43,6 +43,7 @@ from spectrace.core.tla.semantics.values import (
 
 Show = Callable[[Value], str]
 
+LARGE = 1 << 16  # elements, from which a binder lists only candidates (listing.py)
 _LONGEST_LISTED_INTERVAL = 1024  # a longer `a..b` is a lazy `Interval`
 # A larger `OrderedSet` yields its elements on demand. This also limits a `CachingFilter`'s cache.
 _LARGEST_LISTED_AT_ONCE = 20_000
@@ -142,9 +143,26 @@ def cup(left: Value, right: Value) -> Value:
 def union(sets: Sequence[Value]) -> Value:
     if all(type(as_set(part)) is frozenset for part in sets):
         return make_set(frozenset().union(*sets))
+    lengths = [_find_length(part) for part in sets]
+    is_layered = all(
+        a and b and a[0] is b[0] and a[1] < b[1] for a, b in itertools.pairwise(lengths)
+    )
+    if is_layered and isinstance(sets[0], OrderedSet):
+        return LayeredUnion(tuple(sets))
     # The frozensets are put first, since TLC looks into a listed set first. So `1 \in Nat \cup
     # {"none"}` is an error.
     return Union(tuple(sorted(map(as_set, sets), key=lambda part: type(part) is not frozenset)))
+
+
+def _find_length(collection: Value) -> tuple[type, int] | None:
+    """For sequences or subsets of one length, returns their class and that length."""
+    if type(collection) is Subsets:
+        return frozenset, collection.count + len(collection.required)
+    if type(collection) is Product:
+        return tuple, len(collection.factors)
+    if type(collection) is FunctionSet and type(keys := collection.domain) is frozenset:
+        return (tuple, len(keys)) if keys == interval(1, len(keys)) else None
+    return None
 
 
 def cap(left: Value, right: Value) -> Value:
@@ -354,6 +372,28 @@ class PowerSet(OrderedSet):
         return f"SUBSET ({show(self.base)})"
 
 
+class Subsets(OrderedSet):
+    """The unions of `required` with `count` elements of `optional`. It is only listed.
+
+    Two sets of one size are ordered by the least element that only one has, so the required
+    elements do not change their order.
+    """
+
+    def __init__(self, count: int, optional: Value, required: Value) -> None:
+        self.count = count
+        self.optional = as_finite_set(optional)
+        self.required = as_finite_set(required)
+
+    def is_finite(self) -> bool:
+        return True
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        return map(self.required.union, itertools.combinations(listing(self.optional), self.count))
+
+    def size(self) -> int:
+        return math.comb(len(self.optional), self.count)
+
+
 class FunctionSet(OrderedSet):
     """`[domain -> target]`."""
 
@@ -490,7 +530,11 @@ class Union(LazySet):
         return all(map(is_finite, self.sets))
 
     def members(self) -> Iterable[Value]:
-        return dict.fromkeys(itertools.chain.from_iterable(map(_members, self.sets)))
+        seen = set()
+        for element in itertools.chain.from_iterable(map(_members, self.sets)):
+            if element not in seen:
+                seen.add(element)
+                yield element
 
     def expand(self) -> frozenset[Value]:
         if self._expanded is None:
@@ -509,6 +553,16 @@ class Union(LazySet):
 
     def describe(self, show: Show) -> str:
         return "(" + " \\cup ".join(map(show, self.sets)) + ")"
+
+
+class LayeredUnion(OrderedSet, Union):
+    """A union in which the elements of each set are shorter than those of the next."""
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        return itertools.chain.from_iterable(map(listing, self.sets))
+
+    def size(self) -> int:
+        return sum(map(cardinality, self.sets))
 
 
 class Filter(OrderedSet):
@@ -530,15 +584,46 @@ class Filter(OrderedSet):
         return filter(self.test, listing(self.base))
 
     def ordered(self, order: Order) -> Iterable[Value]:
-        if isinstance(self.base, OrderedSet):
-            return super().ordered(order)
-        return order.sort(self.expand())
+        base = self.base.base if type(self.base) is Narrowed else self.base
+        return super().ordered(order) if isinstance(base, OrderedSet) else order.sort(self.expand())
+
+    def size(self) -> int:
+        candidates, all_pass = self.base.find() if type(self.base) is Narrowed else (None, False)
+        return cardinality(candidates) if all_pass else super().size()
 
     def max_size(self) -> int:
         return max_size(self.base) if self._expanded is None else len(self._expanded)
 
     def describe(self, show: Show) -> str:
         return f"{{x \\in {show(self.base)} : ...}}"
+
+
+class Narrowed(Filter):
+    """The set of one binder, of which only some candidates are listed (listing.py).
+
+    find: gives these, and whether all pass the binder's condition.
+    watch: takes a set and its elements, and yields them.
+    """
+
+    def __init__(
+        self,
+        base: Value,
+        find: Callable[[], tuple[Value, bool]],
+        watch: Callable[[Value, Iterable[Value]], Iterable[Value]],
+    ) -> None:
+        super().__init__(base, lambda _: True)
+        self.find = find
+        self._watch = watch
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        candidates = self.find()[0]
+        return self._watch(candidates, listing(candidates))
+
+    def ordered(self, order: Order) -> Iterable[Value]:
+        return self.generate(lambda part: elements(part, order))
+
+    def describe(self, show: Show) -> str:
+        return show(self.base)
 
 
 class CachingFilter(Filter):

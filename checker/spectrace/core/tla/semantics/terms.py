@@ -17,6 +17,7 @@ import itertools
 import weakref
 from collections.abc import Callable, Iterable, Iterator
 from enum import Enum, IntEnum, auto
+from functools import cache
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass, field
@@ -345,6 +346,32 @@ def substitute(term: Term, values: dict[Term, Term]) -> Term:
         return done[part]
 
     return visit(term)
+
+
+def replace_part(
+    term: Term, old: Term, new: Term, finish: Callable[[Term], Term] = lambda changed: changed
+) -> Term:
+    """Replaces the subterm `old` by `new`, except under a binder that may rebind its names.
+
+    finish: is applied to each term whose operands have changed.
+    """
+
+    @cache
+    def visit(part: Term) -> Term:
+        if part is old:
+            return new
+        if not part.operands or not old.free <= part.free or _binds_any(part, old.free):
+            return part
+        changed = with_operands(part, map(visit, part.operands))
+        return part if changed is part else finish(changed)
+
+    return term if old is new else visit(term)
+
+
+def _binds_any(term: Term, names: frozenset[Term]) -> bool:
+    if term.kind in BINDERS:
+        return term.data in names
+    return term.kind in (Kind.LAMBDA, Kind.ENABLED, Kind.COMPOSE)
 
 
 def location_stripper() -> Callable[[Term], Term]:

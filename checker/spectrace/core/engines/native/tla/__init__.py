@@ -19,7 +19,7 @@ The modules, from values to searches:
 - heap.py: the heap, the context of a thread, and the conversion between values and ids.
 - layout.py: where the variables are in a row. partition.py, splitting.py: those that are in parts.
 - rewriting.py, analysis.py: simpler terms; what a term costs and reads.
-- selecting.py: filters of large sets that do not build what they reject.
+- selecting.py: filters and quantifiers over large sets that do not build what they reject.
 - units.py: the terms that have code and a memo of their own.
 - writer.py, emitter.py: LLVM IR for one unit, by the rules in expressions.py, membership.py,
   library.py, bags.py, effects.py, steps.py and composition.py.

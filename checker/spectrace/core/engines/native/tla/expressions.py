@@ -18,6 +18,7 @@ such as a CHOOSE without a witness, the code calls `doubt`, and the reference ev
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable
 from ctypes import addressof
 from functools import partial
@@ -30,10 +31,12 @@ from spectrace.core.engines.native.tla.analysis import (
     list_updates,
 )
 from spectrace.core.engines.native.tla.emitter import Emitter, Rule
-from spectrace.core.engines.native.tla.units import Mode
+from spectrace.core.engines.native.tla.units import LISTING, Mode
 from spectrace.core.engines.native.tla.writer import Code, Operand
+from spectrace.core.tla.semantics.builtins import FUNCTIONS_FROM
 from spectrace.core.tla.semantics.terms import Kind, Term, make, number, string, with_operands
 
+NOTED = 1 << 20  # elements, from which the user is told that a set is built
 _ATOMS = frozenset({Kind.BOOLEAN, Kind.STRING, Kind.MODEL_VALUE})
 
 
@@ -44,6 +47,35 @@ def strict(kernel: str) -> Rule:
 
 def strict_test(kernel: str) -> Rule:
     return lambda code, term: code.check(kernel, *map(code.value, term.operands))
+
+
+def noting_size(rule: Rule) -> Rule:
+    """Extends the rule for a set, so that the user is told if it is large.
+
+    That happens before it is built if its size is known, and else afterwards.
+    """
+
+    def evaluate(code: Emitter, term: Term) -> Operand:
+        size = selecting.guess_size(term, True)
+        if size > h.MAX_ITEMS:
+            return code.call("doubt")
+        is_unknown = math.isnan(size) and term.kind is not Kind.UNION
+        if (
+            term.has_effects
+            or selecting.guess_size(term) < NOTED
+            or not (is_unknown or size >= NOTED)
+        ):
+            return rule(code, term)
+        note = code.units.get(Mode.REFERENCE, make(Kind.ACTION, term, data=LISTING))
+        if not is_unknown:
+            code.recall(note)
+            return rule(code, term)
+        elements = rule(code, term)
+        with code.when(code.compare("sge", code.call("count_elements", elements), NOTED)):
+            code.recall(note)
+        return elements
+
+    return evaluate
 
 
 # logic
@@ -120,6 +152,8 @@ def list_set(code: Emitter, term: Term) -> tuple[Operand, Operand]:
 
 
 def _test_forall(code: Emitter, term: Term) -> Operand:
+    if faster := code.units.selector.rewrite(term):
+        return code.test(faster)
     if tests := code.divide(term, code.test):
         return code.all_of(tests)
     return code.for_all(term.data, *code.list_candidates(term), term.operands[1])
@@ -253,6 +287,8 @@ def _test_exists(code: Emitter, term: Term) -> Operand:
             lambda plain: code.select(_find_witness(code, plain)[2], 1, 0),
         )
         return code.compare("ne", found, 0)
+    if faster := code.units.selector.rewrite(term):
+        return code.test(faster)
     tests = code.divide(term, code.test)
     return code.any_of(tests) if tests else _find_witness(code, term)[2]
 
@@ -264,7 +300,8 @@ def _evaluate_choose(code: Emitter, term: Term) -> Operand:
 
     if code.units.selector.find_pointwise(term):
         return _select_functions(code, term, use_factors, partial(_choose_from_all, code))
-    return _choose_from_all(code, term)
+    faster = code.units.selector.rewrite(term)
+    return code.value(faster) if faster else _choose_from_all(code, term)
 
 
 def _choose_from_all(code: Emitter, term: Term) -> Operand:
@@ -287,6 +324,12 @@ def push_matches(
     return first
 
 
+def _build_functions(code: Emitter, factors: Operand) -> Operand:
+    first = code.mark()
+    code.call("push_values", factors)
+    return code.call("product", first, code.call("domain", factors))
+
+
 def _evaluate_filter(code: Emitter, term: Term) -> Operand:
     if parts := code.divide(term, code.value):
         return code.build("join_pushed", [part() for part in parts], len(parts))
@@ -296,9 +339,7 @@ def _evaluate_filter(code: Emitter, term: Term) -> Operand:
         return code.make_subset(first, elements)
 
     def use_factors(factors: Operand) -> Operand:
-        first = code.mark()
-        code.call("push_values", factors)
-        elements = code.call("product", first, code.call("domain", factors))
+        elements = _build_functions(code, factors)
         return keep_matches(elements, code.call("count_elements", elements))
 
     def use_all(plain: Term) -> Operand:
@@ -474,11 +515,12 @@ VALUES: dict[Kind | str, Rule] = {
     Kind.CUP: _evaluate_cup,
     Kind.CAP: strict("intersection"),
     Kind.DIFFERENCE: _evaluate_difference,
-    Kind.POWERSET: strict("powerset"),
-    Kind.UNION: strict("flatten"),
-    Kind.PRODUCT: _evaluate_product,
-    Kind.RECORD_SET: _evaluate_product,
-    Kind.FUNCTION_SET: strict("function_set"),
+    Kind.POWERSET: noting_size(strict("powerset")),
+    Kind.UNION: noting_size(strict("flatten")),
+    Kind.PRODUCT: noting_size(_evaluate_product),
+    Kind.RECORD_SET: noting_size(_evaluate_product),
+    Kind.FUNCTION_SET: noting_size(strict("function_set")),
+    FUNCTIONS_FROM: noting_size(lambda code, x: _build_functions(code, code.value(x.operands[0]))),
     Kind.TUPLE: _evaluate_record,
     Kind.RECORD: _evaluate_record,
     Kind.APPLY: _evaluate_apply,

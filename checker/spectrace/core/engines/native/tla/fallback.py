@@ -42,7 +42,7 @@ from spectrace.core.engines.native.tla.heap import (
     Unrepresentable,
     decode_text,
 )
-from spectrace.core.engines.native.tla.units import CULPRIT, Mode, Unit, Units, is_in_state
+from spectrace.core.engines.native.tla.units import CULPRIT, LISTING, Mode, Unit, Units, is_in_state
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.terms import Kind, Term
@@ -222,6 +222,9 @@ class Fallback:
         is_final = unit.mode is Mode.FORMULA
         try:
             value = self.evaluator.evaluate(unit.term, bound=self._read_names(context, unit.term))
+            if unit.term.kind is Kind.ACTION and unit.term.data == LISTING:
+                self.evaluator.context.note_listing(unit.term.operands[0], value)
+                value = 0
             result = self.heap.encode(value, context)
         except (EvaluationError, Unrepresentable) as error:
             if is_final and isinstance(error, Unrepresentable):

@@ -18,15 +18,18 @@ from collections.abc import Callable
 from functools import partial
 
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
-from spectrace.core.engines.native.tla.analysis import operator_of
+from spectrace.core.engines.native.tla import selecting
+from spectrace.core.engines.native.tla.analysis import is_constant, operator_of
 from spectrace.core.engines.native.tla.emitter import Emitter, Rule
 from spectrace.core.engines.native.tla.expressions import (
     list_set,
+    noting_size,
     push_matches,
     strict,
     strict_test,
 )
 from spectrace.core.engines.native.tla.heap import encode_number
+from spectrace.core.engines.native.tla.units import Mode
 from spectrace.core.engines.native.tla.writer import Operand
 from spectrace.core.tla.semantics.builtins import APPLY_OPERATOR
 from spectrace.core.tla.semantics.terms import Kind, Term, make
@@ -87,7 +90,10 @@ def _calculate(code: Emitter, term: Term, flags: int = 0) -> Operand:
 
 def _cardinality(code: Emitter, term: Term) -> Operand:
     elements = term.operands[0]
-    if elements.kind is Kind.FILTER and code.units.uses[elements] == 1:
+    selection = selecting.select(elements) if elements.kind is Kind.FILTER else None
+    if selection and not selection.rest and is_constant(term):  # Python counts without listing
+        return code.recall(code.units.get(Mode.REFERENCE, term))
+    if elements.kind is Kind.FILTER and code.units.uses[elements] == 1 and not selection:
         return _count_matches(code, elements)
     return code.to_id(code.count_elements(elements))
 
@@ -380,7 +386,7 @@ VALUES: dict[Kind | str, Rule] = {
     "FiniteSetsExt!FlattenSet": strict("flatten"),
     "FiniteSetsExt!Max": _extreme(is_greatest=True),
     "FiniteSetsExt!Min": _extreme(is_greatest=False),
-    "FiniteSetsExt!kSubset": strict("subsets_of_size"),
+    "FiniteSetsExt!kSubset": noting_size(strict("subsets_of_size")),
     "TLC!SortSeq": _sort,
     "SequencesExt!SetToSortSeq": _sort,
     "SequencesExt!FlattenSeq": _flatten,

@@ -76,7 +76,7 @@ from spectrace.core.engines.native.tla.linker import (
 )
 from spectrace.core.engines.native.tla.partition import Partition, Partitions
 from spectrace.core.engines.native.tla.registers import Bank
-from spectrace.core.engines.native.tla.rewriting import Rewriter, count_uses
+from spectrace.core.engines.native.tla.rewriting import Rewriter, count_uses, find_written
 from spectrace.core.engines.native.tla.shapes import CONSTANT_SHARE, Shapes
 from spectrace.core.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
 from spectrace.core.system.cores import count_cores, has_idle_core
@@ -91,6 +91,7 @@ from spectrace.core.tla.semantics.terms import (
     LITERALS,
     TRUE,
     Kind,
+    Location,
     Term,
     Variable,
     make,
@@ -240,6 +241,7 @@ class Machine:
         self.fallback = Fallback(
             evaluator, self.heap, self.units, level if self.has_level else None
         )
+        evaluator.context.find_location = partial(_locate, self.units.origins, self._rewriters)
         # The linker may optimise in a thread of its own, beside several threads or on an idle core.
         # With more threads than cores, one more would hardly get to run.
         is_spare = threads == 1 and tuning.busy_runs == BUSY_RUNS and has_idle_core()
@@ -327,7 +329,7 @@ class Machine:
 
     def find_originals(self) -> dict[Term, Term]:
         """Returns for each rewritten term one that it came from, with its place in the source."""
-        return self._rewriters[0].find_originals() | self._rewriters[1].find_originals()
+        return _find_originals(self._rewriters)
 
     def _list_columns(self, terms: Iterable[Term]) -> list[Term]:
         return [column for term in terms for column in self.partitions.list_columns(term)]
@@ -845,6 +847,16 @@ class Machine:
         if self.archive and not status:
             self.archive.store(row[None])
         return None if status else row
+
+
+def _find_originals(rewriters: tuple[Rewriter, Rewriter]) -> dict[Term, Term]:
+    return rewriters[0].find_originals() | rewriters[1].find_originals()
+
+
+def _locate(
+    origins: dict[Term, Term], rewriters: tuple[Rewriter, Rewriter], term: Term
+) -> Location | None:
+    return find_written(term, origins, _find_originals(rewriters)).location
 
 
 def _flatten(view: Term) -> list[Term]:

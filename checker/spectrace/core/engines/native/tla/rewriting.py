@@ -39,7 +39,6 @@ from spectrace.core.tla.semantics.builtins import FACTORIAL_AT, GET_RECENT
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.lost_updates import LostUpdates
 from spectrace.core.tla.semantics.terms import (
-    BINDERS,
     FALSE,
     LITERALS,
     TRUE,
@@ -49,6 +48,7 @@ from spectrace.core.tla.semantics.terms import (
     Term,
     make,
     new_bound,
+    replace_part,
     sort_terms,
     string,
     substitute,
@@ -283,12 +283,12 @@ def _merge_updates(term: Term) -> Term:
         and value.kind is Kind.EXCEPT
         and list_updates(value)[0] is old
     ):
-        merged = replace_part(value, old, earlier_value)
+        merged = replace_in_updates(value, old, earlier_value)
         return _merge_updates(with_operands(earlier, [function, key, merged]))
     function = earlier
     while function.kind is Kind.EXCEPT and _are_distinct(key, function.operands[1]):
         function = function.operands[0]
-    value = replace_part(value, old, make(Kind.APPLY, function, key))
+    value = replace_in_updates(value, old, make(Kind.APPLY, function, key))
     return with_operands(term, [earlier, key, value])
 
 
@@ -296,20 +296,9 @@ def _are_distinct(left: Term, right: Term) -> bool:
     return left.kind is right.kind and left.kind in LITERALS and left is not right
 
 
-def replace_part(term: Term, old: Term, new: Term) -> Term:
-    """Replaces the subterm `old` by `new`, except under a binder that may rebind its names."""
-
-    @cache
-    def visit(part: Term) -> Term:
-        if part is old:
-            return new
-        if not part.operands or not old.free <= part.free or _binds_any(part, old.free):
-            return part
-        changed = with_operands(part, map(visit, part.operands))
-        is_update = changed is not part and changed.kind is Kind.EXCEPT
-        return _merge_updates(changed) if is_update else changed
-
-    return term if old is new else visit(term)
+def replace_in_updates(term: Term, old: Term, new: Term) -> Term:
+    """Like `replace_part`, but merges the clauses of an EXCEPT again."""
+    return replace_part(term, old, new, lambda x: _merge_updates(x) if x.kind is Kind.EXCEPT else x)
 
 
 def _delay_default(call: Term) -> Term | None:
@@ -346,10 +335,17 @@ def _delay_default(call: Term) -> Term | None:
     return call_copy(call.operands, captured)
 
 
-def _binds_any(term: Term, names: frozenset[Term]) -> bool:
-    if term.kind in BINDERS:
-        return term.data in names
-    return term.kind in (Kind.LAMBDA, Kind.ENABLED, Kind.COMPOSE)
+def find_written(term: Term, origins: dict[Term, Term], originals: dict[Term, Term]) -> Term:
+    """Returns the expression from which a compiled term was made, or else the term itself.
+
+    origins: for a term that the code generator made up, the term that it serves.
+    originals: for a rewritten term, the term as it was written.
+    """
+    seen = set()
+    while term not in originals and term not in seen:
+        seen.add(term)
+        term = origins.get(term, term)
+    return next((originals[part] for part in walk([term]) if part in originals), term)
 
 
 def count_uses(uses: Counter[Term], root: Term) -> None:

@@ -1,17 +1,15 @@
 r"""Rewrites a selection from a large set, so that the rejected elements are never built.
 
 Machine code interns each element of a set that it lists. That takes longer than TLC needs to test
-an element, and fills the heap. So a filter becomes a term that lists less:
+an element, and fills the heap. So a binder lists only the *candidates* of its set, by the rules in
+core/tla/semantics/candidates.py, and a search goes through them layer by layer. A filter of a
+constant set has further rules, which test every element:
 
-    {s \in SUBSET S : \A e \in s : P(e)}         SUBSET {e \in S : P(e)}
-    {s \in SUBSET S : P(Cardinality(s))}         the subsets of each size that passes
-    {s \in UNION {[1..n -> T] : n \in N} : P}    a filter for each length
     {r \in [a : A, b : B] : P(r.a, r.b)}         a loop over A around one over B
     {f \in [S -> T] : P(f[i], f[j])}             the same, for the functions on each half of S
 
-The last rule interns only the square root of the functions, and serves subsets too. Only the
-leading conjuncts of a filter are used, and the others test the result. A condition on each entry of
-a function needs a product of sets, which is no term, so expressions.py writes its code.
+The last rule interns only the square root of the functions, and serves subsets too. For a condition
+on each entry of a function, expressions.py decides at run time whether the candidates pay.
 
 Invariant: a result evaluates at least what TLC evaluates for the original, and so meets each error.
 If it meets another, the reference evaluator gets an enclosing unit, which has the original.
@@ -22,96 +20,108 @@ from __future__ import annotations
 import math
 import operator
 from collections.abc import Callable
-from functools import cache, lru_cache, partial
+from functools import cache, lru_cache, partial, reduce
 from itertools import takewhile
 
 from spectrace.core.engines.native.tla.analysis import INTERVAL, operator_of
-from spectrace.core.engines.native.tla.rewriting import replace_part
+from spectrace.core.tla.semantics import candidates
+from spectrace.core.tla.semantics.builtins import SUBSETS_WITH
+from spectrace.core.tla.semantics.candidates import (
+    CARDINALITY,
+    EMPTY,
+    Selection,
+    builtin,
+    list_tests,
+    make_filter,
+    split_by_length,
+)
 from spectrace.core.tla.semantics.terms import (
-    BINDERS,
+    TRUE,
     Kind,
     Term,
-    conjuncts,
     make,
     new_bound,
     number,
-    string,
     substitute,
-    walk,
     with_operands,
 )
 
-MANY = 1 << 16  # elements, from which the further code of a rewritten filter pays
+MANY = 1 << 16  # elements, from which the further code of a rewritten binder pays
 FEW = 32  # functions, below which testing all is faster than testing their entries
+FEW_ITEMS = 10  # in the operands of a SUBSET or a function set, below which it is listed whole
+PRODUCT_FACTOR = 5  # by which the operands of a product must be larger than that
 BUILDING_COST = 3  # of building and testing a function, over that of testing a cached one
 TOO_MANY = 1 << 30  # only the reference evaluator may cope, by stopping at a first element
-CARDINALITY = "FiniteSets!Cardinality"
-EMPTY = make(Kind.SET)
+MAX_LENGTH = 256  # of the sequences whose number is computed
 _ARITHMETIC = {"Naturals!+": operator.add, "Naturals!-": operator.sub, "Naturals!*": operator.mul}
 
 
 class Selector:
-    """Rewrites filters. It caches the results, so that all code has the same bound names."""
+    """Rewrites binders. It caches the results, so that all code has the same bound names.
 
-    def __init__(self) -> None:
-        self.rewrite = cache(_rewrite)
+    note_origin: is called with each result and its binder.
+    """
+
+    def __init__(self, note_origin: Callable[[Term, Term], None]) -> None:
+        self._note_origin = note_origin
+        self.rewrite = cache(partial(self._apply, _rewrite))
+        self.preselect = cache(partial(self._apply, _preselect))
         self.find_pointwise = cache(_find_pointwise)
-        self.preselect = cache(self._preselect)
 
-    def _preselect(self, name: Term, elements: Term, rest: Term, missing: frozenset[Term]) -> Term:
-        r"""Returns the set of `x' \in S /\ rest` or `\E x \in S : rest` in an action.
-
-        If a rule applies, that is a filter by the leading guards. The caller still solves them,
-        which counts their ways. The filter's result is interned, so the set must be a large one.
-        """
-        if elements.has_effects or not _guess_size(elements) >= MANY:
-            return elements
-        element = new_bound("element")
-        guards = _list_guards(name, elements, conjuncts(rest), missing - {name})
-        formula = substitute(make(Kind.AND, *guards), {name: element})
-        selection = make(Kind.FILTER, elements, formula, data=element)
-        if guards and guards[0].kind is Kind.FORALL and elements.kind is not Kind.POWERSET:
-            is_faster = bool(self.find_pointwise(selection))  # the other rules stop at a FALSE
-        else:
-            is_faster = bool(guards and name in guards[0].free and self.rewrite(selection))
-        return selection if is_faster and name not in formula.free else elements
+    def _apply(self, rule: Callable[..., Term | None], binder: Term, *more: object) -> Term | None:
+        if made := rule(binder, *more):
+            self._note_origin(made, binder)
+        return made
 
 
-def _list_guards(
-    name: Term, elements: Term, rest: list[Term], missing: frozenset[Term]
-) -> list[Term]:
-    r"""Returns the leading conjuncts by which a set may be filtered.
+def select(binder: Term, missing: frozenset[Term] | None = None) -> Selection | None:
+    """Returns the candidates of a binder's set, unless they are not worth further code."""
+    elements = binder.operands[0]
+    size = guess_size(elements)
+    if size < MANY or (math.isnan(size) and elements.kind is Kind.FILTER):
+        return None
+    # The reference skips tests only in a huge set, and must agree about their errors.
+    selection = candidates.select(binder, missing, guess_size(elements, True) > candidates.HUGE)
+    if selection is None or selection.reads_parts:
+        return selection
+    if split_by_length(elements, selection.name):
+        may_end_early = binder.kind is not Kind.FILTER and missing is None
+        return selection if may_end_early or selection.indices.kind is Kind.FILTER else None
+    return selection if size >= MANY else None
 
-    A first `\A` stands alone, and needs a rule that tests all its elements, whatever their order.
+
+def _if_large(elements: Term, faster: Term, write_plain: Callable[[Term], Term]) -> Term:
+    """Returns a term that is `faster` for a large set. write_plain: gives the other from a set."""
+    condition = TRUE
+    if math.isnan(guess_size(elements)) and elements.kind not in (Kind.UNION, Kind.BUILTIN):
+        sizes = [builtin(CARDINALITY, part) for part in elements.operands]
+        is_product = elements.kind in (Kind.PRODUCT, Kind.RECORD_SET)
+        least = number(FEW_ITEMS * (PRODUCT_FACTOR if is_product else 1))
+        condition = builtin("Naturals!<=", least, reduce(partial(builtin, "Naturals!+"), sizes))
+    # The first test is true. It evaluates the parts of the set, which may fail even if none is
+    # needed. The inner IF keeps the rules from being applied again.
+    tests = make(Kind.AND, make(Kind.SUBSETEQ, EMPTY, elements), condition)
+    plain = EMPTY if condition is TRUE else write_plain(make(Kind.IF, TRUE, elements, EMPTY))
+    return make(Kind.IF, tests, faster, plain)
+
+
+def _preselect(binder: Term, missing: frozenset[Term], if_small: Term | None) -> Term | None:
+    r"""Returns a smaller set for a quantifier in an action, if there is one.
+
+    For `x' \in S /\ rest`, the binder is `\E x' \in S : rest`. The caller still solves the guards,
+    which counts their ways.
     """
-    is_plain = partial(_is_plain_guard, missing)
-    if not rest or rest[0].kind is not Kind.FORALL:
-        return list(takewhile(is_plain, rest))
-    base, body = rest[0].operands
-    has_rule = elements.kind is not Kind.POWERSET or (base is name and name not in body.free)
-    return rest[:1] if has_rule and is_plain(base) and is_plain(body) else []
-
-
-def _is_plain_guard(missing: frozenset[Term], term: Term) -> bool:
-    r"""Does a conjunct assign nothing, and evaluate no more in an action than as a formula?
-
-    In an action, TLC tries each disjunct and each witness, and takes the elements of a `\A` in
-    another order. So it may meet further errors.
-    """
-    if term.kind in (Kind.IF, Kind.IMPLIES, Kind.AND):
-        parts = term.operands if term.kind is Kind.AND else term.operands[1:]
-        if not all(_is_plain_guard(missing, part) for part in parts):
-            return False
-    is_branching = term.kind in (Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.CALL, Kind.ACTION)
-    return not (is_branching or term.has_effects) and term.free.isdisjoint(missing)
-
-
-def _builtin(name: str, *operands: Term) -> Term:
-    return make(Kind.BUILTIN, *operands, data=name)
-
-
-def _filter(name: Term, elements: Term, tests: list[Term]) -> Term:
-    return make(Kind.FILTER, elements, make(Kind.AND, *tests), data=name) if tests else elements
+    name, elements = binder.data, binder.operands[0]
+    if selection := select(binder, missing):
+        return _if_large(elements, selection.candidates, lambda whole: if_small or whole)
+    if binder.kind is Kind.FORALL or not _is_large(elements):
+        return None
+    guards = takewhile(partial(candidates.is_plain_guard, missing), list_tests(binder, missing))
+    element = new_bound("element")
+    formula = substitute(make(Kind.AND, *guards), {name: element})
+    matches = make(Kind.FILTER, elements, formula, data=element)
+    is_useful = element in formula.free and name not in formula.free
+    return matches if is_useful and _rewrite(matches) else None
 
 
 # sizes
@@ -126,67 +136,40 @@ def _fold(term: Term) -> float:
 
 
 @lru_cache
-def _guess_size(term: Term) -> float:
-    """Returns an upper bound of a set's size, or NaN, which fails every comparison."""
+def guess_size(term: Term, is_exact: bool = False) -> float:
+    """Returns a set's size or an upper bound of it, or else NaN, which fails every comparison."""
     kind, operands = operator_of(term), term.operands
+    guess = partial(guess_size, is_exact=is_exact)
+    if is_exact and (term.free or kind in (Kind.FILTER, Kind.MAP, Kind.DIFFERENCE, Kind.CUP)):
+        return math.nan
     if kind == INTERVAL:
         return max(_fold(operands[1]) - _fold(operands[0]) + 1, 0.0)
     if kind in (Kind.FILTER, Kind.MAP, Kind.DIFFERENCE):
-        return _guess_size(operands[0])
+        return guess(operands[0])
     if kind in (Kind.POWERSET, Kind.FUNCTION_SET):
-        base = _guess_size(operands[1]) if kind is Kind.FUNCTION_SET else 2
-        return float(min(base, TOO_MANY) ** min(_guess_size(operands[0]), 32))
+        base = guess(operands[1]) if kind is Kind.FUNCTION_SET else 2
+        return float(min(base, TOO_MANY) ** min(guess(operands[0]), 32))
     if kind in (Kind.PRODUCT, Kind.RECORD_SET):
-        return math.prod(map(_guess_size, operands))
+        return math.prod(map(guess, operands))
     if parts := operands if kind is Kind.CUP else _divide_by_length(term):
-        return sum(map(_guess_size, parts))
-    return float(len(operands)) if kind is Kind.SET else math.nan
+        return sum(map(guess, parts))
+    return float(len(set(operands))) if kind is Kind.SET else math.nan
 
 
 def _is_large(elements: Term) -> bool:
-    return MANY <= _guess_size(elements) <= TOO_MANY
+    return MANY <= guess_size(elements) <= TOO_MANY
 
 
 def _divide_by_length(term: Term) -> tuple[Term, ...]:
     """Returns the sets `[1..n -> T]` of which a set of sequences is the union, if it is one."""
-    if operator_of(term) in ("SequencesExt!SeqOf", "SequencesExt!BoundedSeq"):
-        items, low, high = term.operands[0], 0.0, _fold(term.operands[1])
-    elif term.kind is Kind.UNION and term.operands[0].kind is Kind.MAP:
-        length, (lengths, functions) = term.operands[0].data, term.operands[0].operands
-        if operator_of(lengths) != INTERVAL or functions.kind is not Kind.FUNCTION_SET:
-            return ()
-        keys, items = functions.operands
-        if keys is not _builtin(INTERVAL, number(1), length) or length in items.free:
-            return ()
-        low, high = map(_fold, lengths.operands)
-    else:
-        return ()
-    span = range(int(low), int(high) + 1) if 0 <= low <= high <= 32 else ()
-    domains = (_builtin(INTERVAL, number(1), number(n)) for n in span)
-    return tuple(make(Kind.FUNCTION_SET, domain, items) for domain in domains)
+    length = new_bound("length")
+    lengths, functions = split_by_length(term, length) or (EMPTY, EMPTY)
+    low, high = map(_fold, lengths.operands) if operator_of(lengths) == INTERVAL else (1, 0)
+    span = range(int(low), int(high) + 1) if 0 <= low <= high <= MAX_LENGTH else ()
+    return tuple(substitute(functions, {length: number(n)}) for n in span)
 
 
 # rules
-
-
-def _list_tests(binder: Term) -> list[Term]:
-    """Returns the conjuncts of a binder, with the domain of a function in place of `DOMAIN f`.
-
-    There are none if moving them might repeat an effect, or give a name another meaning.
-    """
-    name, (elements, formula) = binder.data, binder.operands
-    parts = list(walk([formula]))
-    rebound = {part.data for part in parts if part.kind in BINDERS} & {name, *elements.free}
-    if rebound or binder.has_effects or any(x.kind in (Kind.ENABLED, Kind.COMPOSE) for x in parts):
-        return []
-    if elements.kind is Kind.FUNCTION_SET:
-        keys = elements.operands[0]
-        formula = replace_part(formula, make(Kind.DOMAIN, name), keys)
-        if operator_of(keys) == INTERVAL and keys.operands[0] is number(1):
-            length = _builtin("Sequences!Len", name)
-            formula = replace_part(formula, _builtin(INTERVAL, number(1), length), keys)
-            formula = replace_part(formula, length, _builtin(CARDINALITY, keys))
-    return conjuncts(formula)
 
 
 def _find_pointwise(binder: Term) -> tuple[Term, Term] | None:
@@ -194,61 +177,47 @@ def _find_pointwise(binder: Term) -> tuple[Term, Term] | None:
 
     Only the product of these sets need be listed. The same goes for `\E` and CHOOSE.
     """
-    functions = binder.operands[0]
-    if functions.kind is not Kind.FUNCTION_SET or _guess_size(functions) < MANY:
+    selection = select(binder) if binder.operands[0].kind is Kind.FUNCTION_SET else None
+    if not selection or selection.indices.kind is Kind.IF:  # it has a guard
         return None
-    keys, choices = functions.operands
-    key, value = new_bound("key"), new_bound("value")
-
-    def test_entry(test: Term) -> Term | None:
-        r"""Returns P(key, value). The `\A` over S may lie within others, as in `\A i, j \in S`."""
-        if test.kind is not Kind.FORALL or binder.data in test.operands[0].free:
-            return None
-        body = replace_part(test.operands[1], test.data, key)
-        body = replace_part(body, make(Kind.APPLY, binder.data, key), value)
-        if test.operands[0] is keys and body.free.isdisjoint([binder.data, test.data]):
-            return body
-        inner = test_entry(test.operands[1])
-        return inner and with_operands(test, (test.operands[0], inner))
-
-    tests = list(filter(None, takewhile(bool, map(test_entry, _list_tests(binder)))))
-    return (key, _filter(value, choices, tests)) if tests else None
+    (factors,) = selection.layer.operands
+    return factors.data, factors.operands[1]
 
 
-def _rewrite(term: Term) -> Term | None:
-    """Returns a faster term with the value of a filter, if there is one."""
-    name, elements = term.data, term.operands[0]
-    tests = _list_tests(term) if _is_large(elements) else []
-    if not tests:
-        return None
-    if parts := _divide_by_length(elements):
-        selected = make(Kind.UNION, make(Kind.SET, *[_filter(name, x, tests) for x in parts]))
-    elif name not in tests[0].free:
-        selected = make(Kind.IF, tests[0], _filter(name, elements, tests[1:]), EMPTY)
-    elif fewer := _select_subsets(name, elements, tests[0]):
-        selected = _filter(name, fewer, tests[1:])
-    elif passed := _nest_loops(name, elements, tests):
-        selected = _filter(name, passed[0], tests[passed[1] :])
+def _rewrite(binder: Term) -> Term | None:
+    """Returns a faster term with the value of a filter, a quantifier or a CHOOSE, if any."""
+    name, (elements, formula) = binder.data, binder.operands
+    tests = list_tests(binder, None) if binder.kind is Kind.FILTER and _is_large(elements) else []
+    if tests and (parts := _divide_by_length(elements)):
+        faster = make(Kind.UNION, make(Kind.SET, *[make_filter(name, x, tests) for x in parts]))
+    elif selection := select(binder):
+        if binder.kind is Kind.FORALL:
+            failure = make(Kind.AND, *list_tests(binder, None))
+            return make(Kind.NOT, make(Kind.EXISTS, elements, failure, data=name))
+        faster = _loop_over_layers(binder, selection)
+    elif tests and (passed := _nest_loops(name, elements, tests)):
+        faster = make_filter(name, passed[0], tests[passed[1] :])
     else:
         return None
-    # The test is true. It evaluates the parts of the set, which may fail even if none is needed.
-    return make(Kind.IF, make(Kind.SUBSETEQ, EMPTY, elements), selected, EMPTY)
+    return _if_large(elements, faster, lambda whole: with_operands(binder, (whole, formula)))
 
 
-def _select_subsets(name: Term, subsets: Term, test: Term) -> Term | None:
-    """Returns the subsets that pass a condition on each element, or on their size."""
-    if subsets.kind is not Kind.POWERSET:
-        return None
-    (base,) = subsets.operands
-    if test.kind is Kind.FORALL and test.operands[0] is name and name not in test.operands[1].free:
-        return make(Kind.POWERSET, _filter(test.data, base, [test.operands[1]]))
-    size = new_bound("size")
-    test = replace_part(test, _builtin(CARDINALITY, name), size)
-    if name in test.free:
-        return None
-    sizes = _filter(size, _builtin(INTERVAL, number(0), _builtin(CARDINALITY, base)), [test])
-    of_size = _builtin("FiniteSetsExt!kSubset", size, base)
-    return make(Kind.UNION, make(Kind.MAP, sizes, of_size, data=size))
+def _loop_over_layers(binder: Term, selection: Selection) -> Term:
+    r"""Returns a filter, `\E` or CHOOSE that builds one layer of candidates at a time."""
+    index, indices, layer, rest, _ = selection
+    if binder.kind is Kind.FILTER:
+        return selection._replace(layer=make_filter(binder.data, layer, rest)).candidates
+    if not rest and layer.data == SUBSETS_WITH:  # the first subset is a witness
+        count, optional, required = layer.operands
+        layer = with_operands(layer, (count, _take(count, optional), required))
+    has_witness = make(Kind.EXISTS, layer, make(Kind.AND, *rest), data=binder.data)
+    search = make(binder.kind, indices, has_witness, data=index)
+    if binder.kind is Kind.EXISTS:
+        return search
+    # A set of one element binds the index.
+    chosen = make(Kind.CHOOSE, *has_witness.operands, data=binder.data)
+    only = make(Kind.MAP, make(Kind.SET, search), chosen, data=index)
+    return make(Kind.CHOOSE, only, TRUE, data=index)
 
 
 def _nest_loops(name: Term, elements: Term, tests: list[Term]) -> tuple[Term, int] | None:
@@ -267,11 +236,12 @@ def _nest_loops(name: Term, elements: Term, tests: list[Term]) -> tuple[Term, in
     def visit(term: Term) -> Term:
         return read(with_operands(term, map(visit, term.operands))) if name in term.free else term
 
-    usable = list(takewhile(lambda test: test.free <= parts.keys(), map(visit, tests)))
+    normal = (visit(candidates.normalise(name, elements, test)) for test in tests)
+    usable = list(takewhile(lambda test: test.free <= parts.keys(), normal))
     if not usable or elements.free:
         return None
     *outer, (innermost, choices) = parts.items()
-    selected = make(Kind.MAP, _filter(innermost, choices, usable), whole, data=innermost)
+    selected = make(Kind.MAP, make_filter(innermost, choices, usable), whole, data=innermost)
     for part, choices in reversed(outer):
         selected = make(Kind.UNION, make(Kind.MAP, choices, selected, data=part))
     return selected, len(usable)
@@ -285,8 +255,7 @@ a function that makes an operator read the parts in place of the element, if it 
 def _divide_into_fields(name: Term, elements: Term) -> Division:
     parts = {new_bound("field"): choices for choices in elements.operands}
     is_record = elements.kind is Kind.RECORD_SET
-    keys = map(string, elements.data) if is_record else map(number, range(1, len(parts) + 1))
-    fields = {make(Kind.APPLY, name, key): part for key, part in zip(keys, parts, strict=True)}
+    fields = dict(zip(candidates.list_fields(name, elements), parts, strict=True))
     whole = make(Kind.RECORD if is_record else Kind.TUPLE, *parts, data=elements.data)
     return parts, whole, lambda term: fields.get(term, term)
 
@@ -315,7 +284,7 @@ def _divide_into_halves(name: Term, elements: Term) -> Division:
     parts = dict(zip((low, high), sets, strict=True))
     if elements.kind is Kind.POWERSET:
         return parts, make(Kind.CUP, low, high), read_set
-    return parts, _builtin("TLC!@@", low, high), read_function
+    return parts, builtin("TLC!@@", low, high), read_function
 
 
 # For the operators that can take the halves of a set one by one, how their results are joined.
@@ -323,14 +292,18 @@ _JOINS: dict[Kind | str, Callable[[Term, Term], Term]] = {
     Kind.IN: partial(make, Kind.OR),
     Kind.EXISTS: partial(make, Kind.OR),
     Kind.FORALL: partial(make, Kind.AND),
-    CARDINALITY: partial(_builtin, "Naturals!+"),
+    CARDINALITY: partial(builtin, "Naturals!+"),
 }
 
 
 def _halve(elements: Term) -> tuple[Term, Term]:
     """Returns the first half of a set in TLC's order, and the rest."""
-    position = new_bound("position")
-    element = make(Kind.APPLY, _builtin("SequencesExt!SetToSeq", elements), position)
-    middle = _builtin(r"Naturals!\div", _builtin(CARDINALITY, elements), number(2))
-    first = make(Kind.MAP, _builtin(INTERVAL, number(1), middle), element, data=position)
+    first = _take(builtin(r"Naturals!\div", builtin(CARDINALITY, elements), number(2)), elements)
     return first, make(Kind.DIFFERENCE, elements, first)
+
+
+def _take(count: Term, elements: Term) -> Term:
+    """Returns the set of the first elements of a set in TLC's order."""
+    position = new_bound("position")
+    element = make(Kind.APPLY, builtin("SequencesExt!SetToSeq", elements), position)
+    return make(Kind.MAP, builtin(INTERVAL, number(1), count), element, data=position)

@@ -12,7 +12,8 @@ from collections import defaultdict
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
 from spectrace.core.engines.native.tla.analysis import operator_of
 from spectrace.core.engines.native.tla.machine import Machine
-from spectrace.core.tla.semantics.terms import Kind, Term, walk
+from spectrace.core.engines.native.tla.rewriting import find_written
+from spectrace.core.tla.semantics.terms import Kind, Term
 
 MIN_SHARE = 0.2  # of the CPU time
 MIN_SECONDS = 0.5  # in Python; starting takes longer than that
@@ -43,16 +44,8 @@ def _find_busiest_output(machine: Machine) -> int:
 
 
 def _name_cause(term: Term, origins: dict[Term, Term], originals: dict[Term, Term]) -> str:
-    """Returns the text and place of the expression from which a compiled term was made.
-
-    origins: for a term that the code generator made up, the term that it serves.
-    originals: for a rewritten term, the term as it was written.
-    """
-    seen = set()
-    while term not in originals and term not in seen:
-        seen.add(term)
-        term = origins.get(term, term)
-    written = next((originals[part] for part in walk([term]) if part in originals), term)
+    """Returns the text and place of the expression from which a compiled term was made."""
+    written = find_written(term, origins, originals)
     if written.location is None:
         return "the steps"
     text = written.location.text

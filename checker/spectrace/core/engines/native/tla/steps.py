@@ -260,10 +260,9 @@ def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
     name, collection = term.operands
     if term.kind is Kind.SUBSETEQ:
         collection = make(Kind.POWERSET, collection)
-    if not (goal.is_test or goal.draws_values):
-        collection = code.units.selector.preselect(
-            name, collection, make(Kind.AND, *rest), goal.missing
-        )
+    if not (goal.draws_values or _needs_few_subsets(collection, goal)):
+        choice = make(Kind.EXISTS, collection, make(Kind.AND, *rest), data=name)
+        collection = _preselect(code, choice, goal.missing - {name}).operands[0]
 
     def visit(element: Operand) -> Operand:
         code.assign(name, element)
@@ -279,18 +278,25 @@ def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
         code.loop(size, lambda index: visit(code.call("item", elements, index)))
 
 
-def _preselect(code: Emitter, exists: Term, missing: frozenset[Term]) -> Term:
-    r"""Returns an `\E` whose loop visits every element, perhaps over a smaller set."""
-    elements = code.units.selector.preselect(exists.data, *exists.operands, missing)
-    return with_operands(exists, (elements, exists.operands[1]))
+def _preselect(
+    code: Emitter, binder: Term, missing: frozenset[Term], if_small: Term | None = None
+) -> Term:
+    """Returns a quantifier with the same ways, perhaps over a smaller set.
+
+    if_small: the set to use if the quantifier's own turns out to be small.
+    """
+    elements = code.units.selector.preselect(binder, missing & binder.free, if_small)
+    return with_operands(binder, (elements, binder.operands[1])) if elements else binder
 
 
 def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
     # `\E Q \in SUBSET S : G(Q) /\ A` becomes `\E Q \in {Q \in SUBSET S : G(Q)} : A`, whose set can
     # be cached. That filter evaluates G for every Q. ENABLED and random walks stop at the first
     # step, so the filter might meet an evaluation error that they do not.
-    if not (goal.is_test or goal.draws_values):
-        term = code.analysis.filter_by_guards(_preselect(code, term, goal.missing), goal.missing)
+    if not (goal.draws_values or _needs_few_subsets(term.operands[0], goal)):
+        filtered = term if goal.is_test else code.analysis.filter_by_guards(term, goal.missing)
+        smaller = _preselect(code, term, goal.missing, filtered.operands[0])
+        term = filtered if smaller is term else smaller
     name = term.data
     body = term.operands[1]
     # If `rest` mentions the same name, it means that of an outer quantifier. Its code is nested in
@@ -553,8 +559,7 @@ def _count_quantified(code: Emitter, guard: Term) -> Operand:
     # Otherwise it returns none, and one loop goes over the whole set.
     if is_sum and (summands := code.divide(guard, partial(count_ways, code))):
         return reduce(partial(code.call, "add"), [summand() for summand in summands])
-    if is_sum:
-        guard = _preselect(code, guard, frozenset())
+    whole, guard = guard, _preselect(code, guard, frozenset())
     elements, size = code.list_candidates(guard, passes=_has_way)
     total = code.cell(NO_WAY if is_sum else ONE_WAY)
 
@@ -563,7 +568,8 @@ def _count_quantified(code: Emitter, guard: Term) -> Operand:
         code.assign(guard.data, code.call("item", elements, position))
         ways = count_ways(code, guard.operands[1])
         code.store(total, code.call("add" if is_sum else "multiply", code.load(total), ways))
-        return None if is_sum else code.compare("ule", ways, NO_WAY)
+        # In a smaller set another element is the first, so a `\A` takes all, which may fail.
+        return None if is_sum or guard is not whole else code.compare("ule", ways, NO_WAY)
 
     with code.preserve([guard.data]):
         code.loop(size, visit)

@@ -29,9 +29,10 @@ from spectrace.core.engines.native.tla.layout import Layout
 from spectrace.core.engines.native.tla.partition import Partitions
 from spectrace.core.engines.native.tla.selecting import Selector
 from spectrace.core.tla.semantics.lost_updates import LostUpdates
-from spectrace.core.tla.semantics.terms import Kind, Term, Variable, new_bound, sort_terms
+from spectrace.core.tla.semantics.terms import Kind, Term, Variable, new_bound, sort_terms, walk
 
 ACTION_NUMBER = new_bound("action")  # reads the number of the current action, which is not an id
+LISTING = "listing"  # marks an ACTION whose operand is a large set, of which Python tells the user
 CULPRIT = new_bound("culprit")  # the unit because of which the enclosing ones go to Python, or 0
 
 
@@ -109,7 +110,7 @@ class Units:
         """The constraint on the next state, if steps need no other check; flat.py inlines it."""
         self.expand_composition = cache(partial(expand_composition, variables=variables))
         self.analysis = analysis
-        self.selector = Selector()
+        self.selector = Selector(self._note_origin)
         self.encode_constant = encode_constant
         self.expand_builtin = expand_builtin
         self._memos = memos
@@ -131,6 +132,10 @@ class Units:
         self._known: dict[tuple[Mode, Term, Goal | None], Unit] = {}
         self._words: dict[Term, int] = {ACTION_NUMBER: h.ACTION}
         self._names: dict[Hashable, Term] = {}
+
+    def _note_origin(self, made: Term, binder: Term) -> None:
+        """Notes that the new parts of a term stand for the set of a binder."""
+        self.origins.update(dict.fromkeys({*walk([made])} - {*walk([binder])}, binder.operands[0]))
 
     def find(self, mode: Mode, term: Term) -> Unit | None:
         return self._known.get((mode, term, None))

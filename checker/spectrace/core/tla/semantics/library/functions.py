@@ -10,7 +10,12 @@ from __future__ import annotations
 import itertools
 
 from spectrace.core.tla.semantics import sets
-from spectrace.core.tla.semantics.builtins import APPLY_OPERATOR, SUBSETS_IN_ORDER
+from spectrace.core.tla.semantics.builtins import (
+    APPLY_OPERATOR,
+    FUNCTIONS_FROM,
+    SUBSETS_IN_ORDER,
+    SUBSETS_WITH,
+)
 from spectrace.core.tla.semantics.comparison import equal, make_set
 from spectrace.core.tla.semantics.context import Context
 from spectrace.core.tla.semantics.errors import EvaluationError
@@ -231,6 +236,18 @@ def list_subsets_of_size(context: Context, size: Value, collection: Value) -> Va
     subsets = as_finite_set(subsets_of_size(size, collection))
     # Item 2 of a set's sort key has the keys of its elements, least first.
     return tuple(sorted(subsets, key=lambda subset: context.order.key(subset)[2][::-1]))
+
+
+define(SUBSETS_WITH)(lambda size, optional, required: sets.Subsets(size, optional, required))
+
+
+@define(FUNCTIONS_FROM)
+def functions_from(context: Context, factors: Value) -> Value:
+    if type(factors) is tuple:
+        return sets.Product(factors)
+    by_key = as_mapping(factors)
+    keys = context.order.sort(frozenset(by_key))
+    return sets.RecordSet(keys, [by_key[key] for key in keys])
 
 
 @define("FiniteSetsExt!Choices")
