@@ -109,7 +109,8 @@ def compare_with_tlc(
     )
     # If TLC runs out of time, a recorded answer must not take the place of its own.
     theirs = tla.run_tlc(replace(model, recorded=tla.Answer()), models, settings, TLC_FLAG)
-    command = make_check_command(models / model.module, "--no-deadlock", threads=threads)
+    flags = "--no-deadlock", "--no-reduce"
+    command = make_check_command(models / model.module, *flags, threads=threads)
     return {"spectrace": run_check(command, seconds), "tlc": asdict(theirs)}
 
 

@@ -232,6 +232,8 @@ def run_spectrace(model: Model, folder: Path, options: argparse.Namespace, *flag
     command = [*spectrace_command(), "check", model.module, "--config", model.config, "--json"]
     command += ["--allow-writes", "--time-limit", f"{options.time_limit}s", "--disk", "none"]
     command += ["--threads", str(options.threads), "--no-swarm"]  # --allow-writes implies that
+    if "--reduce" not in flags:  # the counts are compared with TLC's
+        command.append("--no-reduce")
     if not model.deadlock:
         command.append("--no-deadlock")
     for library in options.library:

@@ -47,7 +47,6 @@ Allowed == bell' < 2 /\ {allowed}'
 Idle == \A d \in Busy : load[d] > 2 => bell = 1
 Swaps == Permutations(Dock)
 Loads == <<load, bell>>
-Ends == [](bell = 1 => <>(bell = 1))
 Counted == TLCGet("stats").distinct = 81
 Fails == ~Test
 ===="""
@@ -522,7 +521,6 @@ def test_levels_differ_after_asymmetric_initial_states(tmp_path):
     ("settings", "reason"),
     [
         ("VIEW Loads", "the VIEW at"),
-        ("PROPERTY Ends", "is a temporal property"),
         ("POSTCONDITION Counted", '`TLCGet("stats")` at'),
     ],
 )

@@ -49,11 +49,6 @@ def test_a_constraint_without_any_state_is_listed(check: Any) -> None:
     assert any("no initial state within the constraints" in x for x in list_reasons(result))
 
 
-def test_a_reduction_is_listed_as_unused_with_a_temporal_property(check: Any) -> None:
-    result = check("Stays == [](lit = Lamp => [](lit = Lamp))", "PROPERTY Stays", reduce=True)
-    assert "temporal properties need all states" in list_reasons(result)
-
-
 @pytest.mark.parametrize("swaps", ["1", "{1}", "{1 :> 3 @@ 3 :> 1}", "{a :> b @@ b :> b}"])
 def test_a_symmetry_must_consist_of_permutations_of_model_values(check: Any, swaps: str) -> None:
     result = check(f"Swaps == {swaps}", "SYMMETRY Swaps")

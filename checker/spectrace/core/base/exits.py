@@ -37,6 +37,7 @@ class StopCause(StrEnum):
     # The engines use these among themselves.
     DONE = "done"  # no state is left; results have None instead
     LAYOUT = "layout"  # a TLA+ search starts again, with large variables split into parts
+    PAUSE = "pause"  # a search lets something else run between two levels
     WORK = "work"  # the limit of a `Meter`
 
 

@@ -37,7 +37,7 @@ def check(
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
     symmetry: bool = True,
-    reduce: bool = False,
+    reduce: bool | None = None,
     deadlock: bool = True,
     threads: int | None = 1,
     engine: Literal["native", "compiled", "python", "auto", "symbolic"] = "native",
@@ -74,6 +74,7 @@ def check(
 
     - spec: A path (`.spec` or `.tla`), the name of a shipped protocol, or a model from `load`.
     - sizes: Overrides of sort sizes and parameters, or of the constants of a TLA+ module.
+    - reduce: With None, only a long search of TLA+ is reduced, by a proved symmetry.
     - threads: None, as in the command, means all cores once the search is large.
     - witnesses: The `reachable` properties whose traces go into `result.witness_traces`.
     - every: Continue after the first violation; the others are in `result.others`.
@@ -105,6 +106,8 @@ def check(
         limits=Limits(max_states, max_depth, max_memory, time_limit),
         threads=threads or (1 if ray else choose_threads(max_memory)),
         all_cores=threads is None,
+        reduce=bool(reduce),
+        may_reduce=reduce is None,
         engine="native" if engine == "auto" else engine,
         tries_interpreter=engine == "auto",
         suggests_flags=not (ray or depth_first),

@@ -41,6 +41,8 @@ class SearchOptions:
     limits: Limits = field(default_factory=Limits)
     symmetry: bool = True
     reduce: bool = False
+    may_reduce: bool = False
+    """May a long search of TLA+ switch to `reduce` by itself?"""
     deadlock: bool = True
     threads: int = 1
     all_cores: bool = False

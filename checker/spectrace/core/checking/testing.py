@@ -193,6 +193,9 @@ def _search_for_test(
     """
     # `strict` makes a rival list what the search would, so that the winner cannot decide a test.
     racing = replace(options, rivals="first", strict=True)
+    # Under a proved symmetry, only a counterexample to safety keeps its length.
+    counts = expect.counts.keys() - (set() if model.has_liveness else {"length"})
+    racing = replace(racing, may_reduce=not counts)
     if expect.verdict == "holds":
         return check_model(model, replace(racing, swarm=True, early_liveness=True), end)
     is_small = (options.limits.max_states or math.inf) <= MIN_STATES_TO_REDUCE
@@ -236,7 +239,7 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     if checked.has_failed:  # a counterexample needs no further actions or properties
         needless = (Unchecked.ACTION, Unchecked.PROPERTY)
         case.not_checked = [entry for entry in case.not_checked if entry.kind not in needless]
-    if result.reduced:
+    if result.reduced and not is_tla(case.file):
         case.orbits = None
     elif result.symmetry:
         case.orbits = result.distinct_states

@@ -46,9 +46,9 @@ FLAGS: list[Flag | str] = [
     Flag(
         "--reduce",
         "Use partial-order reduction, and merge states that differ only in dead variables. "
-        "In TLA+, find symmetry in model values, strings and numbers. State counts change; "
-        "the verdict does not.",
+        "In TLA+, use proved symmetry from the start. State counts change; the verdict does not.",
     ),
+    Flag("--no-reduce", "Do not reduce a long search either: the counts are TLC's.", "may_reduce"),
     Flag("--no-symmetry", "Disable symmetry reduction."),
     Flag(
         "--engine ENGINE",
@@ -79,7 +79,7 @@ FLAGS: list[Flag | str] = [
 
 
 @derive_flags(check, FLAGS)
-def command(printer: Printer, follow: bool, **keywords: Any) -> int:
+def command(printer: Printer, follow: bool, may_reduce: bool, **keywords: Any) -> int:
     """Explore every reachable state of an instance.
 
     An instance gives the spec its sizes and faults. If no violation is found, the reference
@@ -95,9 +95,13 @@ def command(printer: Printer, follow: bool, **keywords: Any) -> int:
     keeps_files = any(map(keywords.get, ("save", "resume", "disk", "ray")))
     # Unlike the library, the command uses all cores and the disk unless it is told otherwise.
     keywords = {"threads": None, "disk": True} | keywords
+    if keywords["reduce"] and not may_reduce:
+        raise UsageError("--reduce cannot be combined with --no-reduce")
+    if may_reduce and not keywords["reduce"]:
+        keywords["reduce"] = None
     if keywords.get("rivals", "off") != "off":
         _refuse_rivals(keywords)
-    elif "engine" in keywords and not keywords.get("reduce"):
+    elif ("engine" in keywords or not may_reduce) and not keywords["reduce"]:
         keywords["rivals"] = "off"
     describes_engine = printer.json or printer.verbose or printer.html
     keywords.setdefault("engine", "native" if describes_engine else "auto")

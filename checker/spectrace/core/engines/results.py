@@ -293,7 +293,7 @@ class Result(LazilyReported):
     `depth` are 0, `cut` and `fired` are 0 or 1, and the distance of a witness is -1.
     """
     reduced: bool = False
-    """Were states with equal futures merged (`--reduce`)?"""
+    """Were states with equal futures merged?"""
     obstacles: list[str] = field(default_factory=list)
     """What prevented further merging."""
     advice: str = ""

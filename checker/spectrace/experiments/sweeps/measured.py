@@ -67,6 +67,7 @@ def _limit_hit(result: Result) -> str | None:
 
 def _measure_check(model: Model | Path, run: SweepRun) -> Row:
     settings = CHECK.make_keywords(run)
+    settings.setdefault("reduce", False)
     (witness,) = settings.get("witnesses", [""])
     writes_before = count_writes()
     result = check(

@@ -30,13 +30,13 @@ from spectrace.core.checking.auditing.budget import FINISHING_FACTOR, deadline
 from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.paging import may_page
 from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.engines.python.tla import TlaSearchResult
 from spectrace.core.engines.results import AuditSummary
 from spectrace.core.tla.replay import ReplayError, rehearse
 from spectrace.core.tla.semantics.evaluator import Evaluator
 
 if TYPE_CHECKING:
     from spectrace.core.engines.native.tla.run import TlaExploration
-    from spectrace.core.engines.python.tla import TlaSearchResult
 
 
 def check_liveness(
@@ -61,8 +61,14 @@ def check_liveness(
         limits = replace(limits, max_memory=memory_budget(limits))
     try:
         with rehearse(evaluator):
-            may_compile = options.engine != "python"
-            outcome = check_temporal(evaluator, searched, limits, options.threads, may_compile)
+            # Only a symmetry that is proved has guards.
+            if evaluator.model.unguarded and not isinstance(searched, TlaSearchResult):
+                from spectrace.core.checking.tla.orbits import check_on_orbits
+
+                outcome = check_on_orbits(evaluator, searched, limits)
+            else:
+                may_compile = options.engine != "python"
+                outcome = check_temporal(evaluator, searched, limits, options.threads, may_compile)
     except ReplayError as error:
         raise Disagreement(f"a lasso is wrong: {error}") from None
     conclusion.failure = outcome.failure

@@ -5,8 +5,8 @@ result, with what is needed to explain it. Beside a long search, `find_lasso` lo
 counterexample to liveness and `run_swarm` takes random walks in another process. What these find is
 *adopted* into the conclusion. `end` is always the deadline.
 
-../interface.py says what each method is for. They pass the work on to search.py (reduction.py for
-`--reduce`), early_liveness.py, walks.py and swarm.py.
+../interface.py says what each method is for. They pass the work on to search.py (reduction.py and
+switching.py for a proved symmetry), early_liveness.py, walks.py and swarm.py.
 
 `opened` has the model and its *evaluator*, the plain Python that defines what TLA+ means. An
 evaluator has state: above all the *registers*, which `TLCSet` writes and `TLCGet` reads. So a copy
@@ -31,6 +31,7 @@ from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFail
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.search import ModelSearch, complete_search
+from spectrace.core.checking.tla.switching import Switch, Switched, may_switch
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.models.loading.tla import OpenModel, reject_unsupported
 from spectrace.core.models.loading.tla_options import TlaOptions
@@ -82,9 +83,13 @@ class TlaModel(CheckedModel[TlaConclusion]):
                 from spectrace.core.checking.tla.reduction import ReducedSearch
 
                 return ReducedSearch(self.opened, options, end).run()
-            if options.suggests_flags and options.symmetry:
-                return self._search_with_hint(options, end)
-            return ModelSearch(self.opened, options, end).run()
+            switch = Switch(self.opened, options, end) if may_switch(options) else None
+            try:
+                if options.suggests_flags and options.symmetry:
+                    return self._search_with_hint(options, end, switch)
+                return ModelSearch(self.opened, options, end, switch).run()
+            except Switched as switched:
+                return switched.conclusion
 
         # `_PERIODIC` in a configuration names a formula that is evaluated now and then meanwhile.
         if self.opened.model.periodic is None:
@@ -93,7 +98,9 @@ class TlaModel(CheckedModel[TlaConclusion]):
 
         return PeriodicCheck(self.opened.evaluator).accompany(run, options)
 
-    def _search_with_hint(self, options: SearchOptions, end: float | None) -> TlaConclusion:
+    def _search_with_hint(
+        self, options: SearchOptions, end: float | None, switch: Switch | None
+    ) -> TlaConclusion:
         """Searches, and looks for a symmetry to suggest once HINT_SECONDS have passed.
 
         The hint is shown at once with the progress, and again in the report.
@@ -113,7 +120,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
             if options.progress:
                 options.progress(progress)
 
-        conclusion = ModelSearch(self.opened, replace(options, progress=watch), end).run()
+        conclusion = ModelSearch(self.opened, replace(options, progress=watch), end, switch).run()
         result = conclusion.result
         result.advice = "; ".join(filter(None, [result.advice, hint]))
         result.internal_errors.update(errors)

@@ -1,4 +1,4 @@
-"""`check --reduce` for TLA+: searches with a symmetry that spectrace has found by itself.
+"""Searches a TLA+ model with a symmetry that spectrace has found by itself.
 
 core/tla/reduction/ finds the sets of model values, such as `Node = {n1, n2, n3}`, in which the text
 of the model is symmetric. Some conditions cannot be decided from the text, such as that a CHOOSE
@@ -13,6 +13,9 @@ A declared SYMMETRY gets the same guards. If one fails, and a state is seen to b
 permutation, the search goes on without that SYMMETRY. If no such state is found, the SYMMETRY may
 well be right, and dropping it could cost hours. It is then used, and listed as not checked.
 
+Temporal properties are checked on the orbits (orbits.py). A long plain search calls `run_if_faster`
+by itself (switching.py).
+
 The search stores the first state that it finds of each orbit, and not a canonical form. So its
 counterexamples are behaviours of the model as it is written.
 """
@@ -22,8 +25,8 @@ from __future__ import annotations
 from contextlib import suppress
 from copy import copy
 
-from spectrace.core.base.deadline import enforce_limits, memory_limit
-from spectrace.core.base.errors import Disagreement, UsageError
+from spectrace.core.base.deadline import MemoryLimitExceeded, enforce_limits, memory_limit
+from spectrace.core.base.errors import BindError, Disagreement, UsageError
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.meter import Meter
@@ -32,33 +35,44 @@ from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.audit_symmetry import Screen, SymmetryAudit
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.search import ModelSearch
-from spectrace.core.checking.tla.symmetry_sample import SymmetrySample
+from spectrace.core.checking.tla.symmetry_sample import OVERHEAD, SymmetrySample
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
-from spectrace.core.tla.reduction.sets import SymmetricSets
+from spectrace.core.tla.reduction.sets import MAX_UNFOLDING, SymmetricSets, count_permutations
 from spectrace.core.tla.replay import Behaviour, Failure, Inspector, ReplayError, rehearse
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.model import Model
 from spectrace.core.tla.semantics.order import Order
-from spectrace.core.tla.semantics.symmetry import GuardFailedAhead
+from spectrace.core.tla.semantics.symmetry import GuardFailedAhead, NeedsAllStates
 from spectrace.core.tla.semantics.values import State
 
 NO_SETS = "no set of model values, strings or numbers is left to permute"
 SAMPLE_UNITS = 4_000  # of work, for each use of the sample before the search
 SUSPECT_TURNS = 6
+# A search that may be given up at its very end must gain so much that it adds only a fifth then.
+RISKY_GAIN = 5 * OVERHEAD
+PERMUTATION_COST = 1 / 12  # of trying one on a new value, relative to a cheap transition
 REFUTING_UNITS = 20_000  # for looking for a state that refutes a declared SYMMETRY
 
 
 class ReducedSearch:
     """A `ModelSearch` with `--reduce`. Its conclusion refers to the model without guards."""
 
-    def __init__(self, opened: OpenModel, options: SearchOptions, end: float | None) -> None:
+    def __init__(
+        self,
+        opened: OpenModel,
+        options: SearchOptions,
+        end: float | None,
+        texts: list[str] | None = None,
+    ) -> None:
+        """texts: the order of the strings before any search, if one has begun."""
         self._opened = opened
         self._options = options
         self._end = end
         # Computed strings are ordered by their first appearance. A plain search may follow, and
         # must not find those of the attempts before it.
-        self._evaluator = opened.evaluator.copy(order=Order(opened.evaluator.order.list_texts()))
+        texts = opened.evaluator.order.list_texts() if texts is None else texts
+        self._evaluator = opened.evaluator.copy(order=Order(texts))
         self._inspector = Inspector(opened.model, self._evaluator)
         # States of the user's model with their levels, first those in which a guard has failed.
         self._suspects: list[tuple[State, int]] = []
@@ -69,15 +83,49 @@ class ReducedSearch:
             raise UsageError("--reduce cannot be combined with --ray or --depth-first")
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
         with conclusion.catch_limits():
-            conclusion = self._analyse_and_search()
-        if self._opened.model.temporal_properties:
-            reason = "temporal properties need all states"
-            remedy = "omit it"
-            entry = NotChecked(
-                Unchecked.CONFIGURATION, "--reduce", reason, remedy, Weight.NOTE, Cause.UNSUPPORTED
-            )
-            conclusion.result.omit(entry)
+            return self._analyse_and_search()
         return conclusion
+
+    def run_if_faster(self, found: list[State], share: float) -> TlaConclusion | None:
+        """Searches with the proved symmetry if that pays, and else returns None.
+
+        It never searches the plain model, and leaves a SYMMETRY that is not proved as it is.
+
+        found: a sample of the states of a plain search, which has this share of its work left.
+        """
+        try:
+            with enforce_limits(self._end, memory_limit(self._options.limits.setup_memory)):
+                sets = SymmetricSets(self._evaluator.copy(quiet=True))
+                if self._bound_gain(sets) * share < OVERHEAD:
+                    return None
+                sample = SymmetrySample(sets, SAMPLE_UNITS, found)
+                sample.screen()
+        except MemoryLimitExceeded:  # which the plain search may stay within
+            return None
+        conclusion = None
+        while conclusion is None and self._choose_faster(sets, sample, share):
+            conclusion = self._try_sets(sets)
+        return conclusion
+
+    def _bound_gain(self, sets: SymmetricSets) -> int:
+        """Without this search, temporal properties would not even use the declared SYMMETRY."""
+        chosen = sets.choose()
+        if self._opened.model.temporal_properties:
+            return count_permutations(chosen)
+        return sets.compute_gain(chosen) if sets.adds_permutations(chosen) else 1
+
+    def _choose_faster(self, sets: SymmetricSets, sample: SymmetrySample, share: float) -> bool:
+        """Shrinks the sets until they are worth their cost. Returns whether any are."""
+        while (chosen := sets.choose()) and (most := self._bound_gain(sets)) > 1:
+            gain = sample.estimate_gain(chosen) * most / max(1, sets.compute_gain(chosen))
+            if gain * share >= OVERHEAD + most * PERMUTATION_COST:
+                may_unfold = self._opened.model.temporal_properties and most > MAX_UNFOLDING * gain
+                may_fail = may_unfold or sets.make_guarded_model(chosen).may_fail
+                return gain >= RISKY_GAIN or not may_fail
+            if not sets.adds_permutations(chosen):
+                break
+            sets.shrink()
+        return False
 
     def _analyse_and_search(self) -> TlaConclusion:
         plain = ModelSearch(self._opened, self._options, self._end)
@@ -164,6 +212,9 @@ class ReducedSearch:
         except GuardFailedAhead as ahead:
             self._give_up(sets, [sets.restore(ahead.state)], ahead.error)
             return None
+        except (NeedsAllStates, BindError) as error:  # a guard can hide the form of an action
+            sets.give_up_all(f"a temporal property needs all states, since {error}")
+            return None
 
         if sets.adds_permutations(chosen) and (findings := _list_asymmetries(conclusion.result)):
             sets.give_up_all(sets.restore_text(findings[0]))
@@ -177,7 +228,7 @@ class ReducedSearch:
                 self._give_up(sets, states, failure.error)
                 return None
         elif failure:
-            conclusion.failure = self._restore_terms(failure, states, guarded.model)
+            self._restore_terms(conclusion, states, guarded.model)
         may_restart = conclusion.result.stopped_by not in (StopCause.TIME, StopCause.INTERRUPT)
         if may_restart and not sets.check_strings(sets.order, has_failed=bool(failure)):
             return None
@@ -207,18 +258,26 @@ class ReducedSearch:
                     return found
         return None
 
-    def _restore_terms(self, failure: Failure, states: list[State], guarded: Model) -> Failure:
-        """Returns a violation or deadlock with the user's unguarded formula and actions."""
+    def _restore_terms(self, found: TlaConclusion, states: list[State], guarded: Model) -> None:
+        """Gives a violation or deadlock the user's unguarded formula and actions."""
         from spectrace.core.checking.tla.narrowing import replaying
+        from spectrace.core.checking.tla.temporal import replay_lasso
 
+        failure = found.failure
+        assert failure
         try:
+            if failure.formula and failure.behaviour and failure.behaviour.loop is not None:
+                loop = failure.behaviour.loop
+                outcome = replay_lasso(self._evaluator, failure.formula.name, states, loop)
+                found.failure, found.fairness = outcome.failure, outcome.reasons
+                return
             with replaying(self._evaluator):
                 behaviour = self._inspector.replay(states)
         except (ReplayError, EvaluationError) as error:
             raise Disagreement(f"--reduce has found a counterexample, but {error}") from None
         originals = dict(zip(guarded.properties, self._opened.model.properties, strict=True))
         formula = originals[failure.formula] if failure.formula else None
-        return replace(failure, behaviour=behaviour, formula=formula)
+        found.failure = replace(failure, behaviour=behaviour, formula=formula)
 
 
 def _identify(error: EvaluationError) -> tuple[str, str | None]:

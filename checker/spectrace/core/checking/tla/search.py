@@ -65,6 +65,7 @@ from spectrace.core.tla.semantics.model import Model
 
 if TYPE_CHECKING:
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+    from spectrace.core.engines.native.tla.pausing import Interlude
     from spectrace.core.engines.native.tla.run import TlaExploration
 
 ONLY_DRAWN = "only the values that were drawn are checked"
@@ -137,8 +138,15 @@ class CpuMeter(Meter):
 class ModelSearch:
     """One check of a model whose assumptions hold. `end` is its deadline."""
 
-    def __init__(self, opened: OpenModel, options: SearchOptions, end: float | None) -> None:
+    def __init__(
+        self,
+        opened: OpenModel,
+        options: SearchOptions,
+        end: float | None,
+        interlude: Interlude | None = None,
+    ) -> None:
         self.opened = opened
+        self._interlude = interlude
         self.model = opened.model
         self.evaluator = opened.evaluator
         self.inspector = Inspector(self.model, self.evaluator)
@@ -202,6 +210,7 @@ class ModelSearch:
                 raise NotCompilable(f"a temporal property reads `{QUEUE}`")
             native = NativeModelSearch(self.inspector, options, self.end)
             with self._open_exploration() as exploration:
+                exploration.interlude = self._interlude
                 conclusion = native.run(exploration, *folders)
             self._overflowed = native.overflowed
             self._needs_all_states = native.needs_paging

@@ -8,7 +8,7 @@ only ever gives sets up, so no verdict rests on it. Work is counted in units of 
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import islice
 from random import Random
@@ -33,22 +33,30 @@ WALKS = 4
 WALK_LENGTH = 40
 FREE_UNITS = 50  # that guards may take in each state: about what storing its successors costs
 COST_FACTORS = 1.2, 8  # the least and the most by which guards may multiply the work in a state
+OVERHEAD = 2  # how many times as long a state may take, with its canonical form
 
 
 class SymmetrySample:
-    """Some states of `sets.model`. `units` limits the walks, and each test of their states."""
+    """Some states of `sets.model`. `units` limits the walks, and each test of their states.
 
-    def __init__(self, sets: SymmetricSets, units: int) -> None:
+    found: states of a plain search, if that may switch although the user has not asked for it. The
+        reduction then has to pay for certain.
+    """
+
+    def __init__(self, sets: SymmetricSets, units: int, found: Sequence[State] = ()) -> None:
         self._sets = sets
+        self._found = found
         self._units = units
         # Computed strings are ordered by their first appearance, which must be that in the search.
         self._order = Order(sets.order.list_texts())
         levels: dict[State, int] = {}
         inspector = self.make_inspector(sets.model)
+        # The clock must not decide the counts of a plain check.
+        end = None if found else perf_counter() + units * MAX_SECONDS_PER_UNIT
         # The search will report an error.
         with (
             suppress(WorkLimitExceeded, TimeLimitExceeded, EvaluationError),
-            enforce_deadline(perf_counter() + units * MAX_SECONDS_PER_UNIT),
+            enforce_deadline(end),
             Meter(units).running(),
         ):
             _walk(inspector, levels)
@@ -79,10 +87,16 @@ class SymmetrySample:
             except EvaluationError as error:
                 sets.give_up(error)
 
+    def estimate_gain(self, chosen: list[Names]) -> float:
+        """Both samples err low: walks may stay near the start, and a search renames no numbers."""
+        samples = filter(None, ([state for state, _ in self.states], self._found))
+        return max((self._sets.estimate_gain(chosen, states) for states in samples), default=1)
+
     def _is_worthwhile(self, chosen: list[Names], passed: dict[State, int]) -> bool:
         """Compares the work with guards to that without. Raises the error of a guard."""
         least, most = COST_FACTORS
-        factor = min(max(least, self._sets.estimate_gain(chosen, list(passed))), most)
+        gain = self.estimate_gain(chosen)
+        factor = min(max(least, gain - OVERHEAD if self._found else gain), most)
         meter = Meter(factor * (max(passed.values()) + FREE_UNITS * len(passed)))
         with suppress(WorkLimitExceeded):
             list(self._check(self._sets.make_guarded_model(chosen), list(passed), meter))

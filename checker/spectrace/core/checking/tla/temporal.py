@@ -6,7 +6,8 @@ fairness but not the property. The check has four steps:
 1. Translate the fairness and the properties to formulas over *atoms*, which are their state
    predicates and actions (formulas.py).
 2. Get the graph, from the first search if possible. TLC looks for cycles in the graph that SYMMETRY
-   has reduced, which can give a wrong verdict. Here a *second search* finds the states without it.
+   has reduced, which can give a wrong verdict. Here a *second search* finds the states without it,
+   unless the symmetry is proved (orbits.py).
 3. Look for a lasso in machine code (core/engines/native/liveness/).
 4. Replay the lasso with the *reference evaluator*, the plain Python that defines what TLA+ means,
    and evaluate the formulas on it again. Only a violation that is confirmed so is reported.
@@ -160,6 +161,19 @@ def confirm_temporal(
     with suppress(EvaluationError, FormulaTooLarge), check.evaluator.session():
         return not check.rule.obstacles and check.confirm(searched, is_alone)
     return False
+
+
+def replay_lasso(
+    evaluator: Evaluator, name: str, states: list[State], loop: int
+) -> TemporalOutcome:
+    """Confirms that a lasso violates a part of the named property. Raises ReplayError."""
+    check = TemporalCheck(evaluator, Limits(), threads=1)
+    with check.evaluator.session():
+        fairness = And(tuple(map(check._translate, check.model.fairness)))
+        for each in (x for x in check.model.temporal_properties if x.name == name):
+            with suppress(ReplayError):
+                return check._confirm_states(states, loop, fairness, check._translate(each))
+    raise ReplayError(f"it is no fair behaviour that violates {name}")
 
 
 class _SearchStopped(Exception):
@@ -373,7 +387,9 @@ class TemporalCheck:
                 return outcome
         if unconfirmed:
             return TemporalOutcome(None, StopCause.VIEW, tuple(dict.fromkeys(unconfirmed)))
-        return TemporalOutcome(unfair=tuple(self._list_unfair(built, formula_search, properties)))
+        return TemporalOutcome(
+            unfair=tuple(self._list_unfair(built, formula_search.is_violated, properties))
+        )
 
     def _prepare(self, finder: FormulaSearch, formulas: list[Formula]) -> None:
         """Lets several threads work ahead. An error is left to the property that has it."""
@@ -389,9 +405,12 @@ class TemporalCheck:
             finder.prepare(formulas, self.threads, room // 2)
 
     def _list_unfair(
-        self, built: ModelGraph, finder: FormulaSearch, properties: Claims
+        self, built: ModelGraph, search: Callable[[Formula], bool], properties: Claims
     ) -> Iterator[NotChecked]:
-        """Yields the properties that hold vacuously, such as `P ~> Q` if `P ~> FALSE` holds too."""
+        """Yields the properties that hold vacuously, such as `P ~> Q` if `P ~> FALSE` holds too.
+
+        search: tells whether a formula is violated.
+        """
         from spectrace.core.checking.tla.graphs import UndefinedAtom
 
         # Vacuity is judged only on a complete graph, and if all properties are exact. `drop_goal`
@@ -401,7 +420,7 @@ class TemporalCheck:
         may_lack_fair = is_exact and self.model.bounds and self.model.fairness
         if not (doubtful or may_lack_fair):
             return
-        is_violated = cache(finder.is_violated)
+        is_violated = cache(search)
         names = [each.name for each in self._all_properties]
 
         def is_vacuous(each: Property, formula: Formula | None) -> bool:
@@ -514,6 +533,16 @@ class TemporalCheck:
 
     # ── counterexamples ──
 
+    def _confirm_states(
+        self, states: list[State], loop: int, fairness: Formula, formula: Formula
+    ) -> TemporalOutcome:
+        """Like `_confirm`, for the states of a lasso whose cycle begins at the position `loop`."""
+        from spectrace.core.spec.semantics.lasso import Lasso
+
+        cycle = range(loop + 1, len(states))
+        lasso = Lasso(list(range(loop + 1)), [(n, frozenset()) for n in cycle], {})
+        return self._confirm_steps(states.__getitem__, lasso, fairness, formula, StepChooser())
+
     def _confirm(
         self, graph: PartialGraph, lasso: Lasso, fairness: Formula, formula: Formula
     ) -> TemporalOutcome:
@@ -525,15 +554,15 @@ class TemporalCheck:
         chooser = StepChooser()
         for _ in range(MAX_REPLAYS):
             with suppress(ReplayError):
-                return self._confirm_steps(graph, lasso, fairness, formula, chooser)
+                return self._confirm_steps(graph.state, lasso, fairness, formula, chooser)
             if not chooser.had_choice:
                 break
             chooser.is_random = True
-        return self._confirm_steps(graph, lasso, fairness, formula, StepChooser())
+        return self._confirm_steps(graph.state, lasso, fairness, formula, StepChooser())
 
     def _confirm_steps(
         self,
-        graph: PartialGraph,
+        get_state: Callable[[int], State],
         lasso: Lasso,
         fairness: Formula,
         formula: Formula,
@@ -549,8 +578,8 @@ class TemporalCheck:
 
         def judge(stem: list[int]) -> tuple[Behaviour, _JudgedLasso]:
             path = stem + cycle
-            behaviour = self._replay(list(map(graph.state, path)), len(stem) - 1, chooser)
-            judged = _JudgedLasso(self.translator, behaviour, lambda at: graph.state(path[at]))
+            behaviour = self._replay(list(map(get_state, path)), len(stem) - 1, chooser)
+            judged = _JudgedLasso(self.translator, behaviour, lambda at: get_state(path[at]))
             if not judged.satisfies(fairness):
                 raise ReplayError("its cycle is not fair")
             if judged.satisfies(formula):

@@ -62,7 +62,7 @@ class Constants:
         # These formulas read no state, but they may read the counts of the search.
         effects = list_effects(list_terms(*model.postconditions, model.periodic))
         self.unknown = [effect for effect in effects if not is_known(effect)]
-        for root in model.list_searched_terms():
+        for root in model.list_checked_terms():
             self._visit(root, None, is_within_constant=False)
 
     def is_outside(self, term: Term) -> bool:

@@ -49,6 +49,7 @@ from spectrace.core.tla.semantics.terms import (
     TRUE,
     Function,
     Kind,
+    Level,
     Term,
     make,
     new_bound,
@@ -94,7 +95,7 @@ class Guards:
         # It is a tuple, since a set cannot hold model values of two types.
         self._moved_term = make(Kind.TUPLE, *names)
         self._harmless: set[Term] = set()  # the choices of the recursive sums seen so far
-        searches = [x for x in walk(model.list_searched_terms()) if x.kind in _STEP_SEARCHES]
+        searches = [x for x in walk(model.list_checked_terms()) if x.kind in _STEP_SEARCHES]
         # The terms that may be solved for next states, and not only tested.
         self._in_actions = set(walk([*searches, *(action.term for action in model.actions)]))
         self._functions: dict[Function, Function] = {}
@@ -124,15 +125,17 @@ class Guards:
             invariants=guard_claims(model.invariants),
             initial_properties=guard_claims(model.initial_properties),
             action_properties=guard_claims(model.action_properties),
+            fairness=guard_conditions(model.fairness if model.temporal_properties else ()),
+            temporal_properties=guard_conditions(model.temporal_properties),
             constraints=guard_conditions(model.constraints),
             action_constraints=guard_conditions(model.action_constraints),
             unguarded=model,
         )
         # Computed strings are ordered by their first appearance, which a walk would change.
-        terms = walk(model.list_searched_terms())
+        terms = walk(model.list_checked_terms())
         computes_strings = any(term.free and self._flow.may_read_text(term) for term in terms)
-        may_fail = REQUIRE_UNMOVED in map(get_operator, walk(guarded.list_searched_terms()))
-        return replace(guarded, looks_ahead=may_fail and not computes_strings)
+        may_fail = REQUIRE_UNMOVED in map(get_operator, walk(guarded.list_checked_terms()))
+        return replace(guarded, may_fail=may_fail, looks_ahead=may_fail and not computes_strings)
 
     def _guard_claim_anew(self, term: Term) -> Term:
         r"""Guards a formula that must be true, such as an invariant.
@@ -182,6 +185,8 @@ class Guards:
         """Guards any expression, by the rules at the top of this file."""
         if term in self._constants:
             return term
+        if term.level is Level.TEMPORAL:  # such a quantifier is expanded, and so takes all elements
+            return with_operands(term, map(self._guard, term.operands))
         if _is_field_of_choice(term) and term.operands[0] not in self._constants:
             choice, field = term.operands
             return with_operands(term, [self._guard_order(choice, field), field])

@@ -87,6 +87,8 @@ class NumberNames:
             invariants=rename_all(model.invariants),
             initial_properties=rename_all(model.initial_properties),
             action_properties=rename_all(model.action_properties),
+            fairness=rename_all(model.fairness),
+            temporal_properties=rename_all(model.temporal_properties),
             constraints=rename_all(model.constraints),
             action_constraints=rename_all(model.action_constraints),
         )

@@ -64,9 +64,9 @@ FIELDS = {"Graphs": "node edge", "UndirectedGraphs": "node edge", "DyadicRationa
 # that is computed with, `?` a Boolean and `$` a computed string. `{a}` is a set, `<a>` a sequence,
 # `[a,b]` a function, and `(a,b)` an operator. Capitals name the kinds of terms.
 _OPERATORS_BY_SIGNATURE = {
-    "a ?": "NOT ENABLED PrintT IsFiniteSet",
+    "a ?": "NOT ENABLED PrintT IsFiniteSet ALWAYS EVENTUALLY",
     "[a,b] ?": "IsInjective",
-    "a b ?": "IMPLIES EQUIVALENT COMPOSE FORALL EXISTS Assert _Track",
+    "a b ?": "IMPLIES EQUIVALENT COMPOSE FORALL EXISTS Assert _Track WEAK_FAIRNESS STRONG_FAIRNESS",
     "a a ?": "EQUAL SUBSETEQ",
     "a {a} ?": "IN",
     "a b b b": "IF",

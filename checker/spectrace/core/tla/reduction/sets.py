@@ -17,13 +17,13 @@ A *constant* is any largest subterm that does not depend on the state, and not o
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from itertools import chain, pairwise
 from math import factorial, prod
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.base.thread_stack import with_deep_stack
-from spectrace.core.tla.effects import list_effects, name_effect
+from spectrace.core.tla.effects import EffectRule, list_effects, name_effect
 from spectrace.core.tla.reduction.constants import Constant, Constants, Names
 from spectrace.core.tla.reduction.flow import Flow
 from spectrace.core.tla.reduction.guards import Guards
@@ -41,6 +41,7 @@ from spectrace.core.tla.semantics.terms import TRUE, Kind, Location, Term, walk
 from spectrace.core.tla.semantics.values import ModelValue, State, Value
 
 MAX_PERMUTATIONS = 1_500  # the engines list them all, and may try each on a new value
+MAX_UNFOLDING = 4  # the most nodes for each unreduced state, when orbits are unfolded for cycles
 
 
 class SymmetricSets:
@@ -57,6 +58,7 @@ class SymmetricSets:
         """The sets that have a name in the spec. Reasons for a loss are kept by these names."""
         self._reasons: dict[str, str] = {}
         self._numbers: dict[Value, Value] = {}  # for the model values that stand for numbers
+        self._max_permutations = MAX_PERMUTATIONS
         self.doubt = ""
         """Why the declared SYMMETRY is not proved; empty while it is."""
         with evaluator.session():
@@ -92,18 +94,23 @@ class SymmetricSets:
             place = model.view.location.place
             reason = f"the VIEW at {place} might hide other states than it does now"
             self._refine([values & self.declared_values for values in self._sets], reason)
-        for formula in model.temporal_properties:
-            self.give_up_all(f"{formula.name} at {formula.location.place} is a temporal property")
+        if model.temporal_properties and not self._allows_temporal_orbits():
+            formula = model.temporal_properties[0]
+            self.give_up_all(f"{formula.name} at {formula.location.place} needs all states")
+
+    def _allows_temporal_orbits(self) -> bool:
+        is_large = len(self._declared) >= MAX_PERMUTATIONS
+        return not (self.model.view or is_large or EffectRule(self.model).obstacles)
 
     def _analyse(self, evaluator: Evaluator) -> None:
         self.model = model = evaluator.model
         """The model to search, in which model values may stand for numbers."""
         self._constants = Constants(evaluator)
-        self._flow = Flow(self._constants, [*model.list_searched_terms(), model.mark_definitions()])
+        self._flow = Flow(self._constants, [*model.list_checked_terms(), model.mark_definitions()])
 
     def _name_sets(self, evaluator: Evaluator) -> None:
         """Fills `named`, and puts model values in the place of numbers that are only names."""
-        may_rename = not (self.model.view or self.model.temporal_properties)
+        may_rename = not self.model.view
         numbers = NumberNames(evaluator, self._flow)
         for name, term in self._constants.name_sets().items():
             value = evaluator.evaluate(term)
@@ -112,7 +119,7 @@ class SymmetricSets:
             elif reason := self._explain_numbers(name, term, len(value)):
                 self._reasons[name] = reason
             elif term in numbers.sets and not may_rename:
-                self._reasons[name] = "a VIEW or a temporal property needs all its states"
+                self._reasons[name] = "a VIEW needs all its states"
             elif term in numbers.sets:
                 self.named[name] = numbers.rename_value(numbers.sets[term])
         if numbers.sets and may_rename:
@@ -167,6 +174,10 @@ class SymmetricSets:
             if is_stray and all(len(self._split_by(values, state)) == 1 for state in states):
                 self.drop(values, "no sampled state uses the elements that are alike")
 
+    def shrink(self) -> None:
+        """Makes `choose` leave out one more element, if it has one that is not declared."""
+        self._max_permutations = count_permutations(self.choose()) - 1
+
     def give_up_all(self, reason: str) -> None:
         self._refine([], reason)
 
@@ -212,7 +223,7 @@ class SymmetricSets:
         is_possible = count_permutations(sets) <= MAX_PERMUTATIONS and not self.model.view
         return is_possible and self.compute_gain(sets) > 1
 
-    def estimate_gain(self, sets: list[Names], states: list[State]) -> float:
+    def estimate_gain(self, sets: list[Names], states: Sequence[State]) -> float:
         """Like `compute_gain`, without the swaps that leave a typical state as it is."""
         free = [values for values in sets if not values <= self.declared_values]
         alike = ([x for values in free for x in self._split_by(values, state)] for state in states)
@@ -232,7 +243,7 @@ class SymmetricSets:
         moved = frozenset(chain(*sets))
         computed = self.list_computed(self.order)
         guarded = Guards(model, self._constants, self._flow, moved, computed).guard_model()
-        terms = walk(guarded.list_searched_terms())
+        terms = walk(guarded.list_checked_terms())
         self._literals.update(term.data for term in terms if term.kind is Kind.STRING)
         return guarded
 
@@ -310,7 +321,7 @@ class SymmetricSets:
     def _limit_permutations(self) -> list[Names]:
         """Takes undeclared elements from the largest sets, until few enough permutations remain."""
         sets = list(self._sets)
-        while count_permutations(sets) > MAX_PERMUTATIONS:
+        while count_permutations(sets) > self._max_permutations:
             shrinkable = [values for values in sets if values - self.declared_values]
             if not shrinkable:
                 return []

@@ -29,7 +29,7 @@ def find_string_ordering(model: Model, constants: Constants, has_failed: bool) -
 
     The order in which a set is only visited decides which failure is met, and what a VIEW hides.
     """
-    roots = [*model.list_searched_terms(), *list_terms(*model.postconditions)]
+    roots = [*model.list_checked_terms(), *list_terms(*model.postconditions)]
     ordered: dict[Term, Term] = {}  # each value whose order is used, with a term that uses it
     harmless: set[Term] = set()
     for term in walk(roots):

@@ -167,6 +167,8 @@ class Model:
     """With `--reduce`, these generate the permutations, in place of the term of `symmetry`."""
     unguarded: Model | None = None
     """If `--reduce` has added guards to the terms: the same model without them."""
+    may_fail: bool = False
+    """Can one of those guards fail although the model itself has no error?"""
     looks_ahead: bool = False
     """Should walks try those guards ahead of the search?"""
 
@@ -191,6 +193,12 @@ class Model:
             self.view,
         )
         return list(filter(None, [self.init, self.next, *(x.term for x in formulas if x)]))
+
+    def list_checked_terms(self) -> list[Term]:
+        """These and the temporal properties, with the fairness if there are any."""
+        fairness = self.fairness if self.temporal_properties else ()
+        temporal = (*fairness, *self.temporal_properties)
+        return [*self.list_searched_terms(), *(formula.term for formula in temporal)]
 
     @property
     def texts(self) -> list[str]:

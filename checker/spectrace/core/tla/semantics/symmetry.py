@@ -39,6 +39,10 @@ class GuardFailedAhead(Exception):
         self.error = error
 
 
+class NeedsAllStates(Exception):
+    """The temporal properties are not decided on the orbits, for the reason that it has as text."""
+
+
 class Canonicalizer:
     """Gives each state the key by which the search recognises it."""
 

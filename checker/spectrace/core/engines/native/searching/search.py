@@ -211,15 +211,9 @@ class MemorySearch(MemoryLevels):
         self._cpu = time.process_time()
         limit = self.limits.time_limit
         self._end = None if limit is None else self._began + limit
-        with self._halt(self._end):
-            try:
-                stopped = self._start() or self._explore_levels()
-            except KeyboardInterrupt:
-                stopped = StopCause.INTERRUPT
-            except OSError:
-                if not self._checkpoint:
-                    raise
-                stopped = StopCause.DISK
+        stopped = self._run_until_stopped(lambda: self._start() or self._explore_levels())
+        while stopped == StopCause.PAUSE:
+            stopped = self._pause() or self._run_until_stopped(self._explore_levels)
         # After a limit or Ctrl-C, the finished levels are saved. The events found in the unfinished
         # level are real, so they are reported too.
         if stopped not in (StopCause.DONE, StopCause.EVENT):
@@ -238,6 +232,21 @@ class MemorySearch(MemoryLevels):
             outcome.distinct, outcome.depth = unloaded.ends[-1], len(unloaded.ends) - 1
         self._durations = outcome.seconds, outcome.cpu_seconds
         return outcome
+
+    def _run_until_stopped(self, explore: Callable[[], StopCause]) -> StopCause:
+        with self._halt(self._end):
+            try:
+                return explore()
+            except KeyboardInterrupt:
+                return StopCause.INTERRUPT
+            except OSError:
+                if not self._checkpoint:
+                    raise
+                return StopCause.DISK
+
+    def _pause(self) -> StopCause | None:
+        """Runs once `_end_level` has returned PAUSE. Returns None if the search is to go on."""
+        raise NotImplementedError
 
     def _start(self) -> StopCause | None:
         """Stores level 0, or the saved or carried levels.
@@ -505,7 +514,7 @@ class MemorySearch(MemoryLevels):
         must_return = has_event or (self._checkpoint and self._checkpoint.due())
         part.put(LAST=part.depth if must_return else self._last_level)
         wide = PARALLEL_LEVEL if self._may_use_threads else NO_LIMIT
-        part.put(WIDE_LEVEL=min(wide, TELLING_LEVEL) if self.states_to_finish else wide)
+        part.put(WIDE_LEVEL=min(wide, self._watched_level))
         began = perf_counter()
         status = part.explore(self._slice)
         self._ends += part.take_ends()
@@ -514,6 +523,11 @@ class MemorySearch(MemoryLevels):
         if status == k.BUDGET_SPENT:
             self._adapt_slice(perf_counter() - began)
         return status
+
+    @property
+    def _watched_level(self) -> int:
+        """`_end_level` runs before each level that has at least so many states."""
+        return TELLING_LEVEL if self.states_to_finish else NO_LIMIT
 
     def _adapt_slice(self, seconds: float) -> None:
         if seconds > 2 * SLICE_SECONDS:

@@ -33,7 +33,7 @@ The modules, from values to searches:
 - search.py, saving.py, run.py: the search. graph.py: its graph, for temporal properties.
 - safety.py: finds in that graph the finite paths that violate a temporal property.
 - witnesses.py: finds the predicates that no stored state satisfies. profiling.py: `--profile`.
-- lookahead.py: walks ahead of a search, to try the guards of `--reduce`.
+- pausing.py: lets a long search wait for one with a proved symmetry. lookahead.py tries its guards.
 - sequential.py: the search that goes depth first, or gives the spec exact statistics.
 - archive.py: the values of stored states, where collections grow in each step.
 - collector.py: removes the values that a VIEW has kept from being stored.

@@ -7,8 +7,9 @@ targets[ends[n]:ends[n + 1]], without stuttering steps.
 An *atom* is a formula without temporal operators, about a state or a step, such as P and Q in
 `P ~> Q`. It is compiled, and evaluated on demand for many states or edges at once.
 
-With a VIEW, the state that is stored for a target may differ from the successor that led there. An
-atom about a step must see that successor, so it is kept for each edge, as its *arrival*.
+With a VIEW or a symmetry, the state that is stored for a target may differ from the successor that
+led there. An atom about a step must see that successor, so it is kept for each edge, as its
+*arrival*.
 
 The work is done in *rounds*. Between two, the limits are tested, and busy code may be optimised.
 """
@@ -34,13 +35,14 @@ from spectrace.core.engines.native.liveness.graph import MAX_NODES, Array
 from spectrace.core.engines.native.searching.memory import address_of
 from spectrace.core.engines.native.searching.running import SearchOutcome
 from spectrace.core.engines.native.searching.worker import Rows
-from spectrace.core.engines.native.tla.heap import STEPS, NotCompilable, reserve
+from spectrace.core.engines.native.tla.heap import STEPS, SYMMETRY, NotCompilable, reserve
 from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.engines.native.tla.search import (
     OPTIMISING_GROWTH,
     REPAYING_SECONDS,
     TlaMemorySearch,
 )
+from spectrace.core.tla.semantics.symmetry import Permutation
 from spectrace.core.tla.semantics.terms import Term
 from spectrace.core.tla.semantics.values import State
 
@@ -98,7 +100,7 @@ class TlaGraph:
             return
         del log  # to free its memory
         self.ends = np.zeros(len(self._rows) + 1, np.int64)
-        if machine.model.view and action_atoms:
+        if machine.model.symmetry or (machine.model.view and action_atoms):
             size = (max_edges + 1) * self._machine.state_words
             self._arrivals = _allocate(np.uint64, size).reshape(max_edges + 1, -1)
         self.targets = self._collect_edges(max_edges, searched.exhausted)
@@ -120,6 +122,41 @@ class TlaGraph:
             self._compile(self._atoms[self._first_action :])
         return self._evaluate(self._first_action + atom, sources, edges)
 
+    def list_permutations(self) -> list[Permutation]:
+        """The group of the symmetry, from the identity on. Each maps all names that any moves."""
+        heap = self._machine.heap
+        return [dict(heap.decode(each)) for each in heap.items(heap.words[h.GROUP])]
+
+    def find_canonisers(self, places: Array, of_successors: bool = False) -> Array:
+        """The number of a permutation that makes each state canonical, or each edge's successor."""
+        heap = self._machine.heap
+        numbers = {each: n for n, each in enumerate(heap.items(heap.words[h.GROUP]))}
+        ties = self._find_ties(places, of_successors)
+        sets = np.unique(ties)
+        firsts = np.array([numbers[heap.items(tied)[0]] for tied in sets.tolist()], np.int16)
+        return firsts[np.searchsorted(sets, ties)]
+
+    def measure_orbits(self, states: Numbers) -> Array:
+        """The number of different permutations of each state."""
+        heap = self._machine.heap
+        ties = [len(heap.items(tied)) for tied in self._find_ties(states, False).tolist()]
+        return np.array([len(heap.items(heap.words[h.GROUP])) // count for count in ties])
+
+    def _find_ties(self, places: Array, of_successors: bool) -> Array:
+        """The id of the set of all permutations that `find_canonisers` could give."""
+        ties = np.zeros(len(places), np.uint32)
+        locate = self._locate_successors if of_successors else self._locate_states
+
+        def find(_thread: int, chunk: range) -> int:
+            part = slice(chunk.start, chunk.stop)
+            addresses = locate(places[part])
+            with self._machine.borrow() as context:
+                return chunk.start + SYMMETRY.find_ties(context.address, addresses, ties[part])
+
+        if self._run_in_rounds(find, len(places)) < len(places):
+            raise NotCompilable("a state has no canonical form")
+        return ties
+
     def _compile(self, atoms: Sequence[Term]) -> None:
         self._units.update(zip(atoms, self._machine.add_formulas(atoms), strict=True))
 
@@ -128,8 +165,11 @@ class TlaGraph:
         machine = self._machine
         if self._arrivals is not None:
             return address_of(self._arrivals) + 8 * machine.state_words * edges.astype(np.int64)
-        targets = self.targets[edges].astype(np.int64)
-        return address_of(self._rows) + 8 * machine.key_words + 8 * machine.words * targets
+        return self._locate_states(self.targets[edges])
+
+    def _locate_states(self, states: Numbers) -> NDArray[np.int64]:
+        first = address_of(self._rows) + 8 * self._machine.key_words
+        return first + 8 * self._machine.words * states.astype(np.int64)
 
     def _collect_edges(self, max_edges: int, is_whole: bool) -> Numbers:
         """Fills `ends` and the arrivals, and returns the targets. Threads take chunks of states.

@@ -33,6 +33,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -64,6 +65,7 @@ from spectrace.core.engines.native.tla.heap import MIN_HEAP_BYTES, STEPS, SYMMET
 from spectrace.core.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.core.engines.native.tla.machine import Machine, Tuning, limit_threads
 from spectrace.core.engines.native.tla.partition import Partition
+from spectrace.core.engines.native.tla.pausing import Interlude, run_interlude
 from spectrace.core.engines.native.tla.saving import FolderWithHeap, read_forms, read_partitions
 from spectrace.core.engines.native.tla.search import TRIAL_SECONDS, ActionTally, TlaMemorySearch
 from spectrace.core.engines.native.tla.sequential import SequentialMachine, SequentialSearch
@@ -132,6 +134,8 @@ class TlaExploration(SearchRunner):
     times_symmetry = False
     """Does the search measure `symmetry_share`, the part of its time for canonical forms?"""
     symmetry_share = 0.0
+    interlude: Interlude | None = None
+    """For which the search may pause while it is in memory."""
 
     def __init__(
         self,
@@ -380,6 +384,9 @@ class TlaExploration(SearchRunner):
             exact.depth_first, exact.continues = self.depth_first, self.continues
             return exact
         search = TlaMemorySearch(self.machine, kernel, limits, *others)
+        # What another search prints or counts would be repeated.
+        search.interlude = None if self.machine.has_effects else self.interlude
+        search.run_interlude = partial(run_interlude, self.machine, self.expand_row)
         search.split_after, search.is_trial = self._split_after, self._is_trial
         # The graph for temporal properties and the counts of actions read the stored rows directly.
         search.may_compress = not (self.model.temporal_properties or self.on_actions)

@@ -118,12 +118,17 @@ class SafetyGraph(TlaGraph):
         # Induction takes one pass for all instances. Under a VIEW, it would be about the arrivals,
         # and not about the stored states that the paths pass.
         may_induce = len(instances) > MASK_BITS and not self._machine.model.view
-        if may_induce and any(map(self._hold_everywhere, list_inductions(prefix))):
+        if may_induce and self.rules_out(prefix):
             return
         for name, domain in prefix.binders:  # flat code guesses a name's shape from its set
             count_uses(self._machine.units.uses, make(Kind.FORALL, domain, TRUE, data=name))
         for batch in batched(instances, MASK_BITS, strict=False):
             yield prefix, batch
+
+    @with_deep_stack
+    def rules_out(self, prefix: BadPrefix) -> bool:
+        """Does an induction show that no instance has this prefix?"""
+        return any(map(self._hold_everywhere, list_inductions(prefix)))
 
     def _hold_everywhere(self, conditions: list[Term]) -> bool:
         with suppress(Undecided):

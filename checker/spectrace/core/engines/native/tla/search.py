@@ -13,6 +13,7 @@ TLC:
 - Under a VIEW, it removes the values of successors that were not stored (collector.py).
 - For temporal properties, it keeps the edges while memory is ample (../searching/edge_log.py).
 - It has busy code optimised, once it has run long enough to repay that.
+- It may pause once between two levels, for an `Interlude` (pausing.py).
 - It obeys `TLCSet("exit", TRUE)`, and ends its counts at the first error, as TLC does.
 
 The base class calls the methods that are overridden here. It advances by *slices*, which one thread
@@ -26,6 +27,7 @@ from __future__ import annotations
 
 import time
 from bisect import bisect_left
+from collections.abc import Callable
 from typing import Any
 
 import numpy as np
@@ -44,6 +46,7 @@ from spectrace.core.engines.native.tla.archive import Archive, adapt_kernel
 from spectrace.core.engines.native.tla.collector import MIN_YOUNG_BYTES, Collector
 from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.engines.native.tla.partition import Partition
+from spectrace.core.engines.native.tla.pausing import WATCHED_LEVEL, Interlude, LevelCounts
 from spectrace.core.engines.native.tla.splitting import choose_partitions
 from spectrace.core.engines.profiles import ActionCounts
 from spectrace.core.system.clocks import perf_counter
@@ -78,6 +81,9 @@ class TlaMemorySearch(MemorySearch):
     """May the search start an archive (archive.py)? Set it before `run`."""
     edge_log: EdgeLog | None = None
     """Keeps the edges until it is given up. Set it before `run`."""
+    interlude: Interlude | None = None
+    run_interlude: Callable[[TlaMemorySearch, Interlude], StopCause | None]
+    """Set both before `run`."""
 
     def __init__(self, machine: Machine, *settings: Any) -> None:
         super().__init__(*settings)
@@ -236,7 +242,26 @@ class TlaMemorySearch(MemorySearch):
             and stopped in (None, StopCause.DONE, StopCause.DEPTH)
         ):
             return StopCause.EXIT
+        may_pause = stopped is None and level >= 0 and self._frontier >= WATCHED_LEVEL
+        if may_pause and self.interlude and self.interlude.is_due(self._count_levels()):
+            return StopCause.PAUSE
         return stopped
+
+    def _count_levels(self) -> LevelCounts:
+        before, expanded, _ = [0, *self._ends[-3:]][-3:]
+        transitions = int(self._sum_counters()[0])
+        permutations = 1 + len(self._machine.canonicalizer.permutations)
+        sizes = expanded - before, self._frontier
+        return LevelCounts(self._depth, expanded, transitions, *sizes, permutations)
+
+    @property
+    def _watched_level(self) -> int:
+        return WATCHED_LEVEL if self.interlude else super()._watched_level
+
+    def _pause(self) -> StopCause | None:
+        interlude, self.interlude = self.interlude, None
+        assert interlude
+        return self.run_interlude(self, interlude)
 
     def _halt_reason(self) -> StopCause | None:
         """Returns why the search has to stop, or None.

@@ -39,11 +39,12 @@ variable, which looks in the cache (`minimise`) and on a miss calls `find_least_
 import numpy as np
 from numba import njit
 
-from ..instructions import fetch_add, get32, load, put32, store
+from ..instructions import call_at, fetch_add, get32, load, put32, store
 from ..kernel_code import kernel
 from ..table import CALLED, called, inlined, mix_bits
 from . import heap_fields as fields
 from .memos import read_clock
+from .steps import begin
 from .store import compare, find_position, first_difference, intern, intern_set, push_items
 from .values import (
     cache_offset,
@@ -555,6 +556,23 @@ def canonicalise(context, states, stride, count, is_exact):
 @kernel("int64(int64, int64, int64, int64, int64)")
 def canonical(context, states, stride, count, is_exact):
     return canonicalise(context, states, stride, count, is_exact)
+
+
+@kernel("int64(int64, int64[::1], uint32[::1])")
+def find_ties(context, addresses, ties):
+    """Gives each state the set of the permutations that make it canonical.
+
+    Returns how many are done: fewer after a failure.
+    """
+    heap = load(context, fields.HEAP)
+    is_exact = load(heap, fields.EXACT_ORDER)
+    for index in range(len(addresses)):
+        begin(context)
+        form = call_at(load(heap, fields.CANONICAL), context, addresses[index], 0, 1, is_exact)
+        if load(context, fields.STATUS):
+            return index
+        ties[index] = get32(form, -1)
+    return len(addresses)
 
 
 @kernel("int64(int64, int64, int64, int64, int64)")

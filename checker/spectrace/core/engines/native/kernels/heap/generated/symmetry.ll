@@ -1,4 +1,4 @@
-; made from 4f696ba29371c0fc9edc9672f48b66190ebc5195f5ebdfc19a94f21a2cc3f2bd
+; made from accd31f005dc59ccd036dc5f7dcef6c7f95a25b450142e2d9a2d88fb2dc7aae8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.14; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
@@ -8842,6 +8842,62 @@ define i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   call fastcc void @2(ptr %6, i64 %0, i64 %1, i64 %2, i64 %3, i64 %4)
   %7 = load i64, ptr %6, align 8
   ret i64 %7
+}
+declare ptr @llvm.frameaddress.p0(i32 immarg)
+define i64 @find_ties(i64 %0, ptr readonly %1, i64 %2, ptr writeonly %3, i64 %4) nounwind {
+  %6 = add i64 %0, 32
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = add i64 %8, 360
+  %10 = inttoptr i64 %9 to ptr
+  %11 = load i64, ptr %10, align 8
+  %12 = add i64 %0, 40
+  %13 = inttoptr i64 %12 to ptr
+  %14 = icmp slt i64 %2, 1
+  br i1 %14, label %48, label %15
+15:
+  %16 = add i64 %0, 112
+  %17 = inttoptr i64 %16 to ptr
+  %18 = add i64 %0, 48
+  %19 = inttoptr i64 %18 to ptr
+  %20 = tail call ptr @llvm.frameaddress.p0(i32 0)
+  %21 = ptrtoint ptr %20 to i64
+  %22 = add i64 %0, 128
+  %23 = inttoptr i64 %22 to ptr
+  %24 = add i64 %8, 352
+  %25 = inttoptr i64 %24 to ptr
+  br label %26
+26:
+  %27 = phi i64 [ 0, %15 ], [ %42, %41 ]
+  store i64 0, ptr %13, align 8
+  %28 = load i64, ptr %17, align 8
+  store i64 %28, ptr %19, align 8
+  %29 = load i64, ptr %7, align 8
+  %30 = add i64 %29, 168
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = sub nsw i64 %21, %32
+  store i64 %33, ptr %23, align 8
+  %34 = load i64, ptr %25, align 8
+  %35 = getelementptr i64, ptr %1, i64 %27
+  %36 = load i64, ptr %35, align 8
+  %37 = inttoptr i64 %34 to ptr
+  %38 = tail call i64 %37(i64 %0, i64 %36, i64 0, i64 1, i64 %11)
+  %39 = load i64, ptr %13, align 8
+  %40 = icmp eq i64 %39, 0
+  br i1 %40, label %41, label %48
+41:
+  %42 = add nuw nsw i64 %27, 1
+  %43 = add i64 %38, -4
+  %44 = inttoptr i64 %43 to ptr
+  %45 = load i32, ptr %44, align 4
+  %46 = getelementptr i32, ptr %3, i64 %27
+  store i32 %45, ptr %46, align 4
+  %47 = icmp eq i64 %42, %2
+  br i1 %47, label %48, label %26
+48:
+  %49 = phi i64 [ %2, %5 ], [ %27, %26 ], [ %2, %41 ]
+  ret i64 %49
 }
 define i64 @timed_canonical(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
