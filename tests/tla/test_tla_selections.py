@@ -96,6 +96,8 @@ FORMS = {
         r"Cardinality(f) \in f",
         r'turn < 2 \/ "a" \in f',
         "f # {}",
+        r"(\A e \in <number>..2 : 4 \div (e + 1) \in f)",
+        r"(\A e \in 0..<number> : 2 \div (2 - e) \notin f)",
         "turn # <number>",
     ],
     "record": [
@@ -121,6 +123,7 @@ SETS = [
     (r"{f \in [1..3 -> 0..2] : <function>}", "function"),
     (r"{f \in SUBSET (0..3) : <subset>}", "subset"),
     ("SUBSET (1..(2 * turn))", "subset"),
+    (r"(SUBSET (1..4)) \ {{}}", "subset"),
     ("[1..2 -> [1..2 -> 0..1]]", "nested"),
     *[("SUBSET (1..4)", "subset"), (r"SUBSET ((0..3) \ {<number>})", "subset")] * 2,
     (r"[c : 0..1, a : 0..2, b : 1..(2 \div <last>)]", "record"),
@@ -401,6 +404,8 @@ def write_module(folder: Path, initial: str, assumption: str = "TRUE") -> Path:
 
 
 HUGE = {
+    r"x \in (SUBSET (1..40)) \ {{}} /\ \A e \in 1..37 : e \notin x": 7,
+    r"x \in SUBSET (1..40) /\ \A e \in 1..37 : e \in x": 8,
     r"x \in {E \in SUBSET SUBSET (1..5) : \A e \in E : Cardinality(e) = 2}": 2**10,
     r"x \in 1..Max(CHOOSE s \in SUBSET (1..41) : 2 * Cardinality(s) > 41)": 21,
     r"x \in 1..Len(CHOOSE s \in SeqOf({1, 2}, 30) : SumFunction(s) = 7)": 4,

@@ -217,8 +217,7 @@ class _Subsets(_Rule):
             self.guards.append(substitute(test, {name: EMPTY}))  # it is true, unless it fails
             test = substitute(test, {name: make(Kind.SET, item)})
             self._allowed = make_filter(item, self._allowed, [test])
-        elif test.kind in (Kind.IN, Kind.SUBSETEQ) and (part := self._find_other(test, 1)):
-            part = make(Kind.SET, part) if test.kind is Kind.IN else part
+        elif part := self._find_required(test):
             self._required = make(Kind.CUP, self._required, part)
         else:
             return False
@@ -230,8 +229,19 @@ class _Subsets(_Rule):
         is_alone = term.operands[position] is self.name and self.name not in other.free
         return other if is_alone else None
 
+    def _find_required(self, test: Term) -> Term | None:
+        """If a test says that some values are in the subset, returns the set of these."""
+        if test.kind is Kind.FORALL and self.name not in test.operands[0].free:
+            part = self._find_required(test.operands[1])
+            family = part and make(Kind.MAP, test.operands[0], part, data=test.data)
+            return family and make(Kind.UNION, family)
+        part = self._find_other(test, 1) if test.kind in (Kind.IN, Kind.SUBSETEQ) else None
+        return make(Kind.SET, part) if part and test.kind is Kind.IN else part
+
     def _excludes(self, test: Term) -> bool:
         """Does a test say that some values are not in the subset?"""
+        if test.kind is Kind.FORALL:
+            return self.name not in test.operands[0].free and self._excludes(test.operands[1])
         if test.kind is Kind.NOT:
             return test.operands[0].kind is Kind.IN and bool(self._find_other(test.operands[0], 1))
         if test.kind is Kind.EQUAL:
@@ -350,29 +360,39 @@ _RULES: dict[Kind, Callable[[Term, Term], _Rule]] = {
 }
 
 
+def _as_filter(elements: Term) -> Term | None:
+    r"""Returns a filter itself, and one for the common `(SUBSET S) \ {{}}`."""
+    if elements.kind is Kind.DIFFERENCE and elements.operands[1] is make(Kind.SET, EMPTY):
+        name = new_bound("subset")
+        is_empty = make(Kind.EQUAL, name, EMPTY)
+        return make_filter(name, elements.operands[0], [make(Kind.NOT, is_empty)])
+    return elements if elements.kind is Kind.FILTER else None
+
+
 def select(binder: Term, missing: frozenset[Term] | None, may_skip: bool) -> Selection | None:
     """Returns the candidates of a binder's set, if a rule applies.
 
     missing: as for `list_tests`. may_skip: pass over the tests that no rule can use.
     """
     name, elements, index = binder.data, binder.operands[0], new_bound("index")
-    base = elements
-    while base.kind is Kind.FILTER:
+    base, filters = elements, []
+    while inner_filter := _as_filter(base):
         base = base.operands[0]
+        filters.append(inner_filter)
     by_length = split_by_length(base, index)
     indices, layer = by_length or (make(Kind.SET, number(0)), base)
     if layer.kind not in _RULES:
         return None
-    may_skip &= base is elements
+    may_skip &= not filters
     tests = list_tests(binder, missing, may_skip)
     own = len(tests)
     if not tests:
         return None
-    while elements is not base:  # the tests of a filter come before those of its elements
-        inner = [substitute(x, {elements.data: name}) for x in list_tests(elements, None)]
+    for each in filters:  # the tests of a filter come before those of its elements
+        inner = [substitute(x, {each.data: name}) for x in list_tests(each, None)]
         if not inner or any(x.data is name for x in walk(inner) if x.kind in BINDERS):
             return None
-        tests, elements = inner + tests, elements.operands[0]
+        tests = inner + tests
     rule = _RULES[layer.kind](name, layer)
     rest: list[Term] = []
     is_leading, reads_parts = True, False

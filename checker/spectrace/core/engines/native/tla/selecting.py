@@ -78,7 +78,7 @@ def select(binder: Term, missing: frozenset[Term] | None = None) -> Selection | 
     """Returns the candidates of a binder's set, unless they are not worth further code."""
     elements = binder.operands[0]
     size = guess_size(elements)
-    if size < MANY or (math.isnan(size) and elements.kind is Kind.FILTER):
+    if size < MANY or (math.isnan(size) and elements.kind in (Kind.FILTER, Kind.DIFFERENCE)):
         return None
     # The reference skips tests only in a huge set, and must agree about their errors.
     selection = candidates.select(binder, missing, guess_size(elements, True) > candidates.HUGE)
