@@ -30,6 +30,7 @@ from spectrace.core.tla.replay import Inspector
 from spectrace.core.tla.semantics import candidates, listing, sets
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.sampling import Instance, InstanceSolver
 
 pytestmark = pytest.mark.verdict
 
@@ -241,6 +242,8 @@ def test_the_reference_takes_a_step_without_listing_the_set(name: str) -> None:
         r"x' = CHOOSE f \in [1..3 -> 0..2] : \A i \in 1..3 : f[i] >= i - 1",
         r"x' \in {f \in [1..2 -> [1..2 -> 0..1]] : \A i \in 1..2 : \A j \in 1..2 : f[i][j] < i}",
         r"x' \in {s \in UNION {[1..n -> 0..1] : n \in 0..3} : \A i \in DOMAIN s : s[i] < i}",
+        r"x' \in {f \in [1..2 -> 1..3] : f[1] < f[2]}",
+        r"x' \in {f \in [1..2 -> 1..2] : [f EXCEPT ![1] = 0, ![2] = @ + 1] = <<0, 2>>}",
         r"x' \in {r \in [a : 1..3, b : 1..3] : r.a < r.b}",
         r"x' \in {s \in {t \in SUBSET (1..3) : ENABLED (x' = t)} : 1 \in s}",
         r"x' = <<ENABLED (x' \subseteq DOMAIN x), ENABLED (\E s \in SUBSET DOMAIN x : x' = s)>>",
@@ -449,6 +452,19 @@ def test_an_error_shows_a_large_filter_by_its_set(tmp_path: Path) -> None:
 def test_a_listing_is_named_only_to_a_listener(tmp_path: Path, monkeypatch) -> None:
     monkeypatch.setattr(listing, "NOTE_SECONDS", 0)
     assert spectrace.check(write_module(tmp_path, r"x = CHOOSE n \in 1..99999 : TRUE")).exit == 0
+
+
+def test_a_walk_draws_from_the_whole_set(monkeypatch) -> None:
+    """Machine code does, and the reference must repeat its walks."""
+    body = r"VARIABLE x Init == x \in SUBSET (1..9) /\ 1 \in x /\ 2 \in x Next == UNCHANGED x"
+    drawn = []
+    for large in (sets.LARGE, 0):
+        monkeypatch.setattr(sets, "LARGE", large)
+        evaluator = evaluator_for(module_text(body), CONFIG)
+        initial = Instance("Init", evaluator.model.init, {}, draws_values=True)
+        drawn.append([step.state for step in InstanceSolver(evaluator).solve(initial, None, 0)])
+    assert drawn[0] == drawn[1]
+    assert len(drawn[0]) == 2**7
 
 
 NOTES = {

@@ -48,7 +48,7 @@ from spectrace.core.engines.native.tla.emitter import Emitter
 from spectrace.core.engines.native.tla.expressions import push_matches
 from spectrace.core.engines.native.tla.flat import FlatEmitter
 from spectrace.core.engines.native.tla.partition import DOMAINS, POINTWISE, Partition
-from spectrace.core.engines.native.tla.rewriting import replace_in_updates
+from spectrace.core.engines.native.tla.rewriting import replace_part
 from spectrace.core.engines.native.tla.units import Mode
 from spectrace.core.engines.native.tla.writer import Code, Operand
 from spectrace.core.tla.semantics.terms import NAMES, Kind, Term, make, sort_terms
@@ -538,7 +538,7 @@ class PartsEmitter(FlatEmitter):
         # `whole` is the f above, and `name` is p. `entries` are `f[k]` and its replacement `p[k]`.
         entries = [make(Kind.APPLY, function, binder.data) for function in (whole, name)]
         own = name if elements is whole else make(Kind.DOMAIN, name)
-        divided = make(binder.kind, own, replace_in_updates(formula, *entries), data=binder.data)
+        divided = make(binder.kind, own, replace_part(formula, *entries), data=binder.data)
         # These are the paths under which the result is cached, or None if it cannot be cached.
         keys = self.units.list_keys(divided)
         # p is in use if an enclosing binder was divided too. f remains if the formula reads it

@@ -35,6 +35,7 @@ from spectrace.core.engines.native.kernels.heap.sequential_fields import STATIST
 from spectrace.core.engines.native.tla.analysis import Analysis, list_updates, operator_of
 from spectrace.core.engines.native.tla.heap import NotCompilable
 from spectrace.core.tla.effects import drop_dead_effects, uses_register
+from spectrace.core.tla.semantics import terms
 from spectrace.core.tla.semantics.builtins import FACTORIAL_AT, GET_RECENT
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.lost_updates import LostUpdates
@@ -48,7 +49,6 @@ from spectrace.core.tla.semantics.terms import (
     Term,
     make,
     new_bound,
-    replace_part,
     sort_terms,
     string,
     substitute,
@@ -283,12 +283,12 @@ def _merge_updates(term: Term) -> Term:
         and value.kind is Kind.EXCEPT
         and list_updates(value)[0] is old
     ):
-        merged = replace_in_updates(value, old, earlier_value)
+        merged = replace_part(value, old, earlier_value)
         return _merge_updates(with_operands(earlier, [function, key, merged]))
     function = earlier
     while function.kind is Kind.EXCEPT and _are_distinct(key, function.operands[1]):
         function = function.operands[0]
-    value = replace_in_updates(value, old, make(Kind.APPLY, function, key))
+    value = replace_part(value, old, make(Kind.APPLY, function, key))
     return with_operands(term, [earlier, key, value])
 
 
@@ -296,9 +296,11 @@ def _are_distinct(left: Term, right: Term) -> bool:
     return left.kind is right.kind and left.kind in LITERALS and left is not right
 
 
-def replace_in_updates(term: Term, old: Term, new: Term) -> Term:
-    """Like `replace_part`, but merges the clauses of an EXCEPT again."""
-    return replace_part(term, old, new, lambda x: _merge_updates(x) if x.kind is Kind.EXCEPT else x)
+def replace_part(term: Term, old: Term, new: Term) -> Term:
+    """Like `terms.replace_part`, but merges the clauses of an EXCEPT again."""
+    return terms.replace_part(
+        term, old, new, lambda x: _merge_updates(x) if x.kind is Kind.EXCEPT else x
+    )
 
 
 def _delay_default(call: Term) -> Term | None:
