@@ -36,6 +36,8 @@ Init == count = [p \in Proc |-> 0]
 Spec == Init /\ [][\E p \in Proc : Up(p)]_count /\ \A p \in Proc : WF_count(Up(p))
 Swapping == Init /\ [][\E p \in Proc : Up(p) \/ Swap(p)]_count /\ \A p \in Proc : WF_count(Up(p))
 Talking == Init /\ [][\E p \in Proc : Up(p) /\ PrintT(p)]_count
+First(p) == count[p] = Top /\ p = CHOOSE q \in {r \in Proc : count[r] = Top} : TRUE
+Unfair == Spec /\ \A p \in Proc : []<>First(p)
 Full == {p \in Proc : count[p] = Top}
 Counts == <<count>>
 Swaps == Permutations(Proc)
@@ -46,6 +48,7 @@ Settles == \A p \in Proc : <>[](p \in Full)
 Rests == \A p \in Proc : <>[](count[p] < Top)
 Stays == \A p \in Proc : [](p \in Full => [](count[p] > 0))
 Second == Ends /\ \A p \in Proc : SF_count(Up(p)) => <>(count[p] > Top)
+Sure == \A p \in Proc : count[p] = 1 ~> count[p] > 0
 Deep == <>(TLCGet("level") > 1)
 Partial == \A p \in Proc : p \in Full ~> [q \in Full |-> count[q]][p] = Top
 """
@@ -230,6 +233,13 @@ def test_effects_and_views_need_all_states(settings, tmp_path):
     result = check(file, reduce=True, engine="python")
     assert not result.reduced and "needs all states" in " ".join(result.obstacles)
     assert summarise(result) == summarise(check(file, reduce=False, engine="python"))
+
+
+@pytest.mark.parametrize("engine", ["compiled", "python"])
+def test_a_failed_guard_hides_no_lack_of_fair_behaviours(engine, tmp_path):
+    file = write_counters(tmp_path, "PROPERTY Sure", "Unfair", top=2)
+    result = check(file, reduce=True, engine=engine)
+    assert result.exit == 20 and "no behaviour is fair" in str(result)
 
 
 def test_an_undefined_condition_is_left_to_the_plain_search(tmp_path):

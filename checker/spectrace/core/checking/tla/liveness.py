@@ -59,9 +59,11 @@ def check_liveness(
         from spectrace.core.engines.native.searching.search import memory_budget
 
         limits = replace(limits, max_memory=memory_budget(limits))
+    # Only a proved symmetry has guards. A second search without symmetry needs none.
+    if evaluator.model.unguarded and isinstance(searched, TlaSearchResult):
+        evaluator = evaluator.copy(model=evaluator.model.unguarded)
     try:
         with rehearse(evaluator):
-            # Only a symmetry that is proved has guards.
             if evaluator.model.unguarded and not isinstance(searched, TlaSearchResult):
                 from spectrace.core.checking.tla.orbits import check_on_orbits
 

@@ -18,6 +18,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from functools import cache, cached_property, partial
 from typing import TYPE_CHECKING, cast
 
@@ -46,6 +47,7 @@ from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.core.engines.native.liveness.graph import MAX_NODES, Array, Truths
 from spectrace.core.engines.native.tla.heap import NotCompilable
 from spectrace.core.tla.reduction.sets import MAX_UNFOLDING
+from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.symmetry import NeedsAllStates, Permutation, permute
 from spectrace.core.tla.semantics.terms import Location, Term
@@ -92,6 +94,10 @@ class OrbitCheck(TemporalCheck):
         except NotCompilable as error:
             raise NeedsAllStates(str(error)) from None
 
+    def _translate(self, formula: Property) -> Formula:
+        with _needing_values():
+            return super()._translate(formula)
+
     def _narrow(
         self, built: ModelGraph, each: Property, prefixes: list[BadPrefix]
     ) -> Iterator[Formula]:
@@ -100,6 +106,15 @@ class OrbitCheck(TemporalCheck):
             is_safe = all(map(cast("SafetyGraph", built).rules_out, prefixes))
         if not is_safe:
             yield self._translate(each)
+
+
+@contextmanager
+def _needing_values() -> Iterator[None]:
+    """The search for vacuous properties passes over errors, but must not miss a failed guard."""
+    try:
+        yield
+    except EvaluationError as error:
+        raise NeedsAllStates(f"a condition in it fails: {error.text}") from None
 
 
 class InstanceTranslator(Translator):
@@ -145,7 +160,8 @@ class OrbitSearch:
         self._last: tuple[bytes, Cover, FormulaSearch] | None = None
 
     def is_violated(self, formula: Formula) -> bool:
-        return any(self._cover(goal)[1].is_violated(Not(goal)) for goal in self._goals(formula))
+        with _needing_values():
+            return any(self._cover(x)[1].is_violated(Not(x)) for x in self._goals(formula))
 
     def find_behaviour(self, formula: Formula) -> tuple[list[State], int] | None:
         """The states of a fair lasso that violates a formula, and where its cycle begins."""
