@@ -479,6 +479,7 @@ NOTES = {
         ),
     ],
     "compiled": [
+        (r"\E f \in [x..5 -> x..3] : f[1] < f[2]", "243", "[x..5 -> x..3]"),
         (r"\E s \in SUBSET (1..20) : Cardinality(s) = 2 /\ SumSet(s) > x", "190", "SUBSET (1..20)"),
         (r"\E s \in SUBSET (1..7) : SumSet(s) = x", "128", "SUBSET (1..7)"),
         (r"\E s \in SUBSET (x..8) : SumSet(s) = x", "256", "SUBSET (x..8)"),

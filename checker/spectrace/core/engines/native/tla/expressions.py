@@ -52,7 +52,7 @@ def strict_test(kernel: str) -> Rule:
 def noting_size(rule: Rule) -> Rule:
     """Extends the rule for a set, so that the user is told if it is large.
 
-    That happens before it is built if its size is known, and else afterwards.
+    That happens before it is built, except for some products and selections.
     """
 
     def evaluate(code: Emitter, term: Term) -> Operand:
@@ -70,10 +70,16 @@ def noting_size(rule: Rule) -> Rule:
         if not is_unknown:
             code.recall(note)
             return rule(code, term)
-        elements = rule(code, term)
-        with code.when(code.compare("sge", code.call("count_elements", elements), NOTED)):
+        if term.kind in (Kind.POWERSET, Kind.FUNCTION_SET):
+            exponent, *others = map(code.count_elements, term.operands)
+            count = _multiply(code, exponent, lambda _: others[0] if others else 2, 2 * h.MAX_ITEMS)
+        else:
+            count = code.call("count_elements", elements := rule(code, term))
+        # A larger set is left to the reference evaluator, which may not have to list it.
+        excess = code.compute(f"sub i64 {count}, {NOTED}")
+        with code.when(code.compare("ule", excess, h.MAX_ITEMS - NOTED)):
             code.recall(note)
-        return elements
+        return rule(code, term) if term.kind in (Kind.POWERSET, Kind.FUNCTION_SET) else elements
 
     return evaluate
 
@@ -220,14 +226,17 @@ def _find_function(code: Emitter, term: Term, factors: Operand) -> Operand:
     return code.load(witness)
 
 
-def _multiply(code: Emitter, count: Operand, factor: Callable[[Operand], Operand]) -> Operand:
-    """Emits the product of `count` sizes, or MANY if that is less."""
+def _multiply(
+    code: Emitter, count: Operand, factor: Callable[[Operand], Operand], limit: int = 0
+) -> Operand:
+    """Emits the product of `count` sizes, or the limit if that is less. By default that is MANY."""
+    limit = limit or selecting.MANY
     product = code.cell(1)
 
     def visit(index: Operand) -> None:
         larger = code.compute(f"mul i64 {code.load(product)}, {factor(index)}")
-        is_less = code.compare("slt", larger, selecting.MANY)
-        code.store(product, code.select(is_less, larger, selecting.MANY))
+        is_less = code.compare("slt", larger, limit)
+        code.store(product, code.select(is_less, larger, limit))
 
     code.loop(count, visit)
     return code.load(product)
