@@ -20,12 +20,11 @@ from itertools import count, islice
 from spectrace.core.base.errors import Disagreement
 from spectrace.core.base.exits import StopCause
 from spectrace.core.base.limits import Limits
-from spectrace.core.checking.tla.narrowing import replaying
 from spectrace.core.engines.native.kernels.heap.heap_fields import INVARIANT
 from spectrace.core.engines.native.tla.run import NotCompilable as NotCompilable
 from spectrace.core.engines.native.tla.run import TlaExploration
 from spectrace.core.engines.native.tla.sequential import SequentialSearch
-from spectrace.core.tla.replay import Behaviour, Failure, Inspector
+from spectrace.core.tla.replay import Behaviour, Failure, Inspector, rehearse
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.values import State
 
@@ -44,7 +43,7 @@ def list_violations(
         stopped_by = None if outcome.kind else outcome.search.stopped_by
         if stopped_by not in (None, StopCause.STATES, StopCause.EXIT):
             return [], stopped_by
-        with replaying(evaluator):
+        with rehearse(evaluator):
             return list(_replay(exploration)), stopped_by
 
 

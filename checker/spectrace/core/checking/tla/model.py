@@ -38,7 +38,7 @@ from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.report.tla.account import UNTESTED_SYMMETRY
 from spectrace.core.report.tla.check import TlaReport
 from spectrace.core.tla.effects import EffectRule
-from spectrace.core.tla.replay import Inspector, ReplayError, is_level, silence
+from spectrace.core.tla.replay import Inspector, ReplayError, is_level, rehearse, silence
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
@@ -316,12 +316,11 @@ class TlaModel(CheckedModel[TlaConclusion]):
 
         That can happen if the files have changed since the search read them.
         """
-        from spectrace.core.checking.tla.narrowing import replaying
 
         model = self.opened.model
         evaluator = Evaluator(model)  # that of the search is in use
         try:
-            with replaying(evaluator):
+            with rehearse(evaluator):
                 failure = Inspector(model, evaluator).find_failure(content)
         except ReplayError:
             return None

@@ -30,7 +30,6 @@ from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.forking import share_work
 from spectrace.core.checking.tla.growth import GrowthWatch, report_growth
 from spectrace.core.checking.tla.liveness import check_liveness
-from spectrace.core.checking.tla.narrowing import replaying
 from spectrace.core.checking.tla.possibilities import track_witnesses
 from spectrace.core.checking.tla.vacuity import start_vacuity_check
 from spectrace.core.engines.native.search_runner import mark_untraced
@@ -143,7 +142,7 @@ class NativeModelSearch:
             return "a property"  # the state alone does not show which
         inspector = Inspector(replace(self.model, initial_properties=()), self.evaluator)
         try:
-            with limit_replay(self.end), replaying(self.evaluator):
+            with limit_replay(self.end), rehearse(self.evaluator):
                 failure = inspector.check_last(Behaviour(state, ()))
         except TimeLimitExceeded:
             return "a property"
@@ -264,7 +263,7 @@ class NativeModelSearch:
         Raises TimeLimitExceeded.
         """
         try:
-            with replaying(self.evaluator):
+            with rehearse(self.evaluator):
                 with limit_replay(self.end):
                     failure = self.inspector.find_failure(outcome.states)
                 if self.inspector.is_repeatable():

@@ -260,7 +260,6 @@ class ReducedSearch:
 
     def _restore_terms(self, found: TlaConclusion, states: list[State], guarded: Model) -> None:
         """Gives a violation or deadlock the user's unguarded formula and actions."""
-        from spectrace.core.checking.tla.narrowing import replaying
         from spectrace.core.checking.tla.temporal import replay_lasso
 
         failure = found.failure
@@ -271,7 +270,7 @@ class ReducedSearch:
                 outcome = replay_lasso(self._evaluator, failure.formula.name, states, loop)
                 found.failure, found.fairness = outcome.failure, outcome.reasons
                 return
-            with replaying(self._evaluator):
+            with rehearse(self._evaluator):
                 behaviour = self._inspector.replay(states)
         except (ReplayError, EvaluationError) as error:
             raise Disagreement(f"--reduce has found a counterexample, but {error}") from None

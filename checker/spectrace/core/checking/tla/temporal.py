@@ -603,12 +603,6 @@ class TemporalCheck:
 
         loop: the position at which its cycle starts, or None for a plain path.
         """
-        from spectrace.core.checking.tla.narrowing import narrowing
-
-        with narrowing(self.evaluator):
-            return self._follow(stored, loop, chooser)
-
-    def _follow(self, stored: list[State], loop: int | None, chooser: StepChooser) -> Behaviour:
         model = self.model
         if not self.rule.has_fixed_graph:  # the constraints have allowed the stored steps
             model = replace(model, constraints=(), action_constraints=())

@@ -179,7 +179,6 @@ def _walk_as_swarm(inspector: Inspector, options: WalkOptions, end: float | None
     (periodic.py)."""
     if inspector.model.periodic or not _is_pure(inspector):
         return None
-    from spectrace.core.checking.tla.narrowing import replaying
     from spectrace.core.checking.tla.swarm import ModelSwarm
     from spectrace.core.engines.native.swarm.crew import Pace
 
@@ -193,13 +192,13 @@ def _walk_as_swarm(inspector: Inspector, options: WalkOptions, end: float | None
         walks.result.stopped_by = name_stop(stop)
     conclusion = TlaConclusion(walks.result)
     if states is not None:
-        with conclusion.catch_limits(), limit_replay(end), replaying(evaluator):
+        with conclusion.catch_limits(), limit_replay(end), rehearse(evaluator):
             conclusion.failure = inspector.find_failure(states)
     if liveness:
         liveness.conclude(conclusion, walks.take_unchecked)
 
     def replay(_: int) -> Behaviour:
-        with replaying(evaluator):
+        with rehearse(evaluator):
             return inspector.replay(walks.sample)
 
     return conclusion, _show(inspector, int(bool(walks.sample)), replay)
