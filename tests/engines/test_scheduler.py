@@ -13,7 +13,7 @@ from types import SimpleNamespace
 import pytest
 
 import spectrace
-from spectrace.core.base.limits import PROGRAM_BYTES
+from spectrace.core.base.limits import PROGRAM_BYTES, Progress
 from spectrace.core.checking import background_walks, child, early_liveness, scheduler
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.scheduler import SHARES, Method, Scheduler, Share
@@ -344,3 +344,13 @@ def test_a_child_that_dies_starts_again_twice(jobs, is_done):
         shared.wait([job], None)
         assert (left, job.done.is_set(), job.deaths) == ([], is_done, deaths)
     assert len(shared.describe_deaths()) == len(deaths)
+
+
+@pytest.mark.parametrize(("found", "is_due"), [("", True), ("Safe is violated", False)])
+def test_no_lasso_is_sought_once_the_walks_have_a_violation(found, is_due, monkeypatch):
+    monkeypatch.setattr(early_liveness.TimeShare, "elapsed", 60.0)
+    model = SimpleNamespace(has_liveness=True)
+    with Scheduler(spectrace.Limits(), None) as shared:
+        shared.found = found
+        checks = early_liveness.EarlyLiveness(model, SearchOptions(), shared, None)
+        assert checks._is_due(Progress(10_000, 10_000, 100, 5, 60.0, 0)) == is_due

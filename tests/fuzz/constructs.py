@@ -102,6 +102,7 @@ OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
     "--follow": "it repeats the check; test_edits.py draws the edits",
     "--verbose": "it only adds lines to the report",
     "--show": "it prints a graph and gives no verdict",
+    "--no-reduce": "for a .spec it is --rivals off; tests/tla/test_tla_switching.py draws TLA+",
     "--config": "only for TLA+",
     "--invariant": "only for TLA+",
     "--library": "only for TLA+",

@@ -13,6 +13,7 @@ from tla_text import module_text
 import spectrace
 from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.checking.tla import orbits, reduction, switching
+from spectrace.core.engines.native.searching.search import MemorySearch
 from spectrace.core.engines.native.tla import graph
 from spectrace.core.engines.native.tla.pausing import LevelCounts
 
@@ -49,6 +50,7 @@ Rests == \A p \in Proc : <>[](count[p] < Top)
 Stays == \A p \in Proc : [](p \in Full => [](count[p] > 0))
 Second == Ends /\ \A p \in Proc : SF_count(Up(p)) => <>(count[p] > Top)
 Sure == \A p \in Proc : count[p] = 1 ~> count[p] > 0
+Given == \A p \in Proc : SF_count(Up(p)) => <>(p \in Full)
 Deep == <>(TLCGet("level") > 1)
 Partial == \A p \in Proc : p \in Full ~> [q \in Full |-> count[q]][p] = Top
 """
@@ -81,7 +83,7 @@ def attempts(monkeypatch):
 
 
 def test_the_verdict_names_the_symmetry_and_a_flag_keeps_the_counts(cli, tmp_path):
-    file = str(write_counters(tmp_path, "PROPERTY Ends Stays"))
+    file = str(write_counters(tmp_path, "PROPERTY Ends Stays Given"))
     with lowered(SOON):
         reduced = cli("check", file, "--engine", "compiled")
         plain = cli("check", file, "--engine", "compiled", "--no-reduce")
@@ -193,6 +195,22 @@ def test_both_searches_share_the_memory_limit(used, states, tmp_path, monkeypatc
     monkeypatch.setattr(switching.Switch, "run", lambda self, sample, _: run(self, sample, used))
     result = check(write_counters(tmp_path), max_memory=1 << 30)
     assert (result.exit, result.distinct_states) == (0, states)
+
+
+def test_a_full_disk_ends_only_a_saved_search(tmp_path, monkeypatch):
+    monkeypatch.setattr("spectrace.core.engines.native.tla.run.TlaExploration.may_split", False)
+    monkeypatch.setattr(MemorySearch, "_explore_levels", Mock(side_effect=OSError))
+    file = write_counters(tmp_path)
+    result = check(file, save=tmp_path / "saved")
+    assert (result.exit, result.stopped_by) == (20, "disk")
+    with pytest.raises(OSError):
+        check(file)
+
+
+def test_a_view_keeps_numbers_as_they_are(tmp_path):
+    file = write_counters(tmp_path, "VIEW Counts", top=1)
+    result = check(file, reduce=True, engine="python", sizes={"Proc": "{1, 2, 3}"})
+    assert result.distinct_states == 8 and result.obstacles == ["Proc: a VIEW needs all its states"]
 
 
 # ── temporal properties ──

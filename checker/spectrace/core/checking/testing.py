@@ -239,8 +239,8 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     if checked.has_failed:  # a counterexample needs no further actions or properties
         needless = (Unchecked.ACTION, Unchecked.PROPERTY)
         case.not_checked = [entry for entry in case.not_checked if entry.kind not in needless]
-    if result.reduced and not is_tla(case.file):
-        case.orbits = None
+    if result.reduced:  # TLA+ is reduced by symmetry alone
+        case.orbits = result.distinct_states if is_tla(case.file) else None
     elif result.symmetry:
         case.orbits = result.distinct_states
     else:

@@ -212,8 +212,6 @@ class MemorySearch(MemoryLevels):
         limit = self.limits.time_limit
         self._end = None if limit is None else self._began + limit
         stopped = self._run_until_stopped(lambda: self._start() or self._explore_levels())
-        while stopped == StopCause.PAUSE:
-            stopped = self._pause() or self._run_until_stopped(self._explore_levels)
         # After a limit or Ctrl-C, the finished levels are saved. The events found in the unfinished
         # level are real, so they are reported too.
         if stopped not in (StopCause.DONE, StopCause.EVENT):
@@ -243,10 +241,6 @@ class MemorySearch(MemoryLevels):
                 if not self._checkpoint:
                     raise
                 return StopCause.DISK
-
-    def _pause(self) -> StopCause | None:
-        """Runs once `_end_level` has returned PAUSE. Returns None if the search is to go on."""
-        raise NotImplementedError
 
     def _start(self) -> StopCause | None:
         """Stores level 0, or the saved or carried levels.

@@ -258,10 +258,13 @@ class TlaMemorySearch(MemorySearch):
     def _watched_level(self) -> int:
         return WATCHED_LEVEL if self.interlude else super()._watched_level
 
-    def _pause(self) -> StopCause | None:
+    def _run_until_stopped(self, explore: Callable[[], StopCause]) -> StopCause:
+        stopped = super()._run_until_stopped(explore)
+        if stopped != StopCause.PAUSE:
+            return stopped
         interlude, self.interlude = self.interlude, None
         assert interlude
-        return self.run_interlude(self, interlude)
+        return self.run_interlude(self, interlude) or self._run_until_stopped(self._explore_levels)
 
     def _halt_reason(self) -> StopCause | None:
         """Returns why the search has to stop, or None.
