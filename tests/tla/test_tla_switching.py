@@ -36,6 +36,7 @@ Swap(p) == \E q \in Proc : count' = [count EXCEPT ![p] = count[q], ![q] = count[
 Init == count = [p \in Proc |-> 0]
 Spec == Init /\ [][\E p \in Proc : Up(p)]_count /\ \A p \in Proc : WF_count(Up(p))
 Swapping == Init /\ [][\E p \in Proc : Up(p) \/ Swap(p)]_count /\ \A p \in Proc : WF_count(Up(p))
+Passing == Spec /\ \A p \in Proc : <>(count[p] = 1)
 Talking == Init /\ [][\E p \in Proc : Up(p) /\ PrintT(p)]_count
 First(p) == count[p] = Top /\ p = CHOOSE q \in {r \in Proc : count[r] = Top} : TRUE
 Unfair == Spec /\ \A p \in Proc : []<>First(p)
@@ -224,9 +225,10 @@ def test_a_step_to_a_permutation_is_a_cycle(tmp_path):
     assert result.trace.loop < len(result.trace)
 
 
-@pytest.mark.parametrize("name", ["Rests", "Second"])
-def test_a_lasso_may_end_in_stuttering(name, tmp_path):
-    result = check(write_counters(tmp_path, f"PROPERTY {name}", top=2), reduce=True)
+@pytest.mark.parametrize(("name", "spec"), [("Rests", "Passing"), ("Second", "Spec")])
+def test_a_lasso_may_end_in_stuttering(name, spec, tmp_path):
+    """The last state does not tell whether `Passing` is fair."""
+    result = check(write_counters(tmp_path, f"PROPERTY {name}", spec, top=2), reduce=True)
     assert (result.exit, result.reduced, len(result.trace), result.trace.loop) == (13, True, 6, 6)
 
 
