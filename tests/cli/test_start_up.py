@@ -50,7 +50,7 @@ def test_a_small_module(tmp_path, command, claim, code):
     found, modules, count = list_imports(tmp_path, command, "Small.tla")
     assert found == code
     assert not modules & {*NEVER, *NOT_FOR_TLA}
-    assert 100 < count <= 184
+    assert 100 < count <= 186
 
 
 @pytest.mark.slow

@@ -1,7 +1,7 @@
 """A long check of TLA+ switches to a proved symmetry by itself, and keeps its verdict."""
 
 from random import Random
-from unittest.mock import Mock
+from unittest.mock import DEFAULT, Mock
 
 import pytest
 from exports import tlc
@@ -140,10 +140,13 @@ def test_expected_counts_are_those_of_the_plain_search(counts, states, cli, tmp_
 @pytest.mark.parametrize(("size", "top", "tried"), [(3, 6, 0), (4, 8, 1)])
 def test_a_guard_is_risked_only_for_a_large_gain(size, top, tried, attempts, tmp_path, monkeypatch):
     monkeypatch.setattr(reduction, "SAMPLE_UNITS", 0)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
+    hint = "spectrace.core.checking.tla.model.HINT_SECONDS"
+    attempts.side_effect = lambda *_: monkeypatch.setattr(hint, 0) or DEFAULT
     later = {"core.checking.tla.switching.MIN_DONE": 2 * top**size}
     result = check(write_counters(tmp_path, "INVARIANT Last", size=size, top=top), SOON | later)
     assert (result.exit, result.reduced, attempts.call_count) == (0, False, tried)
-    assert result.distinct_states == (top + 1) ** size
+    assert result.distinct_states == (top + 1) ** size and "--reduce" not in result.advice
     assert result.transitions == size * top * (top + 1) ** (size - 1)
 
 
@@ -238,7 +241,7 @@ def test_a_lasso_that_is_no_behaviour_is_not_reported(tmp_path, monkeypatch):
         check(write_counters(tmp_path, "PROPERTY Rests", top=2), reduce=True)
 
 
-@pytest.mark.parametrize(("unfolding", "is_reduced"), [(4, True), (1, False)])
+@pytest.mark.parametrize(("unfolding", "is_reduced"), [(1.5, True), (0.3, False)])
 def test_a_large_cover_is_left_to_the_plain_search(unfolding, is_reduced, tmp_path, monkeypatch):
     monkeypatch.setattr(orbits, "SMALL_COVER", 0)
     monkeypatch.setattr(orbits, "MAX_UNFOLDING", unfolding)
@@ -264,6 +267,20 @@ def test_a_failed_guard_hides_no_lack_of_fair_behaviours(engine, tmp_path):
 
 def test_an_undefined_condition_is_left_to_the_plain_search(tmp_path):
     result = check(write_counters(tmp_path, "PROPERTY Partial"))
+    assert (result.exit, result.distinct_states) == (0, 343)
+
+
+def test_the_fairness_of_others_is_not_unfolded_if_that_is_needless(tmp_path, monkeypatch):
+    covers = Mock(wraps=orbits.Cover)
+    monkeypatch.setattr(orbits, "Cover", covers)
+    result = check(write_counters(tmp_path, "PROPERTY Ends", "Swapping", top=2), reduce=True)
+    assert (result.exit, result.reduced) == (0, True)
+    assert [len(set(call.args[2])) for call in covers.call_args_list] == [3]
+
+
+def test_a_cover_without_memory_is_left_to_the_plain_search(tmp_path, monkeypatch):
+    monkeypatch.setattr(orbits, "Cover", Mock(side_effect=MemoryLimitExceeded))
+    result = check(write_counters(tmp_path, "PROPERTY Ends"))
     assert (result.exit, result.distinct_states) == (0, 343)
 
 

@@ -110,6 +110,8 @@ class TlaModel(CheckedModel[TlaConclusion]):
 
         def watch(progress: Progress) -> None:
             nonlocal hint
+            if switch and switch.has_failed:  # so `--reduce` would not help
+                hint = ""
             if hint is None and progress.seconds >= HINT_SECONDS and not progress.note:
                 from spectrace.core.checking.tla.symmetry_hint import suggest_symmetry
 

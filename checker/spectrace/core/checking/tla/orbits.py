@@ -8,7 +8,8 @@ other, one is enough.
 Fairness for each process would tell all permutations apart. But if the orbits have no cycle, every
 behaviour ends by stuttering in a state, and is fair if no fair action is enabled there. That is a
 symmetric condition, which the stored state decides. A step to a permutation of its own source is a
-cycle. With cycles, the orbits are unfolded completely, which still saves taking their steps.
+cycle. With cycles, the fairness of the goal's own processes is often enough. Otherwise the orbits
+are unfolded completely, which still saves taking their steps.
 
 A lasso among orbits is no behaviour yet. So its orbits are unfolded completely and searched again,
 and the reference evaluator replays the lasso that this gives.
@@ -24,6 +25,7 @@ from typing import TYPE_CHECKING, cast
 
 import numpy as np
 
+from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.temporal.formulas import (
     FALSE,
@@ -63,6 +65,7 @@ if TYPE_CHECKING:
     from spectrace.core.tla.semantics.model import Formula as Property
 
 SMALL_COVER = 1 << 20  # so many nodes are searched sooner than the model is compiled again
+MAX_GOALS = 3  # further ones would justify the time of a larger cover, but not its memory
 SAMPLED_ORBITS = 256  # for their mean size
 
 
@@ -93,6 +96,8 @@ class OrbitCheck(TemporalCheck):
             )
         except NotCompilable as error:
             raise NeedsAllStates(str(error)) from None
+        except MemoryLimitExceeded, MemoryError:  # the unreduced graph may be the smaller one
+            raise NeedsAllStates("the memory is too small to unfold the orbits") from None
 
     def _translate(self, formula: Property) -> Formula:
         with _needing_values():
@@ -110,11 +115,11 @@ class OrbitCheck(TemporalCheck):
 
 @contextmanager
 def _needing_values() -> Iterator[None]:
-    """The search for vacuous properties passes over errors, but must not miss a failed guard."""
+    """The search for vacuous properties passes over errors, such as that of a failed guard."""
     try:
         yield
-    except EvaluationError as error:
-        raise NeedsAllStates(f"a condition in it fails: {error.text}") from None
+    except EvaluationError, MemoryLimitExceeded, MemoryError:
+        raise NeedsAllStates("a condition in it cannot be evaluated on the orbits") from None
 
 
 class InstanceTranslator(Translator):
@@ -157,20 +162,28 @@ class OrbitSearch:
         self._fairness = self._assumed = fairness = normalize(fairness)
         if self._find_frames(fairness).any() and ignores_prefix(fairness) and self._is_acyclic():
             self._assumed = Always(Eventually(self._at_rest(fairness)))
-        self._last: tuple[bytes, Cover, FormulaSearch] | None = None
+        self._last: tuple[object, Cover, FormulaSearch] | None = None
 
     def is_violated(self, formula: Formula) -> bool:
         with _needing_values():
-            return any(self._cover(x)[1].is_violated(Not(x)) for x in self._goals(formula))
+            return any(search.is_violated(Not(goal)) for goal, _, search in self._search(formula))
 
     def find_behaviour(self, formula: Formula) -> tuple[list[State], int] | None:
         """The states of a fair lasso that violates a formula, and where its cycle begins."""
-        for goal in self._goals(formula):
-            cover, search = self._cover(goal)
+        for goal, cover, search in self._search(formula):
             if lasso := search.find_counterexample(Not(goal)):
                 nodes = np.array([*lasso.stem, *(node for node, _ in lasso.cycle)])
                 return self._unfold(np.unique(cover.states[nodes % len(cover.states)]), goal)
         return None
+
+    def _search(self, formula: Formula) -> Iterator[tuple[Formula, Cover, FormulaSearch]]:
+        """Yields each goal with its cover, unless the fairness of its own processes excludes it."""
+        parts = self._assumed.operands if isinstance(self._assumed, And) else (self._assumed,)
+        for goal in self._goals(formula):
+            last = self._find_frames(goal).max()
+            own = tuple(x for x in parts if self._find_frames(And((goal, x))).max() == last)
+            if own == parts or self._cover(goal, And(own))[1].is_violated(Not(goal)):
+                yield goal, *self._cover(goal, self._assumed)
 
     def _goals(self, formula: Formula) -> Iterator[Formula]:
         """The ways to violate a formula, without permutations of earlier ones."""
@@ -183,23 +196,28 @@ class OrbitSearch:
 
     # ── covers ──
 
-    def _cover(self, goal: Formula) -> tuple[Cover, FormulaSearch]:
-        frames = self._find_frames(And((goal, self._assumed)))
-        if not self._last or self._last[0] != frames.tobytes():
+    def _cover(self, goal: Formula, assumed: Formula) -> tuple[Cover, FormulaSearch]:
+        frames = self._find_frames(And((goal, assumed)))
+        key = frames.tobytes(), assumed
+        if not self._last or self._last[0] != key:
             self._last = None  # to free its memory
-            self._refuse_large(int(frames.max()) + 1)
+            self._refuse_large(int(frames.max()) + 1, int(self._find_frames(goal).max()) + 1)
             moves = self._list_moves(self._all_states)
             cover = Cover(self._truths, self._all_states, frames, self._find_image, moves)
-            self._last = frames.tobytes(), cover, FormulaSearch(cover, self._assumed)
+            self._last = key, cover, FormulaSearch(cover, assumed)
         return self._last[1:]
 
-    def _refuse_large(self, frames: int) -> None:
-        """A state that some permutations leave as it is has several nodes in a cover."""
+    def _refuse_large(self, frames: int, goals: int) -> None:
+        """A state that some permutations leave as it is has several nodes in a cover.
+
+        goals: how many the unreduced graph would be searched for, in place of one in the cover.
+        """
         nodes = frames * self._truths.count
         if nodes <= SMALL_COVER:
             return
         sample = self._all_states[:: 1 + self._truths.count // SAMPLED_ORBITS]
-        if nodes > MAX_NODES or frames > MAX_UNFOLDING * self._graph.measure_orbits(sample).mean():
+        most = MAX_UNFOLDING * min(goals, MAX_GOALS) * self._graph.measure_orbits(sample).mean()
+        if nodes > MAX_NODES or frames > most:
             raise NeedsAllStates("its cycles depend on which element is which")
 
     def _unfold(self, states: Array, goal: Formula) -> tuple[list[State], int]:

@@ -74,6 +74,7 @@ class ReducedSearch:
         texts = opened.evaluator.order.list_texts() if texts is None else texts
         self._evaluator = opened.evaluator.copy(order=Order(texts))
         self._inspector = Inspector(opened.model, self._evaluator)
+        self.has_searched = False
         # States of the user's model with their levels, first those in which a guard has failed.
         self._suspects: list[tuple[State, int]] = []
 
@@ -204,6 +205,7 @@ class ReducedSearch:
     def _try_sets(self, sets: SymmetricSets) -> TlaConclusion | None:
         """The conclusion of a reduced search, or None if it has made `sets` give some up."""
         chosen = sets.choose()
+        self.has_searched = True
         guarded = copy(self._opened)
         guarded.model = sets.make_guarded_model(chosen)
         guarded.evaluator = self._evaluator.copy(model=guarded.model)

@@ -51,6 +51,8 @@ class Switch:
         self._end = end
         self._texts = opened.evaluator.order.list_texts()
         self._remaining_share: float | None = None  # of all work, at the pause
+        self.has_failed = False
+        """Was a reduced search begun, and given up?"""
 
     def is_due(self, counts: LevelCounts) -> bool:
         if self._remaining_share is not None:  # the plain search has started again
@@ -78,6 +80,7 @@ class Switch:
         assert self._remaining_share
         if conclusion := search.run_if_faster(sample, self._remaining_share):
             raise Switched(conclusion)
+        self.has_failed = search.has_searched
 
 
 def _predict_remaining(counts: LevelCounts) -> float:

@@ -41,7 +41,7 @@ from spectrace.core.tla.semantics.terms import TRUE, Kind, Location, Term, walk
 from spectrace.core.tla.semantics.values import ModelValue, State, Value
 
 MAX_PERMUTATIONS = 1_500  # the engines list them all, and may try each on a new value
-MAX_UNFOLDING = 4  # the most nodes for each unreduced state, when orbits are unfolded for cycles
+MAX_UNFOLDING = 1.5  # the most nodes for each unreduced state, when orbits are unfolded for cycles
 
 
 class SymmetricSets:
