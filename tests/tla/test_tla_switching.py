@@ -193,6 +193,12 @@ def test_a_stop_during_the_analysis(error, exit, tmp_path, monkeypatch):
     assert result.exit == exit and not result.reduced and result.distinct_states > 4
 
 
+def test_a_stop_during_the_analysis_that_was_asked_for(tmp_path, monkeypatch):
+    monkeypatch.setattr(reduction, "SymmetricSets", Mock(side_effect=MemoryLimitExceeded))
+    result = check(write_counters(tmp_path), reduce=True)
+    assert (result.exit, result.stopped_by) == (20, "memory")
+
+
 @pytest.mark.parametrize(("used", "states"), [(1 << 20, 84), (1 << 30, 343)])
 def test_both_searches_share_the_memory_limit(used, states, tmp_path, monkeypatch):
     run = switching.Switch.run
